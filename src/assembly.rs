@@ -26,11 +26,11 @@ pub struct BuiltBackend {
     pub internal: Option<InternalInterfaces>,
     pub readiness_check: ReadinessCheck,
     /// Tells HTTP clients to use another node, while the router still serves their requests.
-    pub redirect_clients: Step,
+    pub redirect_clients: ShutdownStep,
     /// Stops accepting input, tells streaming clients to resume elsewhere, and waits for the workers.
-    pub drain: Step,
+    pub drain: ShutdownStep,
     /// Closes the store. Always called last, even if the drain did not finish.
-    pub close: Step,
+    pub close: ShutdownStep,
 }
 
 /// The staff and admin interfaces of a node.
@@ -54,7 +54,7 @@ pub trait BackendBuilder: Send {
         self: Box<Self>,
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
-        inside: (Lifecycle, PeerSocket),
+        context: (Lifecycle, PeerSocket),
     ) -> BoxFuture<anyhow::Result<BuiltBackend>>;
 }
 
@@ -76,14 +76,14 @@ struct Listeners {
     ops: Listener,
     staff: Option<Listener>,
     peer: Option<Listener>,
-    mutual: Option<Arc<MutualTls>>,
+    peer_tls: Option<Arc<MutualTls>>,
 }
 
 impl Listeners {
     fn bind(settings: &Settings) -> Result<Self, ListenError> {
         let listen = &settings.listen;
-        let mutual = listen.peer_tls().map(MutualTls::open).transpose();
-        let mutual = mutual.map_err(|error| ListenError::Tls { name: "peer", error })?.map(Arc::new);
+        let peer_tls = listen.peer_tls().map(MutualTls::open).transpose();
+        let peer_tls = peer_tls.map_err(|error| ListenError::Tls { name: "peer", error })?.map(Arc::new);
         // The link layer handles TLS on the peer socket itself.
         let peer = ListenerConfig { tls_certificate: None, tls_key: None, ..listen.peer.clone() };
         let is_node = settings.node.role == Role::Node;
@@ -93,26 +93,26 @@ impl Listeners {
             staff: of_node("staff", &listen.staff)?,
             ops: Listener::bind("ops", &listen.ops)?,
             peer: of_node("peer", &peer)?,
-            mutual,
+            peer_tls,
         })
     }
 
     /// The settings with port 0 replaced by the bound ports, which are advertised to other nodes.
     fn with_bound_ports(&self, settings: &Settings) -> Settings {
-        let mut known = settings.clone();
-        let listen = &mut known.listen;
+        let mut bound = settings.clone();
+        let listen = &mut bound.listen;
         let own = [Some(&self.public), self.staff.as_ref(), Some(&self.ops)];
         for (config, own) in [&mut listen.public, &mut listen.staff, &mut listen.ops].into_iter().zip(own) {
             own.iter().for_each(|own| config.address.set_port(own.address().port()));
         }
-        known
+        bound
     }
 
     fn certificates(&self) -> Vec<Arc<dyn ReloadableTls>> {
         let all = [Some(&self.public), self.staff.as_ref(), Some(&self.ops), self.peer.as_ref()];
         let servers = all.into_iter().flatten().filter_map(Listener::tls);
-        let mutual = self.mutual.clone().map(|mutual| mutual as Arc<dyn ReloadableTls>);
-        servers.map(|tls| tls as Arc<dyn ReloadableTls>).chain(mutual).collect()
+        let peer_tls = self.peer_tls.clone().map(|peer_tls| peer_tls as Arc<dyn ReloadableTls>);
+        servers.map(|tls| tls as Arc<dyn ReloadableTls>).chain(peer_tls).collect()
     }
 
     fn addresses(&self) -> addresses::Addresses {
@@ -129,7 +129,7 @@ impl Listeners {
 /// Runs until a stop signal. Calls `ready` with the addresses once the process accepts traffic.
 pub async fn run(
     settings: &Settings,
-    build: Box<dyn BackendBuilder>,
+    builder: Box<dyn BackendBuilder>,
     ready: impl FnOnce(&addresses::Addresses),
 ) -> Result<Exit, RunError> {
     let runtime = drill::clock::runtime(settings.node.drills);
@@ -147,7 +147,7 @@ pub async fn run(
     runtime.spawn_blocking(Box::new(holdfast_integrations::http_client::check_root_certificates));
     let serving = RunningListeners::new(Arc::clone(&runtime));
     let ops = Ops::new(serving.lifecycle.clone(), Arc::clone(&runtime));
-    let Listeners { public, staff, ops: ops_listener, peer, mutual } = listeners;
+    let Listeners { public, staff, ops: ops_listener, peer, peer_tls } = listeners;
     serving.serve(
         ops_listener,
         ConnectionHandler::Http(ops.router(settings.node.role)),
@@ -155,22 +155,22 @@ pub async fn run(
     );
 
     let inside =
-        (serving.lifecycle.clone(), PeerSocket { socket: peer.map(Listener::into_socket), tls: mutual });
-    let building = build.build(settings, Arc::clone(&runtime), inside);
+        (serving.lifecycle.clone(), PeerSocket { socket: peer.map(Listener::into_socket), tls: peer_tls });
+    let building = builder.build(settings, Arc::clone(&runtime), inside);
     let built = tokio::select! {
         built = building => built.map_err(RunError::Build)?,
         () = signals.wait_for_stop(&certificates) => return Ok(Exit::Success),
     };
     // The directory is now known to be ours, so an existing addresses file was left by a killed process.
     addresses::remove(&settings.store.directory);
-    let closing = serving.client_shutdown.clone();
+    let shutdown = serving.client_shutdown.clone();
     ops.set_readiness_check(built.readiness_check);
-    serving.serve(public, ConnectionHandler::Http(built.public_routes), &closing);
+    serving.serve(public, ConnectionHandler::Http(built.public_routes), &shutdown);
     if let (Some(listener), Some(InternalInterfaces { staff_routes: staff, ops: inside })) =
         (staff, built.internal)
     {
         ops.enable_admin_routes(inside);
-        serving.serve(listener, ConnectionHandler::Http(staff), &closing);
+        serving.serve(listener, ConnectionHandler::Http(staff), &shutdown);
     }
     serving.lifecycle.enter(Phase::Ready);
     addresses::write(&settings.store.directory, &addresses)?;
@@ -178,9 +178,9 @@ pub async fn run(
     serving.watch_certificates(certificates.clone());
 
     signals.wait_for_stop(&certificates).await;
-    let hurried = CancellationToken::new();
-    runtime.spawn(Box::pin(signals.force_on_next_stop(closing, hurried.clone())));
-    let exit = serving.stop(settings, (built.redirect_clients, built.drain, built.close), hurried).await;
+    let force_stop = CancellationToken::new();
+    runtime.spawn(Box::pin(signals.force_on_next_stop(shutdown, force_stop.clone())));
+    let exit = serving.stop(settings, (built.redirect_clients, built.drain, built.close), force_stop).await;
     addresses::remove(&settings.store.directory);
     Ok(exit)
 }
@@ -192,31 +192,31 @@ struct RunningListeners {
     client_shutdown: ShutdownTokens,
     /// Stops the ops listener last, so that probes and metrics work during the drain.
     ops_shutdown: ShutdownTokens,
-    ended: tokio::sync::mpsc::Sender<()>,
-    all_ended: tokio::sync::mpsc::Receiver<()>,
+    closed_sender: tokio::sync::mpsc::Sender<()>,
+    closed_receiver: tokio::sync::mpsc::Receiver<()>,
 }
 
 impl RunningListeners {
     fn new(runtime: Arc<dyn Runtime>) -> Self {
-        let (ended, all_ended) = tokio::sync::mpsc::channel(4);
-        let closing = ShutdownTokens::default();
+        let (closed_sender, closed_receiver) = tokio::sync::mpsc::channel(4);
+        let shutdown = ShutdownTokens::default();
         let last = ShutdownTokens::default();
         Self {
             lifecycle: Lifecycle::default(),
             runtime,
-            client_shutdown: closing,
+            client_shutdown: shutdown,
             ops_shutdown: last,
-            ended,
-            all_ended,
+            closed_sender,
+            closed_receiver,
         }
     }
 
-    fn serve(&self, listener: Listener, app: ConnectionHandler, closing: &ShutdownTokens) {
+    fn serve(&self, listener: Listener, app: ConnectionHandler, shutdown: &ShutdownTokens) {
         let runtime = Arc::clone(&self.runtime);
-        let ended = self.ended.clone();
-        let closing = closing.clone();
+        let ended = self.closed_sender.clone();
+        let shutdown = shutdown.clone();
         self.runtime.spawn(Box::pin(async move {
-            listener.serve(app, runtime, closing).await;
+            listener.serve(app, runtime, shutdown).await;
             let _ = ended.send(()).await;
         }));
     }
@@ -227,9 +227,9 @@ impl RunningListeners {
             return;
         }
         let runtime = Arc::clone(&self.runtime);
-        let closing = self.client_shutdown.clone();
+        let shutdown = self.client_shutdown.clone();
         self.runtime.spawn(Box::pin(async move {
-            while !closing.graceful.is_cancelled() {
+            while !shutdown.graceful.is_cancelled() {
                 runtime.sleep(Duration::from_millis(limits::TLS_RELOAD_MS)).await;
                 reload_certificates(&certificates);
             }
@@ -238,30 +238,35 @@ impl RunningListeners {
 
     /// Shuts down in order: fail readiness, wait for the notice period, redirect HTTP clients, stop
     /// accepting, drain, close the connections, stop the ops listener and close the store.
-    async fn stop(mut self, settings: &Settings, ends: ShutdownSteps, hurried: CancellationToken) -> Exit {
+    async fn stop(
+        mut self,
+        settings: &Settings,
+        steps: ShutdownSteps,
+        force_stop: CancellationToken,
+    ) -> Exit {
         self.lifecycle.enter(Phase::Draining);
         let deadline = self.runtime.sleep(settings.stop.deadline.duration());
         let notice = self.runtime.sleep(settings.stop.notice.duration());
-        let (part, drain, close) = ends;
+        let (redirect_clients, drain, close) = steps;
         let count = if settings.node.role == Role::Node { 2 } else { 1 };
-        let gentle = async {
+        let graceful = async {
             tokio::select! {
                 () = notice => {}
-                () = hurried.cancelled() => {}
+                () = force_stop.cancelled() => {}
             }
-            part().await;
+            redirect_clients().await;
             self.client_shutdown.graceful.cancel();
             drain().await;
             let cut = self.runtime.sleep(Duration::from_millis(limits::SHUTDOWN_CLOSE_DELAY_MS));
             tokio::select! {
-                () = wait_until_closed(&mut self.all_ended, count) => {}
+                () = wait_until_closed(&mut self.closed_receiver, count) => {}
                 () = cut => {}
             }
         };
         let exit = tokio::select! {
-            () = gentle => Exit::Success,
+            () = graceful => Exit::Success,
             () = deadline => Exit::DeadlineExceeded,
-            () = hurried.cancelled() => Exit::Forced,
+            () = force_stop.cancelled() => Exit::Forced,
         };
         self.client_shutdown.forced.cancel();
         self.ops_shutdown.graceful.cancel();
@@ -279,10 +284,10 @@ async fn wait_until_closed(all: &mut tokio::sync::mpsc::Receiver<()>, count: usi
     }
 }
 
-/// The `part`, `drain` and `close` steps of [`BuiltBackend`].
-type ShutdownSteps = (Step, Step, Step);
+/// The `redirect_clients`, `drain` and `close` steps of [`BuiltBackend`].
+type ShutdownSteps = (ShutdownStep, ShutdownStep, ShutdownStep);
 
-type Step = Box<dyn FnOnce() -> BoxFuture<()> + Send>;
+type ShutdownStep = Box<dyn FnOnce() -> BoxFuture<()> + Send>;
 
 /// Creates the data directory, accessible only to its owner.
 pub fn create_data_directory(directory: &Path) -> std::io::Result<()> {

@@ -61,8 +61,8 @@ impl Lifecycle {
     }
 
     /// Sets or clears what startup is waiting for.
-    pub fn set_waiting_for(&self, what: Option<String>) {
-        *self.0.waits_for.lock() = what;
+    pub fn set_waiting_for(&self, reason: Option<String>) {
+        *self.0.waits_for.lock() = reason;
     }
 
     /// Advances to `phase`. An earlier phase is ignored.
@@ -103,11 +103,11 @@ impl Signals {
     }
 
     /// Forces an immediate shutdown on the next stop signal.
-    pub async fn force_on_next_stop(mut self, closing: ShutdownTokens, hurried: CancellationToken) {
+    pub async fn force_on_next_stop(mut self, shutdown: ShutdownTokens, force_stop: CancellationToken) {
         self.wait_for_stop(&[]).await;
-        hurried.cancel();
-        closing.graceful.cancel();
-        closing.forced.cancel();
+        force_stop.cancel();
+        shutdown.graceful.cancel();
+        shutdown.forced.cancel();
     }
 }
 

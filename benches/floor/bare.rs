@@ -13,30 +13,30 @@ use crate::spread::Latencies;
 
 #[derive(Clone)]
 struct Request {
-    insert: Arc<Statements>,
+    statements: Arc<Statements>,
     /// The body to insert, or `None` for a fence check.
     body: Option<Bytes>,
 }
 
 /// Runs inserts for `seconds`, then runs fence checks for the same duration, and prints the results as JSON.
-pub async fn run(points: &str, concurrency: u64, seconds: u64, bytes: usize) -> Result<()> {
-    let insert = Statements::open(points).await?;
+pub async fn run(contact_points: &str, concurrency: u64, seconds: u64, bytes: usize) -> Result<()> {
+    let statements = Statements::open(contact_points).await?;
     let time = Duration::from_secs(seconds);
     let body = Some(Bytes::from(vec![b'x'; bytes + 60]));
-    let write = Request { insert: Arc::clone(&insert), body };
+    let write = Request { statements: Arc::clone(&statements), body };
     // Warm up Cassandra's JIT compiler and the driver's connections.
     write.measure(concurrency, Duration::from_secs(2)).await?;
     let writes = write.measure(concurrency, time).await?;
-    let fence_checks = Request { insert, body: None }.measure(concurrency, time).await?;
+    let fence_checks = Request { statements, body: None }.measure(concurrency, time).await?;
     println!("{}", serde_json::json!({ "write": writes.to_json(time), "look": fence_checks.to_json(time) }));
     Ok(())
 }
 
 impl Request {
-    async fn once(&self, task: u64, number: u64) -> Result<()> {
+    async fn execute(&self, task: u64, number: u64) -> Result<()> {
         match &self.body {
-            Some(body) => self.insert.insert_row(&task.to_be_bytes(), number, body).await,
-            None => self.insert.check_fence().await,
+            Some(body) => self.statements.insert_row(&task.to_be_bytes(), number, body).await,
+            None => self.statements.check_fence().await,
         }
     }
 
@@ -49,23 +49,23 @@ impl Request {
             tasks.spawn(async move { request.repeat(task, began, time).await });
         }
         let mut total = Latencies::new();
-        while let Some(spread) = tasks.join_next().await {
-            total.merge(&spread??);
+        while let Some(latencies) = tasks.join_next().await {
+            total.merge(&latencies??);
         }
         Ok(total)
     }
 
     #[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
     async fn repeat(&self, task: u64, began: Instant, time: Duration) -> Result<Latencies> {
-        let mut spread = Latencies::new();
+        let mut latencies = Latencies::new();
         for number in 0.. {
             let sent = Instant::now();
             if sent > began + time {
                 break;
             }
-            self.once(task, number).await?;
-            spread.record(sent.elapsed());
+            self.execute(task, number).await?;
+            latencies.record(sent.elapsed());
         }
-        Ok(spread)
+        Ok(latencies)
     }
 }

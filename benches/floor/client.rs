@@ -46,8 +46,8 @@ pub async fn run(url: &str, sessions: u64, seconds: u64, bytes: usize) -> Result
     let mut total = Latencies::new();
     let mut sends = 0;
     while let Some(done) = tasks.join_next().await {
-        let (spread, count) = done??;
-        total.merge(&spread);
+        let (latencies, count) = done??;
+        total.merge(&latencies);
         sends += count;
     }
     let mut result = total.to_json(time);
@@ -82,7 +82,7 @@ async fn send_messages(
     began: Instant,
     time: Duration,
 ) -> Result<(Latencies, u64)> {
-    let mut spread = Latencies::new();
+    let mut latencies = Latencies::new();
     let mut number = 0_u64;
     loop {
         let sent = Instant::now();
@@ -92,16 +92,16 @@ async fn send_messages(
         let frame =
             format!("{{\"op\":\"send\",\"id\":\"m{number}\",\"text\":\"{text}\",\"after\":{number}}}");
         socket.send(Message::text(frame)).await?;
-        acknowledged(&mut socket).await?;
+        wait_for_ack(&mut socket).await?;
         if sent > began {
-            spread.record(sent.elapsed());
+            latencies.record(sent.elapsed());
         }
         number += 1;
     }
-    Ok((spread, number))
+    Ok((latencies, number))
 }
 
-async fn acknowledged(socket: &mut WebSocketStream<TcpStream>) -> Result<()> {
+async fn wait_for_ack(socket: &mut WebSocketStream<TcpStream>) -> Result<()> {
     loop {
         let message = socket.next().await.context("the connection ended")??;
         let Message::Text(text) = message else { continue };

@@ -24,10 +24,10 @@ impl Statements {
     pub async fn open(points: &str) -> Result<Arc<Self>> {
         let points: Vec<&str> = points.split(',').collect();
         let session = SessionBuilder::new().known_nodes(&points).build().await?;
-        let copies = if points.len() < 3 { 1 } else { 3 };
+        let replication_factor = if points.len() < 3 { 1 } else { 3 };
         let keyspace = format!(
             "CREATE KEYSPACE IF NOT EXISTS {KEYSPACE} WITH replication = \
-             {{'class': 'NetworkTopologyStrategy', 'replication_factor': {copies}}}"
+             {{'class': 'NetworkTopologyStrategy', 'replication_factor': {replication_factor}}}"
         );
         session.query_unpaged(keyspace, ()).await?;
         for table in ["rows", "looks"] {

@@ -33,10 +33,10 @@ fn main() -> Result<()> {
             let seconds = seconds.parse()?;
             runtime.block_on(client::run(url, sessions, seconds, bytes.parse()?))
         }
-        ["bare", points, at_once, seconds, bytes] => {
-            let at_once = at_once.parse()?;
+        ["bare", points, concurrency, seconds, bytes] => {
+            let concurrency = concurrency.parse()?;
             let seconds = seconds.parse()?;
-            runtime.block_on(bare::run(points, at_once, seconds, bytes.parse()?))
+            runtime.block_on(bare::run(points, concurrency, seconds, bytes.parse()?))
         }
         [] => {
             println!(

@@ -24,7 +24,7 @@ const CENTER_TOML: &str = "[unit.floor]\ntitle = \"Floor\"\n\n[queue.floor]\nuni
 
 /// Keeps each session's followers and latest event number in memory.
 pub struct BaselineRouter {
-    insert: Arc<Statements>,
+    statements: Arc<Statements>,
     center: Arc<Center>,
     runtime: Arc<dyn Runtime>,
     sessions: Mutex<HashMap<SessionId, Session>>,
@@ -32,26 +32,26 @@ pub struct BaselineRouter {
 
 #[derive(Default)]
 struct Session {
-    last: u64,
+    last_seq: u64,
     followers: Vec<Mailbox>,
 }
 
 impl BaselineRouter {
-    pub fn new(insert: Arc<Statements>, runtime: Arc<dyn Runtime>) -> anyhow::Result<Arc<Self>> {
+    pub fn new(statements: Arc<Statements>, runtime: Arc<dyn Runtime>) -> anyhow::Result<Arc<Self>> {
         let center = parse(&[Source { name: "floor", text: CENTER_TOML }]);
         let center = center.map_err(|problems| anyhow::anyhow!("{problems:?}"))?;
-        Ok(Arc::new(Self { insert, center: Arc::new(center), runtime, sessions: Mutex::default() }))
+        Ok(Arc::new(Self { statements, center: Arc::new(center), runtime, sessions: Mutex::default() }))
     }
 
     fn next_event(&self, session: SessionId, request: ActRequest) -> (Event, Vec<Mailbox>) {
         let mut sessions = self.sessions.lock();
         let known = sessions.entry(session).or_default();
-        known.last += 1;
+        known.last_seq += 1;
         let text = match request.act {
             Act::Send { text, .. } => text,
             _ => String::new(),
         };
-        let seq = Seq(known.last);
+        let seq = Seq(known.last_seq);
         let at = self.runtime.now();
         let what = EventKind::message(text);
         let event = Event {
@@ -61,7 +61,7 @@ impl BaselineRouter {
             audience: Audience::All,
             request_id: Some(request.id),
             masked_count: 0,
-            what,
+            kind: what,
         };
         (event, known.followers.clone())
     }
@@ -69,13 +69,13 @@ impl BaselineRouter {
 
 /// Inserts the event, and then delivers it to the followers.
 async fn store(
-    insert: &Statements,
+    statements: &Statements,
     session: SessionId,
     (event, followers): (Event, Vec<Mailbox>),
 ) -> Result<Receipt, RequestError> {
     let mut body = Vec::with_capacity(160);
     stored::encode_event(&event, &mut body);
-    let stored = insert.insert_row(&session.0, event.seq.0, &Bytes::from(body)).await;
+    let stored = statements.insert_row(&session.0, event.seq.0, &Bytes::from(body)).await;
     stored.map_err(|_| RequestError::Unknown)?;
     let receipt = Receipt {
         seq: event.seq,
@@ -99,12 +99,12 @@ impl SessionRouter for BaselineRouter {
     fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         match request {
             Request::Change { session, request: act_request, .. } => {
-                let insert = Arc::clone(&self.insert);
+                let statements = Arc::clone(&self.statements);
                 let next = self.next_event(session, act_request);
-                Box::pin(async move { store(&insert, session, next).await.map(Response::Receipt) })
+                Box::pin(async move { store(&statements, session, next).await.map(Response::Receipt) })
             }
             Request::Page { session, .. } => {
-                let next = Seq(self.sessions.lock().get(&session).map_or(0, |known| known.last));
+                let next = Seq(self.sessions.lock().get(&session).map_or(0, |known| known.last_seq));
                 let phase = holdfast_domain::session::Phase::Online;
                 let page =
                     EventPage { events: Vec::new(), next, has_more: false, phase, parties: Vec::new() };
@@ -116,22 +116,22 @@ impl SessionRouter for BaselineRouter {
 
     fn submit(
         &self,
-        _who: Principal,
+        _principal: Principal,
         session: SessionId,
         request: ActRequest,
         (mailbox, tag): (Mailbox, u64),
     ) {
-        let insert = Arc::clone(&self.insert);
+        let statements = Arc::clone(&self.statements);
         let next = self.next_event(session, request);
         self.runtime.spawn(Box::pin(async move {
-            let result = store(&insert, session, next).await;
+            let result = store(&statements, session, next).await;
             mailbox.put(Delivery::ActResult { tag, result });
         }));
     }
 
     fn attach(
         &self,
-        _who: Principal,
+        _principal: Principal,
         session: SessionId,
         _from: Seq,
         to: Mailbox,
@@ -139,7 +139,7 @@ impl SessionRouter for BaselineRouter {
         let mut sessions = self.sessions.lock();
         let known = sessions.entry(session).or_default();
         known.followers.push(to);
-        Box::pin(std::future::ready(Ok(Seq(known.last))))
+        Box::pin(std::future::ready(Ok(Seq(known.last_seq))))
     }
 
     fn detach(&self, session: SessionId, to: &Mailbox) {

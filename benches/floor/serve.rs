@@ -50,7 +50,7 @@ impl BackendBuilder for Baseline {
 }
 
 /// Serves until the process is signalled to stop.
-pub async fn serve(directory: &str, points: &str, public: SocketAddr, ops: SocketAddr) -> Result<()> {
+pub async fn serve(directory: &str, contact_points: &str, public: SocketAddr, ops: SocketAddr) -> Result<()> {
     let mut settings = Settings::default();
     settings.store.directory = directory.into();
     settings.listen.public.address = public;
@@ -58,8 +58,8 @@ pub async fn serve(directory: &str, points: &str, public: SocketAddr, ops: Socke
     // A process in the edge role opens no staff listener.
     settings.node.role = Role::Edge;
     create_data_directory(&settings.store.directory)?;
-    let insert = Statements::open(points).await?;
-    assembly::run(&settings, Box::new(Baseline(insert)), |addresses| println!("{}", addresses.public))
+    let statements = Statements::open(contact_points).await?;
+    assembly::run(&settings, Box::new(Baseline(statements)), |addresses| println!("{}", addresses.public))
         .await?;
     Ok(())
 }

@@ -21,10 +21,10 @@ pub const FUZZ_TARGETS: [(&str, FuzzTarget); 5] = [
     ("raft-log", raft_log),
     ("raft-frames", |bytes| {
         // Requests and responses, then the frames that start a connection and a snapshot transfer.
-        frame_of::<wire::Request>(bytes);
-        frame_of::<wire::Response>(bytes);
-        frame_of::<wire::Greeting>(bytes);
-        frame_of::<wire::SnapshotHead>(bytes);
+        check_frame::<wire::Request>(bytes);
+        check_frame::<wire::Response>(bytes);
+        check_frame::<wire::Greeting>(bytes);
+        check_frame::<wire::SnapshotHead>(bytes);
     }),
     ("raft-snapshots", |bytes| {
         let _ = machine::decode(bytes).is_some();
@@ -67,7 +67,7 @@ fn ownership(bytes: &[u8]) {
     );
 }
 
-fn frame_of<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
+fn check_frame<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
     if let Some((_, body)) = bytes.split_first() {
         check_round_trip::<T>(body);
     }

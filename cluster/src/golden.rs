@@ -13,13 +13,13 @@ pub fn check<T: Serialize + DeserializeOwned + PartialEq + Debug>(file: &str, na
 }
 
 /// Checks that the bytes match the named golden line.
-pub fn check_bytes(file: &str, name: &str, form: &[u8]) -> Vec<u8> {
-    let written = form.iter().fold(String::new(), |mut text, byte| {
+pub fn check_bytes(file: &str, name: &str, encoded: &[u8]) -> Vec<u8> {
+    let written = encoded.iter().fold(String::new(), |mut text, byte| {
         write!(text, "{byte:02x}").unwrap();
         text
     });
     let prefix = format!("{name}: ");
     let stored = file.lines().find_map(|line| line.strip_prefix(&prefix));
     assert_eq!(Some(written.as_str()), stored, "golden line {prefix}{written}");
-    form.to_vec()
+    encoded.to_vec()
 }

@@ -71,21 +71,21 @@ fn print_warnings(mut warnings: Vec<Problem>, is_encrypted: impl FnOnce() -> boo
     warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
 }
 
-type Read = Result<(Center, String, Vec<Problem>), Vec<String>>;
+type ReadResult = Result<(Center, String, Vec<Problem>), Vec<String>>;
 
-fn read_files(files: &[PathBuf], origin: Origin) -> Read {
+fn read_files(files: &[PathBuf], origin: Origin) -> ReadResult {
     let mut texts = Vec::new();
-    let mut unread = Vec::new();
+    let mut errors = Vec::new();
     for file in files {
         let name = file.display().to_string();
         match std::fs::read(file).map(|bytes| encoding::decode(&bytes)) {
             Ok(Ok(text)) => texts.push((name, text)),
-            Ok(Err(why)) => unread.push(format!("{name}:{}: {}", why.line, why.problem)),
-            Err(error) => unread.push(format!("{name}: cannot be read: {error}")),
+            Ok(Err(why)) => errors.push(format!("{name}:{}: {}", why.line, why.problem)),
+            Err(error) => errors.push(format!("{name}: cannot be read: {error}")),
         }
     }
-    if !unread.is_empty() {
-        return Err(unread);
+    if !errors.is_empty() {
+        return Err(errors);
     }
     let read = parse(&texts, origin)?;
     if read.0 == Center::default() {
@@ -95,7 +95,7 @@ fn read_files(files: &[PathBuf], origin: Origin) -> Read {
     Ok(read)
 }
 
-fn parse(texts: &[(String, String)], origin: Origin) -> Read {
+fn parse(texts: &[(String, String)], origin: Origin) -> ReadResult {
     let sources: Vec<Source<'_>> = texts.iter().map(|(name, text)| Source { name, text }).collect();
     let ParsedConfig { center, texts: mut plain, warnings, .. } = center::read(&sources, origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<String>>())?;

@@ -123,15 +123,15 @@ impl ChannelTrial {
         Ok(())
     }
 
-    /// The first progress that satisfies `is_done`, or the last one within `limit`.
+    /// The first progress that satisfies `is_done`, or the last one within `timeout`.
     async fn poll(
         &self,
         request: &TestRequest,
-        limit: Duration,
+        timeout: Duration,
         is_done: impl Fn(&TestProgress) -> bool,
     ) -> anyhow::Result<TestProgress> {
         let clock = || Duration::from_nanos(self.runtime.monotonic_nanos());
-        let deadline = clock() + limit;
+        let deadline = clock() + timeout;
         loop {
             let progress: TestProgress = self.node.post(&format!("{}/test", self.ops_path), request).await?;
             if is_done(&progress) || clock() >= deadline {

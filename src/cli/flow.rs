@@ -56,11 +56,12 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
     for file in scene_files(&scenes)? {
         let bytes = std::fs::read(&file).with_context(|| file.display().to_string())?;
         let text = encoding::decode(&bytes)
-            .map_err(|why| UsageError(format!("{}:{}: {}", file.display(), why.line, why.problem)))?;
-        let mut all = scene::read(&text).map_err(|why| UsageError(format!("{}:{why}", file.display())))?;
+            .map_err(|error| UsageError(format!("{}:{}: {}", file.display(), error.line, error.problem)))?;
+        let mut all =
+            scene::read(&text).map_err(|error| UsageError(format!("{}:{error}", file.display())))?;
         for scene in &mut all {
-            let done =
-                play::play(&center, scene).map_err(|why| UsageError(format!("{}:{why}", file.display())))?;
+            let done = play::run_scene(&center, scene)
+                .map_err(|error| UsageError(format!("{}:{error}", file.display())))?;
             reached.extend(done.entered_steps);
             played += 1;
             if write {
@@ -78,7 +79,7 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
             }
         }
     }
-    let missed = missed(&center, &reached);
+    let missed = uncovered_steps(&center, &reached);
     println!("{played} scenes, {differ} differ; steps not covered: {}", missed.len());
     missed.iter().for_each(|(flow, step)| println!("  {flow}.{step}"));
     Ok(if differ == 0 { Exit::Success } else { Exit::Failed })
@@ -106,7 +107,7 @@ fn scene_files(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-fn missed(center: &Center, reached: &BTreeSet<(String, String)>) -> Vec<(String, String)> {
+fn uncovered_steps(center: &Center, reached: &BTreeSet<(String, String)>) -> Vec<(String, String)> {
     let steps = center
         .flows
         .iter()
@@ -125,7 +126,7 @@ fn first_difference(scene: &Scene, actual: &[Line]) -> Option<String> {
     let mut found = actual.iter();
     for (line, at) in wanted {
         let next = found.next();
-        let same = next.is_some_and(|next| next.what == line.what && next.at_ms == Some(at));
+        let same = next.is_some_and(|next| next.content == line.content && next.at_ms == Some(at));
         if !same {
             let actual = next.map_or_else(|| "nothing more".to_owned(), format_line);
             let expected = format_line(&Line { at_ms: Some(at), ..line.clone() });
@@ -137,9 +138,9 @@ fn first_difference(scene: &Scene, actual: &[Line]) -> Option<String> {
 
 fn format_line(line: &Line) -> String {
     let seconds = line.at_ms.unwrap_or_default() / 1_000;
-    let (sign, what) = match &line.what {
-        LineContent::Action(what) => ("", what),
-        LineContent::Output(what) => ("> ", what),
+    let (sign, text) = match &line.content {
+        LineContent::Action(text) => ("", text),
+        LineContent::Output(text) => ("> ", text),
     };
-    format!("{}:{:02} {sign}{what}", seconds / 60, seconds % 60)
+    format!("{}:{:02} {sign}{text}", seconds / 60, seconds % 60)
 }

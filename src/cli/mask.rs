@@ -58,7 +58,7 @@ pub struct Test {
 
 /// Runs `mask test`.
 pub fn run(Mask::Test(options): &Mask) -> anyhow::Result<Exit> {
-    let masks = masks(options)?;
+    let masks = load_masks(options)?;
     let text = read(&options.file)?;
     let expected = options.expect.as_deref().map(read).transpose()?;
     let clock = SystemRuntime::start();
@@ -88,18 +88,19 @@ fn read(file: &Path) -> anyhow::Result<String> {
     };
     let name = file.display();
     let bytes = bytes.with_context(|| format!("cannot read {name}"))?;
-    encoding::decode(&bytes).map_err(|why| UsageError(format!("{name}:{}: {}", why.line, why.problem)).into())
+    encoding::decode(&bytes)
+        .map_err(|error| UsageError(format!("{name}:{}: {}", error.line, error.problem)).into())
 }
 
-fn masks(options: &Test) -> anyhow::Result<Masks> {
+fn load_masks(options: &Test) -> anyhow::Result<Masks> {
     if options.center.is_empty() {
         return Ok(Masks::new(DEFAULT_RULES, |_| None));
     }
     let (center, _) = center::read(&options.center).map_err(|findings| UsageError(findings.join("\n")))?;
-    Ok(center.masks_of(service(&center, options.service.as_deref())?))
+    Ok(center.masks_of(select_service(&center, options.service.as_deref())?))
 }
 
-fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, UsageError> {
+fn select_service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, UsageError> {
     let real = center.services.iter().filter(|(_, service)| !synthetic::is_test_name(&service.unit));
     let known: Vec<&str> = real.map(|(name, _)| name.as_str()).collect();
     let available = format!("services: {}", known.join(", "));
@@ -132,16 +133,16 @@ fn summary(masks: &Masks, shown: &[Masked<'_>], nanos: u64) -> String {
 fn print_differences<'a>(mut lines: impl Iterator<Item = &'a str>, expected: &str) -> usize {
     let mut expected = expected.lines();
     let mut at = 0;
-    let mut wrong = 0;
+    let mut differences = 0;
     loop {
         let actual = lines.next();
         let wanted = expected.next();
         if actual.is_none() && wanted.is_none() {
-            return wrong;
+            return differences;
         }
         at += 1;
         if actual != wanted {
-            wrong += 1;
+            differences += 1;
             println!(
                 "line {at}\n  expected: {}\n  actual:   {}",
                 wanted.unwrap_or("(none)"),

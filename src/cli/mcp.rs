@@ -54,9 +54,10 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
     let errors = center.resolve_secrets(&files.unwrap_or_default());
     let Some(server) = center.mcp.get(name) else {
         let error = errors.iter().find(|(key, _)| key.starts_with(&format!("mcp.{name}.")));
-        return Err(
-            UsageError(error.map_or(unknown, |(key, why)| format!("{key}: {why}; check --secrets"))).into()
-        );
+        return Err(UsageError(
+            error.map_or(unknown, |(key, reason)| format!("{key}: {reason}; check --secrets")),
+        )
+        .into());
     };
     let tools = block_on(async {
         let outbound = Outbound::new(SystemRuntime::start(), holdfast_api::auth::links::sign);
@@ -65,25 +66,25 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
     // Which of several units may use a tool is the reviewer's decision.
     let all = center.real_units();
     let units: Vec<&str> = all.iter().map(String::as_str).filter(|_| all.len() == 1).collect();
-    let mut taken =
+    let mut used_names =
         center.actions.keys().cloned().chain(["unknown".into(), "search_articles".into()]).collect();
     println!(
         "# The server wrote these descriptions and schemas, and a model will follow them. Review each one."
     );
     for tool in &tools {
-        print!("{}", table(name, &units, tool, &mut taken));
+        print!("{}", action_table(name, &units, tool, &mut used_names));
     }
     Ok(Exit::Success)
 }
 
-fn table(server: &str, units: &[&str], tool: &Value, taken: &mut BTreeSet<String>) -> String {
+fn action_table(server: &str, units: &[&str], tool: &Value, used_names: &mut BTreeSet<String>) -> String {
     let tool_name = tool["name"].as_str().unwrap_or_default();
     let allowed = tool_name
         .chars()
         .map(|c| if c.is_ascii_alphanumeric() || c == '-' { c.to_ascii_lowercase() } else { '_' });
     let base: String = allowed.take(NAME_CHARS_MAX).collect();
     let mut names = [base.clone()].into_iter().chain((2..).map(|number| format!("{base}_{number}")));
-    let name = names.find(|name| !name.is_empty() && taken.insert(name.clone())).unwrap_or_default();
+    let name = names.find(|name| !name.is_empty() && used_names.insert(name.clone())).unwrap_or_default();
     let mut schema = tool.get("inputSchema").cloned().unwrap_or_else(|| json!({ "type": "object" }));
     let omitted = remove_unsupported_patterns(&mut schema).into_iter().map(|pattern| {
         format!("# Omitted, because only the server can check this pattern: {}\n", pattern.escape_debug())
@@ -121,8 +122,9 @@ mod tests {
             "name": "A.b]\n[x", "description": "Look\u{e0041}\u{202e}\u{1b}.\n\"\"\"'''\neffect = \"read\"",
             "annotations": { "readOnlyHint": true },
         });
-        let mut taken = BTreeSet::new();
-        let text = table("shop", &["main"], &tool, &mut taken) + &table("shop", &[], &tool, &mut taken);
+        let mut used_names = BTreeSet::new();
+        let text = action_table("shop", &["main"], &tool, &mut used_names)
+            + &action_table("shop", &[], &tool, &mut used_names);
         let parsed: toml::Table = text.parse().unwrap();
         let actions = parsed["action"].as_table().unwrap();
         assert_eq!(actions.keys().collect::<Vec<_>>(), ["a_b___x", "a_b___x_2"]);

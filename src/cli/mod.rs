@@ -40,14 +40,14 @@ use crate::settings::Role;
 
 /// A highly available contact-center chat server.
 #[derive(Debug, Parser)]
-#[command(name = "holdfast", version, about, after_help = EXIT_CODES, arg_required_else_help = true)]
+#[command(name = "holdfast", version, about, after_help = MAIN_HELP, arg_required_else_help = true)]
 pub struct Cli {
     /// The subcommand.
     #[command(subcommand)]
     pub command: Command,
 }
 
-const EXIT_CODES: &str = "\
+const MAIN_HELP: &str = "\
 Examples:
   holdfast serve --demo --data /tmp/holdfast-demo    # Run a demo contact center
   holdfast init                                      # Create a new contact center
@@ -448,7 +448,7 @@ mod tests {
     #[test]
     fn the_help_lists_every_exit_code() {
         for (_, code, words) in Exit::ALL {
-            assert!(EXIT_CODES.contains(&format!("{code:>4}  {words}")), "{code} {words}");
+            assert!(MAIN_HELP.contains(&format!("{code:>4}  {words}")), "{code} {words}");
         }
     }
 

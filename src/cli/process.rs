@@ -66,7 +66,7 @@ fn check_secrets(mut center: Center, directory: Option<&Path>) -> Vec<String> {
         return Vec::new();
     };
     let errors = center.resolve_secrets(&read_secret_files(directory, &names));
-    errors.iter().map(|(key, why)| format!("{key}: {why}")).collect()
+    errors.iter().map(|(key, reason)| format!("{key}: {reason}")).collect()
 }
 
 /// Prints the table of keys.

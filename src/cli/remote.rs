@@ -50,7 +50,7 @@ struct Applied {
 }
 
 #[derive(Deserialize)]
-struct Acted {
+struct NodeChangeResponse {
     outcome: String,
 }
 
@@ -71,19 +71,19 @@ impl NodeClient {
     fn new(
         url: &str,
         key_file: Option<&Path>,
-        limit: fn(ClientBuilder) -> ClientBuilder,
+        set_timeout: fn(ClientBuilder) -> ClientBuilder,
     ) -> anyhow::Result<Self> {
         let key = match key_file {
             Some(file) => {
-                let cannot = || format!("cannot read {}", file.display());
-                let bytes = std::fs::read(file).with_context(cannot)?;
-                holdfast_text::encoding::decode(&bytes).with_context(cannot)?
+                let context = || format!("cannot read {}", file.display());
+                let bytes = std::fs::read(file).with_context(context)?;
+                holdfast_text::encoding::decode(&bytes).with_context(context)?
             }
             None => std::env::var("HOLDFAST_KEY")
                 .ok()
                 .context("no key: set HOLDFAST_KEY to an API key or admin token, or use --key-file")?,
         };
-        let client = holdfast_integrations::http_client::build(limit)?;
+        let client = holdfast_integrations::http_client::build(set_timeout)?;
         let url = url.trim_end_matches('/').to_owned();
         Ok(Self { client, url, key: SecretString::from(key.trim().to_owned()) })
     }
@@ -142,10 +142,10 @@ impl NodeClient {
 
     /// Requests an operation such as `drain` on a node of the cluster, and returns whether the operation
     /// changed anything.
-    pub async fn change_node(&self, what: &str, node: &str) -> anyhow::Result<bool> {
-        let request = self.client.post(format!("{}/cluster/{what}", self.url));
+    pub async fn change_node(&self, action: &str, node: &str) -> anyhow::Result<bool> {
+        let request = self.client.post(format!("{}/cluster/{action}", self.url));
         let request = request.json(&serde_json::json!({ "node": node }));
-        Ok(self.send(request).await?.json::<Acted>().await?.outcome == "done")
+        Ok(self.send(request).await?.json::<NodeChangeResponse>().await?.outcome == "done")
     }
 
     /// Builds a request to `path`. Pass the result to [`Self::send`].

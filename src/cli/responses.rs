@@ -115,7 +115,7 @@ fn read_local(file: &Path) -> anyhow::Result<ResponsesFile> {
         if let Some(stored) = stored.filter(|_| !path.exists()) {
             return Ok(stored);
         }
-        let id = LibraryId::for_content(&attachment(&path)?);
+        let id = LibraryId::for_content(&read_attachment(&path)?);
         files.insert(path);
         Ok(id)
     };
@@ -124,7 +124,7 @@ fn read_local(file: &Path) -> anyhow::Result<ResponsesFile> {
     Ok(ResponsesFile { responses, text, files })
 }
 
-fn attachment(path: &Path) -> Result<Vec<u8>, String> {
+fn read_attachment(path: &Path) -> Result<Vec<u8>, String> {
     let unread = |error| format!("cannot be read: {error}");
     let bytes = path.metadata().map_err(unread)?.len();
     if !(1..=limits::RESPONSE_FILE_BYTES).contains(&bytes) {
@@ -143,7 +143,7 @@ fn apply(options: &Apply) -> anyhow::Result<Exit> {
         let (current, old) = node.fetch(RESPONSES_PATH, None).await?;
         for path in local.iter().flat_map(|local| &local.files) {
             eprintln!("storing {}", path.display());
-            node.store_file(attachment(path).map_err(UsageError)?).await?;
+            node.store_file(read_attachment(path).map_err(UsageError)?).await?;
         }
         let text = match local {
             Some(local) => local.text,

@@ -49,10 +49,10 @@ The replay changes nothing. Reading from a node requires the role admin.";
 #[command(after_help = HELP, group(ArgGroup::new("source").args(["from", "csv"]).required(true)))]
 pub struct Replay {
     /// Replay the conversations that started at or after this date or time (UTC unless it has an offset)
-    #[arg(long, value_name = "TIME", requires = "to", value_parser = start)]
+    #[arg(long, value_name = "TIME", requires = "to", value_parser = parse_start)]
     from: Option<Time>,
     /// The end of the period, at most 31 days later; a date includes that day
-    #[arg(long, value_name = "TIME", conflicts_with = "csv", value_parser = end)]
+    #[arg(long, value_name = "TIME", conflicts_with = "csv", value_parser = parse_end)]
     to: Option<Time>,
     /// Contact center files to simulate [default with --from: the active configuration]
     #[arg(long, value_name = "FILE")]
@@ -73,17 +73,17 @@ pub struct Replay {
     node: Remote,
 }
 
-const TIME_FORMAT: &str = "expected a date or time such as 2026-03-02 or 2026-03-02T08:00+01:00";
+const TIME_FORMAT_ERROR: &str = "expected a date or time such as 2026-03-02 or 2026-03-02T08:00+01:00";
 
-pub(super) fn start(text: &str) -> Result<Time, &'static str> {
-    time::parse(text).ok_or(TIME_FORMAT)
+pub(super) fn parse_start(text: &str) -> Result<Time, &'static str> {
+    time::parse(text).ok_or(TIME_FORMAT_ERROR)
 }
 
-pub(super) fn end(text: &str) -> Result<Time, &'static str> {
-    time::parse_end(text).ok_or(TIME_FORMAT)
+pub(super) fn parse_end(text: &str) -> Result<Time, &'static str> {
+    time::parse_end(text).ok_or(TIME_FORMAT_ERROR)
 }
 
-const RECORDED: &str = "\
+const RECORDED_ASSUMPTIONS: &str = "\
 Assumptions:
   - Agents sign in, become ready and take external work as recorded, and accept every offer at once.
   - Agents have the capacity, queues and skills of the configuration; one who is not in it, the recorded ones.
@@ -93,7 +93,7 @@ Assumptions:
   - Weights and tiers come from the service and the queue. Skills and overflow of a flow step are ignored.
   - Consults, warm transfers, resumed chats and chats from before the period take no capacity.";
 
-const FROM_FILE: &str = "\
+const FILE_ASSUMPTIONS: &str = "\
 Assumptions:
   - All agents are ready throughout, and accept every offer at once.
   - Handle times include wrap-up. A customer without one takes the median of their queue.
@@ -120,9 +120,9 @@ pub fn run(Routing::Replay(options): &Routing) -> anyhow::Result<Exit> {
     let outcomes = simulation::run(&center, &waits, &simulated, &|| bar.inc(1));
     drop(bar);
     let (recorded, origin, assumptions) = if options.csv.is_some() {
-        (&[][..], spreadsheet::TIME_ORIGIN_MS, FROM_FILE)
+        (&[][..], spreadsheet::TIME_ORIGIN_MS, FILE_ASSUMPTIONS)
     } else {
-        (&rosters[..], 0, RECORDED)
+        (&rosters[..], 0, RECORDED_ASSUMPTIONS)
     };
     let arrivals = || waits.iter().map(|wait| wait.arrives);
     let last_end = waits
@@ -139,10 +139,10 @@ pub fn run(Routing::Replay(options): &Routing) -> anyhow::Result<Exit> {
         period,
     };
     if let Some(file) = &options.customers {
-        let cannot = || format!("cannot write {}", file.display());
+        let context = || format!("cannot write {}", file.display());
         report
-            .write_customers(std::fs::File::create(file).with_context(cannot)?, origin)
-            .with_context(cannot)?;
+            .write_customers(std::fs::File::create(file).with_context(context)?, origin)
+            .with_context(context)?;
     }
     println!("Customers: {}. Agents: {}.\n\n{}", waits.len(), simulated.len(), report.table());
     if let ((same, known @ 1..), Some(_)) = (report.matching_outcomes(), &options.csv) {
@@ -272,7 +272,7 @@ async fn active_center(node: &NodeClient) -> anyhow::Result<Center> {
 }
 
 /// A progress bar on a terminal's stderr, which disappears when it is dropped.
-pub(crate) fn progress_bar(total: Option<usize>, what: &'static str) -> ProgressBar {
+pub(crate) fn progress_bar(total: Option<usize>, noun: &'static str) -> ProgressBar {
     let (bar, template) = match total {
         Some(total) => (ProgressBar::new(total as u64), "{bar:30} {pos}/{len} {msg}"),
         None => (ProgressBar::new_spinner(), "{spinner} {pos} {msg}"),
@@ -280,5 +280,5 @@ pub(crate) fn progress_bar(total: Option<usize>, what: &'static str) -> Progress
     if let Ok(style) = ProgressStyle::with_template(template) {
         bar.set_style(style);
     }
-    bar.with_message(what).with_finish(ProgressFinish::AndClear)
+    bar.with_message(noun).with_finish(ProgressFinish::AndClear)
 }

@@ -13,7 +13,7 @@ use serde_json::json;
 
 use super::admin::retry::{is_temporary, with_retries};
 use super::remote::{CONFIG_PATH, NodeClient, block_on};
-use super::routing::{end, start};
+use super::routing::{parse_end, parse_start};
 use super::{Remote, UsageError};
 use crate::exit::Exit;
 
@@ -39,10 +39,10 @@ The test changes nothing and prints no text of a conversation. It requires the r
 records it. Only tags and userdata carry over from one rule to the next.")]
 pub struct Backtest {
     /// Test the conversations that started at or after this date or time (UTC unless it has an offset)
-    #[arg(long, value_name = "TIME", value_parser = start)]
+    #[arg(long, value_name = "TIME", value_parser = parse_start)]
     from: Time,
     /// The end of the period; a date includes that day
-    #[arg(long, value_name = "TIME", value_parser = end)]
+    #[arg(long, value_name = "TIME", value_parser = parse_end)]
     to: Time,
     /// Contact center files with the rules [default: the active configuration]
     #[arg(long, value_name = "FILE")]
@@ -56,11 +56,11 @@ struct Page {
     conversations: u64,
     progress: f64,
     cursor: Option<String>,
-    rules: Vec<Count>,
+    rules: Vec<RuleCounts>,
 }
 
 #[derive(Default, Deserialize)]
-struct Count {
+struct RuleCounts {
     matched: u64,
     answered: u64,
     examples: Vec<String>,
@@ -100,7 +100,7 @@ async fn sum_pages(node: &NodeClient, options: &Backtest, text: &str) -> anyhow:
         let body = json!({ "center": text, "from": from, "to": to, "cursor": total.cursor });
         let page: Page = with_retries(is_temporary, || node.post("/v1/admin/rules/backtest", &body)).await?;
         total.conversations += page.conversations;
-        total.rules.resize_with(page.rules.len(), Count::default);
+        total.rules.resize_with(page.rules.len(), RuleCounts::default);
         for (sum, count) in total.rules.iter_mut().zip(page.rules) {
             sum.matched += count.matched;
             sum.answered += count.answered;

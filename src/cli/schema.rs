@@ -35,7 +35,7 @@ pub use holdfast_cassandra::schema::Replication;
 #[derive(Debug, Subcommand)]
 pub enum Schema {
     /// Apply all missing schema steps, creating the keyspace if necessary.
-    #[command(after_help = APPLY)]
+    #[command(after_help = APPLY_HELP)]
     Apply {
         /// Replication for a new keyspace, for example dc1:3. An existing keyspace is never altered
         #[arg(long, value_name = "DATACENTRE:N,...")]
@@ -45,7 +45,7 @@ pub enum Schema {
         at: KeyspaceOptions,
     },
     /// Create the role, the keyspace and its tables on the new Cassandra servers of `init --cluster`.
-    #[command(after_help = SETUP)]
+    #[command(after_help = SETUP_HELP)]
     Setup {
         /// The statements to run as Cassandra's default superuser, one per line
         #[arg(value_name = "FILE", default_value = "/etc/holdfast-cassandra/setup.cql")]
@@ -59,7 +59,7 @@ pub enum Schema {
     /// Check that the schema supports this release. If the check fails, prints what to do and exits with 1.
     Check(KeyspaceOptions),
     /// Record a change of the keyspace's replication.
-    #[command(after_help = ACCEPT)]
+    #[command(after_help = ACCEPT_HELP)]
     Accept {
         /// The keyspace's current replication, for example dc1:5
         #[arg(long, value_name = "DATACENTRE:N,...")]
@@ -70,7 +70,7 @@ pub enum Schema {
     },
 }
 
-const APPLY: &str = "\
+const APPLY_HELP: &str = "\
 Safe to interrupt and rerun: each completed statement is recorded, and the next run skips the recorded
 statements. Only one run proceeds at a time; other runs wait. Nodes of the previous release also work with the
 new schema. Apply the schema first, then upgrade the nodes. Fails if Cassandra can lose acknowledged writes.
@@ -79,10 +79,10 @@ Examples:
   holdfast schema apply --replication \"dc1:3\"    # First installation
   holdfast schema apply                          # Upgrade";
 
-const SETUP: &str = "\
+const SETUP_HELP: &str = "\
 Waits until all servers are up. Safe to interrupt and rerun. See docs/runbook/three-machines.md";
 
-const ACCEPT: &str = "\
+const ACCEPT_HELP: &str = "\
 Use this command after changing the replication factor or the datacenter. First stop all nodes, alter the
 keyspace and complete a full repair on every server. Without the repair, reads can miss acknowledged messages.
 See docs/runbook/cassandra.md#replication";
@@ -186,8 +186,8 @@ async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::
     let applied = runner.run(&mut |progress| eprintln!("{}", format_progress(&progress))).await?;
     let state = StepsTable::for_keyspace(&session, &settings.store.cassandra.keyspace).read().await?;
     println!("{}; statements applied: {applied}", status_of(&state.progress, STEPS));
-    if let Some(why) = pending_upgrade(&settings).await {
-        bail!("the schema is complete, but {why}");
+    if let Some(reason) = pending_upgrade(&settings).await {
+        bail!("the schema is complete, but {reason}");
     }
     Ok(Exit::Success)
 }
@@ -198,8 +198,8 @@ fn format_progress(progress: &Progress) -> String {
         Progress::WaitingForLease { owner, expires_in_secs: seconds } => {
             format!("waiting for another schema run ({owner}); its lease expires within {seconds} s")
         }
-        Progress::StatementApplied { step: (number, name), position: (place, of), statement } => {
-            format!("step {number} {name}, {place} of {of}: {statement}")
+        Progress::StatementApplied { step: (number, name), position: (position, total), statement } => {
+            format!("step {number} {name}, {position} of {total}: {statement}")
         }
     }
 }
@@ -283,23 +283,23 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
 }
 
 /// Records in the store that a cluster generation is abandoned, so that the nodes may bootstrap a new
-/// cluster. Each bootstrap starts a new generation. `lost` is the number of the generation to abandon.
-pub(super) async fn abandon_generation(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
+/// cluster. Each bootstrap starts a new generation. `lost_generation` is the number of the generation to abandon.
+pub(super) async fn abandon_generation(settings: Settings, lost_generation: u32) -> anyhow::Result<Exit> {
     // If Cassandra is unreachable, `store` waits forever. `session` returns an error instead, so call
     // `session` first.
     session(&settings).await?;
     let store = open_store(&settings).await?.rows;
-    let Some(row) = generation::abandon(store.as_ref(), lost).await? else {
+    let Some(row) = generation::abandon(store.as_ref(), lost_generation).await? else {
         bail!("no cluster has been bootstrapped here yet; the nodes do that automatically");
     };
-    if row.generation <= lost || !row.is_fencing_pending() {
+    if row.generation <= lost_generation || !row.is_fencing_pending() {
         bail!(
-            "generation {lost} is not the latest bootstrapped generation, which is {}: nothing was changed",
+            "generation {lost_generation} is not the latest bootstrapped generation, which is {}: nothing was changed",
             row.fenced_below
         );
     }
     println!(
-        "generation {lost} is abandoned: a node with cluster.found = \"once\" bootstraps the next one \
+        "generation {lost_generation} is abandoned: a node with cluster.found = \"once\" bootstraps the next one \
          within 30 seconds"
     );
     Ok(Exit::Success)

@@ -17,7 +17,7 @@ use super::UsageError;
 const SUPERUSER: &str = "cassandra";
 /// Together they outlast the first start of Cassandra on a slow machine.
 const CONNECT_ATTEMPTS_MAX: u32 = 60;
-const PAUSE: Duration = Duration::from_secs(5);
+const RETRY_DELAY: Duration = Duration::from_secs(5);
 
 /// Runs the statements of `file`, unless the default password is gone and the node's own role works.
 pub(super) async fn run(options: &Options, file: &Path) -> anyhow::Result<()> {
@@ -40,7 +40,7 @@ pub(super) async fn run(options: &Options, file: &Path) -> anyhow::Result<()> {
 async fn wait_for_superuser(options: &Options) -> anyhow::Result<Option<Session>> {
     let credentials = Some(Credentials { user: SUPERUSER.to_owned(), password: SUPERUSER.into() });
     let superuser = Options { credentials, ..options.clone() };
-    let mut last = String::new();
+    let mut last_error = String::new();
     for _ in 0..CONNECT_ATTEMPTS_MAX {
         let error = match connect::maintenance_session(&superuser).await {
             Ok(session) => match read_all_replicas(&session).await {
@@ -55,13 +55,13 @@ async fn wait_for_superuser(options: &Options) -> anyhow::Result<Option<Session>
             }
             Err(error) => return Err(error.into()),
         };
-        if last.is_empty() {
+        if last_error.is_empty() {
             eprintln!("waiting up to five minutes for all Cassandra servers");
         }
-        last = error;
-        SystemRuntime::start().sleep(PAUSE).await;
+        last_error = error;
+        SystemRuntime::start().sleep(RETRY_DELAY).await;
     }
-    anyhow::bail!("{last}; run `journalctl -u cassandra` on each machine")
+    anyhow::bail!("{last_error}; run `journalctl -u cassandra` on each machine")
 }
 
 /// A server that joined after the setup would lack the roles.

@@ -20,9 +20,9 @@ pub fn serve(
     let has_samples = options.sample.sample_data || options.sample.sample_inbox;
     let is_demo = options.demo || has_samples;
     if settings.node.role == Role::Edge && (is_demo || !options.center.is_empty()) {
-        let why =
+        let reason =
             "--demo and --center are not allowed on an edge, which receives its configuration from the nodes";
-        return Err(UsageError(why.to_owned()).into());
+        return Err(UsageError(reason.to_owned()).into());
     }
     let initial = if has_samples {
         InitialData::Sample(options.sample.clone())
@@ -48,7 +48,7 @@ pub fn serve(
     for unknown in unknown_variables(&sources.environment) {
         tracing::warn!(error = %unknown.finding, "unknown environment variable");
     }
-    let runtime = runtime(&settings)?;
+    let runtime = build_runtime(&settings)?;
     // There may be millions of uploads, so the node does not wait.
     let directories = settings.clone();
     runtime.spawn_blocking(move || file_modes::restrict_existing_files(&directories));
@@ -72,7 +72,7 @@ pub fn serve(
     }
 }
 
-fn runtime(settings: &Settings) -> std::io::Result<tokio::runtime::Runtime> {
+fn build_runtime(settings: &Settings) -> std::io::Result<tokio::runtime::Runtime> {
     let mut builder = tokio::runtime::Builder::new_multi_thread();
     if settings.node.threads > 0 {
         builder.worker_threads(settings.node.threads);

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use holdfast_encryption::keys::{Key, KeyRow, ROW_KEY};
 use holdfast_encryption::rows::{ENCRYPTED_MARKER, EncryptedRows, RowCipher};
 use holdfast_runtime::{Backoff, Runtime};
-use holdfast_store::cluster_rows::{self, Cluster};
+use holdfast_store::cluster_rows::{self, ClusterRow};
 use holdfast_store::rows::{Page, ReadError, Rows, Slice, SwapOutcome, Table};
 
 pub(super) use self::source::{KeySource, read_key_file};
@@ -34,7 +34,7 @@ pub(super) enum KeyError {
     Vault(String),
 }
 
-const NOT_ENCRYPTED: &str = "an encryption key is set, but this store is not encrypted; start it \
+const NOT_ENCRYPTED_ERROR: &str = "an encryption key is set, but this store is not encrypted; start it \
      without the key, or make an encrypted copy with `holdfast store copy`";
 
 /// The start of the cluster row while `store copy` fills the store. To the checks that run before the store
@@ -120,14 +120,14 @@ pub(super) async fn open_or_create(
 pub(super) async fn open(settings: &Encryption, store: Arc<dyn Rows>) -> Result<OpenStore, KeyError> {
     // The key row is written before the cluster row, so read the cluster row first.
     let cluster = cluster_row(&*store).await?;
-    let is_plain = cluster.as_ref().is_some_and(|row| Cluster::read(row).is_ok());
-    let mut key_row = if is_plain { None } else { value(store.read(slice(ROW_KEY)).await)? };
+    let is_plain = cluster.as_ref().is_some_and(|row| ClusterRow::read(row).is_ok());
+    let mut key_row = if is_plain { None } else { row_value(store.read(row_slice(ROW_KEY)).await)? };
     if key_row.is_none() && !is_plain && settings.is_enabled() {
         // If the replication was changed without a repair, a quorum read can miss the key row. The node would
         // then overwrite the store's only data key with a new one, so read all replicas.
         let explain =
             |error: ReadError| ReadError(format!("every replica must confirm that none exist: {}", error.0));
-        key_row = value(store.read_all_replicas(slice(ROW_KEY)).await.map_err(explain))?;
+        key_row = row_value(store.read_all_replicas(row_slice(ROW_KEY)).await.map_err(explain))?;
     }
     let keys = unlock(settings, cluster, key_row).await?;
     Ok(OpenStore { rows: EncryptedRows::wrap(store, keys.as_ref().map(StoreKeys::cipher)), keys })
@@ -138,7 +138,7 @@ pub(super) async fn open_unfinished(
     settings: &Encryption,
     store: Arc<dyn Rows>,
 ) -> Result<OpenStore, KeyError> {
-    let keys = unlock(settings, None, value(store.read(slice(ROW_KEY)).await)?).await?;
+    let keys = unlock(settings, None, row_value(store.read(row_slice(ROW_KEY)).await)?).await?;
     if keys.is_none() && settings.is_enabled() {
         return Err(KeyError::SettingsMismatch(
             "this copy began without encryption; use an empty target".into(),
@@ -148,7 +148,7 @@ pub(super) async fn open_unfinished(
 }
 
 pub(super) async fn cluster_row(store: &dyn Rows) -> Result<Option<Bytes>, KeyError> {
-    value(store.read(slice(cluster_rows::ROW_KEY)).await)
+    row_value(store.read(row_slice(cluster_rows::ROW_KEY)).await)
 }
 
 /// Checks the settings against the stored values of the cluster row and the key row.
@@ -161,8 +161,8 @@ pub(super) async fn unlock(
     let stored = match (&cluster, key_row) {
         (Some(row), _) if row.starts_with(UNFINISHED_COPY_MARKER) => return Err(KeyError::UnfinishedCopy),
         (Some(row), _) if source.is_none() && row.first() != Some(&ENCRYPTED_MARKER) => return Ok(None),
-        (Some(row), _) if Cluster::read(row).is_ok() => {
-            return Err(KeyError::SettingsMismatch(NOT_ENCRYPTED.into()));
+        (Some(row), _) if ClusterRow::read(row).is_ok() => {
+            return Err(KeyError::SettingsMismatch(NOT_ENCRYPTED_ERROR.into()));
         }
         (_, Some(stored)) => stored,
         (Some(_), None) => return Err(KeyError::Damaged("its key row is missing".into())),
@@ -203,7 +203,7 @@ pub(super) async fn replace_key_row(
     swap.map_err(|error| KeyError::Store(error.to_string()))
 }
 
-fn slice(key: (&'static [u8], &'static [u8])) -> Slice {
+fn row_slice(key: (&'static [u8], &'static [u8])) -> Slice {
     let partition = Bytes::from_static(key.0);
     let from = Bytes::from_static(key.1);
     Slice {
@@ -217,6 +217,6 @@ fn slice(key: (&'static [u8], &'static [u8])) -> Slice {
     }
 }
 
-fn value(page: Result<Page, ReadError>) -> Result<Option<Bytes>, KeyError> {
+fn row_value(page: Result<Page, ReadError>) -> Result<Option<Bytes>, KeyError> {
     Ok(page.map_err(|error| KeyError::Store(error.0))?.rows.pop().map(|row| row.value))
 }

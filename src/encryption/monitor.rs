@@ -9,7 +9,7 @@ use holdfast_encryption::keys::ROW_KEY;
 use holdfast_runtime::{Runtime, oneshot};
 use holdfast_store::rows::Rows;
 
-use super::{slice, unlock, value};
+use super::{row_slice, row_value, unlock};
 use crate::settings::Encryption;
 
 /// A check that takes longer counts as failed until it ends. Reading a file on a network volume can hang.
@@ -25,9 +25,9 @@ pub(super) async fn run(
     let mut failure = None;
     loop {
         runtime.sleep(settings.check_interval()).await;
-        let Some(read) = store.upgrade().map(|store| store.read(slice(ROW_KEY))) else { return };
+        let Some(read) = store.upgrade().map(|store| store.read(row_slice(ROW_KEY))) else { return };
         // A command may have changed the keys. During an outage of the store, the last known row is used.
-        if let Ok(Some(current)) = value(read.await) {
+        if let Ok(Some(current)) = row_value(read.await) {
             key_row = current;
         }
         let (done, checked) = oneshot::channel();

@@ -16,7 +16,7 @@ use super::source::read_secret;
 use crate::settings::Vault;
 
 const TIMEOUT: Duration = Duration::from_secs(10);
-const RESPONSE_BYTES: usize = 16 * 1024;
+const RESPONSE_BYTES_MAX: usize = 16 * 1024;
 
 pub(crate) struct TransitKey {
     pub vault: Vault,
@@ -67,8 +67,8 @@ impl TransitKey {
 
     pub(super) async fn unwrap_key(&self, wrapped: &[u8]) -> Result<Key, KeyError> {
         let body = json!({"ciphertext": String::from_utf8_lossy(wrapped)});
-        let plain = self.call("decrypt", body).await?;
-        Key::from_base64(plain.expose_secret())
+        let plaintext = self.call("decrypt", body).await?;
+        Key::from_base64(plaintext.expose_secret())
             .ok_or_else(|| KeyError::Vault("it returned no data key".into()))
     }
 
@@ -137,7 +137,7 @@ impl TransitKey {
         let mut response = request.send().await.map_err(failed)?;
         let mut bytes = Zeroizing::new(Vec::<u8>::new());
         while let Some(piece) = response.chunk().await.map_err(failed)? {
-            if bytes.len() + piece.len() > RESPONSE_BYTES {
+            if bytes.len() + piece.len() > RESPONSE_BYTES_MAX {
                 break;
             }
             bytes.extend_from_slice(&piece);

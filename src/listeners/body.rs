@@ -31,7 +31,7 @@ pub(super) fn with_body_timeouts(request: Request<Incoming>, runtime: &Arc<dyn R
     request.map(|incoming| {
         let state = State::Open(incoming);
         let runtime = Arc::clone(runtime);
-        Body::new(Timed { state, runtime, is_sending, credit_ms: UPLOAD_LAG_MAX_MS, current_wait: None })
+        Body::new(TimedBody { state, runtime, is_sending, credit_ms: UPLOAD_LAG_MAX_MS, current_wait: None })
     })
 }
 
@@ -41,7 +41,7 @@ enum State {
     Failed(io::ErrorKind),
 }
 
-struct Timed {
+struct TimedBody {
     state: State,
     runtime: Arc<dyn Runtime>,
     /// False while the client waits for `100 Continue`.
@@ -53,26 +53,26 @@ struct Timed {
     current_wait: Option<(u64, BoxFuture<()>)>,
 }
 
-impl Timed {
+impl TimedBody {
     fn now_ms(&self) -> u64 {
         self.runtime.monotonic_nanos() / 1_000_000
     }
 
     fn poll_timeout(&mut self, context: &mut Context<'_>) -> Poll<()> {
         let now = self.now_ms();
-        let patience = Duration::from_millis(self.credit_ms.min(UPLOAD_IDLE_TIMEOUT_MS));
-        let (_, timer) = self.current_wait.get_or_insert_with(|| (now, self.runtime.sleep(patience)));
+        let timeout = Duration::from_millis(self.credit_ms.min(UPLOAD_IDLE_TIMEOUT_MS));
+        let (_, timer) = self.current_wait.get_or_insert_with(|| (now, self.runtime.sleep(timeout)));
         timer.as_mut().poll(context)
     }
 
-    fn received(&mut self, bytes: usize) {
+    fn on_received(&mut self, bytes: usize) {
         let waited = self.current_wait.take().map_or(0, |(since, _)| self.now_ms().saturating_sub(since));
         self.credit_ms = UPLOAD_LAG_MAX_MS
             .min(self.credit_ms.saturating_sub(waited) + bytes as u64 / UPLOAD_BYTES_PER_MS_MIN);
     }
 }
 
-impl HttpBody for Timed {
+impl HttpBody for TimedBody {
     type Data = Bytes;
     type Error = io::Error;
 
@@ -87,7 +87,7 @@ impl HttpBody for Timed {
             };
             this.state = match Pin::new(incoming).poll_frame(context) {
                 Poll::Ready(Some(Ok(frame))) => {
-                    this.received(frame.data_ref().map_or(0, Bytes::len));
+                    this.on_received(frame.data_ref().map_or(0, Bytes::len));
                     return Poll::Ready(Some(Ok(frame)));
                 }
                 Poll::Ready(Some(Err(_))) => State::Failed(io::ErrorKind::UnexpectedEof),
@@ -109,7 +109,7 @@ impl HttpBody for Timed {
     }
 }
 
-impl Drop for Timed {
+impl Drop for TimedBody {
     fn drop(&mut self) {
         let State::Open(incoming) = std::mem::replace(&mut self.state, State::Complete) else { return };
         if self.is_sending && !incoming.is_end_stream() {

@@ -38,17 +38,17 @@ pub(crate) const REQUEST_ID_HEADER: HeaderName = HeaderName::from_static("x-requ
 pub struct ConnectionSlot {
     /// The listener's name; `None` for a connection that is being rejected. The gauge omits such connections.
     listener_name: Option<&'static str>,
-    slot: OwnedSemaphorePermit,
+    permit: OwnedSemaphorePermit,
 }
 
 impl ConnectionSlot {
-    pub(super) fn new(name: &'static str, slot: OwnedSemaphorePermit) -> Self {
+    pub(super) fn new(name: &'static str, permit: OwnedSemaphorePermit) -> Self {
         holdfast_metrics::listeners().open_connections.with_label_values(&[name]).inc();
-        Self { listener_name: Some(name), slot }
+        Self { listener_name: Some(name), permit }
     }
 
-    pub(super) const fn rejected(slot: OwnedSemaphorePermit) -> Self {
-        Self { listener_name: None, slot }
+    pub(super) const fn rejected(permit: OwnedSemaphorePermit) -> Self {
+        Self { listener_name: None, permit }
     }
 }
 
@@ -64,8 +64,8 @@ impl Drop for ConnectionSlot {
 #[derive(Debug)]
 pub struct ConnectionStream {
     stream: Stream,
-    pace: Arc<ConnectionTimer>,
-    counted: ConnectionSlot,
+    timer: Arc<ConnectionTimer>,
+    slot: ConnectionSlot,
 }
 
 #[derive(Debug)]
@@ -80,11 +80,11 @@ pub(super) struct Connection {
     pub stream: TcpStream,
     pub peer: SocketAddr,
     pub tls: Option<TlsAcceptor>,
-    pub counted: ConnectionSlot,
+    pub slot: ConnectionSlot,
     /// If the listener has fewer free slots than this number, the connection's idle timeout drops from
-    /// `KEEP_ALIVE_MS` to `REQUEST_HEAD_MS`.
+    /// `KEEP_ALIVE_MS` to `REQUEST_HEAD_TIMEOUT_MS`.
     pub min_free_slots: usize,
-    pub closing: ShutdownTokens,
+    pub shutdown: ShutdownTokens,
 }
 
 pub(super) fn over_limit_response() -> String {
@@ -101,7 +101,7 @@ impl Connection {
     /// Serves the connection until it is closed.
     pub async fn run(self, app: ConnectionHandler, runtime: Arc<dyn Runtime>) {
         let Self { name, peer, min_free_slots, .. } = self;
-        let closing = self.closing.clone();
+        let shutdown = self.shutdown.clone();
         if matches!(app, ConnectionHandler::Http(_)) {
             response::limit_unsent(&self.stream);
         }
@@ -116,19 +116,19 @@ impl Connection {
                     peer,
                     router,
                     runtime,
-                    pace: Arc::clone(&io.pace),
-                    closing,
+                    timer: Arc::clone(&io.timer),
+                    shutdown,
                 });
                 let account = Account::default();
                 tokio::select! {
-                    () = account.clone().scope(http(io, requests, min_free_slots)) => {}
+                    () = account.clone().scope(serve_http(io, requests, min_free_slots)) => {}
                     () = account.evicted() => {}
                 }
             }
-            ConnectionHandler::Raw(answer) => {
+            ConnectionHandler::Raw(handler) => {
                 tokio::select! {
-                    () = answer(io, peer) => {}
-                    () = closing.graceful.cancelled() => {}
+                    () = handler(io, peer) => {}
+                    () = shutdown.graceful.cancelled() => {}
                 }
             }
         }
@@ -158,20 +158,16 @@ impl Connection {
         let stream = match self.tls {
             None => Stream::Plain(self.stream),
             Some(acceptor) => {
-                let timeout = runtime.sleep(Duration::from_millis(limits::TLS_HANDSHAKE_MS));
+                let timeout = runtime.sleep(Duration::from_millis(limits::TLS_HANDSHAKE_TIMEOUT_MS));
                 let done = tokio::select! {
                     done = acceptor.accept(self.stream) => done.ok(),
                     () = timeout => None,
-                    () = self.closing.graceful.cancelled() => None,
+                    () = self.shutdown.graceful.cancelled() => None,
                 };
                 Stream::Tls(Box::new(done?))
             }
         };
-        Some(ConnectionStream {
-            stream,
-            pace: ConnectionTimer::begin(Arc::clone(runtime)),
-            counted: self.counted,
-        })
+        Some(ConnectionStream { stream, timer: ConnectionTimer::begin(Arc::clone(runtime)), slot: self.slot })
     }
 }
 
@@ -181,15 +177,15 @@ struct RequestContext {
     peer: SocketAddr,
     router: Router,
     runtime: Arc<dyn Runtime>,
-    pace: Arc<ConnectionTimer>,
-    closing: ShutdownTokens,
+    timer: Arc<ConnectionTimer>,
+    shutdown: ShutdownTokens,
 }
 
 impl RequestContext {
     /// Serves a request inside a tracing span that carries the request id, so that a search for the id finds
     /// every log line of the request.
     async fn serve(self: Arc<Self>, mut request: hyper::Request<Incoming>) -> Result<Response, Infallible> {
-        self.pace.on_request_head();
+        self.timer.on_request_head();
         let id = self.request_id(&request);
         let span = tracing::info_span!(
             "request",
@@ -201,36 +197,36 @@ impl RequestContext {
         request.headers_mut().insert(REQUEST_ID_HEADER, id);
         request.extensions_mut().insert(ConnectInfo(self.peer));
         let request = body::with_body_timeouts(request, &self.runtime);
-        let mut answered = self.router.clone().oneshot(request).instrument(span.clone()).await;
-        if let Ok(response) = &mut answered {
-            self.pace.on_response_start(response.status() == StatusCode::SWITCHING_PROTOCOLS);
+        let mut result = self.router.clone().oneshot(request).instrument(span.clone()).await;
+        if let Ok(response) = &mut result {
+            self.timer.on_response_start(response.status() == StatusCode::SWITCHING_PROTOCOLS);
             span.record("status", response.status().as_u16());
-            if self.closing.graceful.is_cancelled() && response.status() != StatusCode::SWITCHING_PROTOCOLS {
+            if self.shutdown.graceful.is_cancelled() && response.status() != StatusCode::SWITCHING_PROTOCOLS {
                 // This connection is about to close, so make the client send its next request on a new
                 // connection.
                 response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
             }
         }
-        answered.map(response::with_metered_body)
+        result.map(response::with_metered_body)
     }
 
     /// Returns the request id that the client sent. Generates a random id if the client sent no valid id.
     fn request_id(&self, request: &hyper::Request<Incoming>) -> HeaderValue {
-        let plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
+        let is_allowed = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
         let fits =
-            |value: &&HeaderValue| (1..=64).contains(&value.len()) && value.as_bytes().iter().all(plain);
+            |value: &&HeaderValue| (1..=64).contains(&value.len()) && value.as_bytes().iter().all(is_allowed);
         let fresh = || HeaderValue::from_str(&format!("{:032x}", self.runtime.random()));
         let given = request.headers().get(REQUEST_ID_HEADER).filter(fits).cloned();
         given.or_else(|| fresh().ok()).unwrap_or(HeaderValue::from_static("none"))
     }
 }
 
-async fn http(io: ConnectionStream, requests: Arc<RequestContext>, min_free_slots: usize) {
-    let closing = requests.closing.clone();
+async fn serve_http(io: ConnectionStream, requests: Arc<RequestContext>, min_free_slots: usize) {
+    let shutdown = requests.shutdown.clone();
     let runtime = Arc::clone(&requests.runtime);
-    let pace = Arc::clone(&io.pace);
-    let slots = Arc::clone(io.counted.slot.semaphore());
-    let exceeded = pace.wait_for_timeout(|| slots.available_permits() < min_free_slots);
+    let timer = Arc::clone(&io.timer);
+    let slots = Arc::clone(io.slot.permit.semaphore());
+    let exceeded = timer.wait_for_timeout(|| slots.available_permits() < min_free_slots);
     // Box the future, so that an idle connection does not hold the memory of a response future.
     let service = hyper::service::service_fn(move |request| Box::pin(Arc::clone(&requests).serve(request)));
     let connection = http1::Builder::new()
@@ -245,18 +241,18 @@ async fn http(io: ConnectionStream, requests: Arc<RequestContext>, min_free_slot
     let ended = tokio::select! {
         ended = connection.as_mut() => ended,
         () = exceeded => Ok(()),
-        () = closing.graceful.cancelled() => {
+        () = shutdown.graceful.cancelled() => {
             let grace_period = runtime.sleep(Duration::from_millis(limits::GOODBYE_GRACE_MS));
             tokio::select! {
                 ended = connection.as_mut() => ended,
-                () = closing.forced.cancelled() => Ok(()),
+                () = shutdown.forced.cancelled() => Ok(()),
                 // A request may be in transit on a connection that looks idle, so shut down only after a
                 // grace period.
                 () = grace_period => {
                     connection.as_mut().graceful_shutdown();
                     tokio::select! {
                         ended = connection.as_mut() => ended,
-                        () = closing.forced.cancelled() => Ok(()),
+                        () = shutdown.forced.cancelled() => Ok(()),
                     }
                 }
             }
@@ -276,25 +272,25 @@ impl AsyncRead for ConnectionStream {
             Stream::Tls(stream) => Pin::new(stream).poll_read(cx, buf),
         };
         if buf.filled().len() > before {
-            io.pace.on_read();
+            io.timer.on_read();
         }
         done
     }
 }
 
-fn note_progress(written: usize) -> usize {
+fn record_progress(written: usize) -> usize {
     unread::record_progress();
     written
 }
 
 impl AsyncWrite for ConnectionStream {
     fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
-        self.pace.on_write();
+        self.timer.on_write();
         let written = match &mut self.get_mut().stream {
             Stream::Plain(stream) => Pin::new(stream).poll_write(cx, buf),
             Stream::Tls(stream) => Pin::new(stream).poll_write(cx, buf),
         };
-        written.map_ok(note_progress)
+        written.map_ok(record_progress)
     }
 
     fn poll_flush(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -316,12 +312,12 @@ impl AsyncWrite for ConnectionStream {
         cx: &mut Context<'_>,
         bufs: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
-        self.pace.on_write();
+        self.timer.on_write();
         let written = match &mut self.get_mut().stream {
             Stream::Plain(stream) => Pin::new(stream).poll_write_vectored(cx, bufs),
             Stream::Tls(stream) => Pin::new(stream).poll_write_vectored(cx, bufs),
         };
-        written.map_ok(note_progress)
+        written.map_ok(record_progress)
     }
 
     fn is_write_vectored(&self) -> bool {

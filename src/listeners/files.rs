@@ -23,16 +23,16 @@ pub(crate) struct OpenFileLimit {
 impl OpenFileLimit {
     /// Reads the system's hard limit on open files, without changing any limit.
     pub(crate) fn from_system(settings: &Settings) -> Self {
-        Self { max_open: getrlimit(Resource::Nofile).maximum, needed: needed(settings) }
+        Self { max_open: getrlimit(Resource::Nofile).maximum, needed: needed_descriptors(settings) }
     }
 
     /// Raises this process's open-file limit to what the settings need, or as far as the system allows.
     /// Lowers the connection limits in `settings` if the resulting limit is too low.
     pub(crate) fn raise(settings: &mut Settings) -> Self {
         let mut limit = getrlimit(Resource::Nofile);
-        let needed = needed(settings);
+        let needed = needed_descriptors(settings);
         if limit.current.is_some_and(|current| current < needed) {
-            limit.current = Some(limit.maximum.map_or(needed, |most| most.min(needed)));
+            limit.current = Some(limit.maximum.map_or(needed, |max| max.min(needed)));
             // The effective limit is read back below, so a failure needs no handling.
             let _ = setrlimit(Resource::Nofile, limit);
         }
@@ -65,7 +65,7 @@ impl OpenFileLimit {
     }
 }
 
-fn needed(settings: &Settings) -> u64 {
+fn needed_descriptors(settings: &Settings) -> u64 {
     let listen = &settings.listen;
     let staff = if settings.node.role == Role::Node { listen.staff.connections } else { 0 };
     let clients = [listen.public.connections, staff, listen.ops.connections];
@@ -93,7 +93,7 @@ mod tests {
     #[test]
     fn a_low_open_file_limit_scales_the_connection_limits_down() {
         let mut settings = Settings::default();
-        let few = OpenFileLimit { max_open: Some(1_024), needed: needed(&settings) };
+        let few = OpenFileLimit { max_open: Some(1_024), needed: needed_descriptors(&settings) };
         few.scale_connection_limits(&mut settings);
         let listen = &settings.listen;
         let [public, staff, ops] =
@@ -110,8 +110,8 @@ mod tests {
     #[test]
     fn a_sufficient_open_file_limit_changes_nothing() {
         let mut settings = Settings::default();
-        for max_open in [None, Some(needed(&settings))] {
-            let files = OpenFileLimit { max_open, needed: needed(&settings) };
+        for max_open in [None, Some(needed_descriptors(&settings))] {
+            let files = OpenFileLimit { max_open, needed: needed_descriptors(&settings) };
             files.scale_connection_limits(&mut settings);
             assert!(files.is_sufficient());
             assert_eq!(settings.listen.public.connections, 20_000);

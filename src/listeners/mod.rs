@@ -73,9 +73,9 @@ pub struct Listener {
     socket: TcpListener,
     address: SocketAddr,
     tls: Option<Arc<Tls>>,
-    limit: u32,
+    max_connections: u32,
     slots: Arc<Semaphore>,
-    /// Limits how many connections beyond `limit` may stay open while the listener sends them an error.
+    /// Limits how many connections beyond `max_connections` may stay open while the listener sends them an error.
     rejection_slots: Arc<Semaphore>,
 }
 
@@ -99,7 +99,7 @@ impl Listener {
         let limit = u32::try_from(config.connections).unwrap_or(u32::MAX);
         let slots = Arc::new(Semaphore::new(limit as usize));
         let rejection_slots = Arc::new(Semaphore::new(limits::REJECTED_CONNECTIONS_MAX));
-        Ok(Self { name, socket, address, tls, limit, slots, rejection_slots })
+        Ok(Self { name, socket, address, tls, max_connections: limit, slots, rejection_slots })
     }
 
     /// Returns the raw socket, for a caller that runs its own accept loop.
@@ -132,15 +132,15 @@ impl Listener {
 
     /// Accepts and serves connections until shutdown. Then waits for the open connections, including
     /// WebSockets, to close.
-    pub async fn serve(self, app: ConnectionHandler, runtime: Arc<dyn Runtime>, closing: ShutdownTokens) {
+    pub async fn serve(self, app: ConnectionHandler, runtime: Arc<dyn Runtime>, shutdown: ShutdownTokens) {
         loop {
             let accepted = tokio::select! {
                 biased;
-                () = closing.graceful.cancelled() => break,
+                () = shutdown.graceful.cancelled() => break,
                 accepted = self.socket.accept() => accepted,
             };
             match accepted {
-                Ok((stream, peer)) => self.admit(stream, peer, &app, &runtime, &closing),
+                Ok((stream, peer)) => self.admit(stream, peer, &app, &runtime, &shutdown),
                 Err(error) => {
                     tracing::warn!(listener = self.name, %error, "failed to accept a connection");
                     runtime.sleep(Duration::from_millis(limits::ACCEPT_PAUSE_MS)).await;
@@ -149,8 +149,8 @@ impl Listener {
         }
         drop(self.socket);
         tokio::select! {
-            _all = self.slots.acquire_many(self.limit) => {}
-            () = closing.forced.cancelled() => {}
+            _all = self.slots.acquire_many(self.max_connections) => {}
+            () = shutdown.forced.cancelled() => {}
         }
     }
 
@@ -160,33 +160,34 @@ impl Listener {
         peer: SocketAddr,
         app: &ConnectionHandler,
         runtime: &Arc<dyn Runtime>,
-        closing: &ShutdownTokens,
+        shutdown: &ShutdownTokens,
     ) {
         let slot = Arc::clone(&self.slots).try_acquire_owned().ok();
         let is_full = slot.is_none();
-        let counted = match slot.or_else(|| Arc::clone(&self.rejection_slots).try_acquire_owned().ok()) {
-            Some(slot) if is_full => ConnectionSlot::rejected(slot),
-            Some(slot) => ConnectionSlot::new(self.name, slot),
-            None => {
-                holdfast_metrics::count_shed("connections");
-                // All rejection slots are in use too. Write the error without waiting, and close the
-                // connection. Write nothing on a TLS listener, because a TLS client cannot read plain text.
-                let written = self
-                    .tls
-                    .is_none()
-                    .then(|| stream.try_write(connection::over_limit_response().as_bytes()));
-                return drop(written);
-            }
-        };
+        let connection_slot =
+            match slot.or_else(|| Arc::clone(&self.rejection_slots).try_acquire_owned().ok()) {
+                Some(slot) if is_full => ConnectionSlot::rejected(slot),
+                Some(slot) => ConnectionSlot::new(self.name, slot),
+                None => {
+                    holdfast_metrics::count_shed("connections");
+                    // All rejection slots are in use too. Write the error without waiting, and close the
+                    // connection. Write nothing on a TLS listener, because a TLS client cannot read plain text.
+                    let written = self
+                        .tls
+                        .is_none()
+                        .then(|| stream.try_write(connection::over_limit_response().as_bytes()));
+                    return drop(written);
+                }
+            };
         let connection = Connection {
             name: self.name,
             stream,
             // A dual-stack socket reports IPv4 peers as IPv4-mapped IPv6 addresses.
             peer: SocketAddr::new(peer.ip().to_canonical(), peer.port()),
             tls: self.tls.as_ref().map(|tls| tls.acceptor()),
-            counted,
-            min_free_slots: self.limit as usize / limits::NEARLY_FULL_DIVISOR,
-            closing: closing.clone(),
+            slot: connection_slot,
+            min_free_slots: self.max_connections as usize / limits::NEARLY_FULL_DIVISOR,
+            shutdown: shutdown.clone(),
         };
         if is_full {
             holdfast_metrics::count_shed("connections");

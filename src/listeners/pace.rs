@@ -25,20 +25,20 @@ enum Phase {
 /// A connection's current phase and that phase's start time. The two values are packed into one atomic,
 /// because both the I/O stream and the request handler update them.
 pub(super) struct ConnectionTimer {
-    word: AtomicU64,
+    packed_phase: AtomicU64,
     runtime: Arc<dyn Runtime>,
 }
 
 impl ConnectionTimer {
     /// Starts tracking a new connection, which waits for its first request head.
     pub(super) fn begin(runtime: Arc<dyn Runtime>) -> Arc<Self> {
-        let pace = Self { word: AtomicU64::new(0), runtime };
-        pace.enter(Phase::AwaitingHead);
-        Arc::new(pace)
+        let timer = Self { packed_phase: AtomicU64::new(0), runtime };
+        timer.enter(Phase::AwaitingHead);
+        Arc::new(timer)
     }
 
     fn enter(&self, phase: Phase) {
-        self.word.store(self.now_ms() << 2 | phase as u64, Ordering::Relaxed);
+        self.packed_phase.store(self.now_ms() << 2 | phase as u64, Ordering::Relaxed);
     }
 
     fn now_ms(&self) -> u64 {
@@ -46,7 +46,7 @@ impl ConnectionTimer {
     }
 
     fn phase(&self) -> (Phase, u64) {
-        let word = self.word.load(Ordering::Relaxed);
+        let word = self.packed_phase.load(Ordering::Relaxed);
         let phase = match word & 3 {
             0 => Phase::AwaitingHead,
             1 => Phase::Busy,
@@ -77,14 +77,14 @@ impl ConnectionTimer {
         self.enter(if upgraded { Phase::Upgraded } else { Phase::Idle });
     }
 
-    /// Completes when the current phase has timed out. `crowded` returns whether the listener is nearly full.
-    pub(super) async fn wait_for_timeout(&self, crowded: impl Fn() -> bool) {
+    /// Completes when the current phase has timed out. `is_nearly_full` returns whether the listener is nearly full.
+    pub(super) async fn wait_for_timeout(&self, is_nearly_full: impl Fn() -> bool) {
         loop {
             let (phase, since) = self.phase();
             let elapsed = self.now_ms().saturating_sub(since);
             let timeout = match phase {
-                Phase::AwaitingHead => limits::REQUEST_HEAD_MS,
-                Phase::Idle if crowded() => limits::REQUEST_HEAD_MS,
+                Phase::AwaitingHead => limits::REQUEST_HEAD_TIMEOUT_MS,
+                Phase::Idle if is_nearly_full() => limits::REQUEST_HEAD_TIMEOUT_MS,
                 Phase::Idle => limits::KEEP_ALIVE_MS,
                 Phase::Busy | Phase::Upgraded => u64::MAX,
             };

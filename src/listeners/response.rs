@@ -13,8 +13,8 @@ use tokio::net::TcpStream;
 /// container's memory limit. Bytes in flight are not limited, so throughput is unaffected.
 #[cfg(target_os = "linux")]
 pub(super) fn limit_unsent(stream: &TcpStream) {
-    const UNSENT_BYTES: u32 = 32 * 1024;
-    if let Err(error) = socket2::SockRef::from(stream).set_tcp_notsent_lowat(UNSENT_BYTES) {
+    const UNSENT_BYTES_MAX: u32 = 32 * 1024;
+    if let Err(error) = socket2::SockRef::from(stream).set_tcp_notsent_lowat(UNSENT_BYTES_MAX) {
         tracing::debug!(%error, "cannot limit a socket's send buffer");
     }
 }
@@ -28,7 +28,7 @@ pub(super) fn with_metered_body(response: Response) -> Response {
         return response;
     }
     response.map(|body| {
-        let mut metered = Metered { body, account: Account::current(), prefetched_frame: Poll::Pending };
+        let mut metered = MeteredBody { body, account: Account::current(), prefetched_frame: Poll::Pending };
         // A complete body is in memory already, but is not polled while an earlier response is unread.
         if metered.body.size_hint().exact().is_some() {
             metered.prefetched_frame = metered.poll_body(&mut Context::from_waker(Waker::noop()));
@@ -39,20 +39,20 @@ pub(super) fn with_metered_body(response: Response) -> Response {
 
 type Polled = Poll<Option<Result<Frame<Bytes>, axum::Error>>>;
 
-struct Metered {
+struct MeteredBody {
     body: Body,
     account: Account,
     prefetched_frame: Polled,
 }
 
-impl Metered {
+impl MeteredBody {
     fn poll_body(&mut self, context: &mut Context<'_>) -> Polled {
         let polled = Pin::new(&mut self.body).poll_frame(context);
         polled.map_ok(|frame| frame.map_data(|data| self.account.charge_until_written(data)))
     }
 }
 
-impl HttpBody for Metered {
+impl HttpBody for MeteredBody {
     type Data = Bytes;
     type Error = axum::Error;
 

@@ -32,18 +32,18 @@ pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, 
 
 /// The edge's end of a tunnel: sends the request. Returns `None` if no response arrived. The node may still
 /// have processed the request. The request and response bodies are streamed, and both are aborted when the
-/// future `lost` completes.
+/// future `aborted` completes.
 pub async fn send(
     tunnel: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
     request: Request,
     runtime: &dyn Runtime,
-    lost: impl Future<Output = ()> + Send + 'static,
+    aborted: impl Future<Output = ()> + Send + 'static,
 ) -> Option<Response> {
     let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(tunnel)).await.ok()?;
     runtime.spawn(Box::pin(async move {
         tokio::select! {
             _ = connection => {}
-            () = lost => {}
+            () = aborted => {}
         }
     }));
     Some(sender.send_request(request).await.ok()?.map(Body::new))

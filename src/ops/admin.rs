@@ -6,14 +6,14 @@ use super::{AdminBackend, Caller, Ops, Problem};
 use crate::logs::audit;
 
 /// Checks that the caller is an admin, and returns the node's backend and the caller. If the caller is not an
-/// admin, an audit line records `what` as the rejected action.
+/// admin, an audit line records `action` as the rejected action.
 pub(super) fn require_admin<'a>(
     ops: &'a Ops,
     headers: &HeaderMap,
-    what: &'static str,
+    action: &'static str,
 ) -> Result<(&'a AdminBackend, Caller), Problem> {
-    let inside = ops.inside()?;
-    let person = authenticate(inside, headers).ok_or_else(|| {
+    let backend = ops.backend()?;
+    let caller = authenticate(backend, headers).ok_or_else(|| {
         Problem::new(
             StatusCode::UNAUTHORIZED,
             "unauthorized",
@@ -21,15 +21,15 @@ pub(super) fn require_admin<'a>(
              other clients send Authorization: Bearer ...",
         )
     })?;
-    if !person.is_admin {
-        audit(&person.name, what, "", "refused");
+    if !caller.is_admin {
+        audit(&caller.name, action, "", "refused");
         return Err(Problem::new(StatusCode::FORBIDDEN, "forbidden", "the role admin is required"));
     }
-    Ok((inside, person))
+    Ok((backend, caller))
 }
 
 /// Authenticates the caller, without checking the caller's role.
-pub(super) fn authenticate(inside: &AdminBackend, headers: &HeaderMap) -> Option<Caller> {
+pub(super) fn authenticate(backend: &AdminBackend, headers: &HeaderMap) -> Option<Caller> {
     let bearer = headers.get(header::AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
-    inside.authenticator.authenticate(bearer.trim())
+    backend.authenticator.authenticate(bearer.trim())
 }

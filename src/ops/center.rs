@@ -42,7 +42,7 @@ async fn get_config_version(
     Path(version): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let number = version.parse().map_err(|_| missing(&version))?;
+    let number = version.parse().map_err(|_| no_such_version(&version))?;
     read(&ops, &headers, Some(number)).await
 }
 
@@ -61,37 +61,38 @@ async fn apply_config(
     params: Params,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
-    let base = base(&headers)?;
-    let force = force(params.text("force"))?;
-    let provenance = Provenance { author: person.name.clone(), force, ..Provenance::default() };
-    let body = encoding::decode(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
+    let (backend, caller) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
+    let base = base_version(&headers)?;
+    let force = parse_force(params.text("force"))?;
+    let provenance = Provenance { author: caller.name.clone(), force, ..Provenance::default() };
+    let body =
+        encoding::decode(&body).map_err(|why| apply_problem(ApplyError::Invalid(vec![why.to_string()])))?;
     let apply = async {
-        inside.router.refresh_center().await;
-        let old = inside.router.center();
-        match inside.router.apply_center_as(base, body, provenance).await {
+        backend.router.refresh_center().await;
+        let old = backend.router.center();
+        match backend.router.apply_center_as(base, body, provenance).await {
             Ok(version) => {
                 let events = account_changes(
-                    &trail.event(&person, ACCOUNT_CHANGE_ACTION),
+                    &trail.event(&caller, ACCOUNT_CHANGE_ACTION),
                     &old,
-                    &inside.router.center(),
+                    &backend.router.center(),
                 );
                 events.iter().for_each(|event| trail.record(Class::Change, event, Outcome::Done));
-                audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
+                audit(&caller.name, "apply the configuration", &format!("version {version}"), "done");
                 Ok(Json(NewVersion { version, warnings: Vec::new() }))
             }
             Err(error) => {
-                audit(&person.name, "apply the configuration", &format!("on version {base}"), "refused");
-                Err(refused(error))
+                audit(&caller.name, "apply the configuration", &format!("on version {base}"), "refused");
+                Err(apply_problem(error))
             }
         }
     };
-    let event = trail.event(&person, "config_change").detail(format!("on version {base}"));
+    let event = trail.event(&caller, "config_change").detail(format!("on version {base}"));
     let forced = if force == ForceLevel::Nothing { "" } else { " (forced)" };
     trail.audited(event, apply, |applied| format!("version {}{forced}", applied.version)).await
 }
 
-fn force(given: Option<&str>) -> Result<ForceLevel, Problem> {
+fn parse_force(given: Option<&str>) -> Result<ForceLevel, Problem> {
     let Some(given) = given else { return Ok(ForceLevel::Nothing) };
     let known = [ForceLevel::Nothing, ForceLevel::DiscardChanges, ForceLevel::All]
         .into_iter()
@@ -102,9 +103,9 @@ fn force(given: Option<&str>) -> Result<ForceLevel, Problem> {
 }
 
 async fn read(ops: &Ops, headers: &HeaderMap, version: Option<u64>) -> Result<Response, Problem> {
-    let (inside, _) = require_admin(ops, headers, ACCESS_AUDIT_ACTION)?;
-    let found = inside.router.center_text(version).await.map_err(closed)?;
-    let (number, text) = found.ok_or_else(|| missing(&version.unwrap_or(0).to_string()))?;
+    let (backend, _) = require_admin(ops, headers, ACCESS_AUDIT_ACTION)?;
+    let found = backend.router.center_text(version).await.map_err(request_problem)?;
+    let (number, text) = found.ok_or_else(|| no_such_version(&version.unwrap_or(0).to_string()))?;
     Ok(toml_response(number, text))
 }
 
@@ -116,7 +117,7 @@ pub(super) fn toml_response(version: u64, text: String) -> Response {
     (headers, text).into_response()
 }
 
-pub(super) fn missing(version: &str) -> Problem {
+pub(super) fn no_such_version(version: &str) -> Problem {
     Problem::new(
         StatusCode::NOT_FOUND,
         "no_such_version",
@@ -124,7 +125,7 @@ pub(super) fn missing(version: &str) -> Problem {
     )
 }
 
-pub(super) fn base(headers: &HeaderMap) -> Result<u64, Problem> {
+pub(super) fn base_version(headers: &HeaderMap) -> Result<u64, Problem> {
     let given = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
     let number = given.map(|text| text.trim_matches('"').parse());
     match number {
@@ -142,7 +143,7 @@ pub(super) fn base(headers: &HeaderMap) -> Result<u64, Problem> {
     }
 }
 
-pub(super) fn refused(error: ApplyError) -> Problem {
+pub(super) fn apply_problem(error: ApplyError) -> Problem {
     match error {
         ApplyError::Invalid(findings) => Problem::new(
             StatusCode::UNPROCESSABLE_ENTITY,
@@ -171,11 +172,11 @@ pub(super) fn refused(error: ApplyError) -> Problem {
             let detail = ApplyError::Conflict { current }.to_string();
             Problem::new(StatusCode::PRECONDITION_FAILED, "version_conflict", detail).with_version(current)
         }
-        ApplyError::Request(error) => closed(error),
+        ApplyError::Request(error) => request_problem(error),
     }
 }
 
-pub(super) fn closed(error: RequestError) -> Problem {
+pub(super) fn request_problem(error: RequestError) -> Problem {
     let code = match error {
         RequestError::Unknown => "unknown",
         RequestError::StoreFull => "full",

@@ -17,7 +17,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::admin::require_admin;
-use super::center::closed;
+use super::center::request_problem;
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
@@ -42,11 +42,11 @@ async fn check(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<AccountCheck>, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let (backend, caller) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let CheckRequest { register } = parse(&body)?;
-    let (channels, account) = account(inside.channels.as_deref(), &name)?;
-    audit(&person.name, AUDIT_ACTION, &name, "done");
-    let event = trail.event(&person, "integration_test").object(format!("channel:{name}"));
+    let (channels, account) = find_account(backend.channels.as_deref(), &name)?;
+    audit(&caller.name, AUDIT_ACTION, &name, "done");
+    let event = trail.event(&caller, "integration_test").object(format!("channel:{name}"));
     trail.record(Class::Access, &event, Outcome::Done);
     Ok(Json(channels.inspect_account(&account, register).await))
 }
@@ -57,16 +57,19 @@ async fn test(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<TestProgress>, Problem> {
-    let (inside, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let (backend, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let request: TestRequest = parse(&body)?;
     if !is_test_phrase(&request.phrase) {
         return Err(malformed("`phrase` must be the word holdfast, a space and four digits"));
     }
-    let (channels, _) = account(inside.channels.as_deref(), &name)?;
-    channels.test_progress(&name, &request).await.map(Json).map_err(closed)
+    let (channels, _) = find_account(backend.channels.as_deref(), &name)?;
+    channels.test_progress(&name, &request).await.map(Json).map_err(request_problem)
 }
 
-fn account<'a>(channels: Option<&'a Channels>, name: &str) -> Result<(&'a Channels, Arc<Account>), Problem> {
+fn find_account<'a>(
+    channels: Option<&'a Channels>,
+    name: &str,
+) -> Result<(&'a Channels, Arc<Account>), Problem> {
     let missing = |detail: String| Problem::new(StatusCode::NOT_FOUND, "no_channel", detail);
     let channels = channels.ok_or_else(|| missing("this process has no channels".to_owned()))?;
     let center = channels.router().center();

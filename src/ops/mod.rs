@@ -86,9 +86,9 @@ pub struct AdminBackend {
 pub struct Ops {
     lifecycle: Lifecycle,
     runtime: Arc<dyn Runtime>,
-    inside: Arc<OnceLock<AdminBackend>>,
+    backend: Arc<OnceLock<AdminBackend>>,
     readiness_check: Arc<OnceLock<ReadinessCheck>>,
-    drill: drill::DrillLock,
+    drill_lock: drill::DrillLock,
 }
 
 impl Ops {
@@ -98,9 +98,9 @@ impl Ops {
         Self {
             lifecycle,
             runtime,
-            inside: Arc::default(),
+            backend: Arc::default(),
             readiness_check: Arc::default(),
-            drill: drill::DrillLock::default(),
+            drill_lock: drill::DrillLock::default(),
         }
     }
 
@@ -110,13 +110,13 @@ impl Ops {
     }
 
     /// Enables the admin routes.
-    pub fn enable_admin_routes(&self, inside: AdminBackend) {
-        let router = Arc::clone(&inside.router);
+    pub fn enable_admin_routes(&self, backend: AdminBackend) {
+        let router = Arc::clone(&backend.router);
         holdfast_metrics::before_scrape(move || {
             let version = i64::try_from(router.center().version).unwrap_or(i64::MAX);
             holdfast_metrics::process().config_version.set(version);
         });
-        let _ = self.inside.set(inside);
+        let _ = self.backend.set(backend);
     }
 
     /// The routes for this role. An edge has only metrics and probes.
@@ -151,8 +151,8 @@ impl Ops {
             .with_state(self.clone())
     }
 
-    fn inside(&self) -> Result<&AdminBackend, Problem> {
-        self.inside.get().ok_or_else(|| {
+    fn backend(&self) -> Result<&AdminBackend, Problem> {
+        self.backend.get().ok_or_else(|| {
             Problem::new(StatusCode::SERVICE_UNAVAILABLE, "closing", "this node is starting; retry shortly")
                 .with_retry_after(1)
         })
@@ -166,7 +166,7 @@ async fn fallback(ops: Ops, role: Role, request: Request) -> Result<Response, Pr
     if role == Role::Edge || !holdfast_api::routes::admin::is_admin_path(request.uri().path()) {
         return Err(Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found"));
     }
-    let api = ops.inside()?.admin_api.clone();
+    let api = ops.backend()?.admin_api.clone();
     Ok(api.oneshot(request).await.into_response())
 }
 

@@ -18,7 +18,7 @@ use holdfast_dry_run::replay::{PERIOD_MS_MAX, Roster, Wait, WaitPage};
 use holdfast_shard_api::{Principal, RecordQuery, RequestError, StaffRouter};
 
 use super::admin::require_admin;
-use super::center::closed;
+use super::center::request_problem;
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
@@ -40,16 +40,16 @@ async fn waits(
     headers: HeaderMap,
     uri: Uri,
 ) -> Result<Json<WaitPage>, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
-    let (from, to) = period(&uri)?;
-    let cursor = parameter(&uri, "cursor");
-    let router = &*inside.router;
-    let center = inside.router.center();
+    let (backend, caller) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let (from, to) = parse_period(&uri)?;
+    let cursor = query_parameter(&uri, "cursor");
+    let router = &*backend.router;
+    let center = backend.router.center();
     let now = ops.runtime.now();
     let mut agents = Vec::new();
     if cursor.is_none() {
-        audit(&person.name, AUDIT_ACTION, &format!("{} to {}", Moment(from), Moment(to)), "done");
-        let event = trail.event(&person, "waits_read").detail(format!("{}/{}", Moment(from), Moment(to)));
+        audit(&caller.name, AUDIT_ACTION, &format!("{} to {}", Moment(from), Moment(to)), "done");
+        let event = trail.event(&caller, "waits_read").detail(format!("{}/{}", Moment(from), Moment(to)));
         trail.record(Class::Access, &event, Outcome::Done);
         agents.extend(center.agents.keys().map(|agent| agent.0.clone()));
     }
@@ -65,11 +65,11 @@ async fn waits(
             RequestError::Rejected(Rejection::Malformed { .. }) => {
                 malformed("`cursor` must be that of the previous page")
             }
-            other => closed(other),
+            other => request_problem(other),
         })?;
     let reads: Vec<_> =
         page.heads.iter().map(|(_, head)| session_waits(router, &center, head, now)).collect();
-    let waits = stream::iter(reads).buffered(CONCURRENT_READS).try_concat().await.map_err(closed)?;
+    let waits = stream::iter(reads).buffered(CONCURRENT_READS).try_concat().await.map_err(request_problem)?;
     Ok(Json(WaitPage { waits, agents, cursor: page.cursor }))
 }
 
@@ -106,25 +106,29 @@ async fn session_waits(
 
 /// When `agent` was available, on their working days that overlap the period.
 async fn roster(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<Json<Roster>, Problem> {
-    let (inside, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
-    let name =
-        parameter(&uri, "agent").filter(|name| (1..=limits::AGENT_LABEL_CHARS_MAX).contains(&name.len()));
+    let (backend, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let name = query_parameter(&uri, "agent")
+        .filter(|name| (1..=limits::AGENT_LABEL_CHARS_MAX).contains(&name.len()));
     let agent = AgentId(name.ok_or_else(|| malformed("`agent` must be the name of an agent"))?);
-    let events = inside.router.agent_availability(agent.clone(), period(&uri)?).await.map_err(closed)?;
+    let events = backend
+        .router
+        .agent_availability(agent.clone(), parse_period(&uri)?)
+        .await
+        .map_err(request_problem)?;
     let skills =
-        inside.router.center().agents.get(&agent).map(|known| known.skills.clone()).unwrap_or_default();
+        backend.router.center().agents.get(&agent).map(|known| known.skills.clone()).unwrap_or_default();
     Ok(Json(Roster { shifts: shifts(&agent, &events), agent: agent.0, skills }))
 }
 
-fn period(uri: &Uri) -> Result<(Time, Time), Problem> {
-    let at = |name| parameter(uri, name).and_then(|text| time::parse(&text));
+fn parse_period(uri: &Uri) -> Result<(Time, Time), Problem> {
+    let at = |name| query_parameter(uri, name).and_then(|text| time::parse(&text));
     let period = at("from").zip(at("to")).filter(|(from, to)| from < to && to.since(*from) <= PERIOD_MS_MAX);
     period.ok_or_else(|| {
         malformed("`from` and `to` must be RFC 3339 times, in order and at most 31 days apart")
     })
 }
 
-pub(super) fn parameter(uri: &Uri, name: &str) -> Option<String> {
+pub(super) fn query_parameter(uri: &Uri, name: &str) -> Option<String> {
     let mut all = form_urlencoded::parse(uri.query()?.as_bytes());
     all.find(|(known, _)| known == name).map(|(_, value)| value.into_owned())
 }

@@ -16,7 +16,7 @@ use holdfast_text::encoding;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::admin::require_admin;
-use super::center::{base, closed, missing, refused, toml_response};
+use super::center::{apply_problem, base_version, no_such_version, request_problem, toml_response};
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
@@ -32,8 +32,8 @@ pub(super) fn routes() -> OpenApiRouter<Ops> {
 #[utoipa::path(get, path = "/v1/responses", tag = "responses",
     responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
 async fn get_responses(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
-    let (inside, _) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
-    let document = inside.router.standard_responses();
+    let (backend, _) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
+    let document = backend.router.standard_responses();
     Ok(toml_response(document.version, document.text.to_string()))
 }
 
@@ -45,10 +45,10 @@ async fn get_responses_version(
     Path(version): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (inside, _) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
-    let number = version.parse().map_err(|_| missing(&version))?;
-    let text = inside.router.responses_text(number).await.map_err(closed)?;
-    text.map(|text| toml_response(number, text)).ok_or_else(|| missing(&version))
+    let (backend, _) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
+    let number = version.parse().map_err(|_| no_such_version(&version))?;
+    let text = backend.router.responses_text(number).await.map_err(request_problem)?;
+    text.map(|text| toml_response(number, text)).ok_or_else(|| no_such_version(&version))
 }
 
 /// Apply standard responses that are based on the version in `If-Match`
@@ -61,17 +61,18 @@ async fn apply_responses(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
-    let base = base(&headers)?;
-    let text = encoding::decode(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
-    let old = read_stored(&inside.router.standard_responses().text).unwrap_or_default();
-    let new =
-        read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
-    let event = trail.event(&person, "responses_change").detail(format!("on version {base}"));
-    let apply = async { inside.router.apply_responses(base, text).await.map_err(refused) };
+    let (backend, caller) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
+    let base = base_version(&headers)?;
+    let text = encoding::decode(&body)
+        .map_err(|error| apply_problem(ApplyError::Invalid(vec![error.to_string()])))?;
+    let old = read_stored(&backend.router.standard_responses().text).unwrap_or_default();
+    let new = read_change("responses", &text, &old)
+        .map_err(|findings| apply_problem(ApplyError::Invalid(findings)))?;
+    let event = trail.event(&caller, "responses_change").detail(format!("on version {base}"));
+    let apply = async { backend.router.apply_responses(base, text).await.map_err(apply_problem) };
     let applied = trail.audited(event, apply, |version| format!("version {version}")).await;
     let outcome = if applied.is_ok() { "done" } else { "refused" };
-    audit(&person.name, "apply the standard responses", &format!("on version {base}"), outcome);
+    audit(&caller.name, "apply the standard responses", &format!("on version {base}"), outcome);
     let version = applied?;
     let warning = removal_warning(old.len(), new.len());
     if warning.is_some() {
@@ -90,23 +91,25 @@ async fn store_file(
     headers: HeaderMap,
     body: Body,
 ) -> Result<String, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
-    let off = || {
+    let (backend, caller) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
+    let no_file_store = || {
         Problem::new(
             StatusCode::CONFLICT,
             "no_file_store",
             "responses cannot have files because `files.url` is off",
         )
     };
-    let files = inside.files.as_ref().ok_or_else(off)?;
-    let bytes =
-        buffer::read(body, limits::RESPONSE_FILE_BYTES as usize).await.map_err(|why| body_error(why.code))?;
-    let store = async { files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown)) };
+    let files = backend.files.as_ref().ok_or_else(no_file_store)?;
+    let bytes = buffer::read(body, limits::RESPONSE_FILE_BYTES as usize)
+        .await
+        .map_err(|error| body_error(error.code))?;
+    let store =
+        async { files.add_to_library(bytes).await.map_err(|_| request_problem(RequestError::Unknown)) };
     let id = trail
-        .audited(trail.event(&person, "response_file_add"), store, ToString::to_string)
+        .audited(trail.event(&caller, "response_file_add"), store, ToString::to_string)
         .await?
         .to_string();
-    audit(&person.name, "store a file of the standard responses", &id, "done");
+    audit(&caller.name, "store a file of the standard responses", &id, "done");
     Ok(id)
 }
 

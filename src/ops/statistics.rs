@@ -17,14 +17,14 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 
 use super::admin::require_admin;
-use super::replay::{malformed, parameter};
+use super::replay::{malformed, query_parameter};
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
 
 const STATUS_AUDIT_ACTION: &str = "read the status of statistics";
-const CHECK: &str = "check statistics";
-const REBUILD: &str = "rebuild statistics";
+const CHECK_AUDIT_ACTION: &str = "check statistics";
+const REBUILD_AUDIT_ACTION: &str = "rebuild statistics";
 
 const RANGE_DAYS_MAX: u32 = 1_100;
 
@@ -62,7 +62,7 @@ pub struct JobProgress {
 }
 
 impl From<WalkProgress> for JobProgress {
-    fn from(WalkProgress { journals, activity }: WalkProgress) -> Self {
+    fn from(WalkProgress { visited_journals: journals, activity }: WalkProgress) -> Self {
         Self { journals, activity }
     }
 }
@@ -130,14 +130,14 @@ async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Statu
 
 /// About a second of a check. Its position is in the cursor, so any node can continue it.
 async fn check(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<Json<CheckPage>, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, CHECK)?;
-    let source = inside.router.journals();
-    let [from, to] = ["from", "to"].map(|name| parameter(&uri, name).unwrap_or_default());
+    let (backend, caller) = require_admin(&ops, &headers, CHECK_AUDIT_ACTION)?;
+    let source = backend.router.journals();
+    let [from, to] = ["from", "to"].map(|name| query_parameter(&uri, name).unwrap_or_default());
     let range = DateRange { from, to };
-    let days = range.days().map_err(|why| malformed(&why))?;
-    let check = match parameter(&uri, "cursor") {
+    let days = range.days().map_err(|reason| malformed(&reason))?;
+    let check = match query_parameter(&uri, "cursor") {
         None => {
-            audit(&person.name, CHECK, &format!("{} to {}", range.from, range.to), "done");
+            audit(&caller.name, CHECK_AUDIT_ACTION, &format!("{} to {}", range.from, range.to), "done");
             CheckCursor::new(days)
         }
         Some(cursor) => URL_SAFE_NO_PAD
@@ -167,11 +167,11 @@ async fn rebuild(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<(StatusCode, Json<Rebuild>), Problem> {
-    let (inside, person) = require_admin(&ops, &headers, REBUILD)?;
-    let rows = inside.router.journals().rows();
+    let (backend, caller) = require_admin(&ops, &headers, REBUILD_AUDIT_ACTION)?;
+    let rows = backend.router.journals().rows();
     let range: DateRange = serde_json::from_slice(&body)
         .map_err(|_| malformed("the body must be a JSON object with only the dates `from` and `to`"))?;
-    let days = range.days().map_err(|why| malformed(&why))?;
+    let days = range.days().map_err(|reason| malformed(&reason))?;
     let request = async {
         maintenance::request_rebuild(&*rows, &*ops.runtime, days).await.map_err(|error| match error {
             RebuildError::TooMany => busy(&error.to_string()),
@@ -179,9 +179,9 @@ async fn rebuild(
         })
     };
     let DateRange { from, to } = range;
-    let event = trail.event(&person, "statistics_rebuild").object(format!("{from}/{to}"));
+    let event = trail.event(&caller, "statistics_rebuild").object(format!("{from}/{to}"));
     let id = trail.audited(event, request, |id| format!("rebuild {id}")).await?;
-    audit(&person.name, REBUILD, &format!("{from} to {to}"), "done");
+    audit(&caller.name, REBUILD_AUDIT_ACTION, &format!("{from} to {to}"), "done");
     Ok((StatusCode::ACCEPTED, Json(Rebuild { id, from, to, progress: None })))
 }
 

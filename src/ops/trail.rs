@@ -26,19 +26,19 @@ impl FromRequestParts<Ops> for AuditTrail {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, ops: &Ops) -> Result<Self, Infallible> {
-        Ok(Self::of(parts, ops))
+        Ok(Self::from_parts(parts, ops))
     }
 }
 
 impl AuditTrail {
-    fn of(parts: &Parts, ops: &Ops) -> Self {
-        let inside = ops.inside.get();
-        let origin = inside.map(|inside| inside.authenticator.origin(parts)).unwrap_or_default();
-        Self { log: inside.and_then(|inside| inside.audit_log.clone()), origin }
+    fn from_parts(parts: &Parts, ops: &Ops) -> Self {
+        let backend = ops.backend.get();
+        let origin = backend.map(|backend| backend.authenticator.origin(parts)).unwrap_or_default();
+        Self { log: backend.and_then(|backend| backend.audit_log.clone()), origin }
     }
 
-    pub(super) fn event(&self, person: &Caller, action: &'static str) -> Event {
-        self.origin.audit_event(&person.name, action)
+    pub(super) fn event(&self, caller: &Caller, action: &'static str) -> Event {
+        self.origin.audit_event(&caller.name, action)
     }
 
     /// Queues an entry. Cluster operations use this, because they must work while the store is unavailable.
@@ -72,19 +72,19 @@ pub(super) fn outcome<T>(result: &Result<T, Problem>) -> Outcome {
 /// Middleware that records each request that is rejected because its caller is not an admin.
 pub(super) async fn record_rejections(State(ops): State<Ops>, request: Request, next: Next) -> Response {
     let (parts, body) = request.into_parts();
-    let AuditTrail { log, origin } = AuditTrail::of(&parts, &ops);
-    let person = ops.inside.get().and_then(|inside| authenticate(inside, &parts.headers));
+    let AuditTrail { log, origin } = AuditTrail::from_parts(&parts, &ops);
+    let caller = ops.backend.get().and_then(|backend| authenticate(backend, &parts.headers));
     let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
     let route = format!("{} {pattern}", parts.method);
     let response = next.run(Request::from_parts(parts, body)).await;
-    match (log, person, response.status()) {
+    match (log, caller, response.status()) {
         (Some(log), None, StatusCode::UNAUTHORIZED) => {
-            log.record_repeated(&origin.anonymous_audit_event(REJECTED_REQUEST_ACTION).detail(route));
+            log.record_aggregated(&origin.anonymous_audit_event(REJECTED_REQUEST_ACTION).detail(route));
         }
-        (Some(log), Some(person), StatusCode::FORBIDDEN) if !person.is_admin => {
+        (Some(log), Some(caller), StatusCode::FORBIDDEN) if !caller.is_admin => {
             log.record(
                 Class::Access,
-                &origin.audit_event(person.name, REJECTED_REQUEST_ACTION).detail(route),
+                &origin.audit_event(caller.name, REJECTED_REQUEST_ACTION).detail(route),
                 Outcome::Rejected,
             );
         }

@@ -77,55 +77,58 @@ impl Default for Cassandra {
 /// Whether `name` is a valid keyspace name. The name is inserted into statements unquoted, so it must be a
 /// plain identifier.
 fn is_keyspace(name: &str) -> bool {
-    let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
+    let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
     (1..=48).contains(&name.len())
-        && name.chars().all(plain)
+        && name.chars().all(is_allowed)
         && name.starts_with(|c: char| c.is_ascii_lowercase())
         && !name.starts_with("system")
 }
 
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
-    let given = &settings.store.cassandra;
+    let cassandra = &settings.store.cassandra;
     check_contact_points(settings, problems);
-    if !is_keyspace(&given.keyspace) {
-        problems
-            .push(("store.cassandra.keyspace", format!("{:?} is not a valid keyspace name", given.keyspace)));
+    if !is_keyspace(&cassandra.keyspace) {
+        problems.push((
+            "store.cassandra.keyspace",
+            format!("{:?} is not a valid keyspace name", cassandra.keyspace),
+        ));
     }
-    if given.datacenter.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
+    if cassandra.datacenter.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
         problems.push(("store.cassandra.datacenter", "is not a valid datacenter name".to_owned()));
     }
-    if given.rack.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
+    if cassandra.rack.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
         problems.push(("store.cassandra.rack", "is not a valid rack name".to_owned()));
     }
     check_credentials(settings, problems);
-    check_tls(given, problems);
-    check_ranges(given, problems);
+    check_tls(cassandra, problems);
+    check_ranges(cassandra, problems);
 }
 
 fn check_contact_points(settings: &Settings, problems: &mut Vec<Problem>) {
     let key = "store.cassandra.contact_points";
-    let given = &settings.store.cassandra;
-    for point in given.contact_points.0.iter().filter(|point| !super::addresses::is_host_port(point)) {
+    let cassandra = &settings.store.cassandra;
+    for point in cassandra.contact_points.0.iter().filter(|point| !super::addresses::is_host_port(point)) {
         problems.push((key, format!("{point:?} is not a valid address")));
     }
     if settings.store.kind != StoreKind::Cassandra {
         return;
     }
-    if given.contact_points.is_empty() {
+    if cassandra.contact_points.is_empty() {
         problems.push((key, "is missing, but store.kind is \"cassandra\"".to_owned()));
     }
-    if given.datacenter.is_none() {
-        let why =
+    if cassandra.datacenter.is_none() {
+        let message =
             "is missing: quorums in different datacenters do not overlap, so all nodes must use the same one";
-        problems.push(("store.cassandra.datacenter", why.to_owned()));
+        problems.push(("store.cassandra.datacenter", message.to_owned()));
     }
 }
 
 fn check_credentials(settings: &Settings, problems: &mut Vec<Problem>) {
     match (&settings.store.cassandra.username, &settings.cassandra_password) {
         (Some(_), None) => {
-            let why = "is missing, and HOLDFAST_STORE__CASSANDRA__PASSWORD is not set, but a user name is";
-            problems.push(("store.cassandra.password_file", why.to_owned()));
+            let message =
+                "is missing, and HOLDFAST_STORE__CASSANDRA__PASSWORD is not set, but a user name is";
+            problems.push(("store.cassandra.password_file", message.to_owned()));
         }
         (None, Some(_)) => {
             problems.push(("store.cassandra.username", "is missing, but a password is set".to_owned()));
@@ -134,39 +137,40 @@ fn check_credentials(settings: &Settings, problems: &mut Vec<Problem>) {
     }
 }
 
-fn check_tls(given: &Cassandra, problems: &mut Vec<Problem>) {
+fn check_tls(cassandra: &Cassandra, problems: &mut Vec<Problem>) {
     let ca = "store.cassandra.tls_ca";
     let certificate = "store.cassandra.tls_certificate";
     let key = "store.cassandra.tls_key";
-    let files = [(ca, &given.tls_ca), (certificate, &given.tls_certificate), (key, &given.tls_key)];
+    let files =
+        [(ca, &cassandra.tls_ca), (certificate, &cassandra.tls_certificate), (key, &cassandra.tls_key)];
     for (key, file) in files {
         if let Some(file) = file.as_deref().map(Path::new) {
             require_file(key, file, problems);
         }
     }
-    match (&given.tls_certificate, &given.tls_key) {
+    match (&cassandra.tls_certificate, &cassandra.tls_key) {
         (Some(_), None) => problems.push((key, "is missing, but the certificate is set".to_owned())),
         (None, Some(_)) => problems.push((certificate, "is missing, but the key is set".to_owned())),
-        (Some(_), Some(_)) if given.tls_ca.is_none() => {
+        (Some(_), Some(_)) if cassandra.tls_ca.is_none() => {
             problems.push((ca, "is missing, but a certificate is set: tls_ca enables TLS".to_owned()));
         }
         _ => {}
     }
 }
 
-fn check_ranges(given: &Cassandra, problems: &mut Vec<Problem>) {
+fn check_ranges(cassandra: &Cassandra, problems: &mut Vec<Problem>) {
     let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
     let checks = [
-        ("store.cassandra.connections", count(given.connections), 1..=64),
-        ("store.cassandra.write_pace_ms", given.write_pace_ms, 0..=100),
-        ("store.cassandra.look_pace_ms", given.look_pace_ms, 0..=1_000),
+        ("store.cassandra.connections", count(cassandra.connections), 1..=64),
+        ("store.cassandra.write_pace_ms", cassandra.write_pace_ms, 0..=100),
+        ("store.cassandra.look_pace_ms", cassandra.look_pace_ms, 0..=1_000),
         (
             "store.cassandra.looks_in_flight",
-            count(given.looks_in_flight),
+            count(cassandra.looks_in_flight),
             1..=count(limits::FENCE_CHECKS_IN_FLIGHT_MAX),
         ),
-        ("store.cassandra.speculative_ms", given.speculative_ms, 1..=10_000),
-        ("store.cassandra.timeout_ms", given.timeout_ms, 100..=60_000),
+        ("store.cassandra.speculative_ms", cassandra.speculative_ms, 1..=10_000),
+        ("store.cassandra.timeout_ms", cassandra.timeout_ms, 100..=60_000),
     ];
     for (key, value, range) in checks {
         if !range.contains(&value) {

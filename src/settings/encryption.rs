@@ -17,10 +17,10 @@ use super::units::Millis;
 use super::validate::Problem;
 use crate::encryption::read_key_file;
 
-pub(super) const ROLE: &str = "encryption.vault.role";
-const SERVICE_ACCOUNT_TOKEN: &str = "/var/run/secrets/kubernetes.io/serviceaccount/token";
-const CHECK_INTERVAL: Duration = Duration::from_secs(60);
-const CHECK_INTERVALS: RangeInclusive<Duration> = Duration::from_secs(1)..=Duration::from_secs(86_400);
+pub(super) const ROLE_KEY: &str = "encryption.vault.role";
+const SERVICE_ACCOUNT_TOKEN_FILE: &str = "/var/run/secrets/kubernetes.io/serviceaccount/token";
+const DEFAULT_CHECK_INTERVAL: Duration = Duration::from_secs(60);
+const CHECK_INTERVAL_RANGE: RangeInclusive<Duration> = Duration::from_secs(1)..=Duration::from_secs(86_400);
 
 /// The key that wraps the store's data key. Without one, the store is not encrypted.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -68,13 +68,13 @@ impl Encryption {
     pub(crate) fn set_vault_role(&mut self, role: Option<String>) {
         let Some(vault) = &mut self.vault else { return };
         if role.is_some() && vault.token_file.as_os_str().is_empty() {
-            vault.token_file = SERVICE_ACCOUNT_TOKEN.into();
+            vault.token_file = SERVICE_ACCOUNT_TOKEN_FILE.into();
         }
         self.vault_role = role;
     }
 
     pub(crate) fn check_interval(&self) -> Duration {
-        self.check_interval.map_or(CHECK_INTERVAL, Millis::duration)
+        self.check_interval.map_or(DEFAULT_CHECK_INTERVAL, Millis::duration)
     }
 
     pub(crate) fn problems(&self) -> Vec<Problem> {
@@ -82,7 +82,7 @@ impl Encryption {
         if self.check_interval.is_some() && !self.is_enabled() {
             let problem = "is set without a key; set encryption.key_file or encryption.vault";
             problems.push(("encryption.check_interval", problem.to_owned()));
-        } else if !CHECK_INTERVALS.contains(&self.check_interval()) {
+        } else if !CHECK_INTERVAL_RANGE.contains(&self.check_interval()) {
             problems.push(("encryption.check_interval", "is out of range".to_owned()));
         }
         problems
@@ -112,7 +112,7 @@ impl Vault {
             ("encryption.vault.url", is_url),
             ("encryption.vault.key", self.key.split('/').all(is_name)),
             ("encryption.vault.token_file", !self.token_file.as_os_str().is_empty()),
-            (ROLE, role.is_none_or(|role| role.split('/').all(is_name))),
+            (ROLE_KEY, role.is_none_or(|role| role.split('/').all(is_name))),
             ("encryption.vault.namespace", self.namespace.chars().all(|c| c.is_ascii_graphic())),
         ];
         let failed = checks.into_iter().filter(|(_, is_valid)| !is_valid);
@@ -128,7 +128,7 @@ impl Vault {
     }
 }
 
-fn letters(name: &str) -> String {
+fn normalize_name(name: &str) -> String {
     name.to_ascii_uppercase().replace(['_', '.', '-'], "")
 }
 
@@ -136,23 +136,25 @@ pub(super) fn misspelled_variables(environment: &BTreeMap<String, String>) -> Ve
     let known: Vec<String> =
         KEYS.iter().filter(|key| key.path.starts_with("encryption.")).map(SettingKey::variable).collect();
     let finding = |name: &String| {
-        let (edits, near) =
-            known.iter().map(|known| (edit_distance(&letters(name), &letters(known)), known)).min()?;
+        let (edits, near) = known
+            .iter()
+            .map(|known| (edit_distance(&normalize_name(name), &normalize_name(known)), known))
+            .min()?;
         (edits <= 2 || name.starts_with("HOLDFAST_ENCRYPTION__")).then(|| Finding {
             origin: Origin::EnvVar(name.clone()),
             key: String::new(),
             message: format!("is not a setting; did you mean {near}?"),
         })
     };
-    let is_candidate = |name: &&String| ["HO", "FAST"].iter().any(|part| letters(name).contains(part));
+    let is_candidate = |name: &&String| ["HO", "FAST"].iter().any(|part| normalize_name(name).contains(part));
     environment.keys().filter(is_candidate).filter(|name| !known.contains(name)).filter_map(finding).collect()
 }
 
 /// See [`Encryption::suspect_variable`].
 pub(super) fn suspect_variable(environment: &BTreeMap<String, String>) -> Option<String> {
     let is_suspect = |name: &String| {
-        ["CRYPT", "VAULTURL", "VAULTKEY"].iter().any(|part| letters(name).contains(part))
-            || name.split('_').any(|word| edit_distance(&letters(word), "ENCRYPTION") <= 3)
+        ["CRYPT", "VAULTURL", "VAULTKEY"].iter().any(|part| normalize_name(name).contains(part))
+            || name.split('_').any(|word| edit_distance(&normalize_name(word), "ENCRYPTION") <= 3)
     };
     let unknown =
         unknown_variables(environment).into_iter().filter_map(|unknown| match unknown.finding.origin {

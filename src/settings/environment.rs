@@ -100,10 +100,11 @@ pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownV
 fn unknown_variable(name: &str, known: &[String]) -> UnknownVariable {
     // Strip the `HOLDFAST_` prefix before comparing. The shared prefix would make every short name look
     // similar to a setting.
-    let letters = |name: &str| name.to_ascii_uppercase().replacen(PREFIX, "", 1).replace(['_', '.', '-'], "");
-    let typed = letters(name);
+    let normalize =
+        |name: &str| name.to_ascii_uppercase().replacen(PREFIX, "", 1).replace(['_', '.', '-'], "");
+    let typed = normalize(name);
     let allowed_edits = if typed.len() < 10 { 1 } else { 2 };
-    let nearest = known.iter().map(|known| (edit_distance(&typed, &letters(known)), known)).min();
+    let nearest = known.iter().map(|known| (edit_distance(&typed, &normalize(known)), known)).min();
     let near = nearest.filter(|(edits, _)| *edits <= allowed_edits);
     let problem = match near {
         Some((_, near)) => format!("is not a setting; did you mean {near}?"),
@@ -150,11 +151,11 @@ pub(super) fn coerce(path: &str, text: &str) -> Value {
         }
     }
     let number = text.trim().parse::<u64>().ok().filter(|_| key.default.parse::<u64>().is_ok());
-    let share = text.trim().parse::<f64>().ok().filter(|_| key.default.parse::<f64>().is_ok());
+    let fraction = text.trim().parse::<f64>().ok().filter(|_| key.default.parse::<f64>().is_ok());
     let known = key.allowed_words().is_some_and(|words| words.contains(&word.as_str()));
-    match (number, share) {
+    match (number, fraction) {
         (Some(number), _) => Value::from(number),
-        (None, Some(share)) => Value::from(share),
+        (None, Some(fraction)) => Value::from(fraction),
         (None, None) if known => Value::from(word),
         (None, None) => Value::from(text),
     }

@@ -36,7 +36,7 @@ impl Default for Export {
 
 /// The parsed `url`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ExportAt<'a> {
+pub enum StorageLocation<'a> {
     Directory(PathBuf),
     /// The prefix may be empty.
     Bucket {
@@ -45,7 +45,7 @@ pub enum ExportAt<'a> {
     },
 }
 
-impl std::fmt::Display for ExportAt<'_> {
+impl std::fmt::Display for StorageLocation<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Directory(path) => write!(f, "{}", path.display()),
@@ -57,14 +57,14 @@ impl std::fmt::Display for ExportAt<'_> {
 impl Export {
     /// The location, if there is one.
     #[must_use]
-    pub fn location(&self) -> Option<ExportAt<'_>> {
+    pub fn location(&self) -> Option<StorageLocation<'_>> {
         let url = self.url.as_deref().map(str::trim).filter(|url| !url.is_empty())?;
         Some(match url.strip_prefix("s3://") {
             Some(rest) => {
                 let (name, prefix) = rest.split_once('/').unwrap_or((rest, ""));
-                ExportAt::Bucket { name, prefix: prefix.trim_matches('/') }
+                StorageLocation::Bucket { name, prefix: prefix.trim_matches('/') }
             }
-            None => ExportAt::Directory(url.strip_prefix("file://").unwrap_or(url).into()),
+            None => StorageLocation::Directory(url.strip_prefix("file://").unwrap_or(url).into()),
         })
     }
 }
@@ -72,19 +72,19 @@ impl Export {
 impl Settings {
     /// The location of the nightly export, if there is one.
     #[must_use]
-    pub fn export_location(&self) -> Option<ExportAt<'_>> {
+    pub fn export_location(&self) -> Option<StorageLocation<'_>> {
         self.export.location()
     }
 
     /// The location of the decision log. A relative directory is beside the store's, because the working
     /// directory is often that directory itself, and differs between a node and `store restore`.
     #[must_use]
-    pub fn decision_log_location(&self) -> ExportAt<'_> {
+    pub fn decision_log_location(&self) -> StorageLocation<'_> {
         let store = self.store_directory();
         match self.decision_log.location() {
-            None => ExportAt::Directory(self.store_path_with_suffix("-decisions")),
-            Some(ExportAt::Directory(path)) => {
-                ExportAt::Directory(store.parent().unwrap_or(&store).join(path))
+            None => StorageLocation::Directory(self.store_path_with_suffix("-decisions")),
+            Some(StorageLocation::Directory(path)) => {
+                StorageLocation::Directory(store.parent().unwrap_or(&store).join(path))
             }
             Some(bucket) => bucket,
         }
@@ -124,22 +124,28 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let Some(location) = settings.export_location() else { return };
     let shared = "overlaps with files.url, which holds customers' files: choose a location of its own";
     let message = match (location, settings.files_location()) {
-        (ExportAt::Bucket { name: "", .. }, _) => "has no bucket name: write s3://NAME or s3://NAME/PREFIX",
-        (ExportAt::Bucket { name, .. }, FilesLocation::Bucket(files))
+        (StorageLocation::Bucket { name: "", .. }, _) => {
+            "has no bucket name: write s3://NAME or s3://NAME/PREFIX"
+        }
+        (StorageLocation::Bucket { name, .. }, FilesLocation::Bucket(files))
             if name == files && settings.export.endpoint == settings.files.endpoint =>
         {
             shared
         }
-        (ExportAt::Directory(path), _) if path.to_string_lossy().contains("://") => {
+        (StorageLocation::Directory(path), _) if path.to_string_lossy().contains("://") => {
             "has an unsupported scheme"
         }
-        (ExportAt::Directory(path), _) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
+        (StorageLocation::Directory(path), _)
+            if ["store", "off"].iter().any(|word| path == Path::new(word)) =>
+        {
             "must be a directory or a bucket; to turn the export off, leave it empty"
         }
-        (ExportAt::Directory(path), FilesLocation::Directory(files)) if paths_overlap(&path, &files) => {
+        (StorageLocation::Directory(path), FilesLocation::Directory(files))
+            if paths_overlap(&path, &files) =>
+        {
             shared
         }
-        (ExportAt::Directory(path), _) if paths_overlap(&path, &settings.search_directory()) => {
+        (StorageLocation::Directory(path), _) if paths_overlap(&path, &settings.search_directory()) => {
             "overlaps with the search index, which a rebuild empties: choose a directory of its own"
         }
         _ => return,
@@ -154,17 +160,21 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
         problems,
     );
     let message = match settings.decision_log.location() {
-        Some(ExportAt::Bucket { name: "", .. }) => "has no bucket name: write s3://NAME or s3://NAME/PREFIX",
-        Some(ExportAt::Directory(path)) if path.to_string_lossy().contains("://") => {
+        Some(StorageLocation::Bucket { name: "", .. }) => {
+            "has no bucket name: write s3://NAME or s3://NAME/PREFIX"
+        }
+        Some(StorageLocation::Directory(path)) if path.to_string_lossy().contains("://") => {
             "has an unsupported scheme"
         }
-        Some(ExportAt::Directory(path)) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
+        Some(StorageLocation::Directory(path))
+            if ["store", "off"].iter().any(|word| path == Path::new(word)) =>
+        {
             "must be a directory or a bucket outside the store; the log cannot be turned off"
         }
-        Some(ExportAt::Bucket { .. }) if settings.decision_log.replicated == Some(true) => {
+        Some(StorageLocation::Bucket { .. }) if settings.decision_log.replicated == Some(true) => {
             "must be a local directory, because decision_log.replicated is true"
         }
-        _ if matches!(settings.decision_log_location(), ExportAt::Directory(path) if path.starts_with(settings.store_directory())) => {
+        _ if matches!(settings.decision_log_location(), StorageLocation::Directory(path) if path.starts_with(settings.store_directory())) => {
             "must be outside store.directory, which a restore replaces"
         }
         Some(_) | None => return,

@@ -24,11 +24,11 @@ const fn key(
     SettingKey { path, default, allowed, help }
 }
 
-const ADDRESS: &str = "address:port, for example 127.0.0.1:7080; port 0 lets the system choose";
-const COUNT: &str = "an integer from 1 to 1000000";
-const BOUND: &str = "an integer from 0 to 4294967295; 0 is unlimited";
-const PEM: &str = "path of a PEM file; certificate and key are set together";
-const FOR_CASSANDRA: &str = "path of a PEM file";
+const ALLOWED_ADDRESS: &str = "address:port, for example 127.0.0.1:7080; port 0 lets the system choose";
+const ALLOWED_COUNT: &str = "an integer from 1 to 1000000";
+const ALLOWED_LIMIT: &str = "an integer from 0 to 4294967295; 0 is unlimited";
+const ALLOWED_PEM_PAIR: &str = "path of a PEM file; certificate and key are set together";
+const ALLOWED_PEM: &str = "path of a PEM file";
 
 /// All settings.
 pub const KEYS: [SettingKey; 95] = [
@@ -120,11 +120,11 @@ pub const KEYS: [SettingKey; 95] = [
     key(
         "store.cassandra.tls_ca",
         "",
-        FOR_CASSANDRA,
+        ALLOWED_PEM,
         "CA certificates for verifying the servers. Setting this path enables TLS.",
     ),
-    key("store.cassandra.tls_certificate", "", PEM, "Client certificate."),
-    key("store.cassandra.tls_key", "", PEM, "Private key of the certificate."),
+    key("store.cassandra.tls_certificate", "", ALLOWED_PEM_PAIR, "Client certificate."),
+    key("store.cassandra.tls_key", "", ALLOWED_PEM_PAIR, "Private key of the certificate."),
     key("store.cassandra.tls_verify_host", "true", "true, false", "Whether certificates must name servers."),
     key(
         "store.cassandra.allow_unsynced_commitlog",
@@ -181,38 +181,63 @@ pub const KEYS: [SettingKey; 95] = [
         "true, false",
         "Has no effect: large supervisor boards always refresh less often to stay within 32 MB/s.",
     ),
-    key("listen.public.address", "\"127.0.0.1:7080\"", ADDRESS, "Listener for customers and channels."),
+    key(
+        "listen.public.address",
+        "\"127.0.0.1:7080\"",
+        ALLOWED_ADDRESS,
+        "Listener for customers and channels.",
+    ),
     key(
         "listen.public.connections",
         "20000",
-        COUNT,
+        ALLOWED_COUNT,
         "Connection limit; additional connections get 503. A low open-file limit reduces this limit.",
     ),
-    key("listen.public.tls_certificate", "", PEM, "Certificate chain, reloaded when the file changes."),
-    key("listen.public.tls_key", "", PEM, "Private key of the certificate."),
-    key("listen.staff.address", "\"127.0.0.1:7081\"", ADDRESS, "Listener for agents and supervisors."),
-    key("listen.staff.connections", "5000", COUNT, "As for the public listener."),
+    key(
+        "listen.public.tls_certificate",
+        "",
+        ALLOWED_PEM_PAIR,
+        "Certificate chain, reloaded when the file changes.",
+    ),
+    key("listen.public.tls_key", "", ALLOWED_PEM_PAIR, "Private key of the certificate."),
+    key(
+        "listen.staff.address",
+        "\"127.0.0.1:7081\"",
+        ALLOWED_ADDRESS,
+        "Listener for agents and supervisors.",
+    ),
+    key("listen.staff.connections", "5000", ALLOWED_COUNT, "As for the public listener."),
     key(
         "listen.staff.frame_ancestors",
         "",
         "origins such as https://crm.example.com or https://*.example.com, comma-separated or a list",
         "Sites that may embed the agent desk in a frame.",
     ),
-    key("listen.staff.tls_certificate", "", PEM, "As for the public listener."),
-    key("listen.staff.tls_key", "", PEM, "As for the public listener."),
+    key("listen.staff.tls_certificate", "", ALLOWED_PEM_PAIR, "As for the public listener."),
+    key("listen.staff.tls_key", "", ALLOWED_PEM_PAIR, "As for the public listener."),
     key(
         "listen.ops.address",
         "\"127.0.0.1:7082\"",
-        ADDRESS,
+        ALLOWED_ADDRESS,
         "Listener for metrics, probes and administration.",
     ),
-    key("listen.ops.connections", "200", COUNT, "As for the public listener."),
-    key("listen.ops.tls_certificate", "", PEM, "As for the public listener."),
-    key("listen.ops.tls_key", "", PEM, "As for the public listener."),
-    key("listen.peer.address", "\"127.0.0.1:7083\"", ADDRESS, "Listener for other nodes and for edges."),
-    key("listen.peer.connections", "200", COUNT, "Unused: the peer listener has a fixed limit."),
-    key("listen.peer.tls_certificate", "", PEM, "Custom chain for mutual TLS. Set it on all nodes or none."),
-    key("listen.peer.tls_key", "", PEM, "Private key of the certificate."),
+    key("listen.ops.connections", "200", ALLOWED_COUNT, "As for the public listener."),
+    key("listen.ops.tls_certificate", "", ALLOWED_PEM_PAIR, "As for the public listener."),
+    key("listen.ops.tls_key", "", ALLOWED_PEM_PAIR, "As for the public listener."),
+    key(
+        "listen.peer.address",
+        "\"127.0.0.1:7083\"",
+        ALLOWED_ADDRESS,
+        "Listener for other nodes and for edges.",
+    ),
+    key("listen.peer.connections", "200", ALLOWED_COUNT, "Unused: the peer listener has a fixed limit."),
+    key(
+        "listen.peer.tls_certificate",
+        "",
+        ALLOWED_PEM_PAIR,
+        "Custom chain for mutual TLS. Set it on all nodes or none.",
+    ),
+    key("listen.peer.tls_key", "", ALLOWED_PEM_PAIR, "Private key of the certificate."),
     key(
         "listen.peer.tls_ca",
         "",
@@ -228,10 +253,10 @@ pub const KEYS: [SettingKey; 95] = [
     key(
         "create.per_address",
         "600",
-        BOUND,
+        ALLOWED_LIMIT,
         "Anonymous sessions per minute from one address or IPv6 /64, except loopback. See `listen.proxies`.",
     ),
-    key("create.per_node", "120000", BOUND, "Anonymous sessions per minute on this node."),
+    key("create.per_node", "120000", ALLOWED_LIMIT, "Anonymous sessions per minute on this node."),
     key(
         "log.level",
         "\"info\"",
@@ -464,8 +489,8 @@ impl SettingKey {
     #[must_use]
     pub fn allowed_words(&self) -> Option<Vec<&'static str>> {
         let words: Vec<_> = self.allowed.split(", ").collect();
-        let plain = |word: &&str| word.chars().all(|c| c.is_ascii_lowercase());
-        (words.len() > 1 && words.iter().all(plain)).then_some(words)
+        let is_word = |word: &&str| word.chars().all(|c| c.is_ascii_lowercase());
+        (words.len() > 1 && words.iter().all(is_word)).then_some(words)
     }
 
     /// The environment variable for this setting.

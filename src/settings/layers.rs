@@ -99,56 +99,53 @@ struct Loader {
 
 /// Reads all layers and checks the result.
 pub fn load(sources: &Sources) -> Result<Settings, Findings> {
-    let mut reading = Loader {
+    let mut loader = Loader {
         figment: Figment::new(),
         file: String::new(),
         lines: KeyLines::default(),
         findings: Vec::new(),
     };
-    reading.read_file(sources.file.as_deref());
-    reading.merge(ENVIRONMENT_LAYER, environment_layer(sources));
-    reading
+    loader.read_file(sources.file.as_deref());
+    loader.merge(ENVIRONMENT_LAYER, environment_layer(sources));
+    loader
         .merge(FLAG_LAYER, nest_dotted_keys(sources.flags.iter().map(|(key, value)| (*key, value.clone()))));
-    reading.add_defaults();
-    let Some(mut settings) = reading.extract_settings() else { return Err(Findings(reading.findings)) };
+    loader.add_defaults();
+    let Some(mut settings) = loader.extract_settings() else { return Err(Findings(loader.findings)) };
     let file = settings.cluster.secret_file.as_deref();
     settings.secret =
-        reading.read_secret("cluster.secret_file", file, sources.environment.get(CLUSTER_SECRET_VARIABLE));
+        loader.read_secret("cluster.secret_file", file, sources.environment.get(CLUSTER_SECRET_VARIABLE));
     let file = settings.cluster.edge_secret_file.as_deref();
     settings.edge_secret =
-        reading.read_secret("cluster.edge_secret_file", file, sources.environment.get(EDGE_SECRET_VARIABLE));
+        loader.read_secret("cluster.edge_secret_file", file, sources.environment.get(EDGE_SECRET_VARIABLE));
     let file = settings.store.cassandra.password_file.as_deref();
-    settings.cassandra_password = reading.read_secret(
+    settings.cassandra_password = loader.read_secret(
         "store.cassandra.password_file",
         file,
         sources.environment.get(CASSANDRA_PASSWORD_VARIABLE),
     );
     let file = settings.files.key_file.as_deref();
     settings.files_key =
-        reading.read_secret("files.key_file", file, sources.environment.get(FILES_KEY_VARIABLE));
+        loader.read_secret("files.key_file", file, sources.environment.get(FILES_KEY_VARIABLE));
     let file = settings.export.key_file.as_deref();
     settings.export_key =
-        reading.read_secret("export.key_file", file, sources.environment.get(EXPORT_KEY_VARIABLE));
+        loader.read_secret("export.key_file", file, sources.environment.get(EXPORT_KEY_VARIABLE));
     let file = settings.decision_log.key_file.as_deref();
-    settings.decision_log_key = reading.read_secret(
-        "decision_log.key_file",
-        file,
-        sources.environment.get(DECISION_LOG_KEY_VARIABLE),
-    );
+    settings.decision_log_key =
+        loader.read_secret("decision_log.key_file", file, sources.environment.get(DECISION_LOG_KEY_VARIABLE));
     resolve_regions(&mut settings, &sources.environment);
     if settings.node.role == Role::Edge {
-        reading.report_forbidden_on_edge(&sources.environment);
+        loader.report_forbidden_on_edge(&sources.environment);
     }
-    if reading.figment.contains(encryption::ROLE) {
-        settings.encryption.set_vault_role(reading.section(encryption::ROLE));
+    if loader.figment.contains(encryption::ROLE_KEY) {
+        settings.encryption.set_vault_role(loader.section(encryption::ROLE_KEY));
     }
-    reading.findings.extend(encryption::misspelled_variables(&sources.environment));
+    loader.findings.extend(encryption::misspelled_variables(&sources.environment));
     settings.encryption.suspect_variable = encryption::suspect_variable(&sources.environment);
     let problems = validate::check(&settings);
     for (key, problem) in problems {
-        reading.report(key, problem);
+        loader.report(key, problem);
     }
-    if reading.findings.is_empty() { Ok(settings) } else { Err(Findings(reading.findings)) }
+    if loader.findings.is_empty() { Ok(settings) } else { Err(Findings(loader.findings)) }
 }
 
 /// Collects the environment variables that correspond to settings. All other variables are ignored, because
@@ -162,19 +159,19 @@ fn environment_layer(sources: &Sources) -> Dict {
 fn nest_dotted_keys(values: impl Iterator<Item = (&'static str, String)>) -> Dict {
     let mut root = Dict::new();
     for (path, text) in values {
-        put(&mut root, path, coerce(path, trim_and_unquote(&text)));
+        insert_at_path(&mut root, path, coerce(path, trim_and_unquote(&text)));
     }
     root
 }
 
-fn put(table: &mut Dict, path: &str, value: Value) {
+fn insert_at_path(table: &mut Dict, path: &str, value: Value) {
     let Some((head, rest)) = path.split_once('.') else {
         table.insert(path.to_owned(), value);
         return;
     };
     let inner = table.entry(head.to_owned()).or_insert_with(|| Value::from(Dict::new()));
     if let Value::Dict(_, inner) = inner {
-        put(inner, rest, value);
+        insert_at_path(inner, rest, value);
     }
 }
 
@@ -228,7 +225,7 @@ impl Loader {
                 return;
             }
         }
-        self.unknown_keys();
+        self.report_unknown_keys();
         if let Ok(Value::Dict(_, values)) = toml::from_str::<toml::Table>(&text)
             .map_err(|error| figment::Error::from(error.to_string()))
             .and_then(Value::serialize)
@@ -237,7 +234,7 @@ impl Loader {
         }
     }
 
-    fn unknown_keys(&mut self) {
+    fn report_unknown_keys(&mut self) {
         let unknown: Vec<String> = self
             .lines
             .leaf_keys()
@@ -291,10 +288,10 @@ impl Loader {
     /// Reports every setting and secret that an edge must not have. The errors omit the values.
     fn report_forbidden_on_edge(&mut self, environment: &BTreeMap<String, String>) {
         for key in &KEYS {
-            if let Some(why) =
+            if let Some(message) =
                 role::forbidden_on_edge(key.path).filter(|_| self.origin(key.path) != Origin::Default)
             {
-                self.report(key.path, why.to_owned());
+                self.report(key.path, message.to_owned());
             }
         }
         let secrets = SECRET_SOURCES.into_iter().filter(|(variable, _)| *variable != EDGE_SECRET_VARIABLE);

@@ -27,7 +27,7 @@ pub use admin::Admin;
 pub use cassandra::Cassandra;
 pub use encryption::{Encryption, Vault};
 pub use environment::{NON_SETTING_VARIABLES, UnknownVariable, unknown_variables};
-pub use export::{Export, ExportAt};
+pub use export::{Export, StorageLocation};
 pub use files::{Files, FilesLocation};
 pub use finding::{Finding, Findings, KeyLines, Origin};
 pub use keys::{KEYS, SettingKey, reference_table};

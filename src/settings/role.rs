@@ -55,27 +55,30 @@ pub(super) fn forbidden_on_edge(key: &str) -> Option<&'static str> {
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let secret = settings.edge_secret.as_ref().map(|secret| secret.expose_secret());
     if secret.is_some_and(|secret| secret.chars().count() < 32) {
-        problems.push((SECRET, "the secret is shorter than 32 characters".to_owned()));
+        problems.push((EDGE_SECRET_KEY, "the secret is shorter than 32 characters".to_owned()));
     }
     if secret.is_some() && secret == settings.secret.as_ref().map(|secret| secret.expose_secret()) {
-        problems
-            .push((SECRET, "must differ from the cluster secret, or an edge could act as a node".to_owned()));
+        problems.push((
+            EDGE_SECRET_KEY,
+            "must differ from the cluster secret, or an edge could act as a node".to_owned(),
+        ));
     }
     if settings.node.role == Role::Edge {
         check_edge(settings, problems);
     }
     let uses_edges = secret.is_some() || settings.node.role == Role::Edge;
     if uses_edges && settings.listen.peer_tls().is_none() && !is_loopback_only(settings) {
-        let why = "is missing: nodes send keys to edges, so certificates are required except on loopback";
-        problems.push(("listen.peer.tls_certificate", why.to_owned()));
+        let message = "is missing: nodes send keys to edges, so certificates are required except on loopback";
+        problems.push(("listen.peer.tls_certificate", message.to_owned()));
     }
 }
 
-const SECRET: &str = "cluster.edge_secret_file";
+const EDGE_SECRET_KEY: &str = "cluster.edge_secret_file";
 
 fn check_edge(settings: &Settings, problems: &mut Vec<Problem>) {
     if settings.edge_secret.is_none() {
-        problems.push((SECRET, "is missing, and HOLDFAST_CLUSTER__EDGE_SECRET is not set".to_owned()));
+        problems
+            .push((EDGE_SECRET_KEY, "is missing, and HOLDFAST_CLUSTER__EDGE_SECRET is not set".to_owned()));
     }
     if settings.cluster.join.is_empty() {
         problems

@@ -39,36 +39,39 @@ pub(crate) fn placement(settings: &Settings) -> Placement {
 /// The connection options from the settings.
 #[must_use]
 pub fn options(settings: &Settings) -> Options {
-    let given = &settings.store.cassandra;
-    let datacenter = given.datacenter.clone().unwrap_or_default();
-    let user = given.username.clone().zip(settings.cassandra_password.clone());
-    let identity = given.tls_certificate.clone().zip(given.tls_key.clone());
-    let tls =
-        given.tls_ca.clone().map(|ca| Tls { ca, identity, skip_host_name_check: !given.tls_verify_host });
-    let mut options = Options::new(given.contact_points.0.clone(), &given.keyspace, &datacenter);
+    let cassandra = &settings.store.cassandra;
+    let datacenter = cassandra.datacenter.clone().unwrap_or_default();
+    let user = cassandra.username.clone().zip(settings.cassandra_password.clone());
+    let identity = cassandra.tls_certificate.clone().zip(cassandra.tls_key.clone());
+    let tls = cassandra.tls_ca.clone().map(|ca| Tls {
+        ca_file: ca,
+        identity,
+        skip_host_name_check: !cassandra.tls_verify_host,
+    });
+    let mut options = Options::new(cassandra.contact_points.0.clone(), &cassandra.keyspace, &datacenter);
     options.credentials = user.map(|(user, password)| Credentials { user, password });
     options.tls = tls;
     options.rack = placement(settings).preferred_rack;
     if settings.site().is_some() {
         options.total_writes_max = WRITE_REQUESTS_ACROSS_SITES;
     }
-    options.connections_per_node = given.connections;
-    options.write_pace = Duration::from_millis(given.write_pace_ms);
-    options.request_timeout = Duration::from_millis(given.timeout_ms);
-    options.speculate_after = Duration::from_millis(given.speculative_ms);
+    options.connections_per_node = cassandra.connections;
+    options.min_write_interval = Duration::from_millis(cassandra.write_pace_ms);
+    options.request_timeout = Duration::from_millis(cassandra.timeout_ms);
+    options.speculate_after = Duration::from_millis(cassandra.speculative_ms);
     options
 }
 
 /// What the preflight checks expect of the Cassandra cluster.
 #[must_use]
 pub fn cluster_config(settings: &Settings) -> ClusterConfig {
-    let given = &settings.store.cassandra;
+    let cassandra = &settings.store.cassandra;
     ClusterConfig {
-        datacenter: given.datacenter.clone().unwrap_or_default(),
-        keyspace: given.keyspace.clone(),
+        datacenter: cassandra.datacenter.clone().unwrap_or_default(),
+        keyspace: cassandra.keyspace.clone(),
         shards: limits::DEFAULT_SHARD_COUNT,
-        contact_points: given.contact_points.0.clone(),
-        allow_unsynced_commitlog: given.allow_unsynced_commitlog,
+        contact_points: cassandra.contact_points.0.clone(),
+        allow_unsynced_commitlog: cassandra.allow_unsynced_commitlog,
     }
 }
 
@@ -85,28 +88,28 @@ pub(super) async fn start(
     lifecycle: &Lifecycle,
     peer: PeerSocket,
 ) -> anyhow::Result<RunningShards> {
-    let rejection = SchemaGate::default();
-    let check = rejection.check(&settings.store.cassandra.keyspace);
+    let schema_gate = SchemaGate::default();
+    let check = schema_gate.check(&settings.store.cassandra.keyspace);
     let store = Cassandra::open(runtime.clone(), options(settings), check);
     let stats = store.stats();
     holdfast_metrics::before_scrape(move || figures::record_cassandra(&stats));
-    let starting = Starting { settings, runtime, store: &store, last_findings: LastFindings::default() };
+    let starting = Startup { settings, runtime, store: &store, last_findings: LastFindings::default() };
     // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
     // so they run later.
-    let mut facts = starting.wait_for_preflight(&rejection, lifecycle, None).await?;
+    let mut facts = starting.wait_for_preflight(&schema_gate, lifecycle, None).await?;
     let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), runtime, lifecycle).await?;
     let cipher = keys.as_ref().map(StoreKeys::cipher);
     if cipher.is_some() {
-        facts = starting.wait_for_preflight(&rejection, lifecycle, cipher.as_ref()).await?;
+        facts = starting.wait_for_preflight(&schema_gate, lifecycle, cipher.as_ref()).await?;
     }
-    let given = &settings.store.cassandra;
+    let cassandra = &settings.store.cassandra;
     // Space fence checks at least as far apart as writes. Otherwise, every shard with rows in one write
     // request would start its own check.
-    let apart = Duration::from_millis(given.look_pace_ms.max(given.write_pace_ms));
-    let fence_checks = CheckPace { interval_min: apart, in_flight_max: given.looks_in_flight };
+    let interval_min = Duration::from_millis(cassandra.look_pace_ms.max(cassandra.write_pace_ms));
+    let fence_checks = CheckPace { interval_min, in_flight_max: cassandra.looks_in_flight };
     let rows = FaultyStore::wrap_if_enabled(direct.clone(), runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::with_decision_log(settings, runtime, rows, lifecycle).await?;
-    let join_within = Duration::from_millis(limits::JOIN_TIMEOUT_MS);
+    let join_timeout = Duration::from_millis(limits::JOIN_TIMEOUT_MS);
     let inputs = cluster::Inputs {
         settings,
         runtime,
@@ -114,7 +117,7 @@ pub(super) async fn start(
         lifecycle,
         peer,
         fence_checks,
-        join_timeout: join_within,
+        join_timeout,
     };
     let member = cluster::start(inputs).await?;
     watch::record_replication(&*direct, &facts).await;
@@ -127,11 +130,11 @@ pub(super) async fn start(
         starting.last_findings,
     );
     runtime.spawn(Box::pin(watching));
-    let cluster::Member { router, outside, admin, stop, relay, isolated } = member;
+    let cluster::Member { router, outbound, admin, stop, relay, isolated } = member;
     let close = Box::new(move || close(store));
     Ok(RunningShards {
         router,
-        outside,
+        outbound,
         rows,
         keys,
         decisions,
@@ -144,24 +147,24 @@ pub(super) async fn start(
     })
 }
 
-struct Starting<'a> {
+struct Startup<'a> {
     settings: &'a Settings,
     runtime: &'a Arc<dyn Runtime>,
     store: &'a Arc<Cassandra>,
     last_findings: LastFindings,
 }
 
-impl Starting<'_> {
+impl Startup<'_> {
     /// Repeats the preflight checks until they pass or fail permanently.
     async fn wait_for_preflight(
         &self,
-        rejection: &SchemaGate,
+        schema_gate: &SchemaGate,
         lifecycle: &Lifecycle,
         cipher: Option<&RowCipher>,
     ) -> anyhow::Result<Facts> {
         let mut backoff = Backoff::STARTUP;
         loop {
-            self.wait_until_reachable(rejection, lifecycle).await?;
+            self.wait_until_reachable(schema_gate, lifecycle).await?;
             match self.run_preflight(cipher).await {
                 Ok(facts) => return Ok(facts),
                 Err(PreflightError::Permanent(error)) => return Err(error),
@@ -177,7 +180,7 @@ impl Starting<'_> {
     /// Waits until Cassandra is reachable. Fails if its schema is unusable.
     async fn wait_until_reachable(
         &self,
-        rejection: &SchemaGate,
+        schema_gate: &SchemaGate,
         lifecycle: &Lifecycle,
     ) -> anyhow::Result<()> {
         loop {
@@ -186,8 +189,8 @@ impl Starting<'_> {
                 () = self.store.wait_until_available() => return Ok(()),
                 () = pause => {}
             }
-            if let Some(why) = rejection.why() {
-                bail!(why);
+            if let Some(reason) = schema_gate.rejection_reason() {
+                bail!(reason);
             }
             lifecycle.set_waiting_for(
                 self.store.unavailable_reason().map(|trouble| format!("waiting for Cassandra: {trouble}")),
@@ -204,12 +207,12 @@ impl Starting<'_> {
         let (facts, mut findings) = checked.map_err(|error| PreflightError::Transient(error.to_string()))?;
         findings.push(placement(self.settings).check(&session, &facts));
         watch::log_findings(&self.last_findings, &findings);
-        let refused = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
+        let fatal = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
         // A lost quorum may recover by itself. Every other failure needs an operator.
-        let refused: Vec<String> =
-            refused.filter(|finding| finding.code != QUORUM_CODE).map(ToString::to_string).collect();
-        if !refused.is_empty() {
-            let text = format!("the store failed its startup checks\n{}", refused.join("\n"));
+        let fatal: Vec<String> =
+            fatal.filter(|finding| finding.code != QUORUM_CODE).map(ToString::to_string).collect();
+        if !fatal.is_empty() {
+            let text = format!("the store failed its startup checks\n{}", fatal.join("\n"));
             return Err(PreflightError::Permanent(anyhow::anyhow!(text)));
         }
         if let Some(error) = facts.read_errors.first() {
@@ -224,15 +227,15 @@ impl Starting<'_> {
 struct SchemaGate(Arc<Mutex<Option<String>>>);
 
 impl SchemaGate {
-    fn why(&self) -> Option<String> {
+    fn rejection_reason(&self) -> Option<String> {
         self.0.lock().clone()
     }
 
     /// The schema check that every new driver session must pass.
     fn check(&self, keyspace: &str) -> SessionCheck {
-        let rejection = self.clone();
+        let schema_gate = self.clone();
         let keyspace = keyspace.to_owned();
-        Arc::new(move |session| Box::pin(rejection.clone().check_schema(session, keyspace.clone())))
+        Arc::new(move |session| Box::pin(schema_gate.clone().check_schema(session, keyspace.clone())))
     }
 
     async fn check_schema(self, session: Arc<Session>, keyspace: String) -> Result<(), String> {
@@ -241,9 +244,9 @@ impl SchemaGate {
             *self.0.lock() = None;
             return Ok(());
         }
-        let why = format!("keyspace {keyspace}: {status}");
-        *self.0.lock() = Some(why.clone());
-        Err(why)
+        let reason = format!("keyspace {keyspace}: {status}");
+        *self.0.lock() = Some(reason.clone());
+        Err(reason)
     }
 }
 

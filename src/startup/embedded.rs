@@ -34,16 +34,16 @@ pub(super) async fn start(
     }
     let rows = FaultyStore::wrap_if_enabled(rows, runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::with_decision_log(settings, runtime, rows, lifecycle).await?;
-    let outside = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::sign));
-    let pace = holdfast_shard::Options {
+    let outbound = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::sign));
+    let shard_options = holdfast_shard::Options {
         shards: limits::DEFAULT_SHARD_COUNT,
         fence_check_pace: CheckPace::default(),
     };
     let shards = holdfast_shard::start_with(
         runtime.clone(),
         rows.clone(),
-        pace,
-        outside.clone(),
+        shard_options,
+        outbound.clone(),
         settings.local_settings(),
     );
     let shards = shards.await.context("cannot start the shards")?;
@@ -54,7 +54,7 @@ pub(super) async fn start(
     let stop = Box::new(move |deadline| -> BoxFuture<()> { Box::pin(shards.stop(deadline)) });
     Ok(RunningShards {
         router,
-        outside,
+        outbound,
         rows,
         keys,
         decisions,

@@ -11,7 +11,7 @@ use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
 use crate::file_modes::{apply_inherited_umask, create_shared_directory};
-use crate::settings::{ExportAt, Settings};
+use crate::settings::{Settings, StorageLocation};
 
 /// Registers the export job. An unusable directory fails startup. A bucket is not contacted until the first
 /// export.
@@ -19,12 +19,12 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
     let export = &settings.export;
     let location = match settings.export_location() {
         None => return Ok(()),
-        Some(ExportAt::Directory(path)) => {
-            let cannot = || format!("cannot write the nightly export to {} (export.url)", path.display());
+        Some(StorageLocation::Directory(path)) => {
+            let context = || format!("cannot write the nightly export to {} (export.url)", path.display());
             // Analysts read the export directory, so it gets the default permissions, unlike the directory of
             // customers' files.
-            create_shared_directory(&path).with_context(cannot)?;
-            let (store, path) = open_directory(&path).with_context(cannot)?;
+            create_shared_directory(&path).with_context(context)?;
+            let (store, path) = open_directory(&path).with_context(context)?;
             ObjectLocation {
                 store,
                 prefix: String::new(),
@@ -32,7 +32,7 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
                 directory: Some(path),
             }
         }
-        Some(ExportAt::Bucket { name, prefix }) => {
+        Some(StorageLocation::Bucket { name, prefix }) => {
             let endpoint = export.endpoint.clone();
             let region = export.region.clone();
             let key = settings.export_bucket_key();

@@ -8,7 +8,7 @@ use holdfast_cassandra::stats::{Fault, RequestKind, RequestStats, Stats as OfCas
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::rows::embedded::Stats;
 
-fn signed(value: u64) -> i64 {
+fn to_i64(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }
 
@@ -31,8 +31,8 @@ pub(super) fn record_embedded(stats: &Stats) {
         &store.checkpoint_seconds,
         stats.checkpoint_micros.load(Relaxed),
     );
-    store.queue_depth.set(signed(stats.queue_depth.load(Relaxed)));
-    store.free_bytes.set(signed(stats.free_bytes.load(Relaxed)));
+    store.queue_depth.set(to_i64(stats.queue_depth.load(Relaxed)));
+    store.free_bytes.set(to_i64(stats.free_bytes.load(Relaxed)));
     store.is_full.set(i64::from(stats.is_full.load(Relaxed)));
 }
 
@@ -52,46 +52,46 @@ pub(super) fn record_follow_ups(router: &dyn StaffRouter) {
 }
 
 pub(super) fn record_cassandra(stats: &OfCassandra) {
-    let to = holdfast_metrics::cassandra();
+    let metrics = holdfast_metrics::cassandra();
     for kind in RequestKind::ALL {
         record_requests(kind.name(), stats.for_kind(kind));
     }
     for (counter, total) in [
-        (&to.retries, &stats.retries),
-        (&to.speculative_requests, &stats.speculative_requests),
-        (&to.batches, &stats.multi_row_requests),
-        (&to.rows_written, &stats.rows_written),
-        (&to.bytes_written, &stats.bytes_written),
-        (&to.merged_row_groups, &stats.merged_groups),
-        (&to.merged_reads, &stats.combined_reads),
-        (&to.rows_read, &stats.rows_read),
-        (&to.split_range_reads, &stats.split_ranges),
-        (&to.rejected_batches, &stats.rejected_batches),
-        (&to.connects, &stats.connects),
-        (&to.connect_failures, &stats.connect_failures),
-        (&to.circuit_openings, &stats.circuit_openings),
+        (&metrics.retries, &stats.retries),
+        (&metrics.speculative_requests, &stats.speculative_requests),
+        (&metrics.batches, &stats.multi_row_requests),
+        (&metrics.rows_written, &stats.rows_written),
+        (&metrics.bytes_written, &stats.bytes_written),
+        (&metrics.merged_row_groups, &stats.merged_groups),
+        (&metrics.merged_reads, &stats.combined_reads),
+        (&metrics.rows_read, &stats.rows_read),
+        (&metrics.split_range_reads, &stats.split_ranges),
+        (&metrics.rejected_batches, &stats.rejected_batches),
+        (&metrics.connects, &stats.connects),
+        (&metrics.connect_failures, &stats.connect_failures),
+        (&metrics.circuit_openings, &stats.circuit_openings),
     ] {
         holdfast_metrics::raise_to(counter, total.load(Relaxed));
     }
-    to.queued_row_groups.set(stats.queued_groups.load(Relaxed));
-    to.pending_bytes.set(stats.pending_bytes.load(Relaxed));
-    to.connections.set(stats.connections.load(Relaxed));
-    to.is_connected.set(i64::from(stats.is_connected.load(Relaxed)));
-    to.is_circuit_open.set(i64::from(stats.circuit_open.load(Relaxed)));
+    metrics.queued_row_groups.set(stats.queued_groups.load(Relaxed));
+    metrics.pending_bytes.set(stats.pending_bytes.load(Relaxed));
+    metrics.connections.set(stats.connections.load(Relaxed));
+    metrics.is_connected.set(i64::from(stats.is_connected.load(Relaxed)));
+    metrics.is_circuit_open.set(i64::from(stats.circuit_open.load(Relaxed)));
 }
 
 /// Copies the counters of one request kind. Each successful request is in exactly one latency bucket.
 fn record_requests(kind: &'static str, requests: &RequestStats) {
-    let to = holdfast_metrics::cassandra();
+    let metrics = holdfast_metrics::cassandra();
     let read = |counts: &[AtomicU64]| counts.iter().map(|count| count.load(Relaxed)).collect::<Vec<u64>>();
     let buckets = read(&requests.latency_buckets);
-    to.set_requests(kind, "ok", buckets.iter().sum());
+    metrics.set_requests(kind, "ok", buckets.iter().sum());
     for (fault, count) in Fault::ALL.into_iter().zip(read(&requests.faults)) {
-        to.set_requests(kind, fault.name(), count);
+        metrics.set_requests(kind, fault.name(), count);
     }
-    to.in_flight.with_label_values(&[kind]).set(requests.in_flight.load(Relaxed));
+    metrics.in_flight.with_label_values(&[kind]).set(requests.in_flight.load(Relaxed));
     let seconds = Duration::from_micros(requests.latency_sum_micros.load(Relaxed)).as_secs_f64();
-    to.latency_seconds.set_counts(kind, buckets, seconds);
+    metrics.latency_seconds.set_counts(kind, buckets, seconds);
 }
 
 #[cfg(test)]

@@ -18,7 +18,7 @@ use crate::settings::StoreKind;
 const DEMO_VERSION_NOTE: &str = "Demo";
 /// The text of the demo in release 0.6.0, which stored no note.
 const EARLIER_DEMO_HASH: &str = "e796a8a4da7e428cbf06737c954b8b89f5b7e8257b44cf3917d47fd3190dc328";
-const HISTORY_PAGE: usize = 100;
+const HISTORY_PAGE_SIZE: usize = 100;
 
 /// Fills an empty store, or applies changed files.
 pub(super) async fn initialize(
@@ -27,7 +27,7 @@ pub(super) async fn initialize(
     store: StoreKind,
     initial: InitialData,
 ) -> anyhow::Result<()> {
-    let seed = Seed { router, runtime, store };
+    let seed = Seeder { router, runtime, store };
     let is_demo = !matches!(initial, InitialData::Center(_));
     let (has_inbox, text) = match initial {
         InitialData::Center(text) => (false, text),
@@ -56,13 +56,13 @@ pub(super) async fn initialize(
     Ok(())
 }
 
-struct Seed<'a> {
+struct Seeder<'a> {
     router: &'a dyn StaffRouter,
     runtime: &'a dyn Runtime,
     store: StoreKind,
 }
 
-impl Seed<'_> {
+impl Seeder<'_> {
     /// Returns whether it stored a version.
     async fn apply(&self, text: &str, note: &str) -> anyhow::Result<bool> {
         self.retry(|| self.try_apply(text, note)).await
@@ -136,7 +136,7 @@ impl Seed<'_> {
         let mut files = Vec::new();
         let mut below = active + 1;
         'history: while below > 1 {
-            let page = self.router.center_history(below, HISTORY_PAGE).await?;
+            let page = self.router.center_history(below, HISTORY_PAGE_SIZE).await?;
             below = page.last().map_or(0, |oldest| oldest.version);
             for VersionInfo { version, row } in page {
                 if row.as_ref().is_some_and(|row| row.text_hash == hash) {
@@ -170,7 +170,7 @@ fn parse(text: &str) -> Option<Center> {
 async fn reject_public_passwords(router: &dyn StaffRouter) -> anyhow::Result<()> {
     let center = router.center();
     let public = center.agents.iter().filter(|(_, agent)| {
-        center.takes_password(agent) && demo::CENTER.contains(agent.effective_password_hash())
+        center.allows_password(agent) && demo::CENTER.contains(agent.effective_password_hash())
     });
     let names: Vec<&str> = public.map(|(name, _)| name.0.as_str()).collect();
     if names.is_empty() {

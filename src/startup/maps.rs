@@ -12,9 +12,9 @@ pub(super) struct IndexedMap {
 impl IndexedMap {
     /// A bootstrapped cluster without nodes.
     pub(super) fn bootstrapped() -> Self {
-        let mut story = Self::default();
-        story.commit(&Command::Found { generation: 1, shards: 4 });
-        story
+        let mut indexed = Self::default();
+        indexed.commit(&Command::Found { generation: 1, shards: 4 });
+        indexed
     }
 
     /// Applies a command. For a join, the result is the new incarnation.

@@ -40,7 +40,7 @@ use holdfast_integrations::Outbound;
 use holdfast_integrations::digest::DigestJob;
 use holdfast_metrics::before_scrape;
 use holdfast_runtime::Runtime;
-use holdfast_shard::membership::Isolated;
+use holdfast_shard::membership::IsolationReceiver;
 use holdfast_shard_api::StaffRouter;
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 use holdfast_store::rows::{BoxFuture, Rows};
@@ -69,7 +69,7 @@ pub fn builder_for(role: Role, initial: InitialData) -> Box<dyn BackendBuilder> 
 /// Running shards on an open store, with the steps to shut both down.
 struct RunningShards {
     router: Arc<dyn StaffRouter>,
-    outside: Arc<Outbound>,
+    outbound: Arc<Outbound>,
     /// Direct store access, for data outside journals.
     rows: Arc<dyn Rows>,
     /// `None` unless the store is encrypted.
@@ -79,7 +79,7 @@ struct RunningShards {
     rewriter: Option<rewrite::Rewriter>,
     cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether this node is partitioned from its cluster. `None` on the embedded store.
-    isolated: Option<Isolated>,
+    isolated: Option<IsolationReceiver>,
     relay: Option<cluster::peers::LinkedRelay>,
     stop: StopShards,
     close: Box<dyn FnOnce() -> BoxFuture<()> + Send>,
@@ -109,8 +109,8 @@ impl BackendBuilder for NodeBuilder {
             }
             initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
             let (status, decisions) = (running.router.journals().status(), running.decisions.clone());
-            let built = built(&settings, runtime.clone(), running)?;
-            if let Some(log) = built.internal.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
+            let built = build_backend(&settings, runtime.clone(), running)?;
+            if let Some(log) = built.internal.as_ref().and_then(|internal| internal.ops.audit_log.as_ref()) {
                 open_audit_log(log, &settings, [&before, &router.center()]).await;
             }
             restore::wait_for_replay(&settings.node.name, status, decisions, &*runtime, &lifecycle).await;
@@ -119,14 +119,14 @@ impl BackendBuilder for NodeBuilder {
     }
 }
 
-fn built(
+fn build_backend(
     settings: &Settings,
     runtime: Arc<dyn Runtime>,
     running: RunningShards,
 ) -> anyhow::Result<BuiltBackend> {
     let (deadline, client_rules) = (settings.stop.deadline.duration(), limits_and_proxies(settings));
     let RunningShards {
-        router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close, ..
+        router, outbound, rows, keys, decisions, cluster, isolated, relay, stop, close, ..
     } = running;
     let holds = Arc::new(policy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds, keys.as_ref())?;
@@ -142,53 +142,53 @@ fn built(
     let finalizer = statistics.finalizer();
     register_jobs_and_metrics(&router, statistics);
     export::start(settings, &*router)?;
-    let shared =
+    let api =
         holdfast_api::ApiState::new(router.clone(), signer, runtime, Arc::new(audit), client_rules, files);
-    shared.audit_log.get_or_init(|| audit_log.clone());
-    restore::start_log_and_replay(settings, decisions, &shared, &router, &outside);
-    configure_console(settings, &RouteState::get_or_init(&shared).console);
+    api.audit_log.get_or_init(|| audit_log.clone());
+    restore::start_log_and_replay(settings, decisions, &api, &router, &outbound);
+    configure_console(settings, &RouteState::get_or_init(&api).console);
     if !settings.listen.pace_boards {
         tracing::warn!("listen.pace_boards = false has no effect; remove it");
     }
     if let Some(indexer) = indexer {
-        shared.indexes.set_local(indexer);
+        api.indexes.set_local(indexer);
     }
-    let channels = holdfast_api::routes::providers::start(&shared, router.clone(), rows);
-    outside.attach_channels(&channels);
+    let channels = holdfast_api::routes::providers::start(&api, router.clone(), rows);
+    outbound.attach_channels(&channels);
     channels.start_binds();
     [channels.mailbox_job(), channels.renewal_job()].into_iter().for_each(|job| router.register_job(job));
     privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels), running.rewriter);
     router
-        .register_job(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
-    shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
-    shared.outbound.get_or_init(|| outside.clone());
-    let health = admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
-    shared.runtime.spawn(Box::pin(health));
+        .register_job(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outbound).clone() }));
+    api.knowledge.get_or_init(|| knowledge::start(&*router, &outbound));
+    api.outbound.get_or_init(|| outbound.clone());
+    let health = admin::integrations::publish(outbound, router.journals(), settings.node.name.clone());
+    api.runtime.spawn(Box::pin(health));
     if let Some(isolated) = isolated.clone() {
-        shared.watch_isolation(isolated);
+        api.watch_isolation(isolated);
     }
     if let Some(relay) = relay {
-        relay.connect(&shared);
+        relay.connect(&api);
     }
     let frame_ancestors = &settings.listen.staff.frame_ancestors.0;
     Ok(BuiltBackend {
-        public_routes: holdfast_api::public_router(shared.clone()),
+        public_routes: holdfast_api::public_router(api.clone()),
         internal: Some(InternalInterfaces {
-            staff_routes: holdfast_api::staff_router(shared.clone(), router.clone(), frame_ancestors),
+            staff_routes: holdfast_api::staff_router(api.clone(), router.clone(), frame_ancestors),
             ops: ops::AdminBackend {
-                admin_api: holdfast_api::admin_router(shared.clone(), router.clone()),
+                admin_api: holdfast_api::admin_router(api.clone(), router.clone()),
                 audit_log: Some(audit_log),
                 router,
-                files: shared.files.clone(),
+                files: api.files.clone(),
                 channels: Some(channels),
-                authenticator: Arc::new(AdminAuthenticator { shared: shared.clone() }),
+                authenticator: Arc::new(AdminAuthenticator { api: api.clone() }),
                 cluster,
                 drills_enabled: settings.node.drills,
             },
         }),
         readiness_check: Arc::new(move || check_ready(isolated.as_ref())),
-        redirect_clients: redirect_clients(shared.clone()),
-        drain: Box::new(move || drain(shared, stop, deadline)),
+        redirect_clients: redirect_clients(api.clone()),
+        drain: Box::new(move || drain(api, stop, deadline)),
         close,
     })
 }
@@ -240,22 +240,22 @@ fn limits_and_proxies(settings: &Settings) -> (auth::creations::CreationsPerMinu
 }
 
 /// The first shutdown step: tells HTTP clients to use another node, while this one can still respond to them.
-fn redirect_clients(edges: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> BoxFuture<()> + Send> {
-    Box::new(move || Box::pin(async move { edges.drain_requests().await }))
+fn redirect_clients(api: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> BoxFuture<()> + Send> {
+    Box::new(move || Box::pin(async move { api.drain_requests().await }))
 }
 
 /// Tells clients to reconnect before the workers stop, so that pending requests still get responses.
-fn drain(edges: Arc<holdfast_api::ApiState>, stop: StopShards, deadline: Duration) -> BoxFuture<()> {
+fn drain(api: Arc<holdfast_api::ApiState>, stop: StopShards, deadline: Duration) -> BoxFuture<()> {
     Box::pin(async move {
-        edges.drain_sockets().await;
-        if let Some(channels) = edges.channels.get() {
+        api.drain_sockets().await;
+        if let Some(channels) = api.channels.get() {
             channels.unbind().await;
         }
-        futures_util::future::join(edges.indexes.stop(), stop(deadline)).await;
-        if let Some(log) = edges.decisions.get() {
+        futures_util::future::join(api.indexes.stop(), stop(deadline)).await;
+        if let Some(log) = api.decisions.get() {
             log.flush().await;
         }
-        if let Some(log) = edges.audit_log.get() {
+        if let Some(log) = api.audit_log.get() {
             log.close().await;
         }
     })
@@ -263,7 +263,7 @@ fn drain(edges: Arc<holdfast_api::ApiState>, stop: StopShards, deadline: Duratio
 
 /// A node is unready only while other nodes serve its shards because it is partitioned or slow. It stays ready
 /// when the store is full or unreachable, because only writes fail and no other node would do better.
-fn check_ready(isolated: Option<&Isolated>) -> Result<(), String> {
+fn check_ready(isolated: Option<&IsolationReceiver>) -> Result<(), String> {
     if isolated.is_some_and(|isolated| *isolated.borrow()) {
         return Err(
             "partitioned from the other nodes or much slower than they are, so they took over its shards; it \
@@ -281,17 +281,17 @@ fn audit(line: AuditLine) {
 
 /// Authenticates admins with the same tokens and keys as the staff API.
 struct AdminAuthenticator {
-    shared: Arc<holdfast_api::ApiState>,
+    api: Arc<holdfast_api::ApiState>,
 }
 
 impl Authenticator for AdminAuthenticator {
     fn authenticate(&self, bearer: &str) -> Option<Caller> {
-        let staff = authenticate_token(bearer, &self.shared).ok()?;
-        let admin = require_permission(&self.shared, &staff, Permission::Administer).is_ok();
+        let staff = authenticate_token(bearer, &self.api).ok()?;
+        let admin = require_permission(&self.api, &staff, Permission::Administer).is_ok();
         Some(Caller { name: staff.audit_name(), is_admin: admin })
     }
 
     fn origin(&self, request: &axum::http::request::Parts) -> Origin {
-        Origin::from_parts(request, &self.shared)
+        Origin::from_parts(request, &self.api)
     }
 }

@@ -8,7 +8,7 @@ use holdfast_decision_log::{DecisionLog, StoreLog};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::StaffRouter;
 
-const POLL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// A poll reads the entries of this many milliseconds. Older ones wait for the next full comparison.
 const POLL_LOOKBACK_MS: u64 = 10 * 60_000;
 /// The polls between two full comparisons. One also follows the start, and each failure.
@@ -35,6 +35,6 @@ pub(super) async fn run(
             is_failing = result.is_err();
             polls = if is_failing { 0 } else { (polls + 1) % POLLS_PER_COMPARISON };
         }
-        runtime.sleep(if is_failing { POLL * 5 } else { POLL }).await;
+        runtime.sleep(if is_failing { POLL_INTERVAL * 5 } else { POLL_INTERVAL }).await;
     }
 }

@@ -10,7 +10,7 @@ use holdfast_api::ApiState;
 use holdfast_api::policy::contact_log::ContactLog;
 use holdfast_api::policy::files::{replay_removal, withhold_unidentified};
 use holdfast_api::policy::replay_suppression;
-use holdfast_api::routes::staff::repeat_redaction;
+use holdfast_api::routes::staff::replay_redaction;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_base::types::{MessageId, SessionId, Time};
@@ -36,13 +36,13 @@ use rustix::fs::Access;
 
 use super::{replica, unprepared, upgrade};
 use crate::lifecycle::Lifecycle;
-use crate::settings::{ExportAt, Settings, StoreKind};
+use crate::settings::{Settings, StorageLocation, StoreKind};
 
-const HEARTBEAT: Duration = Duration::from_secs(60);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(60);
 /// A log entry is written after this many heartbeats even if the cluster is idle, so that a bucket's
 /// lifecycle rule never empties the log.
 const HEARTBEATS_PER_ENTRY: u64 = 360;
-const POLL: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How long the replay job sleeps while it is idle, and after a failure.
 const REPLAY_POLL_INTERVAL: Duration = Duration::from_secs(2);
 const CONCURRENT_ERASURES: usize = 100;
@@ -54,10 +54,10 @@ const FAILING_POLLS_MAX: u32 = 600;
 pub(crate) fn is_replicated(settings: &Settings) -> bool {
     let is_local = match settings.decision_log.location() {
         None => true,
-        Some(ExportAt::Directory(path)) => {
+        Some(StorageLocation::Directory(path)) => {
             path.is_relative() || settings.decision_log.replicated == Some(true)
         }
-        Some(ExportAt::Bucket { .. }) => false,
+        Some(StorageLocation::Bucket { .. }) => false,
     };
     settings.store.kind == StoreKind::Cassandra && is_local
 }
@@ -66,10 +66,10 @@ pub(crate) fn is_replicated(settings: &Settings) -> bool {
 pub(crate) fn check_writable(directory: &Path) -> anyhow::Result<()> {
     let existing = directory.ancestors().find(|path| path.exists()).unwrap_or(directory);
     let access = rustix::fs::access(existing, Access::WRITE_OK | Access::EXEC_OK);
-    access.map_err(std::io::Error::from).with_context(|| cannot_write(directory))
+    access.map_err(std::io::Error::from).with_context(|| unwritable_message(directory))
 }
 
-fn cannot_write(directory: &Path) -> String {
+fn unwritable_message(directory: &Path) -> String {
     format!(
         "cannot write the decision log to {}; create or mount that directory for the node's user, or set \
          decision_log.url (docs/runbook/backup.md#the-decision-log)",
@@ -79,17 +79,18 @@ fn cannot_write(directory: &Path) -> String {
 
 /// Like [`open_location`], but does not create a missing directory, which may be an unmounted network share.
 pub(crate) fn existing_location(settings: &Settings) -> anyhow::Result<Option<LogLocation>> {
-    let is_missing = matches!(settings.decision_log_location(), ExportAt::Directory(path) if !path.is_dir());
+    let is_missing =
+        matches!(settings.decision_log_location(), StorageLocation::Directory(path) if !path.is_dir());
     (!is_missing).then(|| open_location(settings)).transpose()
 }
 
 /// Opens the decision log's location. Creates a missing directory, but does not contact a bucket.
 pub(crate) fn open_location(settings: &Settings) -> anyhow::Result<LogLocation> {
     Ok(match settings.decision_log_location() {
-        ExportAt::Directory(path) => {
-            LogLocation::new(open_directory(&path).with_context(|| cannot_write(&path))?.0, "")
+        StorageLocation::Directory(path) => {
+            LogLocation::new(open_directory(&path).with_context(|| unwritable_message(&path))?.0, "")
         }
-        ExportAt::Bucket { name, prefix } => {
+        StorageLocation::Bucket { name, prefix } => {
             let endpoint = settings.decision_log.endpoint.clone();
             let region = settings.decision_log.region.clone();
             let bucket = BucketSettings {
@@ -118,7 +119,7 @@ pub(super) async fn with_decision_log(
     if let Ok(Some(found)) = checked {
         return Err(found.into());
     }
-    if let ExportAt::Directory(directory) = settings.decision_log_location() {
+    if let StorageLocation::Directory(directory) = settings.decision_log_location() {
         check_writable(&directory)?;
     }
     let is_default = settings.decision_log.location().is_none();
@@ -171,7 +172,7 @@ impl MaintenanceJob for HeartbeatJob {
         Box::pin(async move {
             let entry = Decision::Started { node };
             for beat in 1..u64::MAX {
-                runtime.sleep(HEARTBEAT).await;
+                runtime.sleep(HEARTBEAT_INTERVAL).await;
                 if let Err(error) = log.update_last_served().await {
                     tracing::warn!(%error, "cannot record that the store is in use");
                 }
@@ -194,7 +195,7 @@ pub(super) async fn wait_for_replay(
     holdfast_metrics::before_scrape(move || copy_metrics(&scraped.get()));
     while status.get().phase == RestorePhase::Replaying {
         lifecycle.set_waiting_for(Some("replaying the decision log after a restore".into()));
-        runtime.sleep(POLL).await;
+        runtime.sleep(POLL_INTERVAL).await;
     }
     lifecycle.set_waiting_for(None);
     if status.get().is_held() {
@@ -267,7 +268,7 @@ impl Replay {
             }
             fail_if_retryable("fingerprints", replay_suppression(&*self.router, decision).await)?;
             fail_if_retryable("a deleted file", withhold_unidentified(&*self.router, decision, at).await)?;
-            self.repeat(decision).await?;
+            self.replay_decision(decision).await?;
         }
         let requests = Vec::from_iter(requests);
         for window in requests.chunks(CONCURRENT_ERASURES) {
@@ -287,7 +288,7 @@ impl Replay {
         Ok(())
     }
 
-    async fn repeat(&self, decision: &Decision) -> anyhow::Result<()> {
+    async fn replay_decision(&self, decision: &Decision) -> anyhow::Result<()> {
         let (session, result) = match decision {
             Decision::Started { .. } | Decision::RowChanged { .. } | Decision::Erased { .. } => return Ok(()),
             // Skip conversations that the backup lacks. A request would load an empty journal, which cannot
@@ -298,7 +299,7 @@ impl Replay {
             | Decision::PartyRemoved { session, .. }
             | Decision::ContactChanged { change: ContactChange::Readdressed { session, .. }, .. }
             | Decision::ClosedByBlock { session }
-                if self.lacks(*session).await =>
+                if self.is_missing(*session).await =>
             {
                 return Ok(());
             }
@@ -308,16 +309,16 @@ impl Replay {
                 return fail_if_retryable(&format!("contact {contact}"), result);
             }
             Decision::Redacted { redaction } => {
-                (redaction.session, repeat_redaction(&self.shared, &self.router, redaction).await)
+                (redaction.session, replay_redaction(&self.shared, &self.router, redaction).await)
             }
             Decision::Unsubscribed { session, kind, target } => {
-                let why = TargetRemoval::CustomerRequest;
-                let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, why };
+                let reason = TargetRemoval::CustomerRequest;
+                let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, reason };
                 let act = Act::RemoveDeliveryTarget(removal);
                 (*session, self.act(*session, self.shared.random_id(), act).await)
             }
-            Decision::Unsent { session, channel, id, of } => {
-                let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { of: of.clone() });
+            Decision::Unsent { session, channel, id, target: of } => {
+                let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { message_id: of.clone() });
                 let act = Act::ReceiveChannelEvent(Box::new(ChannelEvent {
                     searches_stored_events: true,
                     ..event
@@ -342,7 +343,7 @@ impl Replay {
         fail_if_retryable(&format!("conversation {session}"), result)
     }
 
-    async fn lacks(&self, session: SessionId) -> bool {
+    async fn is_missing(&self, session: SessionId) -> bool {
         matches!(self.router.journals().scan(session).await, Ok(None))
     }
 
@@ -374,7 +375,7 @@ impl Replay {
                 started.pop();
             } else {
                 failing_polls += u32::from(erasure.last_error.is_some());
-                self.shared.runtime.sleep(POLL).await;
+                self.shared.runtime.sleep(POLL_INTERVAL).await;
             }
         }
         Ok(())

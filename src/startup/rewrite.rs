@@ -12,7 +12,7 @@ use holdfast_store::rows::embedded::Embedded;
 use super::embedded::run_blocking;
 
 const REWRITE_INTERVAL_MS: u64 = 7 * 86_400_000;
-const CHECK_EVERY: Duration = Duration::from_secs(3_600);
+const CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
 
 #[derive(Clone)]
 pub(super) struct Rewriter {
@@ -44,7 +44,7 @@ impl Rewriter {
                     Err(error) => tracing::warn!(%error, "deleted rows stay in the store's files; retrying"),
                 }
             }
-            self.runtime.sleep(CHECK_EVERY).await;
+            self.runtime.sleep(CHECK_INTERVAL).await;
         }
     }
 }

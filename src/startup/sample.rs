@@ -69,6 +69,6 @@ async fn fill(
             tracing::info!(count = stored, "sample conversations are stored");
         }
     };
-    let filled = holdfast_sample_data::fill(&*rows, runtime, &router.secret(), plan, report).await;
+    let filled = holdfast_sample_data::fill_history(&*rows, runtime, &router.secret(), plan, report).await;
     Ok(Some(filled.context("cannot generate the sample data")?.center_toml))
 }

@@ -21,7 +21,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(2);
 /// A store that a node used within this many milliseconds is assumed not to be a backup, because taking and
 /// restoring a backup takes longer.
 pub(crate) const RECENT_USE_MS: u64 = 5 * 60_000;
-const WAITING: &str = "the store could be a backup, so this node waits until decision_log.url can be read \
+const WAITING_MESSAGE: &str = "the store could be a backup, so this node waits until decision_log.url can be read \
      (docs/runbook/backup.md#the-decision-log)";
 
 /// Why the store may be a backup that was not prepared.
@@ -70,9 +70,9 @@ pub(super) async fn check_at_start(
     while let Err(error) = &checked
         && !matches!(may_start_unchecked(runtime, rows).await, Ok(true))
     {
-        if lifecycle.waiting_for().as_deref() != Some(WAITING) {
-            tracing::warn!(%error, "{WAITING}");
-            lifecycle.set_waiting_for(Some(WAITING.into()));
+        if lifecycle.waiting_for().as_deref() != Some(WAITING_MESSAGE) {
+            tracing::warn!(%error, "{WAITING_MESSAGE}");
+            lifecycle.set_waiting_for(Some(WAITING_MESSAGE.into()));
         }
         runtime.sleep(RETRY_DELAY).await;
         checked = check_within(RETRY_TIMEOUT, settings, runtime, rows).await;
@@ -97,11 +97,11 @@ async fn check_within(
     Ok(found.filter(|found| prevents_start(settings, found)))
 }
 
-/// Whether `found` prevents this node from starting. It always does, with one exception: the decision log is
+/// Whether `reason` prevents this node from starting. It always does, with one exception: the decision log is
 /// missing, each node stores its own copy of it, and this node is joining a cluster. The node may then
 /// simply have a new disk.
-fn prevents_start(settings: &Settings, found: &UnpreparedReason) -> bool {
-    !(matches!(found, UnpreparedReason::LogLost(_))
+fn prevents_start(settings: &Settings, reason: &UnpreparedReason) -> bool {
+    !(matches!(reason, UnpreparedReason::LogLost(_))
         && is_replicated(settings)
         && !settings.cluster.join.is_empty())
 }
@@ -112,18 +112,18 @@ fn prevents_start(settings: &Settings, found: &UnpreparedReason) -> bool {
 pub(super) fn check_later(settings: &Settings, runtime: &Arc<dyn Runtime>, log: &DecisionLog) {
     log.set_suspended(true);
     let settings = settings.clone();
-    let own = runtime.clone();
+    let task_runtime = runtime.clone();
     let log = log.clone();
     runtime.spawn(Box::pin(async move {
         let found = loop {
-            own.sleep(RETRY_DELAY).await;
-            match check_within(RETRY_TIMEOUT, &settings, &*own, &log).await {
+            task_runtime.sleep(RETRY_DELAY).await;
+            match check_within(RETRY_TIMEOUT, &settings, &*task_runtime, &log).await {
                 Ok(found) => break found,
                 Err(error) => tracing::debug!(%error, "cannot compare the store with the decision log"),
             }
         };
         match found {
-            Some(found) => own.terminate(&found.to_string()),
+            Some(found) => task_runtime.terminate(&found.to_string()),
             None => log.set_suspended(false),
         }
     }));
@@ -139,7 +139,7 @@ pub(super) async fn check_before_bootstrap(
     if !needs_log(rows, &StoreStatus::read(rows).await?).await? {
         return Ok(());
     }
-    let found = compare_within(RETRY_TIMEOUT, settings, runtime, rows).await.context(WAITING)?;
+    let found = compare_within(RETRY_TIMEOUT, settings, runtime, rows).await.context(WAITING_MESSAGE)?;
     found.map_or(Ok(()), |found| Err(found.into()))
 }
 

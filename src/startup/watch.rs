@@ -24,17 +24,17 @@ impl LastFindings {
     /// The findings to log: new or changed problems, and resolved ones.
     pub(super) fn changed_findings<'f>(&self, findings: &'f [Finding]) -> Vec<&'f Finding> {
         let mut last_findings = self.0.lock();
-        let mut news = Vec::new();
+        let mut changed = Vec::new();
         for finding in findings {
             let now = (finding.severity, finding.message.clone());
             let before = last_findings.insert(finding.code, now.clone());
             let was_bad = before.as_ref().is_some_and(|(severity, _)| *severity > Severity::Ok);
             let is_bad = finding.severity > Severity::Ok;
             if (is_bad && before.as_ref() != Some(&now)) || (was_bad && !is_bad) {
-                news.push(finding);
+                changed.push(finding);
             }
         }
-        news
+        changed
     }
 }
 
@@ -105,14 +105,14 @@ mod tests {
         let worse = Finding::refuse("ttl", "a");
         let good = Finding::ok("ttl", "b");
         let other = Finding::ok("shards", "c");
-        let news = |findings: &[&Finding]| {
+        let changed = |findings: &[&Finding]| {
             let findings: Vec<Finding> = findings.iter().map(|finding| (*finding).clone()).collect();
             last_findings.changed_findings(&findings).len()
         };
-        assert_eq!(news(&[&bad, &other]), 1);
-        assert_eq!(news(&[&bad, &other]), 0);
-        assert_eq!(news(&[&worse, &other]), 1);
-        assert_eq!(news(&[&good, &other]), 1, "a resolved problem is logged");
-        assert_eq!(news(&[&good, &other]), 0);
+        assert_eq!(changed(&[&bad, &other]), 1);
+        assert_eq!(changed(&[&bad, &other]), 0);
+        assert_eq!(changed(&[&worse, &other]), 1);
+        assert_eq!(changed(&[&good, &other]), 1, "a resolved problem is logged");
+        assert_eq!(changed(&[&good, &other]), 0);
     }
 }

@@ -8,31 +8,31 @@ const SCHEMA: &str = include_str!("../../cql/schema.cql");
 
 /// Creates the shared keyspace if necessary, and returns the options to connect to it.
 pub async fn shared_keyspace(points: Vec<String>) -> Options {
-    altered(points, SCHEMA).await
+    keyspace_with_schema(points, SCHEMA).await
 }
 
 pub async fn shared_keyspace_with(options: Options) -> Options {
-    made(options, SCHEMA).await
+    create_keyspace(options, SCHEMA).await
 }
 
 /// Like [`shared_keyspace`], with read repair disabled so that a row stays on the replicas it was written to.
 pub async fn keyspace_without_repair(points: Vec<String>) -> Options {
-    altered(points, &SCHEMA.replace("read_repair = 'BLOCKING'", "read_repair = 'NONE'")).await
+    keyspace_with_schema(points, &SCHEMA.replace("read_repair = 'BLOCKING'", "read_repair = 'NONE'")).await
 }
 
-async fn altered(points: Vec<String>, schema: &str) -> Options {
-    made(Options::new(points, "unnamed", &datacenter()), schema).await
+async fn keyspace_with_schema(points: Vec<String>, schema: &str) -> Options {
+    create_keyspace(Options::new(points, "unnamed", &datacenter()), schema).await
 }
 
-async fn made(options: Options, schema: &str) -> Options {
+async fn create_keyspace(options: Options, schema: &str) -> Options {
     let name = format!("hf_test_{:08x}", xxhash_rust::xxh3::xxh3_64(schema.as_bytes()) >> 32);
     let options = Options { keyspace: name.clone(), ..options };
     let session = connect::maintenance_session(&options).await.expect("Cassandra should be reachable");
-    let copies = session.get_cluster_state().get_nodes_info().len().min(3);
+    let replicas = session.get_cluster_state().get_nodes_info().len().min(3);
     let made = session
         .query_unpaged(
             format!(
-                "CREATE KEYSPACE IF NOT EXISTS {name} WITH replication = {{'class': 'NetworkTopologyStrategy', '{}': {copies}}}",
+                "CREATE KEYSPACE IF NOT EXISTS {name} WITH replication = {{'class': 'NetworkTopologyStrategy', '{}': {replicas}}}",
                 options.datacenter
             ),
             (),

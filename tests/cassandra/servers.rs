@@ -30,10 +30,10 @@ impl Servers {
     }
 
     /// Runs a subcommand of `cargo xtask cassandra`, such as `kill 2` or `cut 3 --one-way out`.
-    pub fn run_xtask(&self, what: &str) {
+    pub fn run_xtask(&self, subcommand: &str) {
         let mut xtask = Command::new(&self.xtask);
-        let exit_status = xtask.arg("cassandra").args(what.split_whitespace()).status();
-        assert!(exit_status.expect("xtask runs").success(), "cargo xtask cassandra {what} failed");
+        let exit_status = xtask.arg("cassandra").args(subcommand.split_whitespace()).status();
+        assert!(exit_status.expect("xtask runs").success(), "cargo xtask cassandra {subcommand} failed");
     }
 
     /// Undoes every fault, and waits until all servers see each other.

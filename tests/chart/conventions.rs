@@ -11,8 +11,8 @@ fn render(tools: &Tools, file: &str, changes: &str) -> Objects {
     tools.render(&["--values", &chart_dir().join(file).display().to_string(), "--set", changes])
 }
 
-const PLATFORM: &str = "ci/platform-values.yaml";
-const WHOLE: &str = "ci/whole-values.yaml";
+const PLATFORM_VALUES: &str = "ci/platform-values.yaml";
+const FULL_VALUES: &str = "ci/whole-values.yaml";
 
 fn restricted_without_ids() -> Value {
     json!({"runAsNonRoot": true, "fsGroupChangePolicy": "OnRootMismatch", "seccompProfile": {"type": "RuntimeDefault"}})
@@ -22,7 +22,7 @@ fn restricted_without_ids() -> Value {
 fn common_values_reach_every_pod() {
     let Some(tools) = tools() else { return };
     let releases =
-        ["image.tag=x", "image.tag=x,restore.enabled=true"].map(|set| render(&tools, PLATFORM, set));
+        ["image.tag=x", "image.tag=x,restore.enabled=true"].map(|set| render(&tools, PLATFORM_VALUES, set));
     let mut seen = BTreeSet::new();
     for pod in releases.iter().flat_map(Objects::pods) {
         assert!(pod.has_labels(&json!({"team": "chat", "tier": "internal"})), "{}", pod.workload);
@@ -46,7 +46,7 @@ fn common_values_reach_every_pod() {
 fn common_metadata_reaches_every_object_but_no_immutable_field() {
     let Some(tools) = tools() else { return };
     let common = "commonLabels.team=chat,commonAnnotations.owner=ann,extraObjects=null";
-    for file in [WHOLE, "ci/embedded-values.yaml", "ci/cassandra-values.yaml", "values-demo.yaml"] {
+    for file in [FULL_VALUES, "ci/embedded-values.yaml", "ci/cassandra-values.yaml", "values-demo.yaml"] {
         for object in render(&tools, file, common).0 {
             let metadata = &object["metadata"];
             let spec = &object["spec"];
@@ -61,7 +61,7 @@ fn common_metadata_reaches_every_object_but_no_immutable_field() {
 #[test]
 fn jobs_follow_the_nodes_unless_they_have_values() {
     let Some(tools) = tools() else { return };
-    let objects = render(&tools, WHOLE, "nodeSelector.disk=any,jobs.nodeSelector.disk=none");
+    let objects = render(&tools, FULL_VALUES, "nodeSelector.disk=any,jobs.nodeSelector.disk=none");
     let job = &objects.named("Job", "chat-holdfast-schema")["spec"]["template"];
     assert_eq!(job["spec"]["tolerations"][0]["key"], "chat");
     assert_eq!(job["spec"]["nodeSelector"], json!({"disk": "none"}));
@@ -90,7 +90,7 @@ fn a_schema_job_with_other_pod_settings_has_another_name() {
 #[test]
 fn services_routes_monitors_and_drills_take_their_values() {
     let Some(tools) = tools() else { return };
-    let objects = render(&tools, PLATFORM, "services.staff.labels.network=office");
+    let objects = render(&tools, PLATFORM_VALUES, "services.staff.labels.network=office");
     let service = objects.named("Service", "chat-holdfast-staff");
     assert_eq!(service["spec"]["loadBalancerSourceRanges"], json!(["10.0.0.0/8"]));
     assert_eq!(service["metadata"]["labels"]["network"], "office");
@@ -105,7 +105,8 @@ fn services_routes_monitors_and_drills_take_their_values() {
 #[test]
 fn drills_keep_their_reports_and_a_backup_runs_inside_its_pause() {
     let Some(tools) = tools() else { return };
-    let objects = render(&tools, PLATFORM, "backup.timeoutMinutes=30,backup.serviceAccountName=medusa");
+    let objects =
+        render(&tools, PLATFORM_VALUES, "backup.timeoutMinutes=30,backup.serviceAccountName=medusa");
     let pod = |name: &str| {
         objects.named("CronJob", name)["spec"]["jobTemplate"]["spec"]["template"]["spec"].clone()
     };
@@ -125,7 +126,7 @@ fn a_registry_replaces_or_adds_the_host() {
     let Some(tools) = tools() else { return };
     for repository in ["a.example.com/team/chat", "localhost/team/chat", "team/chat"] {
         let values = format!("image.tag=x,image.registry=b.example.com,image.repository={repository}");
-        let objects = render(&tools, PLATFORM, &values);
+        let objects = render(&tools, PLATFORM_VALUES, &values);
         assert_eq!(objects.pods()[0].container()["image"], "mirror.example.com/team/chat:x");
     }
 }
@@ -134,7 +135,7 @@ fn a_registry_replaces_or_adds_the_host() {
 fn values_of_an_earlier_release_keep_the_image_and_the_machines_of_jobs() {
     let Some(tools) = tools() else { return };
     let values = "image.repository=team/chat,global.imageRegistry=a.example.com,global.imagePullSecrets=a";
-    let objects = render(&tools, WHOLE, values);
+    let objects = render(&tools, FULL_VALUES, values);
     let pod = &objects.named("Job", "chat-holdfast-schema")["spec"]["template"]["spec"];
     assert!(pod["containers"][0]["image"].as_str().is_some_and(|image| image.starts_with("team/chat")));
     assert!(pod["nodeSelector"].is_null());
@@ -144,8 +145,9 @@ fn values_of_an_earlier_release_keep_the_image_and_the_machines_of_jobs() {
 #[test]
 fn values_of_an_earlier_release_keep_the_ids_and_the_timeout() {
     let Some(tools) = tools() else { return };
-    let objects = render(&tools, WHOLE, "podSecurityContext=null,jobs=null,global=null,commonLabels=null");
-    assert_eq!(objects.0, render(&tools, WHOLE, "enabled=true").0);
+    let objects =
+        render(&tools, FULL_VALUES, "podSecurityContext=null,jobs=null,global=null,commonLabels=null");
+    assert_eq!(objects.0, render(&tools, FULL_VALUES, "enabled=true").0);
     let route = objects.named("HTTPRoute", "chat-holdfast-public");
     assert_eq!(route["spec"]["rules"][0]["timeouts"], json!({"request": "0s"}));
 }

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::support::{Objects, Pod, chart_dir, items, strings_at, tools};
 
-const CLUSTER: &str =
+const CLUSTER_VALUES: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 fn corporate() -> Option<Objects> {
@@ -78,7 +78,7 @@ fn an_account_works_without_a_cluster_and_may_exist_already() {
         tools.render(&["--set", "serviceAccount.annotations.role=chat,center.passwordSecretName=ours"]);
     assert_eq!(pods(&single, "node")[0].spec["serviceAccountName"], "chat-holdfast-node");
     assert_eq!((single.of_kind("ServiceAccount").count(), single.of_kind("Role").count()), (1, 0));
-    let existing = tools.render(&["--set", CLUSTER, "--set", "serviceAccount.name=ours"]);
+    let existing = tools.render(&["--set", CLUSTER_VALUES, "--set", "serviceAccount.name=ours"]);
     assert_eq!(existing.of_kind("ServiceAccount").count(), 0);
     assert_eq!(existing.named("RoleBinding", "chat-holdfast-node")["subjects"][0]["name"], "ours");
 }
@@ -88,7 +88,7 @@ fn a_directory_for_files_is_accepted_on_a_shared_volume() {
     let Some(tools) = tools() else { return };
     let shared = "settings.files.url=/srv/files,extraVolumes[0].name=nfs,extraVolumes[0].nfs.server=nas,\
                   extraVolumes[0].nfs.path=/chat,extraVolumeMounts[0].name=nfs,extraVolumeMounts[0].mountPath=/srv";
-    let objects = tools.render(&["--set", CLUSTER, "--set", shared]);
+    let objects = tools.render(&["--set", CLUSTER_VALUES, "--set", shared]);
     assert_eq!(volume_at(&pods(&objects, "node")[0], "/srv").expect("it is mounted")["nfs"]["server"], "nas");
 }
 

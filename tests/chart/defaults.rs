@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::support::{Objects, Pod, chart_dir, for_each_example, items, tools};
 
-const CLUSTER: &str =
+const CLUSTER_VALUES: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 fn variable<'a>(pod: &Pod<'a>, name: &str) -> Option<&'a Value> {
@@ -15,10 +15,10 @@ fn has_argument(pod: &Pod<'_>, argument: &str) -> bool {
     items(&pod.container()["args"]).contains(&json!(argument))
 }
 
-/// The mount and the volume of the decision log, in the pod of the workload `of`.
-fn decision_log(objects: &Objects, of: &str) -> (Value, Value) {
+/// The mount and the volume of the decision log, in the pod of the workload `workload`.
+fn decision_log(objects: &Objects, workload: &str) -> (Value, Value) {
     let pods = objects.pods();
-    let pod = pods.iter().find(|pod| pod.workload == of).expect(of);
+    let pod = pods.iter().find(|pod| pod.workload == workload).expect(workload);
     let mut mounts = items(&pod.container()["volumeMounts"]).iter();
     let mount = mounts.find(|mount| mount["mountPath"] == "/var/lib/holdfast-decisions").expect("a mount");
     let volume = items(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == mount["name"]);
@@ -49,9 +49,10 @@ fn every_demo_gets_a_generated_password() {
 #[test]
 fn the_embedded_store_logs_decisions_to_a_second_volume_that_outlives_the_release() {
     let Some(tools) = tools() else { return };
-    for (restore, of) in [("false", "StatefulSet/chat-holdfast"), ("true", "Job/chat-holdfast-restore")] {
+    for (restore, workload) in [("false", "StatefulSet/chat-holdfast"), ("true", "Job/chat-holdfast-restore")]
+    {
         let objects = tools.render(&["--set", &format!("restore.enabled={restore}")]);
-        let (_, volume) = decision_log(&objects, of);
+        let (_, volume) = decision_log(&objects, workload);
         let name = volume["persistentVolumeClaim"]["claimName"].as_str().expect("a claim");
         let claim = objects.named("PersistentVolumeClaim", name);
         assert_eq!(claim["metadata"]["annotations"]["helm.sh/resource-policy"], "keep");
@@ -64,11 +65,13 @@ fn a_cluster_logs_decisions_to_the_volumes_of_its_nodes_and_restores_from_one() 
     let replicated =
         "settings.decision_log.replicated=true,settings.decision_log.url=/var/lib/holdfast-decisions";
     for more in ["image.tag=x", replicated] {
-        let (mount, _) =
-            decision_log(&tools.render(&["--set", CLUSTER, "--set", more]), "StatefulSet/chat-holdfast");
+        let (mount, _) = decision_log(
+            &tools.render(&["--set", CLUSTER_VALUES, "--set", more]),
+            "StatefulSet/chat-holdfast",
+        );
         assert_eq!(mount["name"], "data");
         let restore = "restore.enabled=true,restore.node=2";
-        let objects = tools.render(&["--set", CLUSTER, "--set", more, "--set", restore]);
+        let objects = tools.render(&["--set", CLUSTER_VALUES, "--set", more, "--set", restore]);
         let (of_job, volume) = decision_log(&objects, "Job/chat-holdfast-restore");
         assert_eq!(of_job, mount);
         assert_eq!(volume["persistentVolumeClaim"]["claimName"], "data-chat-holdfast-2");
@@ -79,7 +82,7 @@ fn a_cluster_logs_decisions_to_the_volumes_of_its_nodes_and_restores_from_one() 
 fn the_schema_job_and_the_nodes_agree_on_an_unsynced_commit_log() {
     let Some(tools) = tools() else { return };
     for (more, count) in [("image.tag=x", 0), ("settings.store.cassandra.allow_unsynced_commitlog=true", 2)] {
-        let objects = tools.render(&["--set", CLUSTER, "--set", more]);
+        let objects = tools.render(&["--set", CLUSTER_VALUES, "--set", more]);
         let name = "HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG";
         assert_eq!(objects.pods().iter().filter_map(|pod| variable(pod, name)).count(), count);
     }

@@ -12,7 +12,7 @@ use super::support::{Objects, Tools, chart_dir, items, tools};
 const PAGE: &str = include_str!("../../docs/runbook/kubernetes.md");
 const CASSANDRA: &str = include_str!("../../helm/holdfast/cassandra-datacenter.yaml");
 
-const STAND_INS: &str = r#"
+const COMMAND_STUBS: &str = r#"
 docker() { :; }
 holdfast() { echo 'a long password' | "$BINARY" "$@"; }
 helm() { "$HELM" template "${@:2}" >~/release.yaml; }
@@ -37,7 +37,7 @@ fn install(tools: &Tools) -> tempfile::TempDir {
     let home = tempfile::tempdir().expect("a directory");
     let blocks = PAGE.split("```sh\n").skip(1).take(4).filter_map(|rest| rest.split("```").next());
     let mut bash = Command::new("bash");
-    bash.arg("-ec").arg([STAND_INS].into_iter().chain(blocks).collect::<String>());
+    bash.arg("-ec").arg([COMMAND_STUBS].into_iter().chain(blocks).collect::<String>());
     bash.current_dir(chart_dir().join("../..")).env("HOME", home.path()).env("KUBECONFIG", "/dev/null");
     bash.env("BINARY", env!("CARGO_BIN_EXE_holdfast")).env("HELM", tools.path("helm4"));
     let output = bash.output().expect("bash runs");

@@ -2,10 +2,10 @@
 
 use super::support::{chart_dir, tools};
 
-const CLUSTER: &str =
+const CLUSTER_VALUES: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
-/// Invalid overrides to apply on top of `CLUSTER`, each with the expected error.
+/// Invalid overrides to apply on top of `CLUSTER_VALUES`, each with the expected error.
 const INVALID_CLUSTER_VALUES: [(&str, &str); 46] = [
     ("trial.enabled=true", "it runs its own Cassandra"),
     ("canary.enabled=true", "drill.secretName is missing"),
@@ -97,7 +97,7 @@ fn the_error_for_an_invalid_value_states_the_fix() {
             }
         }
     };
-    INVALID_CLUSTER_VALUES.iter().for_each(|case| refused(&["--set", CLUSTER], *case));
+    INVALID_CLUSTER_VALUES.iter().for_each(|case| refused(&["--set", CLUSTER_VALUES], *case));
     INVALID_SINGLE_NODE_VALUES.iter().for_each(|case| refused(&[], *case));
 }
 

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::support::{Objects, items, strings_at, tools};
 
-const CLUSTER: &str = "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,\
+const CLUSTER_VALUES: &str = "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,\
                        center.secretName=center,learners.enabled=true,edges.enabled=true,edges.secretName=edge";
 const POOLS: [(&str, &str); 3] = [
     ("StatefulSet", "chat-holdfast"),
@@ -31,7 +31,7 @@ fn only_nodes_index_and_they_use_their_existing_volume() {
     let Some(tools) = tools() else { return };
     // `search=null` is what `helm upgrade --reuse-values` passes from an earlier release.
     for values in ["search.enabled=true", "search=null"] {
-        let objects = tools.render(&["--set", CLUSTER, "--set", values]);
+        let objects = tools.render(&["--set", CLUSTER_VALUES, "--set", values]);
         assert_eq!(
             variable_by_role(&objects, "HOLDFAST_SEARCH__INDEX"),
             [None, Some("false"), None],
@@ -40,7 +40,7 @@ fn only_nodes_index_and_they_use_their_existing_volume() {
         assert_eq!(variable_by_role(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [None; 3], "{values}");
         assert_eq!(claims(&objects, "chat-holdfast"), ["data"], "{values}");
     }
-    let off = tools.render(&["--set", CLUSTER, "--set", "search.enabled=false"]);
+    let off = tools.render(&["--set", CLUSTER_VALUES, "--set", "search.enabled=false"]);
     assert_eq!(variable_by_role(&off, "HOLDFAST_SEARCH__INDEX"), [Some("false"), Some("false"), None]);
 }
 
@@ -53,7 +53,7 @@ fn the_console_mode_reaches_nodes_and_learners() {
         ("admin.console=off", Some("off")),
         ("admin.console=false", Some("off")),
     ] {
-        let objects = tools.render(&["--set", CLUSTER, "--set", values]);
+        let objects = tools.render(&["--set", CLUSTER_VALUES, "--set", values]);
         assert_eq!(variable_by_role(&objects, "HOLDFAST_ADMIN__CONSOLE"), [mode, mode, None], "{values}");
     }
 }
@@ -63,7 +63,7 @@ fn edges_get_no_search_settings() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&[
         "--set",
-        CLUSTER,
+        CLUSTER_VALUES,
         "--set",
         "settings.search.max_age=730d,settings.search.voters_only=true",
     ]);
@@ -77,7 +77,7 @@ fn edges_get_no_search_settings() {
 #[test]
 fn the_index_can_have_its_own_volume() {
     let Some(tools) = tools() else { return };
-    let objects = tools.render(&["--set", CLUSTER, "--set", "search.persistence.enabled=true"]);
+    let objects = tools.render(&["--set", CLUSTER_VALUES, "--set", "search.persistence.enabled=true"]);
     let directory = "/var/lib/holdfast-search/index";
     assert_eq!(variable_by_role(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [Some(directory), None, None]);
     assert_eq!(claims(&objects, "chat-holdfast"), ["data", "search"]);
@@ -91,9 +91,10 @@ fn the_decision_log_reaches_nodes_learners_and_the_job_that_replaces_them_in_a_r
     let Some(tools) = tools() else { return };
     let name = "HOLDFAST_DECISION_LOG__URL";
     let log = "settings.decision_log.url=s3://log";
-    let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore=null,decisionLog=null"]);
+    let objects =
+        tools.render(&["--set", CLUSTER_VALUES, "--set", log, "--set", "restore=null,decisionLog=null"]);
     assert_eq!(variable_by_role(&objects, name), [Some("s3://log"), Some("s3://log"), None]);
-    let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore.enabled=true"]);
+    let objects = tools.render(&["--set", CLUSTER_VALUES, "--set", log, "--set", "restore.enabled=true"]);
     let job = &objects.named("Job", "chat-holdfast-restore")["spec"]["template"]["spec"]["containers"][0];
     assert!(strings_at(&job["env"], "name").contains(&name));
     let is_node = |args: &Value| args[0] == "serve" && !items(args).contains(&"--role=edge".into());
@@ -105,7 +106,7 @@ fn the_encryption_key_reaches_every_pod_with_a_store_and_no_edge() {
     let Some(tools) = tools() else { return };
     for restore in ["restore.enabled=false", "restore.enabled=true"] {
         let objects =
-            tools.render(&["--set", CLUSTER, "--set", "encryption.secretName=key", "--set", restore]);
+            tools.render(&["--set", CLUSTER_VALUES, "--set", "encryption.secretName=key", "--set", restore]);
         for pod in objects.pods() {
             let names = strings_at(&pod.container()["env"], "name");
             let has_store = names.contains(&"HOLDFAST_STORE__CASSANDRA__KEYSPACE");
@@ -124,8 +125,8 @@ fn every_pod_with_a_store_has_an_account_and_a_token_for_vault() {
     let vault = "encryption.vault.url=https://vault,encryption.vault.key=chat,encryption.vault.role=chat";
     let embedded = "store=embedded,center.secretName=center";
     for (store, more, expected) in [
-        (CLUSTER, "nodes.dropDeposed=false", 3),
-        (CLUSTER, "restore.enabled=true,schema.hook=false", 2),
+        (CLUSTER_VALUES, "nodes.dropDeposed=false", 3),
+        (CLUSTER_VALUES, "restore.enabled=true,schema.hook=false", 2),
         (embedded, "restore.enabled=false", 1),
         (embedded, "restore.enabled=true,restore.withoutLog=true", 1),
     ] {

@@ -42,22 +42,22 @@ impl Tools {
     }
 
     /// Renders the manifests of a Helm release named `chat` in the namespace `talk`.
-    pub fn manifests(&self, helm: &str, chart: &Path, more: &[&str]) -> Result<String, String> {
+    pub fn manifests(&self, helm: &str, chart: &Path, extra_args: &[&str]) -> Result<String, String> {
         let chart = chart.to_str().expect("the path must be UTF-8");
-        self.run(helm, &[&["template", "chat", chart, "--namespace", "talk"], more].concat())
+        self.run(helm, &[&["template", "chat", chart, "--namespace", "talk"], extra_args].concat())
     }
 
-    /// Renders the chart, and returns its objects. `more` holds extra arguments for `helm template`.
+    /// Renders the chart, and returns its objects. `extra_args` holds extra arguments for `helm template`.
     #[track_caller]
-    pub fn render(&self, more: &[&str]) -> Objects {
-        self.render_chart(&chart_dir(), more)
+    pub fn render(&self, extra_args: &[&str]) -> Objects {
+        self.render_chart(&chart_dir(), extra_args)
     }
 
     #[track_caller]
-    pub fn render_chart(&self, chart: &Path, more: &[&str]) -> Objects {
-        match self.manifests("helm4", chart, more) {
+    pub fn render_chart(&self, chart: &Path, extra_args: &[&str]) -> Objects {
+        match self.manifests("helm4", chart, extra_args) {
             Ok(text) => Objects::parse(&text),
-            Err(error) => panic!("helm template {more:?}: {error}"),
+            Err(error) => panic!("helm template {extra_args:?}: {error}"),
         }
     }
 }
@@ -103,7 +103,7 @@ impl Objects {
     }
 
     pub fn pods(&self) -> Vec<Pod<'_>> {
-        self.0.iter().filter_map(Pod::of).collect()
+        self.0.iter().filter_map(Pod::from_object).collect()
     }
 }
 
@@ -117,17 +117,17 @@ pub struct Pod<'a> {
 }
 
 impl<'a> Pod<'a> {
-    fn of(object: &'a Value) -> Option<Self> {
+    fn from_object(object: &'a Value) -> Option<Self> {
         let pod = match object["kind"].as_str()? {
             "Pod" => object,
             "StatefulSet" | "Deployment" | "Job" => &object["spec"]["template"],
             "CronJob" => &object["spec"]["jobTemplate"]["spec"]["template"],
             _ => return None,
         };
-        let of = format!("{}/{}", object["kind"], object["metadata"]["name"]).replace('"', "");
+        let workload = format!("{}/{}", object["kind"], object["metadata"]["name"]).replace('"', "");
         let metadata = &pod["metadata"];
         Some(Self {
-            workload: of,
+            workload,
             labels: &metadata["labels"],
             annotations: &metadata["annotations"],
             spec: &pod["spec"],

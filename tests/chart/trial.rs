@@ -12,8 +12,8 @@ fn render(tools: &Tools, changes: &str) -> Objects {
     tools.render(&["--values", &chart_dir().join("values-demo.yaml").display().to_string(), "--set", changes])
 }
 
-fn spec<'a>(objects: &'a Objects, of: &str) -> &'a Value {
-    objects.pods().iter().find(|pod| pod.workload == of).expect(of).spec
+fn spec<'a>(objects: &'a Objects, workload: &str) -> &'a Value {
+    objects.pods().iter().find(|pod| pod.workload == workload).expect(workload).spec
 }
 
 #[test]
@@ -105,11 +105,11 @@ fn helm_test_kills_a_node_only_in_a_trial() {
 #[test]
 fn the_canary_has_no_key_and_is_admitted_and_scraped() {
     let Some(tools) = tools() else { return };
-    let of = "Deployment/chat-holdfast-canary";
+    let workload = "Deployment/chat-holdfast-canary";
     let objects =
         render(&tools, "monitoring.prometheusRelease=a,networkPolicy.public[0].ipBlock.cidr=10.0.0.0/8");
     let pods = objects.pods();
-    let canary = pods.iter().find(|pod| pod.workload == of).expect(of);
+    let canary = pods.iter().find(|pod| pod.workload == workload).expect(workload);
     assert!(canary.container()["volumeMounts"].is_null() && canary.container()["env"].is_null());
     assert_eq!(
         canary.container()["args"][2],
@@ -122,8 +122,8 @@ fn the_canary_has_no_key_and_is_admitted_and_scraped() {
     assert!(canary.has_labels(&public["from"][1]["podSelector"]["matchLabels"]), "{public}");
 
     let objects = render(&tools, "publicUrl=https://chat.example.com,admin.console=read-only");
-    assert_eq!(spec(&objects, of)["containers"][0]["args"][2], "--url=https://chat.example.com");
-    assert!(spec(&objects, of)["initContainers"].is_null(), "a read-only console rejects the setup");
+    assert_eq!(spec(&objects, workload)["containers"][0]["args"][2], "--url=https://chat.example.com");
+    assert!(spec(&objects, workload)["initContainers"].is_null(), "a read-only console rejects the setup");
 }
 
 /// That demo's Cassandra syncs its commit log only periodically, and `--reuse-values` lacks the newer values.

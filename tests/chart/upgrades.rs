@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::support::{Objects, copy_chart, items, tools};
 
-const CLUSTER: [&str; 4] = [
+const CLUSTER_ARGS: [&str; 4] = [
     "--set",
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center",
     "--set",
@@ -25,7 +25,7 @@ fn scaling_restarts_nothing() {
     let Some(tools) = tools() else { return };
     let at = |nodes: u8| {
         let replicas = format!("nodes.replicas={nodes},learners.replicas={nodes},edges.replicas={nodes}");
-        tools.render(&[&CLUSTER[..], &["--set", &replicas]].concat())
+        tools.render(&[&CLUSTER_ARGS[..], &["--set", &replicas]].concat())
     };
     let three = at(3);
     assert_eq!(pod_templates(&three).len(), 3);
@@ -38,7 +38,7 @@ fn scaling_restarts_nothing() {
 #[test]
 fn values_that_do_not_affect_the_process_restart_nothing() {
     let Some(tools) = tools() else { return };
-    let before = tools.render(&CLUSTER);
+    let before = tools.render(&CLUSTER_ARGS);
     let changes = [
         "ingress.enabled=true,ingress.public.host=chat.example.com",
         "monitoring.serviceMonitor.enabled=true,monitoring.rules.enabled=true,monitoring.dashboards.enabled=true",
@@ -49,7 +49,7 @@ fn values_that_do_not_affect_the_process_restart_nothing() {
         "cassandra.replication=dc1:3",
     ];
     for change in changes {
-        let after = tools.render(&[&CLUSTER[..], &["--set", change]].concat());
+        let after = tools.render(&[&CLUSTER_ARGS[..], &["--set", change]].concat());
         assert_eq!(pod_templates(&before), pod_templates(&after), "{change}");
     }
 }
@@ -70,8 +70,8 @@ fn changing_only_the_chart_version_restarts_nothing() {
         .collect();
     assert_ne!(text, newer);
     std::fs::write(about, newer).expect("cannot write the file");
-    let before = tools.render(&CLUSTER);
-    let after = tools.render_chart(next.path(), &CLUSTER);
+    let before = tools.render(&CLUSTER_ARGS);
+    let after = tools.render_chart(next.path(), &CLUSTER_ARGS);
     assert_ne!(before.0, after.0, "the version label of some objects must change");
     assert_eq!(pod_templates(&before), pod_templates(&after));
 }
@@ -87,11 +87,11 @@ fn immutable_fields_do_not_depend_on_the_values() {
             .map(|field| spec[field].clone())
     };
     let one = fixed(&tools.render(&[]));
-    assert_eq!(one, fixed(&tools.render(&CLUSTER)), "the fields must not depend on the store");
+    assert_eq!(one, fixed(&tools.render(&CLUSTER_ARGS)), "the fields must not depend on the store");
     assert_eq!(
         one,
         fixed(&tools.render(
-            &[&CLUSTER[..], &["--set", "nodes.votes=5,tls.peer.from=none,edges.enabled=false"]].concat()
+            &[&CLUSTER_ARGS[..], &["--set", "nodes.votes=5,tls.peer.from=none,edges.enabled=false"]].concat()
         ))
     );
 }
@@ -101,7 +101,7 @@ fn disruption_budgets_allow_one_eviction_and_a_single_node_has_no_budget() {
     let Some(tools) = tools() else { return };
     for nodes in 1..=7 {
         let replicas = format!("nodes.replicas={nodes}");
-        let objects = tools.render(&[&CLUSTER[..], &["--set", &replicas]].concat());
+        let objects = tools.render(&[&CLUSTER_ARGS[..], &["--set", &replicas]].concat());
         let budgets: Vec<_> = objects.of_kind("PodDisruptionBudget").collect();
         let of_nodes =
             budgets.iter().find(|budget| budget["spec"]["selector"]["matchLabels"]["pool"] == "nodes");
@@ -113,7 +113,7 @@ fn disruption_budgets_allow_one_eviction_and_a_single_node_has_no_budget() {
 #[test]
 fn nodes_start_in_parallel_and_the_first_three_bootstrap_one_cluster() {
     let Some(tools) = tools() else { return };
-    let objects = tools.render(&CLUSTER);
+    let objects = tools.render(&CLUSTER_ARGS);
     let nodes = objects.named("StatefulSet", "chat-holdfast");
     let learners = objects.named("StatefulSet", "chat-holdfast-learner");
     assert_eq!(nodes["spec"]["podManagementPolicy"], "Parallel");

@@ -5,7 +5,7 @@ use holdfast_spreadsheet::{Kind, Options};
 
 use super::{folder, read_hex_rows, readers, seeded_rng};
 
-const MUTATIONS: usize = 500;
+const DEFAULT_MUTATIONS: usize = 500;
 
 /// Extreme numbers, and characters that change their length when they are normalized.
 const INSERTIONS: [&str; 12] =
@@ -36,8 +36,8 @@ fn mutate(input: &[u8], random: &mut impl FnMut() -> u64) -> Vec<u8> {
 
 #[test]
 fn no_mutation_of_a_seed_breaks_its_target() {
-    let count =
-        std::env::var("HOLDFAST_MUTATIONS").map_or(MUTATIONS, |count| count.parse().expect("a number"));
+    let count = std::env::var("HOLDFAST_MUTATIONS")
+        .map_or(DEFAULT_MUTATIONS, |count| count.parse().expect("a number"));
     let mut failures = Vec::new();
     for (name, read) in readers::all() {
         let inputs = [seeds(name), read_hex_rows(&folder(&format!("fuzz/corpus/{name}.hex")))].concat();

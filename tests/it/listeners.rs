@@ -8,13 +8,13 @@ use super::support::node::API_KEY;
 
 const PUBLIC_ROUTES: [(&str, &str); 3] =
     [("GET", "/chat"), ("GET", "/chat.js"), ("POST", "/v1/sessions/x/messages")];
-const STAFF: [(&str, &str); 4] = [
+const STAFF_ROUTES: [(&str, &str); 4] = [
     ("POST", "/v1/sign-in"),
     ("GET", "/v1/agents/me"),
     ("GET", "/v1/records"),
     ("POST", "/v1/offers/x/accept"),
 ];
-const OPS: [(&str, &str); 9] = [
+const OPS_ROUTES: [(&str, &str); 9] = [
     ("GET", "/metrics"),
     ("GET", "/livez"),
     ("GET", "/readyz"),
@@ -47,9 +47,9 @@ async fn no_listener_serves_the_routes_of_another() {
     let node = Node::start().await;
     let none: [String; 0] = [];
     for (base, others) in [
-        (node.public_url(), [STAFF.as_slice(), OPS.as_slice()].concat()),
-        (node.staff_url(), [&PUBLIC_ROUTES[..2], OPS.as_slice()].concat()),
-        (node.ops_url(), [PUBLIC_ROUTES.as_slice(), STAFF.as_slice()].concat()),
+        (node.public_url(), [STAFF_ROUTES.as_slice(), OPS_ROUTES.as_slice()].concat()),
+        (node.staff_url(), [&PUBLIC_ROUTES[..2], OPS_ROUTES.as_slice()].concat()),
+        (node.ops_url(), [PUBLIC_ROUTES.as_slice(), STAFF_ROUTES.as_slice()].concat()),
     ] {
         assert_eq!(served_routes(&base, &others).await, none, "{base}");
     }
@@ -59,14 +59,14 @@ async fn no_listener_serves_the_routes_of_another() {
 async fn every_listener_serves_its_own_routes() {
     let node = Node::start().await;
     assert_eq!(served_routes(&node.public_url(), &PUBLIC_ROUTES[..2]).await.len(), 2);
-    assert_eq!(served_routes(&node.staff_url(), &STAFF[..3]).await.len(), 3);
-    assert_eq!(served_routes(&node.ops_url(), &OPS).await.len(), OPS.len());
+    assert_eq!(served_routes(&node.staff_url(), &STAFF_ROUTES[..3]).await.len(), 3);
+    assert_eq!(served_routes(&node.ops_url(), &OPS_ROUTES).await.len(), OPS_ROUTES.len());
 }
 
 #[tokio::test]
 async fn the_peer_listener_speaks_no_http() {
     let node = Node::start().await;
-    for (method, path) in PUBLIC_ROUTES.iter().chain(&STAFF).chain(&OPS) {
+    for (method, path) in PUBLIC_ROUTES.iter().chain(&STAFF_ROUTES).chain(&OPS_ROUTES) {
         // A node on the embedded store has no peer listener. In a cluster, that listener does not speak HTTP.
         let Ok(mut peer) = tokio::net::TcpStream::connect(&node.addresses().peer).await else { continue };
         let request = format!("{method} {path} HTTP/1.1\r\nhost: x\r\nx-padding: {}\r\n\r\n", "-".repeat(64));

@@ -14,14 +14,14 @@ const SERVER_ONLY_ACTS: [&str; 7] = [
     "StopForErasure",
 ];
 
-const DECLARATION: &str = "crates/domain/src/session/input.rs";
+const ACT_SOURCE_FILE: &str = "crates/domain/src/session/input.rs";
 
 fn text<'a>(tree: &'a Tree, path: &str) -> &'a str {
     &tree.0.iter().find(|file| file.path == path).unwrap_or_else(|| panic!("{path} is missing")).text
 }
 
 fn variants(tree: &Tree) -> Vec<&str> {
-    let body = text(tree, DECLARATION).lines().skip_while(|line| *line != "pub enum Act {");
+    let body = text(tree, ACT_SOURCE_FILE).lines().skip_while(|line| *line != "pub enum Act {");
     let lines = body.take_while(|line| *line != "}").filter_map(|line| line.strip_prefix("    "));
     let names = lines.filter_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric()).next());
     names.filter(|name| name.starts_with(char::is_uppercase)).collect()
@@ -64,7 +64,7 @@ fn every_act_is_reachable_and_tested() {
 
 #[test]
 fn an_act_without_a_route_or_a_test_is_found() {
-    let declaration = (DECLARATION, "pub enum Act {\n    #[peer(1)]\n    Flag { reason: String },\n}\n");
+    let declaration = (ACT_SOURCE_FILE, "pub enum Act {\n    #[peer(1)]\n    Flag { reason: String },\n}\n");
     let others = ("crates/api-types/src/acts.rs", "BotAct::Flag; Act::Flagged");
     assert_eq!(check(&Tree::from_files(&[declaration, others])).len(), 2);
     let route = ("crates/api-types/src/acts.rs", "Ok(Act::Flag {");

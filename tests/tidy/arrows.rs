@@ -35,7 +35,7 @@ fn position(modules: &str, name: &str) -> Option<usize> {
     modules.split(' ').position(|module| module == name)
 }
 
-fn is_in_name(c: char) -> bool {
+fn is_identifier_char(c: char) -> bool {
     c.is_alphanumeric() || c == '_'
 }
 
@@ -43,7 +43,7 @@ fn is_in_name(c: char) -> bool {
 /// hide its modules from this check.
 fn modules_used<'a>(line: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
     line.split(name).skip(1).filter_map(move |rest| match rest.strip_prefix("::") {
-        Some(path) => path.split(|c| !is_in_name(c)).next(),
+        Some(path) => path.split(|c| !is_identifier_char(c)).next(),
         None => rest.starts_with(" as ").then_some(""),
     })
 }
@@ -54,7 +54,7 @@ fn modules_via_super<'a>(file: &File, line: &'a str) -> Vec<&'a str> {
     let depth = path.trim_end_matches("/mod.rs").split('/').count();
     let to_root = "super::".repeat(depth);
     let paths = line.split(&to_root).skip(1);
-    paths.filter_map(|path| path.split(|c| !is_in_name(c)).next()).collect()
+    paths.filter_map(|path| path.split(|c| !is_identifier_char(c)).next()).collect()
 }
 
 /// The modules in a line that its file may not use.

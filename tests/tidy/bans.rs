@@ -60,7 +60,7 @@ fn contains_word(line: &str, word: &str) -> bool {
     })
 }
 
-fn banned(file: &File, line: &str) -> Option<&'static str> {
+fn banned_name(file: &File, line: &str) -> Option<&'static str> {
     let pure = PURE_MODULES.iter().any(|module| file.path.starts_with(module));
     let impure = IMPURE_NAMES.iter().find(|word| pure && contains_word(line, word)).copied();
     let elsewhere = |homes: &[&str]| !homes.iter().any(|home| file.path.starts_with(home));
@@ -76,7 +76,7 @@ fn check(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
     for file in tree.server_files() {
         for (at, line) in file.code_lines() {
-            if let Some(word) = banned(file, line) {
+            if let Some(word) = banned_name(file, line) {
                 findings.push(format!("{}:{at}: `{word}` is not allowed in this module", file.path));
             }
         }

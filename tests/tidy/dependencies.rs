@@ -3,7 +3,7 @@
 
 use super::tree::{File, Tree, expect_none};
 
-fn unexplained(file: &File) -> Vec<String> {
+fn unexplained_dependencies(file: &File) -> Vec<String> {
     let mut findings = Vec::new();
     let mut inside = false;
     let mut above = "";
@@ -21,7 +21,7 @@ fn unexplained(file: &File) -> Vec<String> {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    tree.with_suffix("Cargo.toml").flat_map(unexplained).collect()
+    tree.with_suffix("Cargo.toml").flat_map(unexplained_dependencies).collect()
 }
 
 #[test]

@@ -50,7 +50,7 @@ fn field_names(arguments: &str) -> Vec<&str> {
     names
 }
 
-fn unknown(file: &File) -> Vec<String> {
+fn unknown_fields(file: &File) -> Vec<String> {
     let mut findings = Vec::new();
     for (at, _) in file.text.match_indices("tracing::") {
         let Some(found) = MACROS.iter().find(|name| file.text[at..].starts_with(**name)) else { continue };
@@ -65,7 +65,7 @@ fn unknown(file: &File) -> Vec<String> {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    tree.shipped_files().flat_map(unknown).collect()
+    tree.shipped_files().flat_map(unknown_fields).collect()
 }
 
 #[test]

@@ -22,7 +22,7 @@ fn check(tree: &Tree) -> Vec<String> {
     let phrases = banned_phrases();
     let find = |file: &File, line: &str, at: usize| {
         let found = phrases.iter().find(|(phrase, _)| line.contains(phrase.as_str()));
-        found.map(|(phrase, why)| format!("{}:{}: `{phrase}`: {why}", file.path, at + 1))
+        found.map(|(phrase, reason)| format!("{}:{}: `{phrase}`: {reason}", file.path, at + 1))
     };
     // Lock files are generated.
     let ours = tree.0.iter().filter(|file| !file.path.ends_with("lock") && !file.path.ends_with("lock.json"));
@@ -32,7 +32,7 @@ fn check(tree: &Tree) -> Vec<String> {
     .collect()
 }
 
-fn expects(tree: &Tree) -> Vec<String> {
+fn check_expect_count(tree: &Tree) -> Vec<String> {
     // The contract modules are test code, although they are outside the test folders.
     let server = || tree.server_files().filter(|file| !file.path.contains("/contract/"));
     let lines: usize = server().map(|file| file.text.lines().count()).sum();
@@ -51,7 +51,7 @@ fn no_file_contains_a_banned_phrase() {
 
 #[test]
 fn server_code_has_few_expect_calls() {
-    expect_none(&expects(Tree::repository()));
+    expect_none(&check_expect_count(Tree::repository()));
 }
 
 #[test]
@@ -66,6 +66,6 @@ fn each_banned_phrase_is_found() {
 #[test]
 fn too_many_expect_calls_are_reported() {
     let text = "a.expect(\"b\");\n".repeat(2);
-    assert_eq!(expects(&Tree::from_files(&[("src/a.rs", &text)])).len(), 1);
-    assert!(expects(&Tree::from_files(&[("src/tests.rs", &text)])).is_empty());
+    assert_eq!(check_expect_count(&Tree::from_files(&[("src/a.rs", &text)])).len(), 1);
+    assert!(check_expect_count(&Tree::from_files(&[("src/tests.rs", &text)])).is_empty());
 }

@@ -49,10 +49,10 @@ static REPOSITORY: LazyLock<Tree> = LazyLock::new(|| {
     Tree(files)
 });
 
-fn collect(root: &Path, below: &str, files: &mut Vec<File>) {
-    for entry in fs::read_dir(root.join(below)).expect("a readable folder").flatten() {
+fn collect(root: &Path, subpath: &str, files: &mut Vec<File>) {
+    for entry in fs::read_dir(root.join(subpath)).expect("a readable folder").flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let path = if below.is_empty() { name.clone() } else { format!("{below}/{name}") };
+        let path = if subpath.is_empty() { name.clone() } else { format!("{subpath}/{name}") };
         let kind = entry.file_type().expect("the entry's file type");
         if kind.is_dir() && !SKIPPED_FOLDERS.contains(&name.as_str()) {
             collect(root, &path, files);
@@ -74,8 +74,8 @@ impl Tree {
         Self(files.iter().map(file).collect())
     }
 
-    pub fn with_suffix(&self, end: &'static str) -> impl Iterator<Item = &File> {
-        self.0.iter().filter(move |file| file.path.ends_with(end))
+    pub fn with_suffix(&self, suffix: &'static str) -> impl Iterator<Item = &File> {
+        self.0.iter().filter(move |file| file.path.ends_with(suffix))
     }
 
     /// The Rust files of the server, without tests.

@@ -24,7 +24,7 @@ Examples:
 )]
 pub struct Args {
     #[command(subcommand)]
-    what: What,
+    what: Action,
     /// Give the first node the address 127.0.0.K. Clusters with different addresses can run side by side
     #[arg(long, global = true, default_value_t = 1, value_name = "K", env = "HOLDFAST_CASSANDRA_FIRST")]
     #[arg(value_parser = clap::value_parser!(u8).range(1..=250))]
@@ -32,7 +32,7 @@ pub struct Args {
 }
 
 #[derive(Debug, clap::Subcommand)]
-enum What {
+enum Action {
     /// Start the servers that are not running, wait until quorum writes succeed, and print the contact points
     Up {
         #[command(flatten)]
@@ -99,25 +99,25 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         nodes.nodes.iter().try_for_each(|node| act(&cluster, *node))
     };
     match &args.what {
-        What::Up { settings, fresh } => up(layout, settings, *fresh),
-        What::Jars => {
+        Action::Up { settings, fresh } => up(layout, settings, *fresh),
+        Action::Jars => {
             println!("{}", ensure_installed(Version::V5_0)?.1.display());
             Ok(())
         }
-        What::Down { erase } => down(layout, *erase),
-        What::Status => status(&Cluster::find(layout)?),
-        What::Kill(nodes) => each(nodes, Cluster::kill),
-        What::Pause(nodes) => each(nodes, Cluster::pause),
-        What::Resume(nodes) => each(nodes, Cluster::resume),
-        What::Heal(nodes) => each(nodes, Cluster::heal),
-        What::Restart(nodes) => {
+        Action::Down { erase } => down(layout, *erase),
+        Action::Status => status(&Cluster::find(layout)?),
+        Action::Kill(nodes) => each(nodes, Cluster::kill),
+        Action::Pause(nodes) => each(nodes, Cluster::pause),
+        Action::Resume(nodes) => each(nodes, Cluster::resume),
+        Action::Heal(nodes) => each(nodes, Cluster::heal),
+        Action::Restart(nodes) => {
             let took = found(&nodes.nodes)?.start_and_wait(&nodes.nodes)?;
             eprintln!("    ready after {:.1} s", took.as_secs_f64());
             Ok(())
         }
-        What::Mend => Cluster::find(layout)?.clear_faults(),
-        What::Cut { node, cut } => found(&[*node])?.cut(*node, cut),
-        What::Nodetool { node, arguments } => {
+        Action::Mend => Cluster::find(layout)?.clear_faults(),
+        Action::Cut { node, cut } => found(&[*node])?.cut(*node, cut),
+        Action::Nodetool { node, arguments } => {
             std::process::exit(found(&[*node])?.server(*node).nodetool(arguments)?)
         }
     }
@@ -163,16 +163,17 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
         let server = cluster.server(node);
         let state = match server.state() {
             State::Running => {
-                serves(cluster, node).unwrap_or_else(|error| format!("is not serving: {error:#}"))
+                describe_server(cluster, node).unwrap_or_else(|error| format!("is not serving: {error:#}"))
             }
             State::Paused => "is paused".to_owned(),
             State::Gone => "is not running".to_owned(),
         };
         let cut = if cluster.is_cut(node) { ", partitioned" } else { "" };
-        let about = server.pid_and_memory().filter(|_| server.state() != State::Gone);
-        let about = about.map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
+        let process_info = server.pid_and_memory().filter(|_| server.state() != State::Gone);
+        let process_info =
+            process_info.map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
         println!(
-            "node {node} {} {state}{cut}{about}, {}",
+            "node {node} {} {state}{cut}{process_info}, {}",
             cluster.layout.cql(node),
             server.log_path().display()
         );
@@ -180,7 +181,7 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn serves(cluster: &Cluster, node: u8) -> anyhow::Result<String> {
+fn describe_server(cluster: &Cluster, node: u8) -> anyhow::Result<String> {
     let mut client = cluster.connect(node)?;
     let own = client.run("SELECT release_version FROM system.local", Consistency::One)?;
     let peers = client.run("SELECT peer FROM system.peers", Consistency::One)?;

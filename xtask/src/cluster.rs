@@ -31,11 +31,11 @@ Examples:
   cargo xtask cluster down --erase")]
 pub struct Args {
     #[command(subcommand)]
-    what: What,
+    what: Action,
 }
 
 #[derive(Debug, clap::Subcommand)]
-enum What {
+enum Action {
     /// Start the nodes that are not running, wait until the cluster is stable, and print its URLs
     Up(Up),
     /// Stop all nodes and any Cassandra servers that `up` started; keep the data
@@ -119,7 +119,7 @@ impl BinaryChoice {
 
     /// Builds a binary that simulates a later release, and stores it as `holdfast-next` beside the normal
     /// binary.
-    pub fn next(&self) -> anyhow::Result<PathBuf> {
+    pub fn build_next_release(&self) -> anyhow::Result<PathBuf> {
         let built = binaries::build("holdfast", self.profile(), &["--features", "next"])?;
         let next = built.with_file_name("holdfast-next");
         std::fs::rename(built, &next).context("cannot save the binary of the later release")?;
@@ -145,25 +145,25 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         nodes.nodes.iter().try_for_each(|number| act(cluster.node(*number)?))
     };
     match &args.what {
-        What::Up(args) => up(args),
-        What::Down { erase } => down(*erase),
-        What::Status => status(&found()?),
-        What::Kill(nodes) => each(nodes, |node| node.kill()),
-        What::Stop(nodes) => each(nodes, |node| node.pause()),
-        What::Cont(nodes) => each(nodes, |node| node.resume()),
-        What::Restart(nodes) => {
+        Action::Up(args) => up(args),
+        Action::Down { erase } => down(*erase),
+        Action::Status => status(&found()?),
+        Action::Kill(nodes) => each(nodes, |node| node.kill()),
+        Action::Stop(nodes) => each(nodes, |node| node.pause()),
+        Action::Cont(nodes) => each(nodes, |node| node.resume()),
+        Action::Restart(nodes) => {
             each(nodes, |node| node.terminate())?;
             let cluster = found()?;
             nodes.nodes.iter().try_for_each(|number| cluster.start(*number))?;
             settle(&cluster)
         }
-        What::Add => {
+        Action::Add => {
             let mut cluster = found()?;
             let number = cluster.add_node()?;
             eprintln!("--- node {number} joins; its log is {}", cluster.node(number)?.log_path().display());
             settle(&cluster)
         }
-        What::Remove(nodes) => {
+        Action::Remove(nodes) => {
             let mut cluster = found()?;
             nodes.nodes.iter().try_for_each(|number| cluster.remove_node(*number))?;
             settle(&cluster)
@@ -179,20 +179,20 @@ fn settle(cluster: &Cluster) -> anyhow::Result<()> {
 
 fn up(args: &Up) -> anyhow::Result<()> {
     let binary = args.program.path()?;
-    let left = Plan::load(&Plan::default_folder())?;
-    let plan = match left {
+    let previous = Plan::load(&Plan::default_folder())?;
+    let plan = match previous {
         Some(mut plan) if !args.fresh => {
             plan.binary = binary;
             plan
         }
-        left => {
-            if let Some(left) = left {
-                let left = Cluster::from_plan(left, false);
+        previous => {
+            if let Some(previous) = previous {
+                let previous = Cluster::from_plan(previous, false);
                 ensure!(
-                    !left.is_running(),
+                    !previous.is_running(),
                     "a cluster is already running: run `cargo xtask cluster down` first"
                 );
-                left.erase()?;
+                previous.erase()?;
             }
             let store = Store::from_env(CLUSTER_NAME)
                 .map_or_else(|| Store::start_servers(args.cassandra, CLUSTER_NAME), Ok)?;
@@ -280,16 +280,17 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
     println!("{}", cluster.plan.store.describe());
     for node in cluster.nodes() {
         let state = match node.state() {
-            State::Running => node
-                .snapshot()
-                .map_or_else(|error| format!("does not respond: {error:#}"), |snapshot| serves(&snapshot)),
+            State::Running => node.snapshot().map_or_else(
+                |error| format!("does not respond: {error:#}"),
+                |snapshot| describe_node(&snapshot),
+            ),
             State::Paused => "is stopped".to_owned(),
             State::Gone => "is not running".to_owned(),
         };
-        let about =
+        let process_info =
             node.pid_and_memory().map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
         println!(
-            "node {} {} {state}{about}, {}",
+            "node {} {} {state}{process_info}, {}",
             node.slot.number,
             node.slot.public(),
             node.log_path().display()
@@ -314,12 +315,12 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
     }
     match ready::check_settled(cluster) {
         Ok(()) => println!("settled"),
-        Err(why) => println!("not settled: {why:#}"),
+        Err(reason) => println!("not settled: {reason:#}"),
     }
     Ok(())
 }
 
-fn serves(snapshot: &snapshot::Snapshot) -> String {
+fn describe_node(snapshot: &snapshot::Snapshot) -> String {
     let ready = if snapshot.is_ready { "is ready" } else { "is not ready" };
     let leads = if snapshot.is_leader() { ", is the leader" } else { "" };
     format!("{ready}{leads}, {} shards, knows {} nodes", snapshot.owned_shards(), snapshot.nodes_up())

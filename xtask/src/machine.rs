@@ -40,10 +40,10 @@ pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
 fn ticks_by_process() -> BTreeMap<u32, (String, u64)> {
     let Ok(entries) = std::fs::read_dir("/proc") else { return BTreeMap::new() };
     let pids = entries.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());
-    pids.filter_map(|pid: u32| Some((pid, stat(pid)?))).collect()
+    pids.filter_map(|pid: u32| Some((pid, name_and_ticks(pid)?))).collect()
 }
 
-fn stat(pid: u32) -> Option<(String, u64)> {
+fn name_and_ticks(pid: u32) -> Option<(String, u64)> {
     let text = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
     let (name, rest) = text.split_once('(')?.1.rsplit_once(')')?;
     let fields: Vec<&str> = rest.split_whitespace().collect();
@@ -51,7 +51,7 @@ fn stat(pid: u32) -> Option<(String, u64)> {
 }
 
 pub fn cpu_secs(pid: u32) -> anyhow::Result<f64> {
-    let (_, ticks) = stat(pid).with_context(|| format!("process {pid} is gone"))?;
+    let (_, ticks) = name_and_ticks(pid).with_context(|| format!("process {pid} is gone"))?;
     Ok(ticks as f64 / TICKS_PER_SEC)
 }
 

@@ -95,14 +95,14 @@ impl Simulator {
 
     /// The body of a request that must succeed.
     pub fn request_text(&self, path: &str, body: Option<&Value>) -> anyhow::Result<String> {
-        let answer = self.request(path, body)?;
+        let response = self.request(path, body)?;
         ensure!(
-            answer.status < 300,
+            response.status < 300,
             "the simulator responded to {path} with {}: {}",
-            answer.status,
-            answer.body
+            response.status,
+            response.body
         );
-        Ok(answer.body)
+        Ok(response.body)
     }
 
     pub fn json(&self, path: &str, body: Option<&Value>) -> anyhow::Result<Value> {

@@ -28,12 +28,12 @@ struct Figure {
 pub struct Report {
     name: &'static str,
     notes: Vec<String>,
-    lines: Vec<Figure>,
+    figures: Vec<Figure>,
 }
 
 impl Report {
     pub const fn new(name: &'static str) -> Self {
-        Self { name, notes: Vec::new(), lines: Vec::new() }
+        Self { name, notes: Vec::new(), figures: Vec::new() }
     }
 
     /// Adds and prints a note that is needed to interpret the figures.
@@ -46,7 +46,7 @@ impl Report {
     /// Adds a figure that only the verbose summary shows.
     pub fn figure(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
         let name = name.into();
-        self.lines.push(Figure { name, value, unit, bound: Bound::None, range: None, is_headline: false });
+        self.figures.push(Figure { name, value, unit, bound: Bound::None, range: None, is_headline: false });
     }
 
     /// Adds a figure that has no bound and appears in the summary.
@@ -58,23 +58,23 @@ impl Report {
     /// only if the figure misses its bound.
     pub fn bounded(&mut self, name: impl Into<String>, value: f64, unit: &'static str, bound: Bound) {
         let name = name.into();
-        self.lines.push(Figure { name, value, unit, bound, range: None, is_headline: !unit.is_empty() });
+        self.figures.push(Figure { name, value, unit, bound, range: None, is_headline: !unit.is_empty() });
     }
 
     /// Adds the result of [`paired_ratios`]. The bound applies to the median.
     pub fn ratio(&mut self, name: impl Into<String>, [min, value, max]: [f64; 3], bound: Bound) {
         let (name, range) = (name.into(), Some([min, max]));
-        self.lines.push(Figure { name, value, unit: "ratio", bound, range, is_headline: true });
+        self.figures.push(Figure { name, value, unit: "ratio", bound, range, is_headline: true });
     }
 
     pub fn has_missed_bound(&self) -> bool {
-        self.lines.iter().any(|line| !line.holds())
+        self.figures.iter().any(|line| !line.meets_bound())
     }
 
     /// Writes every figure to `NAME.json` in a folder, and prints the summary.
     pub fn finish(&self, folder: &Path, verbose: bool) -> anyhow::Result<()> {
         print!("{}", self.summary(verbose));
-        let figures: Vec<_> = self.lines.iter().map(Figure::json).collect();
+        let figures: Vec<_> = self.figures.iter().map(Figure::json).collect();
         let report = json!({ "bench": self.name, "notes": self.notes, "figures": figures });
         let path = folder.join(format!("{}.json", self.name));
         std::fs::write(&path, format!("{report:#}\n"))
@@ -91,11 +91,11 @@ impl Report {
         for note in &self.notes {
             let _ = writeln!(text, "  {note}");
         }
-        for line in self.lines.iter().filter(|line| verbose || line.is_headline || !line.holds()) {
+        for line in self.figures.iter().filter(|line| verbose || line.is_headline || !line.meets_bound()) {
             let _ = writeln!(text, "  {line}");
         }
-        let limits = self.lines.iter().filter(|line| !matches!(line.bound, Bound::None));
-        let met = limits.clone().filter(|line| line.holds()).count();
+        let limits = self.figures.iter().filter(|line| !matches!(line.bound, Bound::None));
+        let met = limits.clone().filter(|line| line.meets_bound()).count();
         let all = limits.count();
         let result = if met == all { "passed" } else { "FAILED" };
         let _ = writeln!(text, "{}: {result}, {met} of {all} limits met", self.name);
@@ -104,11 +104,11 @@ impl Report {
 }
 
 impl Figure {
-    fn holds(&self) -> bool {
+    fn meets_bound(&self) -> bool {
         match self.bound {
             Bound::None => true,
-            Bound::AtLeast(least) => self.value >= least,
-            Bound::AtMost(most) => self.value <= most,
+            Bound::AtLeast(min) => self.value >= min,
+            Bound::AtMost(max) => self.value <= max,
         }
     }
 
@@ -119,8 +119,8 @@ impl Figure {
         }
         match self.bound {
             Bound::None => {}
-            Bound::AtLeast(least) => line["at_least"] = json!(least),
-            Bound::AtMost(most) => line["at_most"] = json!(most),
+            Bound::AtLeast(min) => line["at_least"] = json!(min),
+            Bound::AtMost(max) => line["at_most"] = json!(max),
         }
         line
     }
@@ -133,7 +133,7 @@ impl fmt::Display for Figure {
         if let Some([min, max]) = self.range {
             write!(f, " ({min:.2} to {max:.2})")?;
         }
-        let verdict = if self.holds() { "ok" } else { "MISSED" };
+        let verdict = if self.meets_bound() { "ok" } else { "MISSED" };
         match self.bound {
             Bound::None => Ok(()),
             Bound::AtLeast(least) => write!(f, " at least {}: {verdict}", round_for_display(least)),

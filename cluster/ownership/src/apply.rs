@@ -22,12 +22,12 @@ pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Outcome, Re
     }
     match command {
         Command::Found { .. } => Err(Rejection::AlreadyFounded),
-        Command::Join(what) => join(map, what, Incarnation(index)),
+        Command::Join(request) => join(map, request, Incarnation(index)),
         Command::Evict { incarnation, reason } => apply_eviction(map, *incarnation, *reason),
         Command::Release { shard, epoch, by, to } => {
             Ok(release(map, *shard, ShardOwnership { owner: Some(*by), epoch: *epoch }, *to))
         }
-        Command::Fenced { incarnation } => fenced(map, *incarnation),
+        Command::Fenced { incarnation } => mark_fenced(map, *incarnation),
         Command::Drain { incarnation } => drain(map, *incarnation),
         Command::SetLevel { level } => set_level(map, *level),
         Command::Forget { node } => forget(map, node),
@@ -55,7 +55,7 @@ fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Outcome,
     if let Some((_, given)) = joins.iter().find(|(nonce, _)| *nonce == join.nonce) {
         return Ok(Outcome::Joined(*given));
     }
-    may_join(map, join, incarnation)?;
+    check_join(map, join, incarnation)?;
     if let Some(former) = map.nodes.get(&join.node).map(|node| node.incarnation) {
         evict(map, former, Reason::Rejoined);
     }
@@ -67,7 +67,7 @@ fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Outcome,
     Ok(Outcome::Joined(incarnation))
 }
 
-fn may_join(map: &Map, join: &Join, incarnation: Incarnation) -> Result<(), Rejection> {
+fn check_join(map: &Map, join: &Join, incarnation: Incarnation) -> Result<(), Rejection> {
     let is_valid = join.node.is_well_formed()
         && join.addresses.is_well_formed()
         && join.zone.len() <= limits::NAME_BYTES_MAX
@@ -110,16 +110,16 @@ fn evict(map: &mut Map, incarnation: Incarnation, reason: Reason) {
     info.state = State::Deposed;
     info.ended = Some(reason);
     let lost: Vec<Shard> = map.owned_by(incarnation).map(|(shard, _)| shard).collect();
-    spread(map, &lost);
+    assign_shards(map, &lost);
 }
 
 fn assign_unowned_shards(map: &mut Map) {
     let orphans: Vec<Shard> =
-        map.shards().filter(|(_, holding)| holding.owner.is_none()).map(|(shard, _)| shard).collect();
-    spread(map, &orphans);
+        map.shards().filter(|(_, ownership)| ownership.owner.is_none()).map(|(shard, _)| shard).collect();
+    assign_shards(map, &orphans);
 }
 
-fn spread(map: &mut Map, shards: &[Shard]) {
+fn assign_shards(map: &mut Map, shards: &[Shard]) {
     let mut loads = shard_counts(map);
     for shard in shards {
         let next_owner = least_loaded(&loads);
@@ -133,10 +133,10 @@ fn spread(map: &mut Map, shards: &[Shard]) {
 /// Changes a shard's owner and raises its epoch (rule 1). Epochs are never reused, so a shard whose counter
 /// is exhausted stays unowned until the next generation.
 fn set_owner(map: &mut Map, shard: Shard, to: Option<Incarnation>) {
-    let Some(holding) = map.shards.get_mut(usize::from(shard.0)) else { return };
-    *holding = match holding.epoch.next() {
+    let Some(ownership) = map.shards.get_mut(usize::from(shard.0)) else { return };
+    *ownership = match ownership.epoch.next() {
         Some(epoch) => ShardOwnership { owner: to, epoch },
-        None => ShardOwnership { owner: None, epoch: holding.epoch },
+        None => ShardOwnership { owner: None, epoch: ownership.epoch },
     };
 }
 
@@ -164,7 +164,7 @@ fn shard_counts_without(
     loads
 }
 
-fn fenced(map: &mut Map, incarnation: Incarnation) -> Result<Outcome, Rejection> {
+fn mark_fenced(map: &mut Map, incarnation: Incarnation) -> Result<Outcome, Rejection> {
     match map.state(incarnation) {
         None => Err(Rejection::UnknownIncarnation),
         Some(State::Up | State::Draining) => Err(Rejection::NotDeposed),

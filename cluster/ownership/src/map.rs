@@ -122,8 +122,8 @@ impl Map {
 
     /// An incarnation's shards, in ascending order.
     pub fn owned_by(&self, incarnation: Incarnation) -> impl Iterator<Item = (Shard, Epoch)> + '_ {
-        let mine = move |(_, holding): &(Shard, ShardOwnership)| holding.owner == Some(incarnation);
-        self.shards().filter(mine).map(|(shard, holding)| (shard, holding.epoch))
+        let mine = move |(_, ownership): &(Shard, ShardOwnership)| ownership.owner == Some(incarnation);
+        self.shards().filter(mine).map(|(shard, ownership)| (shard, ownership.epoch))
     }
 
     /// An incarnation's state, or `None` if its number is 0 or above the newest incarnation's. A pruned

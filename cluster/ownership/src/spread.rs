@@ -9,8 +9,8 @@ use super::words::{Incarnation, Shard};
 /// The number of shards of each incarnation that is up.
 pub(super) fn shard_counts(map: &Map) -> BTreeMap<Incarnation, usize> {
     let mut loads: BTreeMap<Incarnation, usize> = map.in_state(State::Up).map(|at| (at, 0)).collect();
-    for (_, holding) in map.shards() {
-        if let Some(load) = holding.owner.and_then(|owner| loads.get_mut(&owner)) {
+    for (_, ownership) in map.shards() {
+        if let Some(load) = ownership.owner.and_then(|owner| loads.get_mut(&owner)) {
             *load += 1;
         }
     }
@@ -57,11 +57,11 @@ fn largest_deficit(deficits: &BTreeMap<Incarnation, usize>) -> Option<Incarnatio
 /// loaded incarnations keep one extra each.
 fn target_shard_counts(map: &Map) -> BTreeMap<Incarnation, usize> {
     let loads = shard_counts(map);
-    let owned = map.shards().filter(|(_, holding)| holding.owner.is_some()).count();
+    let owned = map.shards().filter(|(_, ownership)| ownership.owner.is_some()).count();
     let mut order: Vec<(usize, Incarnation)> = loads.iter().map(|(at, load)| (*load, *at)).collect();
     order.sort_by_key(|(load, at)| (std::cmp::Reverse(*load), *at));
     let (each, remainder) = (owned / order.len().max(1), owned % order.len().max(1));
-    let share = |(place, (_, at)): (usize, (usize, Incarnation))| (at, each + usize::from(place < remainder));
+    let share = |(rank, (_, at)): (usize, (usize, Incarnation))| (at, each + usize::from(rank < remainder));
     order.into_iter().enumerate().map(share).collect()
 }
 

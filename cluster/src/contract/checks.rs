@@ -20,8 +20,8 @@ const PROPOSERS_PER_MEMBER: usize = 4;
 /// Joins every member to the map, and checks that all shards have an owner.
 pub async fn join_all_members(fixture: &dyn Fixture) {
     for at in 0..fixture.size() {
-        let answer = propose_until_ok(fixture, at, &join_command(at, at as u128)).await;
-        assert!(matches!(answer, Outcome::Joined(_)), "{answer:?}");
+        let outcome = propose_until_ok(fixture, at, &join_command(at, at as u128)).await;
+        assert!(matches!(outcome, Outcome::Joined(_)), "{outcome:?}");
     }
     let view = wait_for_same_map(fixture).await;
     assert!(view.map.shards().all(|(_, holding)| holding.owner.is_some()), "{view:?}");
@@ -88,16 +88,16 @@ async fn fence_evicted(fixture: &dyn Fixture, view: &View) {
 /// Killing the leader under load loses no acknowledged proposal. Returns the failover time.
 pub async fn survives_leader_kill(fixture: &dyn Fixture) -> Duration {
     let leader = wait_for_leader(fixture).await;
-    let mut gap = Duration::ZERO;
+    let mut failover_time = Duration::ZERO;
     under_load(fixture, async {
         let began = Instant::now();
         fixture.kill(leader).await;
         wait_for_failover(fixture, leader).await;
-        gap = began.elapsed();
+        failover_time = began.elapsed();
         fixture.start(leader).await;
     })
     .await;
-    gap
+    failover_time
 }
 
 /// Isolating the leader under load loses no acknowledged proposal. Returns the failover time, or `None` if
@@ -107,12 +107,12 @@ pub async fn survives_leader_isolation(fixture: &dyn Fixture) -> Option<Duration
         return None;
     }
     let leader = wait_for_leader(fixture).await;
-    let mut gap = Duration::ZERO;
+    let mut failover_time = Duration::ZERO;
     under_load(fixture, async {
         let began = Instant::now();
         fixture.isolate(leader);
         wait_for_failover(fixture, leader).await;
-        gap = began.elapsed();
+        failover_time = began.elapsed();
         // An isolated leader must acknowledge nothing, even if it still considers itself the leader.
         let alone = fixture.member(leader).expect("the isolated leader should be running");
         let (owner, _) = owner_and_epoch(&alone.map(), Shard(0));
@@ -120,14 +120,14 @@ pub async fn survives_leader_isolation(fixture: &dyn Fixture) -> Option<Duration
             incarnation: owner.expect("shard 0 should have an owner"),
             reason: Reason::Silent,
         };
-        let answer = alone.propose(eviction, Duration::from_millis(300)).await;
-        assert!(answer.is_err(), "a proposal succeeded at an isolated member: {answer:?}");
+        let outcome = alone.propose(eviction, Duration::from_millis(300)).await;
+        assert!(outcome.is_err(), "a proposal succeeded at an isolated member: {outcome:?}");
         fixture.heal();
     })
     .await;
     // The eviction that the isolated leader proposed may have been committed after the partition healed.
     rejoin_evicted(fixture).await;
-    Some(gap)
+    Some(failover_time)
 }
 
 async fn rejoin_evicted(fixture: &dyn Fixture) {
@@ -147,8 +147,8 @@ async fn wait_for_failover(fixture: &dyn Fixture, excluded: usize) {
     let other =
         (0..fixture.size()).find(|at| *at != excluded).expect("the group should have a second member");
     // This command changes nothing; only its response matters.
-    let answer = propose_until_ok(fixture, other, &Command::SetLevel { level: 0 }).await;
-    assert_eq!(answer, Outcome::Unchanged);
+    let outcome = propose_until_ok(fixture, other, &Command::SetLevel { level: 0 }).await;
+    assert_eq!(outcome, Outcome::Unchanged);
 }
 
 /// The map survives killing and restarting all members.
@@ -171,13 +171,13 @@ pub async fn survives_full_restart(fixture: &dyn Fixture) {
 pub async fn survives_random_faults(fixture: &dyn Fixture, seed: u64, steps: usize) {
     println!("storm of {} members, seed {seed}", fixture.size());
     let mut rng = Rng(seed);
-    let mut away = Outages::default();
+    let mut outages = Outages::default();
     let scenario = async {
         for _ in 0..steps {
-            away.fail_or_restore(fixture, &mut rng).await;
+            outages.fail_or_restore(fixture, &mut rng).await;
             poll_delay().await;
         }
-        away.restore(fixture).await;
+        outages.restore(fixture).await;
     };
     let (history, _) = under_load(fixture, scenario).await;
     println!("{} answers, {} outcomes unknown", history.success_count(), history.unknown_count());
@@ -198,21 +198,21 @@ impl Rng {
 #[derive(Debug, Default)]
 struct Outages {
     killed: Vec<usize>,
-    cut: Vec<usize>,
+    isolated: Vec<usize>,
 }
 
 impl Outages {
     async fn fail_or_restore(&mut self, fixture: &dyn Fixture, rng: &mut Rng) {
         let at = rng.below(fixture.size());
-        let away = self.killed.len() + self.cut.len();
-        let is_away = self.killed.contains(&at) || self.cut.contains(&at);
+        let away = self.killed.len() + self.isolated.len();
+        let is_away = self.killed.contains(&at) || self.isolated.contains(&at);
         if is_away || 2 * (away + 1) >= fixture.size() {
             wait_for_leader(fixture).await;
             return self.restore(fixture).await;
         }
         if fixture.can_partition() && rng.below(2) == 0 {
             fixture.isolate(at);
-            self.cut.push(at);
+            self.isolated.push(at);
         } else {
             fixture.kill(at).await;
             self.killed.push(at);
@@ -221,7 +221,7 @@ impl Outages {
 
     async fn restore(&mut self, fixture: &dyn Fixture) {
         fixture.heal();
-        self.cut.clear();
+        self.isolated.clear();
         for at in std::mem::take(&mut self.killed) {
             fixture.start(at).await;
         }

@@ -27,31 +27,31 @@ struct AckedRelease {
 /// The results of all proposals.
 #[derive(Debug, Default)]
 pub struct History {
-    raised: Mutex<Vec<AckedRelease>>,
-    unknown: AtomicUsize,
-    over: AtomicBool,
+    releases: Mutex<Vec<AckedRelease>>,
+    unknown_count: AtomicUsize,
+    is_stopped: AtomicBool,
 }
 
 impl History {
     /// Stops the workload.
     pub fn stop(&self) {
-        self.over.store(true, Relaxed);
+        self.is_stopped.store(true, Relaxed);
     }
 
     /// The number of successful releases.
     pub fn success_count(&self) -> usize {
-        self.raised.lock().len()
+        self.releases.lock().len()
     }
 
     /// How many outcomes stayed unknown.
     pub fn unknown_count(&self) -> usize {
-        self.unknown.load(Relaxed)
+        self.unknown_count.load(Relaxed)
     }
 
     /// Sends proposals through one member until the workload is stopped.
     pub async fn run(&self, fixture: &dyn Fixture, at: usize, lane: usize) {
         for round in lane.. {
-            if self.over.load(Relaxed) {
+            if self.is_stopped.load(Relaxed) {
                 return;
             }
             let shard = Shard(u16::try_from(round % usize::from(CONTENDED_SHARDS)).unwrap_or(0));
@@ -71,7 +71,7 @@ impl History {
             Ok(Outcome::Released { epoch, .. }) => {
                 let seen = owner_and_epoch(&member.map(), shard).1;
                 assert!(seen >= epoch, "member {at} confirmed epoch {epoch}, but its map shows {seen}");
-                self.raised.lock().push(AckedRelease {
+                self.releases.lock().push(AckedRelease {
                     shard,
                     epoch,
                     began,
@@ -83,7 +83,7 @@ impl History {
             Ok(Outcome::Unchanged) => true,
             Ok(other) => panic!("unexpected result of a release: {other:?}"),
             Err(ProposeError::Unknown) => {
-                self.unknown.fetch_add(1, Relaxed);
+                self.unknown_count.fetch_add(1, Relaxed);
                 false
             }
             Err(ProposeError::NoLeader | ProposeError::Busy) => false,
@@ -94,13 +94,13 @@ impl History {
     /// Checks that the acknowledged epochs are unique, respect real-time order, and are all reflected in the
     /// final map.
     pub fn check(&self, end: &View) {
-        let mut raised = self.raised.lock().clone();
-        raised.sort_by_key(|at| (at.shard, at.epoch));
-        for pair in raised.windows(2).filter(|pair| pair[0].shard == pair[1].shard) {
+        let mut releases = self.releases.lock().clone();
+        releases.sort_by_key(|at| (at.shard, at.epoch));
+        for pair in releases.windows(2).filter(|pair| pair[0].shard == pair[1].shard) {
             assert!(pair[0].epoch != pair[1].epoch, "two releases returned the same epoch: {pair:?}");
         }
         for shard in (0..CONTENDED_SHARDS).map(Shard) {
-            let mine: Vec<&AckedRelease> = raised.iter().filter(|at| at.shard == shard).collect();
+            let mine: Vec<&AckedRelease> = releases.iter().filter(|at| at.shard == shard).collect();
             assert_real_time_order(&mine);
             let last = mine.last().map_or(Epoch(0), |at| at.epoch);
             let holds = owner_and_epoch(end, shard).1;
@@ -113,9 +113,9 @@ impl History {
 }
 
 /// Checks that no release started after one with a higher epoch had finished. The input is sorted by epoch.
-fn assert_real_time_order(raised: &[&AckedRelease]) {
+fn assert_real_time_order(releases: &[&AckedRelease]) {
     let mut earliest_end: Option<&AckedRelease> = None;
-    for at in raised.iter().rev() {
+    for at in releases.iter().rev() {
         if let Some(higher) = earliest_end {
             assert!(at.began <= higher.ended, "{at:?} started after {higher:?} had finished");
         }
@@ -131,7 +131,7 @@ mod tests {
 
     use super::{AckedRelease, Epoch, Instant, Shard, assert_real_time_order};
 
-    fn raised(epoch: u64, began: u64, ended: u64) -> AckedRelease {
+    fn acked_release(epoch: u64, began: u64, ended: u64) -> AckedRelease {
         let base = Instant::now();
         let at = |millis| base + Duration::from_millis(1000 * millis);
         AckedRelease { shard: Shard(0), epoch: Epoch(epoch), began: at(began), ended: at(ended), member: 0 }
@@ -139,12 +139,12 @@ mod tests {
 
     #[test]
     fn overlapping_proposals_may_complete_in_any_order() {
-        assert_real_time_order(&[&raised(1, 2, 9), &raised(2, 1, 3), &raised(3, 2, 4)]);
+        assert_real_time_order(&[&acked_release(1, 2, 9), &acked_release(2, 1, 3), &acked_release(3, 2, 4)]);
     }
 
     #[test]
     #[should_panic(expected = "started after")]
     fn a_later_proposal_with_a_lower_epoch_is_detected() {
-        assert_real_time_order(&[&raised(1, 5, 9), &raised(2, 6, 8), &raised(3, 1, 3)]);
+        assert_real_time_order(&[&acked_release(1, 5, 9), &acked_release(2, 6, 8), &acked_release(3, 1, 3)]);
     }
 }

@@ -26,7 +26,8 @@ pub const TIMEOUT: Duration = Duration::from_secs(20);
 /// One member of a group that replicates the map.
 pub trait Replica: Send + Sync {
     /// As [`Cluster::propose`].
-    fn propose(&self, command: Command, wait: Duration) -> BoxFuture<'_, Result<Outcome, ProposeError>>;
+    fn propose(&self, command: Command, time_limit: Duration)
+    -> BoxFuture<'_, Result<Outcome, ProposeError>>;
 
     /// As [`Cluster::map`].
     fn map(&self) -> Arc<View>;
@@ -36,8 +37,12 @@ pub trait Replica: Send + Sync {
 }
 
 impl Replica for Cluster {
-    fn propose(&self, command: Command, wait: Duration) -> BoxFuture<'_, Result<Outcome, ProposeError>> {
-        Box::pin(Cluster::propose(self, command, wait))
+    fn propose(
+        &self,
+        command: Command,
+        time_limit: Duration,
+    ) -> BoxFuture<'_, Result<Outcome, ProposeError>> {
+        Box::pin(Cluster::propose(self, command, time_limit))
     }
 
     fn map(&self) -> Arc<View> {
@@ -55,47 +60,47 @@ pub trait Fixture: Send + Sync {
     fn size(&self) -> usize;
 
     /// The member at this index, or `None` if it is not running.
-    fn member(&self, at: usize) -> Option<Arc<dyn Replica>>;
+    fn member(&self, index: usize) -> Option<Arc<dyn Replica>>;
 
     /// The leader, as far as the members know.
     fn leader(&self) -> Option<usize>;
 
     /// Stops a member abruptly.
-    fn kill(&self, at: usize) -> BoxFuture<'_, ()>;
+    fn kill(&self, index: usize) -> BoxFuture<'_, ()>;
 
     /// Restarts a member from its disk.
-    fn start(&self, at: usize) -> BoxFuture<'_, ()>;
+    fn start(&self, index: usize) -> BoxFuture<'_, ()>;
 
     fn can_partition(&self) -> bool;
 
     /// Isolates a member by silently dropping its traffic.
-    fn isolate(&self, at: usize);
+    fn isolate(&self, index: usize);
 
     fn heal(&self);
 }
 
 /// The node name of the member at this index.
 #[must_use]
-pub fn name_of(at: usize) -> NodeName {
-    NodeName(format!("n{at}"))
+pub fn name_of(index: usize) -> NodeName {
+    NodeName(format!("n{index}"))
 }
 
 /// The join command of the member at this index.
 #[must_use]
-pub fn join_command(at: usize, nonce: u128) -> Command {
+pub fn join_command(index: usize, nonce: u128) -> Command {
     let (addresses, zone) = (crate::ownership::Addresses::default(), String::new());
     let nonce = crate::ownership::Nonce(nonce);
-    Command::Join(Join { node: name_of(at), addresses, zone, level: 1, nonce })
+    Command::Join(Join { node: name_of(index), addresses, zone, level: 1, nonce })
 }
 
 /// Retries a proposal until it succeeds. Panics after `TIMEOUT`.
-pub async fn propose_until_ok(fixture: &dyn Fixture, at: usize, command: &Command) -> Outcome {
+pub async fn propose_until_ok(fixture: &dyn Fixture, index: usize, command: &Command) -> Outcome {
     let until = Instant::now() + TIMEOUT;
     loop {
-        let member = fixture.member(at).expect("the member should be running");
+        let member = fixture.member(index).expect("the member should be running");
         match member.propose(command.clone(), TIMEOUT / 4).await {
             Ok(answer) => return answer,
-            Err(error) => assert!(Instant::now() < until, "member {at}: {command}: {error}"),
+            Err(error) => assert!(Instant::now() < until, "member {index}: {command}: {error}"),
         }
     }
 }
@@ -117,7 +122,7 @@ pub async fn wait_for_leader(fixture: &dyn Fixture) -> usize {
 pub async fn wait_for_same_map(fixture: &dyn Fixture) -> Arc<View> {
     let until = Instant::now() + TIMEOUT;
     loop {
-        let members: Vec<_> = (0..fixture.size()).filter_map(|at| fixture.member(at)).collect();
+        let members: Vec<_> = (0..fixture.size()).filter_map(|index| fixture.member(index)).collect();
         let views: Vec<Arc<View>> = members.iter().map(|member| member.map()).collect();
         let newest = views.iter().max_by_key(|view| view.applied_index).expect("a member should be running");
         let Some(behind) = views.iter().position(|view| view.applied_index < newest.applied_index) else {

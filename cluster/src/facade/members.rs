@@ -39,19 +39,19 @@ pub enum MembershipError {
 }
 
 impl Cluster {
-    /// Joins the cluster of the seed nodes `via`, or updates this member's address, and waits for the map.
+    /// Joins the cluster of the seed nodes `seeds`, or updates this member's address, and waits for the map.
     ///
     /// Call it at every start; it is idempotent. An existing member also tries the members that it knows,
-    /// because the seeds may be gone. `via` is empty for a single node. Use stable host names: if all
+    /// because the seeds may be gone. `seeds` is empty for a single node. Use stable host names: if all
     /// addresses change at once, members find each other only if the transport can locate them by name.
     ///
     /// # Errors
     /// No node admitted this one within `wait`, or it belongs to another cluster.
-    pub async fn join(&self, via: &[Peer], wait: Duration) -> Result<(), JoinError> {
+    pub async fn join(&self, seeds: &[Peer], wait: Duration) -> Result<(), JoinError> {
         let until = deadline(wait);
         let peer = Peer { name: Some(self.config.name.clone()), address: self.config.peer_address.clone() };
         let admit = LeaderRequest::Admit { member: self.core.member_id(), peer };
-        let cluster = self.request_admission(via, &admit, until).await?;
+        let cluster = self.request_admission(seeds, &admit, until).await?;
         if !self.core.assign_cluster(cluster)? {
             return Err(JoinError::OtherCluster);
         }
@@ -64,24 +64,24 @@ impl Cluster {
     /// Tries each seed node and known member in turn until one admits this member. Returns the cluster's id.
     async fn request_admission(
         &self,
-        via: &[Peer],
+        seeds: &[Peer],
         admit: &LeaderRequest,
         until: Instant,
     ) -> Result<u128, JoinError> {
-        let contacts = self.contacts(via);
+        let contacts = self.contacts(seeds);
         let mut errors = BTreeMap::new();
         while Instant::now() < until {
             for peer in &contacts {
                 match self.request_admission_from(peer, admit, until).await {
                     Ok(cluster) => return Ok(cluster),
                     // An earlier error is more informative than the final timeout.
-                    Err(why) if Instant::now() < until || !errors.contains_key(&peer.address) => {
-                        errors.insert(&peer.address, why);
+                    Err(reason) if Instant::now() < until || !errors.contains_key(&peer.address) => {
+                        errors.insert(&peer.address, reason);
                     }
                     Err(_) => {}
                 }
             }
-            if via.is_empty()
+            if seeds.is_empty()
                 && let LeaderReply::Admitted { cluster } = self.core.handle_locally(admit.clone()).await
             {
                 return Ok(cluster);
@@ -89,13 +89,14 @@ impl Cluster {
             let soon = until.min(deadline(limits::JOIN_RETRY_DELAY));
             let _ = timeout_at(soon, std::future::pending::<()>()).await;
         }
-        let errors: Vec<String> = errors.iter().map(|(address, why)| format!("{address}: {why}")).collect();
+        let errors: Vec<String> =
+            errors.iter().map(|(address, reason)| format!("{address}: {reason}")).collect();
         let nobody = || "there are no seed nodes".to_owned();
         Err(JoinError::NobodyAnswered(if errors.is_empty() { nobody() } else { errors.join("; ") }))
     }
 
-    fn contacts(&self, via: &[Peer]) -> Vec<Peer> {
-        let mut contacts = via.to_vec();
+    fn contacts(&self, seeds: &[Peer]) -> Vec<Peer> {
+        let mut contacts = seeds.to_vec();
         for Member { peer, .. } in self.core.members() {
             let is_new = contacts.iter().all(|known| known.address != peer.address);
             if is_new && peer.address != self.config.peer_address {
@@ -123,7 +124,7 @@ impl Cluster {
                 Ok(Attempt::LeaderReply(LeaderReply::Elsewhere(None))) => {
                     return Err("it knows no leader".to_owned());
                 }
-                Ok(Attempt::NotSent(why)) => return Err(format!("it is unreachable: {why}")),
+                Ok(Attempt::NotSent(reason)) => return Err(format!("it is unreachable: {reason}")),
                 Ok(Attempt::LeaderReply(LeaderReply::Unknown)) => {
                     return Err("it gave no definite response".to_owned());
                 }
@@ -147,7 +148,7 @@ impl Cluster {
     /// # Errors
     /// The node is not a member, or the outcome is not known within `wait`.
     pub async fn promote(&self, node: &NodeName, wait: Duration) -> Result<(), MembershipError> {
-        self.change(LeaderRequest::Promote(node.clone()), wait).await
+        self.change_membership(LeaderRequest::Promote(node.clone()), wait).await
     }
 
     /// Removes a node from the membership. It may join again.
@@ -155,7 +156,7 @@ impl Cluster {
     /// # Errors
     /// It is the last voter, or the outcome is not known within `wait`.
     pub async fn remove(&self, node: &NodeName, wait: Duration) -> Result<(), MembershipError> {
-        self.change(LeaderRequest::Remove(node.clone()), wait).await
+        self.change_membership(LeaderRequest::Remove(node.clone()), wait).await
     }
 
     /// Transfers leadership to `node`, and waits until this member sees it as the leader.
@@ -164,7 +165,7 @@ impl Cluster {
     /// The node is not a voter, or does not become the leader within `wait`.
     pub async fn transfer_leader(&self, node: &NodeName, wait: Duration) -> Result<(), MembershipError> {
         let until = deadline(wait);
-        self.change(LeaderRequest::Transfer(node.clone()), wait).await?;
+        self.change_membership(LeaderRequest::Transfer(node.clone()), wait).await?;
         let leads = self.core.wait_for_leader(|peer| peer.name.as_ref() == Some(node));
         timeout_at(until, leads).await.map_err(|_| MembershipError::Unknown)
     }
@@ -175,10 +176,10 @@ impl Cluster {
         self.core.elect_now().await;
     }
 
-    async fn change(&self, ask: LeaderRequest, wait: Duration) -> Result<(), MembershipError> {
-        match self.request_leader(ask, deadline(wait)).await {
+    async fn change_membership(&self, request: LeaderRequest, wait: Duration) -> Result<(), MembershipError> {
+        match self.request_leader(request, deadline(wait)).await {
             Ok(LeaderReply::Done) => Ok(()),
-            Ok(LeaderReply::Impossible(why)) => Err(MembershipError::Rejected(why)),
+            Ok(LeaderReply::Impossible(reason)) => Err(MembershipError::Rejected(reason)),
             Ok(_) | Err(TimedOut::Unknown) => Err(MembershipError::Unknown),
             Err(TimedOut::Unsent) => Err(MembershipError::NoLeader),
         }

@@ -122,11 +122,11 @@ impl Cluster {
         from: Option<NodeName>,
         pipe: Box<dyn Pipe>,
     ) -> impl Future<Output = ()> + Send + use<> {
-        let place = self.permits.pipes.clone().try_acquire_owned();
+        let permit = self.permits.pipes.clone().try_acquire_owned();
         let core = self.core.clone();
         self.core.net().tasks.track_future(async move {
-            match place {
-                Ok(_place) => serve(core, from, pipe).await,
+            match permit {
+                Ok(_permit) => serve(core, from, pipe).await,
                 Err(_) => tracing::warn!("a Raft connection was rejected: too many are open"),
             }
         })

@@ -171,34 +171,37 @@ impl<'a> LeaderView<'a> {
 
 /// The next change of the voters, if one is due.
 #[must_use]
-pub fn next_change(facts: &LeaderView<'_>) -> Option<VoterChange> {
-    if let Some(voters) = facts.best_swap(|old, _| facts.is_superseded(old)) {
+pub fn next_change(leader_view: &LeaderView<'_>) -> Option<VoterChange> {
+    if let Some(voters) = leader_view.best_swap(|old, _| leader_view.is_superseded(old)) {
         return Some(VoterChange { voters, removes_former_voters: true });
     }
-    let voters = facts
-        .best_swap(|old, _| facts.lost_voters.contains(&old.id))
-        .or_else(|| facts.best_swap(|old, new| !facts.is_preferred(old) && facts.is_preferred(new)))
-        .or_else(|| facts.grown_voters())
-        .or_else(|| facts.rebalanced_voters())?;
+    let voters = leader_view
+        .best_swap(|old, _| leader_view.lost_voters.contains(&old.id))
+        .or_else(|| {
+            leader_view.best_swap(|old, new| !leader_view.is_preferred(old) && leader_view.is_preferred(new))
+        })
+        .or_else(|| leader_view.grown_voters())
+        .or_else(|| leader_view.rebalanced_voters())?;
     Some(VoterChange { voters, removes_former_voters: false })
 }
 
 /// Chooses the next leader if the current one is a substitute. A substitute must give up leadership before it
 /// can be replaced as a voter.
 #[must_use]
-pub fn successor_of_substitute<'a>(facts: &LeaderView<'a>) -> Option<&'a NodeName> {
-    facts
-        .members
-        .iter()
-        .find(|member| member.id == facts.leader_id && member.is_voter && !facts.is_preferred(member))?;
-    facts.best_leader(|voter| facts.is_preferred(voter) && facts.is_up(voter) && facts.is_in_sync(voter))
+pub fn successor_of_substitute<'a>(leader_view: &LeaderView<'a>) -> Option<&'a NodeName> {
+    leader_view.members.iter().find(|member| {
+        member.id == leader_view.leader_id && member.is_voter && !leader_view.is_preferred(member)
+    })?;
+    leader_view.best_leader(|voter| {
+        leader_view.is_preferred(voter) && leader_view.is_up(voter) && leader_view.is_in_sync(voter)
+    })
 }
 
 /// The next leader when the current one stops. Trying any voter that may be alive is better than waiting for
 /// an election timeout.
 #[must_use]
-pub fn successor_at_stop<'a>(facts: &LeaderView<'a>) -> Option<&'a NodeName> {
-    facts.best_leader(|voter| facts.is_in_sync(voter) || !is_down(facts.map, voter))
+pub fn successor_at_stop<'a>(leader_view: &LeaderView<'a>) -> Option<&'a NodeName> {
+    leader_view.best_leader(|voter| leader_view.is_in_sync(voter) || !is_down(leader_view.map, voter))
 }
 
 /// When the leader first saw each voter down.
@@ -206,12 +209,12 @@ pub fn successor_at_stop<'a>(facts: &LeaderView<'a>) -> Option<&'a NodeName> {
 struct DownSince(BTreeMap<u64, Instant>);
 
 impl DownSince {
-    /// Records the voters that are down now, and returns those that have been down for `allowed`.
-    fn lost_voters(&mut self, members: &[Member], map: &Map, allowed: Duration) -> BTreeSet<u64> {
+    /// Records the voters that are down now, and returns those that have been down for `grace_period`.
+    fn lost_voters(&mut self, members: &[Member], map: &Map, grace_period: Duration) -> BTreeSet<u64> {
         let now = Instant::now();
         let down = members.iter().filter(|member| member.is_voter && is_down(map, member));
         self.0 = down.map(|voter| (voter.id, self.0.get(&voter.id).copied().unwrap_or(now))).collect();
-        let overdue = self.0.iter().filter(|(_, since)| now.duration_since(**since) >= allowed);
+        let overdue = self.0.iter().filter(|(_, since)| now.duration_since(**since) >= grace_period);
         overdue.map(|(id, _)| *id).collect()
     }
 }
@@ -224,7 +227,7 @@ impl Cluster {
     /// The chosen voter did not become the leader within `wait`.
     pub async fn hand_over_leadership(&self, wait: Duration) -> Result<(), MembershipError> {
         let (members, view, lost) = (self.core.members(), self.map(), BTreeSet::new());
-        match successor_at_stop(&self.facts(&members, &view.map, &lost)) {
+        match successor_at_stop(&self.leader_view(&members, &view.map, &lost)) {
             Some(node) if self.is_leader() => self.transfer_leader(node, wait).await,
             Some(_) | None => Ok(()),
         }
@@ -241,7 +244,12 @@ impl Cluster {
         self.core.leader().is_some_and(|(id, _)| id == self.core.member_id())
     }
 
-    fn facts<'a>(&'a self, members: &'a [Member], map: &'a Map, lost: &'a BTreeSet<u64>) -> LeaderView<'a> {
+    fn leader_view<'a>(
+        &'a self,
+        members: &'a [Member],
+        map: &'a Map,
+        lost: &'a BTreeSet<u64>,
+    ) -> LeaderView<'a> {
         LeaderView { members, map, lost_voters: lost, config: &self.config, leader_id: self.core.member_id() }
     }
 
@@ -265,11 +273,11 @@ impl Cluster {
         }
         let (members, view) = (self.core.members(), self.map());
         let lost = down.lost_voters(&members, &view.map, self.config.replace_voter_after);
-        let facts = self.facts(&members, &view.map, &lost);
-        if let Some(change) = next_change(&facts) {
+        let leader_view = self.leader_view(&members, &view.map, &lost);
+        if let Some(change) = next_change(&leader_view) {
             let reply = self.core.set_voters(change.voters.clone(), change.removes_former_voters).await;
             log_failed_change(&change.voters, &reply);
-        } else if let Some(node) = successor_of_substitute(&facts)
+        } else if let Some(node) = successor_of_substitute(&leader_view)
             && let Err(error) = self.transfer_leader(node, limits::VOTER_REVIEW_INTERVAL).await
         {
             tracing::warn!(%error, %node, "the leadership transfer failed; retrying");

@@ -45,8 +45,8 @@ impl Cluster {
     /// # Errors
     /// The command was rejected, or this node did not apply it within `wait`.
     pub async fn propose(&self, command: Command, wait: Duration) -> Result<Outcome, ProposeError> {
-        let Ok(_place) = self.permits.proposals.try_acquire() else {
-            ProposalCounters::add(&self.counters.busy);
+        let Ok(_permit) = self.permits.proposals.try_acquire() else {
+            ProposalCounters::increment(&self.counters.busy);
             return Err(ProposeError::Busy);
         };
         let stop = &self.core.net().stop;
@@ -78,7 +78,7 @@ impl Cluster {
     /// Sends a request to the leader, retrying until there is a definite result.
     pub(super) async fn request_leader(
         &self,
-        ask: LeaderRequest,
+        request: LeaderRequest,
         until: Instant,
     ) -> Result<LeaderReply, TimedOut> {
         let mut sent = false;
@@ -90,7 +90,7 @@ impl Cluster {
                 self.wait_before_retry(until).await;
                 continue;
             };
-            match self.attempt_request(id, &peer, ask.clone(), until).await {
+            match self.attempt_request(id, &peer, request.clone(), until).await {
                 Attempt::LeaderReply(LeaderReply::Elsewhere(Some(other)))
                     if other.0 != id && followed < limits::IMMEDIATE_REDIRECTS_MAX =>
                 {
@@ -110,13 +110,13 @@ impl Cluster {
     }
 
     /// Makes one attempt. It is abandoned if the leader changes, because the old one may be hung.
-    async fn attempt_request(&self, id: u64, peer: &Peer, ask: LeaderRequest, until: Instant) -> Attempt {
+    async fn attempt_request(&self, id: u64, peer: &Peer, request: LeaderRequest, until: Instant) -> Attempt {
         let known = self.core.leader().map_or(id, |(known, _)| known);
         let trying = async {
             if id == self.core.member_id() {
-                return Attempt::LeaderReply(self.core.handle_locally(ask).await);
+                return Attempt::LeaderReply(self.core.handle_locally(request).await);
             }
-            self.core.send_to(Some(id), peer, ask).await
+            self.core.send_to(Some(id), peer, request).await
         };
         tokio::select! {
             tried = timeout_at(until, trying) => tried.unwrap_or(Attempt::LeaderReply(LeaderReply::Unknown)),

@@ -43,28 +43,28 @@ pub struct Status {
 
 #[derive(Debug, Default)]
 pub(super) struct ProposalCounters {
-    answered: AtomicU64,
-    refused: AtomicU64,
+    decided: AtomicU64,
+    rejected: AtomicU64,
     unknown: AtomicU64,
     unsent: AtomicU64,
     pub(super) busy: AtomicU64,
 }
 
 impl ProposalCounters {
-    pub(super) fn add(counter: &AtomicU64) {
+    pub(super) fn increment(counter: &AtomicU64) {
         counter.fetch_add(1, Relaxed);
     }
 
     pub(super) fn count(&self, outcome: &Result<Outcome, ProposeError>) {
         match outcome {
-            Ok(_) => Self::add(&self.answered),
+            Ok(_) => Self::increment(&self.decided),
             Err(ProposeError::Rejected(_)) => {
-                Self::add(&self.answered);
-                Self::add(&self.refused);
+                Self::increment(&self.decided);
+                Self::increment(&self.rejected);
             }
-            Err(ProposeError::Unknown) => Self::add(&self.unknown),
-            Err(ProposeError::NoLeader) => Self::add(&self.unsent),
-            Err(ProposeError::Busy) => Self::add(&self.busy),
+            Err(ProposeError::Unknown) => Self::increment(&self.unknown),
+            Err(ProposeError::NoLeader) => Self::increment(&self.unsent),
+            Err(ProposeError::Busy) => Self::increment(&self.busy),
         }
     }
 }
@@ -90,8 +90,8 @@ impl Cluster {
             learners: named(false),
             lag,
             applied_index: self.map().applied_index,
-            proposals_decided: self.counters.answered.load(Relaxed),
-            proposals_rejected: self.counters.refused.load(Relaxed),
+            proposals_decided: self.counters.decided.load(Relaxed),
+            proposals_rejected: self.counters.rejected.load(Relaxed),
             proposals_unknown: self.counters.unknown.load(Relaxed),
             proposals_unsent: self.counters.unsent.load(Relaxed),
             proposals_busy: self.counters.busy.load(Relaxed),

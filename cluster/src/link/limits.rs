@@ -16,9 +16,9 @@ pub const READ_BUFFER_BYTES: usize = 16 * 1024;
 // --- handshake ---
 
 /// The maximum size of a frame before authentication.
-pub const HELLO_BYTES: usize = 1024;
+pub const HELLO_BYTES_MAX: usize = 1024;
 /// The maximum size of a node or cluster name. Three names must fit into a handshake frame.
-pub const NAME_BYTES: usize = 200;
+pub const NAME_BYTES_MAX: usize = 200;
 /// The timeout for the TLS and peer handshakes together.
 pub const HELLO_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a TLS port waits for the first byte before it sends an alert. This is below the dialer's timeout,

@@ -58,13 +58,13 @@ pub struct Port {
     services: Services,
     tls: ArcSwapOption<ServerConfig>,
     counters: Arc<LinkCounters>,
-    handshakes: Arc<Semaphore>,
-    connections: Arc<Semaphore>,
-    handled: Arc<Semaphore>,
+    handshake_permits: Arc<Semaphore>,
+    connection_permits: Arc<Semaphore>,
+    call_permits: Arc<Semaphore>,
     /// Edges have separate limits for connections and calls, so that they cannot starve nodes.
     edge_permits: Arc<Semaphore>,
-    handled_for_edges: Arc<Semaphore>,
-    tunnels: Semaphore,
+    edge_call_permits: Arc<Semaphore>,
+    tunnel_permits: Semaphore,
     /// The number of connections per edge. An edge briefly has two while it discovers the cluster.
     edge_connections: Mutex<BTreeMap<Arc<str>, usize>>,
     last_warning_at: Mutex<Option<Instant>>,
@@ -85,12 +85,12 @@ impl Port {
             services,
             tls: ArcSwapOption::from(tls),
             counters,
-            handshakes: Arc::new(Semaphore::new(limits::UNAUTHENTICATED_MAX)),
-            connections: Arc::new(Semaphore::new(limits::INCOMING_CONNECTIONS_MAX)),
-            handled: Arc::new(Semaphore::new(limits::CONCURRENT_CALLS_MAX)),
+            handshake_permits: Arc::new(Semaphore::new(limits::UNAUTHENTICATED_MAX)),
+            connection_permits: Arc::new(Semaphore::new(limits::INCOMING_CONNECTIONS_MAX)),
+            call_permits: Arc::new(Semaphore::new(limits::CONCURRENT_CALLS_MAX)),
             edge_permits: Arc::new(Semaphore::new(limits::EDGE_CONNECTIONS_MAX)),
-            handled_for_edges: Arc::new(Semaphore::new(limits::CONCURRENT_EDGE_CALLS_MAX)),
-            tunnels: Semaphore::new(limits::TUNNELS_MAX),
+            edge_call_permits: Arc::new(Semaphore::new(limits::CONCURRENT_EDGE_CALLS_MAX)),
+            tunnel_permits: Semaphore::new(limits::TUNNELS_MAX),
             edge_connections: Mutex::default(),
             last_warning_at: Mutex::default(),
             tasks: TaskGroup::default(),
@@ -126,8 +126,8 @@ impl Port {
     fn admit(self: &Arc<Self>, stream: TcpStream, from: SocketAddr) {
         increment(&self.counters.accepted);
         let permits = (
-            Arc::clone(&self.handshakes).try_acquire_owned(),
-            Arc::clone(&self.connections).try_acquire_owned(),
+            Arc::clone(&self.handshake_permits).try_acquire_owned(),
+            Arc::clone(&self.connection_permits).try_acquire_owned(),
         );
         let (Ok(handshake), Ok(permit)) = permits else {
             return increment(&self.counters.crowded_out);
@@ -138,8 +138,8 @@ impl Port {
                 Ok(connection) => {
                     let is_clear_text = !is_encrypted(&connection.wire);
                     tokio::select! {
-                        () = port.host(connection, from.ip(), permit) => {}
-                        () = port.identity.clear_text_allowed.cancelled(), if is_clear_text => {}
+                        () = port.serve_connection(connection, from.ip(), permit) => {}
+                        () = port.identity.encryption_required.cancelled(), if is_clear_text => {}
                     }
                 }
                 Err(error) => port.record_rejection(&error, from),
@@ -156,7 +156,7 @@ impl Port {
         let mut socket = Socket::new(stream)?;
         let hello = async {
             let io = match self.tls.load_full() {
-                Some(_) if !expect_tls(&mut socket).await? => return Err(TlsFault::Plain.into()),
+                Some(_) if !expect_tls(&mut socket).await? => return Err(TlsFault::PeerLacksTls.into()),
                 Some(tls) => Either::Right(
                     TlsAcceptor::from(tls).accept(socket).await.map_err(handshake_error)?.into(),
                 ),
@@ -200,7 +200,7 @@ impl Port {
         self.edge_connections.lock().len()
     }
 
-    fn calls(&self, handler: &Arc<dyn Handler>, permits: &Arc<Semaphore>) -> ServerState {
+    fn server_state(&self, handler: &Arc<dyn Handler>, permits: &Arc<Semaphore>) -> ServerState {
         ServerState {
             handler: Arc::clone(handler),
             call_permits: Arc::clone(permits),
@@ -209,27 +209,27 @@ impl Port {
         }
     }
 
-    async fn host(&self, connection: Connection, at: IpAddr, _permit: OwnedSemaphorePermit) {
+    async fn serve_connection(&self, connection: Connection, at: IpAddr, _permit: OwnedSemaphorePermit) {
         increment(&self.counters.welcomed);
         let from = connection.peer.clone();
         let services = &self.services;
-        if connection.lane == ConnectionKind::Edge {
-            return self.host_edge(connection).await;
+        if connection.kind == ConnectionKind::Edge {
+            return self.serve_edge(connection).await;
         }
-        if connection.lane == ConnectionKind::Tunnel {
-            return self.host_tunnel(connection).await;
+        if connection.kind == ConnectionKind::Tunnel {
+            return self.serve_tunnel(connection).await;
         }
-        if let Some(met) = &services.on_connected {
-            met(&from, at);
+        if let Some(on_connected) = &services.on_connected {
+            on_connected(&from, at);
         }
         match (
-            connection.lane,
+            connection.kind,
             &services.call_handler,
             &services.pipe_handler,
             &services.heartbeat_connections,
         ) {
             (ConnectionKind::Calls, Some(handler), _, _) => {
-                calls::serve(connection, &self.calls(handler, &self.handled)).await;
+                calls::serve(connection, &self.server_state(handler, &self.call_permits)).await;
             }
             (ConnectionKind::Pipe(lane), _, Some(handler), _) => {
                 handler.serve(from, lane, Pipe::new(connection)).await
@@ -240,43 +240,45 @@ impl Port {
         }
     }
 
-    async fn host_tunnel(&self, connection: Connection) {
-        let Ok(_permit) = self.tunnels.try_acquire() else { return increment(&self.counters.crowded_out) };
+    async fn serve_tunnel(&self, connection: Connection) {
+        let Ok(_permit) = self.tunnel_permits.try_acquire() else {
+            return increment(&self.counters.crowded_out);
+        };
         if let (Some(serve), Ok(tunnel)) = (&self.services.tunnel_handler, tunnel::open(connection)) {
             serve(tunnel).await;
         }
     }
 
-    async fn host_edge(&self, connection: Connection) {
+    async fn serve_edge(&self, connection: Connection) {
         let Some(handler) = &self.services.edge_handler else { return };
         let Ok(_permit) = Arc::clone(&self.edge_permits).try_acquire_owned() else {
             return increment(&self.counters.crowded_out);
         };
         let _here = EdgeGuard::new(&self.edge_connections, &connection.peer.name);
-        calls::serve(connection, &self.calls(handler, &self.handled_for_edges)).await;
+        calls::serve(connection, &self.server_state(handler, &self.edge_call_permits)).await;
     }
 }
 
 /// Counts an edge's connection until it is dropped.
 struct EdgeGuard<'a> {
-    all: &'a Mutex<BTreeMap<Arc<str>, usize>>,
+    counts: &'a Mutex<BTreeMap<Arc<str>, usize>>,
     name: Arc<str>,
 }
 
 impl<'a> EdgeGuard<'a> {
-    fn new(all: &'a Mutex<BTreeMap<Arc<str>, usize>>, name: &Arc<str>) -> Self {
-        *all.lock().entry(Arc::clone(name)).or_default() += 1;
-        Self { all, name: Arc::clone(name) }
+    fn new(counts: &'a Mutex<BTreeMap<Arc<str>, usize>>, name: &Arc<str>) -> Self {
+        *counts.lock().entry(Arc::clone(name)).or_default() += 1;
+        Self { counts, name: Arc::clone(name) }
     }
 }
 
 impl Drop for EdgeGuard<'_> {
     fn drop(&mut self) {
-        let mut all = self.all.lock();
-        let left = all.get(&self.name).map_or(0, |count| count - 1);
+        let mut counts = self.counts.lock();
+        let left = counts.get(&self.name).map_or(0, |count| count - 1);
         match left {
-            0 => drop(all.remove(&self.name)),
-            left => drop(all.insert(Arc::clone(&self.name), left)),
+            0 => drop(counts.remove(&self.name)),
+            left => drop(counts.insert(Arc::clone(&self.name), left)),
         }
     }
 }

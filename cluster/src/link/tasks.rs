@@ -38,7 +38,7 @@ impl TaskGroup {
         Self { tracker: self.tracker.clone(), stop: self.stop.child_token() }
     }
 
-    pub(crate) fn are_stopped(&self) -> bool {
+    pub(crate) fn is_canceled(&self) -> bool {
         self.stop.is_cancelled()
     }
 

@@ -48,8 +48,8 @@ fn checksum(frame: &[u8]) -> u32 {
     hasher.finalize()
 }
 
-/// Decodes the frame at the start of `bytes`. `before` is the previous frame's number, if there is one.
-pub fn decode(bytes: &[u8], before: Option<u64>) -> Decoded {
+/// Decodes the frame at the start of `bytes`. `previous_number` is the previous frame's number, if there is one.
+pub fn decode(bytes: &[u8], previous_number: Option<u64>) -> Decoded {
     let Some(header) = bytes.get(..HEADER_BYTES) else {
         return if bytes.iter().all(|byte| *byte == 0) {
             Decoded::End
@@ -60,11 +60,13 @@ pub fn decode(bytes: &[u8], before: Option<u64>) -> Decoded {
     if header.iter().all(|byte| *byte == 0) {
         return Decoded::End;
     }
-    let Some(frame) = whole(bytes) else { return Decoded::Invalid("a frame that is longer than the file") };
+    let Some(frame) = complete_frame(bytes) else {
+        return Decoded::Invalid("a frame that is longer than the file");
+    };
     if checksum(frame).to_le_bytes() != frame[4..8] {
         return Decoded::Invalid("a wrong checksum");
     }
-    if before.is_some_and(|before| frame_number(frame) != before + 1) {
+    if previous_number.is_some_and(|previous_number| frame_number(frame) != previous_number + 1) {
         return Decoded::Invalid("an out-of-order frame");
     }
     match frame[HEADER_BYTES..].split_first().map(|(version, body)| (*version, postcard::from_bytes(body))) {
@@ -78,18 +80,21 @@ pub fn frame_number(frame: &[u8]) -> u64 {
     frame.get(8..HEADER_BYTES).and_then(|bytes| bytes.try_into().ok()).map_or(0, u64::from_le_bytes)
 }
 
-fn whole(bytes: &[u8]) -> Option<&[u8]> {
+fn complete_frame(bytes: &[u8]) -> Option<&[u8]> {
     let len = u32::from_le_bytes(bytes.get(..4)?.try_into().ok()?);
     bytes.get(..HEADER_BYTES + usize::try_from(len).ok()?).filter(|frame| frame.len() > HEADER_BYTES)
 }
 
-/// Whether `bytes` contains a valid frame with a number above `before`. If so, invalid data that precedes
+/// Whether `bytes` contains a valid frame with a number above `previous_number`. If so, invalid data that precedes
 /// that frame is corruption rather than a torn final write.
-pub fn has_later_frame(bytes: &[u8], before: u64) -> bool {
+pub fn has_later_frame(bytes: &[u8], previous_number: u64) -> bool {
     // Checking the number first is cheap, and rules out almost every offset.
-    let likely = |at: &usize| (before + 1..=before + FRAMES_MAX).contains(&frame_number(&bytes[*at..]));
-    let is_whole =
-        |at: usize| whole(&bytes[at..]).is_some_and(|frame| checksum(frame).to_le_bytes() == frame[4..8]);
+    let likely = |at: &usize| {
+        (previous_number + 1..=previous_number + FRAMES_MAX).contains(&frame_number(&bytes[*at..]))
+    };
+    let is_whole = |at: usize| {
+        complete_frame(&bytes[at..]).is_some_and(|frame| checksum(frame).to_le_bytes() == frame[4..8])
+    };
     (0..bytes.len().saturating_sub(HEADER_BYTES)).filter(likely).any(is_whole)
 }
 

@@ -89,8 +89,8 @@ fn decode(bytes: &[u8]) -> Option<Identity> {
     if *version == VERSION { postcard::from_bytes(body).ok() } else { None }
 }
 
-fn damaged(path: &Path, dir: &Path, what: &'static str) -> OpenError {
-    OpenError::Damaged { path: path.to_owned(), at: 0, what, dir: dir.to_owned() }
+fn damaged(path: &Path, dir: &Path, reason: &'static str) -> OpenError {
+    OpenError::Damaged { path: path.to_owned(), at: 0, what: reason, dir: dir.to_owned() }
 }
 
 /// An exclusive lock on a Raft directory, released on drop.

@@ -12,7 +12,7 @@ use super::{Op, OpenError, RecoveredLog};
 struct Recovery {
     contents: RecoveredLog,
     carried: CarriedState,
-    sealed: VecDeque<ClosedSegment>,
+    closed: VecDeque<ClosedSegment>,
     last_frame: Option<u64>,
     end: Option<LogEnd>,
 }
@@ -30,7 +30,7 @@ pub fn open(dir: &Path, size: u64) -> Result<(Segments, RecoveredLog), OpenError
         return Ok((created, RecoveredLog::default()));
     };
     check_gaps(dir, &end, &recovery.contents)?;
-    let opened = Segments::resume(dir, size, &end, recovery.sealed, recovery.carried);
+    let opened = Segments::resume(dir, size, &end, recovery.closed, recovery.carried);
     let opened = opened.map_err(OpenError::io(dir))?;
     Ok((opened, recovery.contents))
 }
@@ -54,13 +54,13 @@ fn read_segment(
     recovery: &mut Recovery,
     segment: u64,
     path: &Path,
-    last: bool,
+    is_last: bool,
 ) -> Result<(), OpenError> {
     let bytes = std::fs::read(path).map_err(OpenError::io(path))?;
-    let damaged = |at: usize, what| OpenError::Damaged {
+    let damaged = |at: usize, reason| OpenError::Damaged {
         path: path.to_owned(),
         at: at as u64,
-        what,
+        what: reason,
         dir: dir.to_owned(),
     };
     let (mut at, mut highest) = (0, 0);
@@ -69,26 +69,31 @@ fn read_segment(
             Decoded::Frame { ops, bytes: length } => {
                 recovery.last_frame = Some(frame::frame_number(&bytes[at..]));
                 highest = ops.iter().map(index_of).fold(highest, u64::max);
-                ops.into_iter().for_each(|op| recovery.take(op));
+                ops.into_iter().for_each(|op| recovery.replay(op));
                 at += length;
             }
             Decoded::End | Decoded::Invalid(_)
-                if last && !frame::has_later_frame(&bytes[at..], recovery.before()) =>
+                if is_last && !frame::has_later_frame(&bytes[at..], recovery.last_frame_number()) =>
             {
                 break;
             }
-            Decoded::End if !last && at > 0 => break,
+            Decoded::End if !is_last && at > 0 => break,
             Decoded::End => return Err(damaged(at, "frames are missing")),
-            Decoded::Invalid(what) => return Err(damaged(at, what)),
+            Decoded::Invalid(reason) => return Err(damaged(at, reason)),
         }
     }
     if at == 0 {
         // The process crashed while creating this segment, so it holds nothing that was acknowledged.
         return std::fs::remove_file(path).map_err(OpenError::io(path));
     }
-    recovery.close(
+    recovery.finish_segment(
         dir,
-        LogEnd { segment, offset: at as u64, next_frame: recovery.before() + 1, highest_index: highest },
+        LogEnd {
+            segment,
+            offset: at as u64,
+            next_frame: recovery.last_frame_number() + 1,
+            highest_index: highest,
+        },
     );
     Ok(())
 }
@@ -113,18 +118,18 @@ fn check_gaps(dir: &Path, end: &LogEnd, contents: &RecoveredLog) -> Result<(), O
 }
 
 impl Recovery {
-    fn before(&self) -> u64 {
+    fn last_frame_number(&self) -> u64 {
         self.last_frame.unwrap_or(0)
     }
 
-    fn close(&mut self, dir: &Path, end: LogEnd) {
+    fn finish_segment(&mut self, dir: &Path, end: LogEnd) {
         if let Some(former) = self.end.replace(end) {
             let path = segments::segment_path(dir, former.segment);
-            self.sealed.push_back(ClosedSegment { path, highest_index: former.highest_index });
+            self.closed.push_back(ClosedSegment { path, highest_index: former.highest_index });
         }
     }
 
-    fn take(&mut self, op: Op) {
+    fn replay(&mut self, op: Op) {
         self.carried.record(&op);
         let contents = &mut self.contents;
         match op {

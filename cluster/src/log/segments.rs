@@ -18,7 +18,7 @@ pub struct Segments {
     active_segment: u64,
     next_frame: u64,
     highest_index: u64,
-    sealed: VecDeque<ClosedSegment>,
+    closed: VecDeque<ClosedSegment>,
     carried: CarriedState,
 }
 
@@ -75,19 +75,19 @@ pub fn sync_dir(dir: &Path) -> io::Result<()> {
 
 impl Segments {
     /// Creates the first segment of a new log.
-    pub fn create(dir: &Path, size: u64) -> io::Result<Self> {
+    pub fn create(dir: &Path, segment_bytes: u64) -> io::Result<Self> {
         let carried = CarriedState::default();
-        let (file, at) = create_segment(dir, size, SegmentStart { segment: 1, frame: 1 }, &carried)?;
-        let (sealed, dir) = (VecDeque::new(), dir.to_owned());
+        let (file, at) = create_segment(dir, segment_bytes, SegmentStart { segment: 1, frame: 1 }, &carried)?;
+        let (closed, dir) = (VecDeque::new(), dir.to_owned());
         Ok(Self {
             dir,
-            segment_bytes: size,
+            segment_bytes,
             file,
             write_offset: at,
             active_segment: 1,
             next_frame: 2,
             highest_index: 0,
-            sealed,
+            closed,
             carried,
         })
     }
@@ -96,26 +96,26 @@ impl Segments {
     /// recovered state is used, because a killed process may have left that state only in the page cache.
     pub fn resume(
         dir: &Path,
-        size: u64,
+        segment_bytes: u64,
         end: &LogEnd,
-        sealed: VecDeque<ClosedSegment>,
+        closed: VecDeque<ClosedSegment>,
         carried: CarriedState,
     ) -> io::Result<Self> {
         let file = OpenOptions::new().read(true).write(true).open(segment_path(dir, end.segment))?;
-        let rest = file.metadata()?.len().max(size).saturating_sub(end.offset);
+        let rest = file.metadata()?.len().max(segment_bytes).saturating_sub(end.offset);
         file.write_all_at(&vec![0; usize::try_from(rest).map_err(io::Error::other)?], end.offset)?;
         file.sync_all()?;
         sync_dir(dir)?;
         let (segment, at, next_frame, highest) = (end.segment, end.offset, end.next_frame, end.highest_index);
         Ok(Self {
             dir: dir.to_owned(),
-            segment_bytes: size,
+            segment_bytes,
             file,
             write_offset: at,
             active_segment: segment,
             next_frame,
             highest_index: highest,
-            sealed,
+            closed,
             carried,
         })
     }
@@ -162,7 +162,7 @@ impl Segments {
             SegmentStart { segment, frame: self.next_frame },
             &self.carried,
         )?;
-        self.sealed.push_back(ClosedSegment {
+        self.closed.push_back(ClosedSegment {
             path: segment_path(&self.dir, self.active_segment),
             highest_index: self.highest_index,
         });
@@ -179,8 +179,8 @@ impl Segments {
             ops.iter().filter_map(|op| if let Op::Purge { upto, .. } = op { Some(*upto) } else { None });
         let Some(upto) = purged.max() else { return Ok(()) };
         let mut any = false;
-        while self.sealed.front().is_some_and(|oldest| oldest.highest_index <= upto) {
-            let Some(oldest) = self.sealed.pop_front() else { break };
+        while self.closed.front().is_some_and(|oldest| oldest.highest_index <= upto) {
+            let Some(oldest) = self.closed.pop_front() else { break };
             std::fs::remove_file(&oldest.path)?;
             any = true;
         }
@@ -198,13 +198,13 @@ struct SegmentStart {
 /// length.
 fn create_segment(
     dir: &Path,
-    size: u64,
+    segment_bytes: u64,
     first: SegmentStart,
     carried: &CarriedState,
 ) -> io::Result<(File, u64)> {
     let path = segment_path(dir, first.segment);
     let file = OpenOptions::new().read(true).write(true).create(true).truncate(true).open(path)?;
-    let zeros = usize::try_from(size).map_err(io::Error::other)?;
+    let zeros = usize::try_from(segment_bytes).map_err(io::Error::other)?;
     file.write_all_at(&vec![0; zeros], 0)?;
     let frame = frame::encode(first.frame, &carried.ops())?;
     file.write_all_at(&frame, 0)?;

@@ -19,8 +19,8 @@ const SLOW_COMMIT: Duration = Duration::from_millis(100);
 static DRILL_DELAY_MS: AtomicU64 = AtomicU64::new(0);
 
 /// Simulates a slow disk under the Raft log, until it is called with zero.
-pub fn slow_down_disk(by_ms: u64) {
-    DRILL_DELAY_MS.store(by_ms, Ordering::Relaxed);
+pub fn slow_down_disk(delay_ms: u64) {
+    DRILL_DELAY_MS.store(delay_ms, Ordering::Relaxed);
 }
 
 /// Changes, and a callback for when they are durable.
@@ -38,34 +38,34 @@ impl std::fmt::Debug for Job {
 
 /// Writes until all senders are dropped.
 pub fn run(inbox: &Receiver<Job>, mut segments: Segments) {
-    let mut broken: Option<io::Error> = None;
+    let mut failure: Option<io::Error> = None;
     while let Ok(first) = inbox.recv() {
-        let (ops, waiting) = take_batch(first, inbox);
-        if broken.is_none() {
+        let (ops, callbacks) = take_batch(first, inbox);
+        if failure.is_none() {
             let began = Instant::now();
             #[expect(clippy::disallowed_methods, reason = "blocking the thread is the fault")]
             std::thread::sleep(Duration::from_millis(DRILL_DELAY_MS.load(Ordering::Relaxed)));
-            broken = segments.commit(&ops).err();
+            failure = segments.commit(&ops).err();
             if began.elapsed() >= SLOW_COMMIT {
                 tracing::info!(millis = began.elapsed().as_millis(), "a Raft log sync was slow");
             }
         }
-        for done in waiting {
+        for done in callbacks {
             done(
-                broken.as_ref().map_or(Ok(()), |error| Err(io::Error::new(error.kind(), error.to_string()))),
+                failure.as_ref().map_or(Ok(()), |error| Err(io::Error::new(error.kind(), error.to_string()))),
             );
         }
     }
 }
 
-type Waiting = Vec<Box<dyn FnOnce(io::Result<()>) + Send>>;
+type Callbacks = Vec<Box<dyn FnOnce(io::Result<()>) + Send>>;
 
-fn take_batch(first: Job, inbox: &Receiver<Job>) -> (Vec<Op>, Waiting) {
-    let (mut ops, mut waiting) = (first.ops, vec![first.on_durable]);
+fn take_batch(first: Job, inbox: &Receiver<Job>) -> (Vec<Op>, Callbacks) {
+    let (mut ops, mut callbacks) = (first.ops, vec![first.on_durable]);
     while ops.len() < limits::GROUP_COMMIT_OPS_MAX {
         let Ok(job) = inbox.try_recv() else { break };
         ops.extend(job.ops);
-        waiting.push(job.on_durable);
+        callbacks.push(job.on_durable);
     }
-    (ops, waiting)
+    (ops, callbacks)
 }

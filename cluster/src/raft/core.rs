@@ -11,7 +11,7 @@ use openraft::{Config, Instant as _, SnapshotPolicy};
 use parking_lot::Mutex;
 use tokio::time::{MissedTickBehavior, interval};
 
-use super::machine::{Machine, PublishedMap};
+use super::machine::{PublishedMap, StateMachine};
 use super::pipes::{
     CallError, Factory, Greeting, LeaderReply, LeaderRequest, Net, Purpose, Request, Response,
 };
@@ -42,7 +42,7 @@ pub struct Core {
     raft: Raft,
     net: Arc<Net>,
     published: Arc<PublishedMap>,
-    me: u64,
+    member_id: u64,
     peer: Peer,
     dir: PathBuf,
     identity: Mutex<Identity>,
@@ -51,7 +51,7 @@ pub struct Core {
 
 impl std::fmt::Debug for Core {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Core").field("me", &self.me).field("peer", &self.peer).finish_non_exhaustive()
+        f.debug_struct("Core").field("me", &self.member_id).field("peer", &self.peer).finish_non_exhaustive()
     }
 }
 
@@ -63,7 +63,7 @@ pub enum Attempt {
     NotSent(String),
 }
 
-fn config(timing: &Timing) -> Result<Arc<Config>, OpenError> {
+fn raft_config(timing: &Timing) -> Result<Arc<Config>, OpenError> {
     let millis = |wait: Duration| u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
     let config = Config {
         cluster_name: "holdfast".to_owned(),
@@ -100,18 +100,18 @@ impl Core {
         let raft_error = |error: &dyn std::fmt::Display| OpenError::Raft(error.to_string());
         let storage = Storage::new(wal, &found).map_err(|error| raft_error(&error))?;
         let published = Arc::new(PublishedMap::default());
-        let machine = Machine::new(&dir, published.clone());
+        let machine = StateMachine::new(&dir, published.clone());
         let net = Net::new(transport, identity.cluster);
         let factory = Factory(net.clone());
-        let raft = Raft::new(identity.member, config(timing)?, factory, storage, machine).await;
+        let raft = Raft::new(identity.member, raft_config(timing)?, factory, storage, machine).await;
         let raft = raft.map_err(|error| raft_error(&error))?;
         // Until openraft has handled one request, its metrics list no members, whatever the log holds.
         raft.is_initialized().await.map_err(|error| raft_error(&error))?;
         let failure = net.stop.clone().run_until_cancelled_owned(super::watching::log_failure(raft.clone()));
         net.tasks.spawn_on(failure, &net.runtime);
-        let (me, identity, changing) = (identity.member, Mutex::new(identity), tokio::sync::Mutex::default());
-        let core =
-            Arc::new(Self { raft, net, published, me, peer, dir, identity, membership_lock: changing });
+        let (member_id, identity, membership_lock) =
+            (identity.member, Mutex::new(identity), tokio::sync::Mutex::default());
+        let core = Arc::new(Self { raft, net, published, member_id, peer, dir, identity, membership_lock });
         let maintaining = core.net.stop.clone().run_until_cancelled_owned(core.clone().maintain_spares());
         core.net.tasks.spawn_on(maintaining, &core.net.runtime);
         Ok(core)
@@ -125,8 +125,10 @@ impl Core {
         loop {
             ticks.tick().await;
             let members = self.members();
-            let is_voter = members.iter().any(|member| member.is_voter && member.id == self.me);
-            for other in members.iter().filter(|member| is_voter && member.is_voter && member.id != self.me) {
+            let is_voter = members.iter().any(|member| member.is_voter && member.id == self.member_id);
+            for other in
+                members.iter().filter(|member| is_voter && member.is_voter && member.id != self.member_id)
+            {
                 self.net.prepare_failover(other.id, &other.peer);
             }
             self.net.spares.close_idle();
@@ -155,7 +157,7 @@ impl Core {
 
     /// This member's id.
     pub fn member_id(&self) -> u64 {
-        self.me
+        self.member_id
     }
 
     /// Whether a greeting (a connection's first frame) is addressed to this member. A leader's greeting must
@@ -163,7 +165,7 @@ impl Core {
     /// that has not joined a cluster yet adopts the cluster that such a greeting names.
     pub fn is_addressed_by(&self, greeting: &Greeting) -> bool {
         let ours = self.cluster_id();
-        let named = greeting.to == Some(self.me);
+        let named = greeting.to == Some(self.member_id);
         match (greeting.purpose, greeting.cluster) {
             (Purpose::Calls, None) => named || greeting.to.is_none(),
             (Purpose::Calls, theirs) => {
@@ -200,7 +202,7 @@ impl Core {
         if self.cluster_id().is_none() {
             self.assign_cluster(cluster)?;
         }
-        let alone = BTreeMap::from([(self.me, self.peer.clone())]);
+        let alone = BTreeMap::from([(self.member_id, self.peer.clone())]);
         self.raft.initialize(alone).await.map_err(|error| raft_error(&error))?;
         Ok(true)
     }
@@ -216,11 +218,11 @@ impl Core {
     }
 
     /// Sends a request to another member.
-    pub async fn send_to(&self, to: Option<u64>, peer: &Peer, ask: LeaderRequest) -> Attempt {
-        match self.net.caller(to, peer, Lane::Ask).call(Request::Ask(ask)).await {
+    pub async fn send_to(&self, to: Option<u64>, peer: &Peer, request: LeaderRequest) -> Attempt {
+        match self.net.caller(to, peer, Lane::Ask).call(Request::Ask(request)).await {
             Ok(Response::Leader(reply)) => Attempt::LeaderReply(reply),
             Ok(Response::Stopped) => Attempt::NotSent("it is stopping".to_owned()),
-            Err(CallError::NotSent(why)) => Attempt::NotSent(why),
+            Err(CallError::NotSent(reason)) => Attempt::NotSent(reason),
             Ok(Response::Vote(_) | Response::Transfer) | Err(CallError::OutcomeUnknown(_)) => {
                 Attempt::LeaderReply(LeaderReply::Unknown)
             }

@@ -17,12 +17,12 @@ use crate::transport::Peer;
 
 impl Core {
     /// Handles a request on this member. A follower responds with a redirect.
-    pub async fn handle_locally(&self, ask: LeaderRequest) -> LeaderReply {
-        timeout(limits::LEADER_REQUEST_TIMEOUT, self.dispatch(ask)).await.unwrap_or(LeaderReply::Unknown)
+    pub async fn handle_locally(&self, request: LeaderRequest) -> LeaderReply {
+        timeout(limits::LEADER_REQUEST_TIMEOUT, self.dispatch(request)).await.unwrap_or(LeaderReply::Unknown)
     }
 
-    async fn dispatch(&self, ask: LeaderRequest) -> LeaderReply {
-        match ask {
+    async fn dispatch(&self, request: LeaderRequest) -> LeaderReply {
+        match request {
             LeaderRequest::Propose(command) => self.propose(command).await,
             LeaderRequest::Admit { member, peer } => self.admit(member, peer).await,
             LeaderRequest::Promote(name) => self.promote(&name).await,
@@ -110,8 +110,8 @@ impl Core {
         let _guard = self.lock_membership().await;
         let members = self.members();
         let named = |votes| -> BTreeSet<u64> {
-            let of = |at: &&Member| at.peer.name.as_ref() == Some(name) && at.is_voter == votes;
-            members.iter().filter(of).map(|at| at.id).collect()
+            let is_match = |at: &&Member| at.peer.name.as_ref() == Some(name) && at.is_voter == votes;
+            members.iter().filter(is_match).map(|at| at.id).collect()
         };
         let (voters, learners) = (named(true), named(false));
         if voters.is_empty() && learners.is_empty() {
@@ -185,12 +185,12 @@ fn error_reply(error: RaftError<Types, ClientWriteError<Types>>) -> LeaderReply 
             leader_node,
             ..
         })) => LeaderReply::Elsewhere(leader_id.zip(leader_node)),
-        RaftError::APIError(ClientWriteError::ChangeMembershipError(why)) => match why {
+        RaftError::APIError(ClientWriteError::ChangeMembershipError(reason)) => match reason {
             // Transient: the leader is new, or another change is in progress. The requester retries.
             ChangeMembershipError::InProgress(_) | ChangeMembershipError::UncommittedLeaderLog(_) => {
                 LeaderReply::Elsewhere(None)
             }
-            why => LeaderReply::Impossible(why.to_string()),
+            reason => LeaderReply::Impossible(reason.to_string()),
         },
         _ => LeaderReply::Unknown,
     }

@@ -54,7 +54,7 @@ impl PublishedMap {
 
 /// The state machine. Snapshots are built from a clone, so they do not block new entries.
 #[derive(Clone, Debug)]
-pub struct Machine {
+pub struct StateMachine {
     state: SnapshotState,
     dir: PathBuf,
     published: Arc<PublishedMap>,
@@ -76,7 +76,7 @@ pub(crate) struct SnapshotFile {
     map: Vec<u8>,
 }
 
-impl Machine {
+impl StateMachine {
     /// An empty machine that keeps its snapshot in `dir`. openraft restores its state from that snapshot and
     /// the log.
     pub fn new(dir: &Path, published: Arc<PublishedMap>) -> Self {
@@ -88,7 +88,7 @@ impl Machine {
         }
     }
 
-    fn take(&mut self, entry: &Entry) -> ApplyResult {
+    fn apply_entry(&mut self, entry: &Entry) -> ApplyResult {
         let id = entry.log_id();
         self.state.applied = Some(id);
         match &entry.payload {
@@ -123,11 +123,11 @@ impl Machine {
 
 fn damaged(dir: &Path) -> io::Error {
     let (file, dir) = (dir.join(FILE), dir.display());
-    let what = format!(
+    let message = format!(
         "{} is damaged: keep a copy, then empty the directory {dir}, and the node joins again as a new member",
         file.display()
     );
-    io::Error::new(io::ErrorKind::InvalidData, what)
+    io::Error::new(io::ErrorKind::InvalidData, message)
 }
 
 pub(crate) fn decode(bytes: &[u8]) -> Option<SnapshotFile> {
@@ -137,7 +137,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Option<SnapshotFile> {
     if whole { postcard::from_bytes(stored).ok() } else { None }
 }
 
-impl RaftSnapshotBuilder<Types> for Machine {
+impl RaftSnapshotBuilder<Types> for StateMachine {
     type SnapshotData = Vec<u8>;
 
     async fn build_snapshot(&mut self) -> Result<Snapshot, io::Error> {
@@ -149,7 +149,7 @@ impl RaftSnapshotBuilder<Types> for Machine {
     }
 }
 
-impl RaftStateMachine<Types> for Machine {
+impl RaftStateMachine<Types> for StateMachine {
     type SnapshotData = Vec<u8>;
     type SnapshotBuilder = Self;
 
@@ -163,7 +163,7 @@ impl RaftStateMachine<Types> for Machine {
     {
         let mut answers = Vec::new();
         while let Some((entry, responder)) = entries.try_next().await? {
-            let reply = self.take(&entry);
+            let reply = self.apply_entry(&entry);
             answers.extend(responder.map(|responder| (responder, reply)));
         }
         // Publish before responding, so that the proposer finds its change in the map.

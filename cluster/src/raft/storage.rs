@@ -34,24 +34,24 @@ struct Tail {
     purged: Option<LogId>,
 }
 
-fn bytes(value: &impl Serialize) -> io::Result<Vec<u8>> {
+fn encode(value: &impl Serialize) -> io::Result<Vec<u8>> {
     postcard::to_vec(value).map_err(io::Error::other)
 }
 
-fn value<T: DeserializeOwned>(bytes: &[u8]) -> io::Result<T> {
+fn decode<T: DeserializeOwned>(bytes: &[u8]) -> io::Result<T> {
     postcard::from_bytes(bytes).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))
 }
 
 impl Storage {
     /// Loads the recovered contents into memory.
-    pub fn new(wal: Wal, found: &RecoveredLog) -> io::Result<Self> {
+    pub fn new(wal: Wal, recovered: &RecoveredLog) -> io::Result<Self> {
         let mut tail = Tail::default();
-        for (index, body) in &found.entries {
-            tail.entries.insert(*index, value(body)?);
+        for (index, body) in &recovered.entries {
+            tail.entries.insert(*index, decode(body)?);
         }
-        tail.vote = found.vote.as_deref().map(value).transpose()?;
-        tail.committed = found.committed.as_deref().map(value).transpose()?;
-        tail.purged = found.last_purged.as_ref().map(|(_, body)| value(body)).transpose()?;
+        tail.vote = recovered.vote.as_deref().map(decode).transpose()?;
+        tail.committed = recovered.committed.as_deref().map(decode).transpose()?;
+        tail.purged = recovered.last_purged.as_ref().map(|(_, body)| decode(body)).transpose()?;
         Ok(Self { wal: Arc::new(wal), tail: Arc::new(RwLock::new(tail)) })
     }
 
@@ -115,13 +115,13 @@ impl RaftLogStorage<Types> for Storage {
 
     async fn save_vote(&mut self, vote: &Vote) -> Result<(), io::Error> {
         self.tail.write().vote = Some(*vote);
-        self.write_durably(Op::Vote(bytes(vote)?)).await
+        self.write_durably(Op::Vote(encode(vote)?)).await
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), io::Error> {
         if let Some(committed) = committed {
             self.tail.write().committed = Some(committed);
-            self.wal.submit(vec![Op::Committed(bytes(&committed)?)], |_| ());
+            self.wal.submit(vec![Op::Committed(encode(&committed)?)], |_| ());
         }
         Ok(())
     }
@@ -139,7 +139,7 @@ impl RaftLogStorage<Types> for Storage {
         let mut tail = self.tail.write();
         for entry in entries {
             let index = entry.index();
-            ops.push(Op::Put { index, body: bytes(&entry)? });
+            ops.push(Op::Put { index, body: encode(&entry)? });
             tail.entries.insert(index, entry);
         }
         drop(tail);
@@ -159,6 +159,6 @@ impl RaftLogStorage<Types> for Storage {
             tail.purged = Some(upto);
             tail.entries = tail.entries.split_off(&(upto.index + 1));
         }
-        self.write_durably(Op::Purge { upto: upto.index, body: bytes(&upto)? }).await
+        self.write_durably(Op::Purge { upto: upto.index, body: encode(&upto)? }).await
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::machine::Machine;
+use super::machine::StateMachine;
 use crate::ownership::{Command, Outcome, Rejection};
 use crate::transport::Peer;
 
@@ -20,7 +20,7 @@ openraft::declare_raft_types!(
 pub struct ApplyResult(pub Option<Result<Outcome, Rejection>>);
 
 /// The running member.
-pub type Raft = openraft::Raft<Types, Machine>;
+pub type Raft = openraft::Raft<Types, StateMachine>;
 /// An entry of the log.
 pub type Entry = openraft::alias::EntryOf<Types>;
 /// An entry's leader and index.

@@ -27,7 +27,7 @@ pub struct Network {
 #[derive(Default)]
 struct State {
     listeners: BTreeMap<String, AcceptHandler>,
-    cut: BTreeSet<(String, String)>,
+    cut_links: BTreeSet<(String, String)>,
     delay: Duration,
     /// Keyed by the connecting and the accepting address.
     links: BTreeMap<(String, String), watch::Sender<Faults>>,
@@ -62,7 +62,7 @@ impl Network {
 
     /// Resets all pipes to and from `address`. New ones can still be opened.
     pub fn reset(&self, address: &str) {
-        self.change(|(a, b)| a == address || b == address, |faults| faults.resets += 1);
+        self.update_faults(|(a, b)| a == address || b == address, |faults| faults.resets += 1);
     }
 
     /// Silently drops all traffic between two addresses.
@@ -74,11 +74,11 @@ impl Network {
     /// Drops the frames from `from` to `to`, but not the reverse. Neither can open a new pipe to the other.
     pub fn drop_one_way(&self, to: &str, from: &str) {
         let mut state = self.state.lock();
-        state.cut.insert((from.to_owned(), to.to_owned()));
-        state.cut.insert((to.to_owned(), from.to_owned()));
+        state.cut_links.insert((from.to_owned(), to.to_owned()));
+        state.cut_links.insert((to.to_owned(), from.to_owned()));
         drop(state);
-        self.change(|(a, b)| a == from && b == to, |faults| faults.drops_outbound = true);
-        self.change(|(a, b)| a == to && b == from, |faults| faults.drops_inbound = true);
+        self.update_faults(|(a, b)| a == from && b == to, |faults| faults.drops_outbound = true);
+        self.update_faults(|(a, b)| a == to && b == from, |faults| faults.drops_inbound = true);
     }
 
     /// Cuts `address` off from all others.
@@ -88,8 +88,8 @@ impl Network {
 
     /// Restores all links, and resets the pipes that were cut.
     pub fn heal(&self) {
-        self.state.lock().cut.clear();
-        self.change(
+        self.state.lock().cut_links.clear();
+        self.update_faults(
             |_| true,
             |faults| {
                 if faults.drops_outbound || faults.drops_inbound {
@@ -110,10 +110,10 @@ impl Network {
         Arc::new(Port { network: self.clone(), address: address.to_owned() })
     }
 
-    fn change(&self, which: impl Fn(&(String, String)) -> bool, how: impl Fn(&mut Faults)) {
+    fn update_faults(&self, is_affected: impl Fn(&(String, String)) -> bool, update: impl Fn(&mut Faults)) {
         for (pair, link) in &self.state.lock().links {
-            if which(pair) {
-                link.send_modify(&how);
+            if is_affected(pair) {
+                link.send_modify(&update);
             }
         }
     }
@@ -121,7 +121,7 @@ impl Network {
     fn open_pipe(&self, from: &str, to: &str) -> Result<(PipeEnd, PipeEnd, AcceptHandler), &'static str> {
         let mut state = self.state.lock();
         let pair = (from.to_owned(), to.to_owned());
-        if state.cut.contains(&pair) {
+        if state.cut_links.contains(&pair) {
             return Err("silence");
         }
         let accept = state.listeners.get(to).cloned().ok_or("connection refused")?;
@@ -160,7 +160,7 @@ impl Transport for Port {
                 }
                 // A cut link reports no error, so the caller has to time out.
                 Err("silence") => std::future::pending().await,
-                Err(why) => Err(Unreachable { to: to.address.clone(), why: why.to_owned() }),
+                Err(reason) => Err(Unreachable { to: to.address.clone(), why: reason.to_owned() }),
             }
         })
     }
@@ -185,10 +185,10 @@ impl PipeEnd {
         self.faults.borrow().resets != self.resets_at_open
     }
 
-    /// Whether this end's outgoing frames (`sends`) or incoming frames are dropped.
-    fn drops_frames(&self, sends: bool) -> bool {
+    /// Whether this end's outgoing frames (`is_outgoing`) or incoming frames are dropped.
+    fn drops_frames(&self, is_outgoing: bool) -> bool {
         let faults = *self.faults.borrow();
-        if self.is_dialer == sends { faults.drops_outbound } else { faults.drops_inbound }
+        if self.is_dialer == is_outgoing { faults.drops_outbound } else { faults.drops_inbound }
     }
 }
 

@@ -27,14 +27,14 @@ impl Tcp {
     /// The listener or the new socket failed.
     pub async fn accept(listener: &TcpListener) -> io::Result<Box<dyn Pipe>> {
         let (stream, _) = listener.accept().await?;
-        Ok(Box::new(Framed::over(stream)?))
+        Ok(Box::new(Framed::new(stream)?))
     }
 }
 
 impl Transport for Tcp {
     fn connect<'a>(&'a self, to: &'a Peer, _lane: Lane) -> BoxFuture<'a, Result<Box<dyn Pipe>, Unreachable>> {
         Box::pin(async move {
-            let connected = TcpStream::connect(&to.address).await.and_then(Framed::over);
+            let connected = TcpStream::connect(&to.address).await.and_then(Framed::new);
             let unreachable =
                 |error: io::Error| Unreachable { to: to.address.clone(), why: error.to_string() };
             connected.map(|pipe| Box::new(pipe) as Box<dyn Pipe>).map_err(unreachable)
@@ -49,7 +49,7 @@ struct Framed {
 }
 
 impl Framed {
-    fn over(stream: TcpStream) -> io::Result<Self> {
+    fn new(stream: TcpStream) -> io::Result<Self> {
         stream.set_nodelay(true)?;
         Ok(Self { stream, buffer: BytesMut::new() })
     }

@@ -25,7 +25,7 @@ pub enum TransportKind {
 }
 
 pub struct Members {
-    wire: TransportKind,
+    kind: TransportKind,
     slots: Vec<Slot>,
     configure: fn(Config) -> Config,
 }
@@ -45,7 +45,7 @@ struct Running {
 
 impl Members {
     /// Creates `size` stopped members.
-    pub fn new(wire: TransportKind, size: usize) -> Self {
+    pub fn new(kind: TransportKind, size: usize) -> Self {
         let slot = |at| Slot {
             dir: tempfile::tempdir().unwrap(),
             address: Mutex::new(format!("m{at}")),
@@ -58,8 +58,8 @@ impl Members {
         };
         let slots = (0..size).map(slot);
         let slots =
-            if matches!(wire, TransportKind::Tcp) { slots.map(on_tcp).collect() } else { slots.collect() };
-        Self { wire, slots, configure: |config| config }
+            if matches!(kind, TransportKind::Tcp) { slots.map(on_tcp).collect() } else { slots.collect() };
+        Self { kind, slots, configure: |config| config }
     }
 
     pub fn with_config(self, configure: fn(Config) -> Config) -> Self {
@@ -142,13 +142,13 @@ impl Members {
         let listener = self.bind(at).await;
         let address = self.slots[at].address.lock().clone();
         let config = (self.configure)(Config::new(&format!("n{at}"), &address));
-        let transport: Arc<dyn Transport> = match &self.wire {
+        let transport: Arc<dyn Transport> = match &self.kind {
             TransportKind::Local(network) => network.transport(&address),
             TransportKind::Tcp => Tcp::transport(),
         };
         let cluster = open_when_unlocked(&self.dir(at), &config, &transport).await;
         let listening = listener.map(|listener| tokio::spawn(listen(listener, cluster.clone())));
-        if let TransportKind::Local(network) = &self.wire {
+        if let TransportKind::Local(network) = &self.kind {
             let serving = cluster.clone();
             network.listen(&address, Arc::new(move |pipe, _| drop(tokio::spawn(serving.serve(None, pipe)))));
         }
@@ -162,7 +162,7 @@ impl Members {
     pub async fn stop_member(&self, at: usize) {
         let address = self.slots[at].address.lock().clone();
         let Some(running) = self.slots[at].running.lock().take() else { return };
-        if let TransportKind::Local(network) = &self.wire {
+        if let TransportKind::Local(network) = &self.kind {
             network.kill(&address);
         }
         if let Some(listening) = running.listening {
@@ -174,7 +174,7 @@ impl Members {
 
     /// Drops all frames to a member. Its own frames still arrive over existing pipes.
     pub fn drop_one_way(&self, at: usize) {
-        let TransportKind::Local(network) = &self.wire else {
+        let TransportKind::Local(network) = &self.kind else {
             panic!("this fixture does not support partitions")
         };
         let address = |at: usize| self.slots[at].address.lock().clone();
@@ -237,11 +237,11 @@ impl Fixture for Members {
     }
 
     fn can_partition(&self) -> bool {
-        matches!(self.wire, TransportKind::Local(_))
+        matches!(self.kind, TransportKind::Local(_))
     }
 
     fn isolate(&self, at: usize) {
-        let TransportKind::Local(network) = &self.wire else {
+        let TransportKind::Local(network) = &self.kind else {
             panic!("this fixture does not support partitions")
         };
         let all: Vec<String> = self.slots.iter().map(|slot| slot.address.lock().clone()).collect();
@@ -250,7 +250,7 @@ impl Fixture for Members {
     }
 
     fn heal(&self) {
-        if let TransportKind::Local(network) = &self.wire {
+        if let TransportKind::Local(network) = &self.kind {
             network.heal();
         }
     }

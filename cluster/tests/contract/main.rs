@@ -26,9 +26,9 @@ use tokio::sync::Mutex;
 /// Serializes the tests that measure time.
 static SERIAL: Mutex<()> = Mutex::const_new(());
 
-async fn keeps_the_contract(wire: TransportKind, size: usize) {
-    let _one = SERIAL.lock().await;
-    let members = Members::new(wire, size).bootstrapped(16).await.all_voters().await;
+async fn keeps_the_contract(kind: TransportKind, size: usize) {
+    let _guard = SERIAL.lock().await;
+    let members = Members::new(kind, size).bootstrapped(16).await.all_voters().await;
     let fixture: &dyn Fixture = &members;
     contract::join_all_members(fixture).await;
     contract::linearizable_without_faults(fixture).await;
@@ -52,9 +52,9 @@ fn seeds() -> Vec<u64> {
 }
 
 /// To reproduce a failure: `HOLDFAST_STORM=seed cargo test -p holdfast-cluster --test contract storms`.
-async fn run_random_faults(wire: TransportKind, size: usize) {
-    let _one = SERIAL.lock().await;
-    let members = Members::new(wire, size).bootstrapped(16).await.all_voters().await;
+async fn run_random_faults(kind: TransportKind, size: usize) {
+    let _guard = SERIAL.lock().await;
+    let members = Members::new(kind, size).bootstrapped(16).await.all_voters().await;
     contract::join_all_members(&members).await;
     for seed in seeds() {
         contract::survives_random_faults(&members, seed, 12).await;

@@ -14,12 +14,12 @@ use crate::fixture::{Members, TransportKind};
 /// Makes `lanes` concurrent proposals at one member. They are duplicate joins, so the map does not grow.
 async fn measure(members: &Members, at: usize, lanes: usize) -> String {
     // A debug build makes few proposals, because its timings are not meaningful.
-    const EACH: u64 = if cfg!(debug_assertions) { 10 } else { 150 };
+    const PROPOSALS_PER_LANE: u64 = if cfg!(debug_assertions) { 10 } else { 150 };
     let cluster = members.cluster(at);
     let slowest = AtomicU64::new(0);
     let began = Instant::now();
     let lane = |_| async {
-        for _ in 0..EACH {
+        for _ in 0..PROPOSALS_PER_LANE {
             let asked = Instant::now();
             let answer = cluster.propose(join_command(0, 0), TIMEOUT).await;
             assert!(matches!(answer, Ok(Outcome::Joined(_))), "{answer:?}");
@@ -27,20 +27,20 @@ async fn measure(members: &Members, at: usize, lanes: usize) -> String {
         }
     };
     join_all((0..lanes).map(lane)).await;
-    let (count, took) = (lanes as f64 * EACH as f64, began.elapsed());
+    let (count, took) = (lanes as f64 * PROPOSALS_PER_LANE as f64, began.elapsed());
     let mean = Duration::from_secs_f64(took.as_secs_f64() * lanes as f64 / count);
     let rate = count / took.as_secs_f64();
     format!("{lanes:3} at once: {rate:6.0}/s, mean {mean:?}, slowest {} µs", slowest.load(Relaxed))
 }
 
-async fn rates(what: &str, wire: TransportKind) {
-    let _one = SERIAL.lock().await;
-    let members = Members::new(wire, 3).bootstrapped(16).await.all_voters().await;
+async fn print_rates(label: &str, kind: TransportKind) {
+    let _guard = SERIAL.lock().await;
+    let members = Members::new(kind, 3).bootstrapped(16).await.all_voters().await;
     join_all_members(&members).await;
     let leader = wait_for_leader(&members).await;
-    for (who, at) in [("leader", leader), ("follower", (leader + 1) % members.size())] {
+    for (role, at) in [("leader", leader), ("follower", (leader + 1) % members.size())] {
         for lanes in [1, 64] {
-            println!("{what}, at the {who}, {}", measure(&members, at, lanes).await);
+            println!("{label}, at the {role}, {}", measure(&members, at, lanes).await);
         }
     }
     members.stop_all().await;
@@ -48,10 +48,10 @@ async fn rates(what: &str, wire: TransportKind) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn proposals_over_channels() {
-    rates("channels", TransportKind::Local(Network::default())).await;
+    print_rates("channels", TransportKind::Local(Network::default())).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn proposals_over_tcp() {
-    rates("tcp", TransportKind::Tcp).await;
+    print_rates("tcp", TransportKind::Tcp).await;
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use holdfast_cluster::link::{CallError, CallRejection, NotSent, UnknownOutcome, limits};
 
 use super::support::{
-    ECHO, GATED, HANG, HUGE, Node, PANIC, REFUSE, TIMEOUT, WHO, calls_to, wait_until, with_timeout,
+    CALLER_ID, ECHO, GATED, HANG, HUGE, Node, PANIC, REJECT, TIMEOUT, calls_to, wait_until, with_timeout,
 };
 
 #[tokio::test(flavor = "multi_thread")]
@@ -17,9 +17,9 @@ async fn a_call_returns_the_response_of_its_peer() {
     assert_eq!(calls.peer().to_string(), "b#7");
     assert_eq!(calls.call(ECHO, "hello".into(), TIMEOUT).await, Ok("hello".into()));
     assert_eq!(calls.call(ECHO, Bytes::new(), TIMEOUT).await, Ok(Bytes::new()));
-    assert_eq!(calls.call(WHO, Bytes::new(), TIMEOUT).await, Ok("a#3".into()));
-    let refused = CallRejection { code: REFUSE, body: "why".into() };
-    assert_eq!(calls.call(REFUSE, "why".into(), TIMEOUT).await, Err(CallError::Rejected(refused)));
+    assert_eq!(calls.call(CALLER_ID, Bytes::new(), TIMEOUT).await, Ok("a#3".into()));
+    let refused = CallRejection { code: REJECT, body: "why".into() };
+    assert_eq!(calls.call(REJECT, "why".into(), TIMEOUT).await, Err(CallError::Rejected(refused)));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -39,12 +39,13 @@ async fn a_slow_call_does_not_delay_those_behind_it() {
     let calls = calls_to(&b).await;
     let gated = calls.call(GATED, "slow".into(), TIMEOUT);
     let others = async {
-        wait_until("the slow call has started", || b.work.handlers_started.load(Ordering::SeqCst) == 1).await;
+        wait_until("the slow call has started", || b.handler.handlers_started.load(Ordering::SeqCst) == 1)
+            .await;
         for number in 0..100_u32 {
             let body = Bytes::copy_from_slice(&number.to_be_bytes());
             assert_eq!(calls.call(ECHO, body.clone(), TIMEOUT).await, Ok(body));
         }
-        b.work.gate.notify_one();
+        b.handler.gate.notify_one();
     };
     let (slow, ()) = with_timeout(async { tokio::join!(gated, others) }).await;
     assert_eq!(slow, Ok("slow".into()));
@@ -56,7 +57,7 @@ async fn a_deadline_that_passes_leaves_the_outcome_unknown_and_ends_the_handler(
     let calls = calls_to(&b).await;
     let outcome = calls.call(HANG, Bytes::new(), Duration::from_millis(30)).await;
     assert_eq!(outcome, Err(UnknownOutcome::Deadline.into()));
-    wait_until("the handler ended", || b.work.handlers_ended.load(Ordering::SeqCst) == 1).await;
+    wait_until("the handler ended", || b.handler.handlers_ended.load(Ordering::SeqCst) == 1).await;
     assert_eq!(calls.call(ECHO, "on".into(), TIMEOUT).await, Ok("on".into()));
 }
 
@@ -67,11 +68,11 @@ async fn a_call_that_is_dropped_is_cancelled_at_the_peer() {
     let asked = tokio::time::timeout(TIMEOUT, async {
         tokio::select! {
             _never = calls.call(HANG, Bytes::new(), TIMEOUT) => panic!("the call should never complete"),
-            () = wait_until("the call starts", || b.work.handlers_started.load(Ordering::SeqCst) == 1) => {}
+            () = wait_until("the call starts", || b.handler.handlers_started.load(Ordering::SeqCst) == 1) => {}
         }
     });
     asked.await.unwrap();
-    wait_until("the handler ended", || b.work.handlers_ended.load(Ordering::SeqCst) == 1).await;
+    wait_until("the handler ended", || b.handler.handlers_ended.load(Ordering::SeqCst) == 1).await;
     assert_eq!(b.figures().calls_given_up, 1);
 }
 
@@ -88,11 +89,15 @@ async fn a_link_that_dies_leaves_its_calls_unknown_and_later_ones_unsent() {
     let b = Node::start("b").await;
     let calls = calls_to(&b).await;
     let (hanging, ()) = tokio::join!(calls.call(HANG, Bytes::new(), TIMEOUT), async {
-        wait_until("the call starts", || b.work.handlers_started.load(Ordering::SeqCst) == 1).await;
+        wait_until("the call starts", || b.handler.handlers_started.load(Ordering::SeqCst) == 1).await;
         b.port.stop().await;
     });
     assert_eq!(hanging, Err(UnknownOutcome::LinkLost.into()));
-    assert_eq!(b.work.handlers_ended.load(Ordering::SeqCst), 1, "stopping waits for the canceled handlers");
+    assert_eq!(
+        b.handler.handlers_ended.load(Ordering::SeqCst),
+        1,
+        "stopping waits for the canceled handlers"
+    );
     with_timeout(calls.closed()).await;
     assert_eq!(calls.call(ECHO, Bytes::new(), TIMEOUT).await, Err(NotSent::NoLink.into()));
 }
@@ -104,11 +109,11 @@ async fn dropping_the_last_handle_closes_the_connection_and_cancels_its_calls() 
     let other = calls.clone();
     let asked = tokio::select! {
         _never = other.call(HANG, Bytes::new(), TIMEOUT) => false,
-        () = wait_until("the call starts", || b.work.handlers_started.load(Ordering::SeqCst) == 1) => true,
+        () = wait_until("the call starts", || b.handler.handlers_started.load(Ordering::SeqCst) == 1) => true,
     };
     assert!(asked);
     drop((calls, other));
-    wait_until("the handler ended", || b.work.handlers_ended.load(Ordering::SeqCst) == 1).await;
+    wait_until("the handler ended", || b.handler.handlers_ended.load(Ordering::SeqCst) == 1).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -121,14 +126,14 @@ async fn a_call_beyond_the_in_flight_limit_fails_immediately() {
         hanging.spawn(async move { calls.call(HANG, Bytes::new(), TIMEOUT).await });
     }
     wait_until("all calls start", || {
-        b.work.handlers_started.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT_MAX
+        b.handler.handlers_started.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT_MAX
     })
     .await;
     assert_eq!(calls.call(ECHO, Bytes::new(), TIMEOUT).await, Err(NotSent::Busy.into()));
     // Canceled calls no longer count against the limit.
     hanging.shutdown().await;
     wait_until("all calls end", || {
-        b.work.handlers_ended.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT_MAX
+        b.handler.handlers_ended.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT_MAX
     })
     .await;
     assert_eq!(calls.call(ECHO, "on".into(), TIMEOUT).await, Ok("on".into()));
@@ -147,12 +152,12 @@ async fn a_busy_peer_rejects_a_call_without_starting_it() {
         }
     }
     wait_until("all calls start", || {
-        b.work.handlers_started.load(Ordering::SeqCst) == limits::CONCURRENT_CALLS_MAX
+        b.handler.handlers_started.load(Ordering::SeqCst) == limits::CONCURRENT_CALLS_MAX
     })
     .await;
     let one_more = calls_to(&b).await;
     assert_eq!(one_more.call(ECHO, Bytes::new(), TIMEOUT).await, Err(NotSent::PeerBusy.into()));
-    assert_eq!(b.work.handlers_started.load(Ordering::SeqCst), limits::CONCURRENT_CALLS_MAX);
+    assert_eq!(b.handler.handlers_started.load(Ordering::SeqCst), limits::CONCURRENT_CALLS_MAX);
     hanging.shutdown().await;
 }
 

@@ -10,7 +10,7 @@ use tokio::time::Instant;
 use super::support::wait_until;
 use super::watched::{ChildNode, DetectorNode};
 
-async fn three() -> [DetectorNode; 3] {
+async fn three_nodes() -> [DetectorNode; 3] {
     let nodes = [
         DetectorNode::start("a", 1).await,
         DetectorNode::start("b", 2).await,
@@ -20,14 +20,14 @@ async fn three() -> [DetectorNode; 3] {
     for node in &nodes {
         let own = node.identity.incarnation();
         let others: Vec<Peer> = peers.iter().filter(|peer| peer.incarnation != own).cloned().collect();
-        node.know(&others);
+        node.set_peers(&others);
     }
     nodes
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn healthy_nodes_suspect_no_peer() {
-    let nodes = three().await;
+    let nodes = three_nodes().await;
     for node in &nodes {
         node.wait_for_heartbeats(40).await;
         assert!(node.suspects_nobody());
@@ -42,7 +42,7 @@ async fn healthy_nodes_suspect_no_peer() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_falls_silent_is_suspected_and_one_that_comes_back_is_not() {
-    let [a, b, c] = three().await;
+    let [a, b, c] = three_nodes().await;
     a.wait_for_heartbeats(40).await;
     // Simulates a hang: the port is open and the link is up, but heartbeats stop.
     b.identity.set_incarnation(0);
@@ -61,12 +61,12 @@ async fn a_node_that_falls_silent_is_suspected_and_one_that_comes_back_is_not() 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn heartbeats_of_a_new_incarnation_do_not_count_for_the_old_one() {
-    let [a, b, _c] = three().await;
+    let [a, b, _c] = three_nodes().await;
     a.wait_for_heartbeats(20).await;
     b.identity.set_incarnation(9);
     wait_until("the old incarnation times out", || a.suspicion_of(2) == Some(SuspicionReason::TimedOut))
         .await;
-    a.know(&[b.peer()]);
+    a.set_peers(&[b.peer()]);
     assert!(a.suspects_nobody());
     a.wait_for_heartbeats(20).await;
     assert!(a.suspects_nobody());
@@ -74,7 +74,7 @@ async fn heartbeats_of_a_new_incarnation_do_not_count_for_the_old_one() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn heartbeats_continue_while_every_worker_is_busy() {
-    let [a, b, _c] = three().await;
+    let [a, b, _c] = three_nodes().await;
     a.wait_for_heartbeats(20).await;
     b.wait_for_heartbeats(20).await;
     let _ = a.detector.stats();
@@ -99,7 +99,7 @@ async fn heartbeats_continue_while_every_worker_is_busy() {
 async fn connected_pair() -> (DetectorNode, ChildNode) {
     let a = DetectorNode::start("a", 1).await;
     let b = ChildNode::start("b", 2, &a.peer());
-    a.know(std::slice::from_ref(&b.peer));
+    a.set_peers(std::slice::from_ref(&b.peer));
     a.wait_for_heartbeats(20).await;
     assert!(a.links.wait_until_up("b").await);
     (a, b)
@@ -151,7 +151,7 @@ async fn a_frozen_process_suspects_no_peer_when_it_resumes() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_never_suspects_itself() {
     let a = DetectorNode::start("a", 1).await;
-    a.know(&[a.peer()]);
+    a.set_peers(&[a.peer()]);
     // Longer than the timeout for the first heartbeat.
     let began = Instant::now();
     wait_until("the timeout has passed", || {
@@ -164,7 +164,7 @@ async fn a_node_never_suspects_itself() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_dies_is_suspected_by_both_others() {
-    let [a, b, c] = three().await;
+    let [a, b, c] = three_nodes().await;
     a.wait_for_heartbeats(20).await;
     c.wait_for_heartbeats(20).await;
     assert!(a.links.wait_until_up("b").await && c.links.wait_until_up("b").await);

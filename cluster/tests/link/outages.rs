@@ -46,19 +46,19 @@ async fn an_outage_is_one_warning_and_the_return_as_a_new_incarnation_is_one_lin
     let lines = Arc::<Mutex<Vec<Level>>>::default();
     tracing::subscriber::set_global_default(LevelRecorder(lines.clone())).unwrap();
     let (a, b) = (DetectorNode::start("a", 1).await, DetectorNode::start(PEER, 2).await);
-    a.know(&[b.peer()]);
-    b.know(&[a.peer()]);
+    a.set_peers(&[b.peer()]);
+    b.set_peers(&[a.peer()]);
     a.wait_for_heartbeats(10).await;
 
     b.kill().await;
     wait_until("b is suspected", || a.suspicion_of(2).is_some()).await;
     // The cluster evicts it, so the suspicion is never withdrawn.
-    a.know(&[]);
+    a.set_peers(&[]);
     assert_eq!(*lines.lock(), [Level::WARN]);
 
     let b = DetectorNode::start(PEER, 3).await;
-    a.know(&[b.peer()]);
-    b.know(&[a.peer()]);
+    a.set_peers(&[b.peer()]);
+    b.set_peers(&[a.peer()]);
     a.wait_for_heartbeats(10).await;
     assert_eq!(*lines.lock(), [Level::WARN, Level::INFO]);
 }

@@ -10,7 +10,7 @@ use holdfast_cluster::link::{
 };
 use parking_lot::Mutex;
 
-use super::support::{ECHO, HANG, Node, TIMEOUT, WHO, dialer, wait_until, with_timeout};
+use super::support::{CALLER_ID, ECHO, HANG, Node, TIMEOUT, dialer, wait_until, with_timeout};
 
 type ObservedStates = Arc<Mutex<Vec<(PeerId, LinkState)>>>;
 
@@ -36,7 +36,7 @@ async fn a_link_comes_up_and_carries_calls_and_pipes() {
     links.set_peers(&[peer(&b), Peer::new("a", 3, "127.0.0.1:1")]);
     assert!(with_timeout(links.wait_until_up("b")).await);
     assert_eq!(links.call("b", ECHO, "on".into(), TIMEOUT).await, Ok("on".into()));
-    assert_eq!(links.call("b", WHO, Bytes::new(), TIMEOUT).await, Ok("a#3".into()));
+    assert_eq!(links.call("b", CALLER_ID, Bytes::new(), TIMEOUT).await, Ok("a#3".into()));
     let mut pipe = links.open_pipe("b", PipeLane::Ask).await.unwrap();
     pipe.send("x".into()).await.unwrap();
     assert_eq!(with_timeout(pipe.recv()).await.unwrap(), "Ask x");
@@ -71,7 +71,7 @@ async fn a_dead_peer_is_detected_within_milliseconds_and_reconnected_later() {
     .await;
     let (hanging, ()) = tokio::join!(links.call("b", HANG, Bytes::new(), TIMEOUT), async {
         wait_until("the call starts", || {
-            b.work.handlers_started.load(std::sync::atomic::Ordering::SeqCst) == 1
+            b.handler.handlers_started.load(std::sync::atomic::Ordering::SeqCst) == 1
         })
         .await;
         b.port.stop().await;
@@ -144,7 +144,7 @@ async fn a_removed_peer_loses_its_link_and_a_new_incarnation_keeps_it() {
     let (outcome, ()) = with_timeout(async {
         tokio::join!(calls, async {
             wait_until("the call starts", || {
-                b.work.handlers_started.load(std::sync::atomic::Ordering::SeqCst) == 1
+                b.handler.handlers_started.load(std::sync::atomic::Ordering::SeqCst) == 1
             })
             .await;
             links.set_peers(&[]);

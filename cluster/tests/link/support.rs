@@ -19,10 +19,10 @@ use tokio::sync::{Notify, Semaphore};
 pub const TIMEOUT: Duration = Duration::from_secs(20);
 
 pub const ECHO: u16 = 1;
-pub const REFUSE: u16 = 2;
+pub const REJECT: u16 = 2;
 pub const HANG: u16 = 3;
 pub const PANIC: u16 = 4;
-pub const WHO: u16 = 5;
+pub const CALLER_ID: u16 = 5;
 pub const GATED: u16 = 6;
 pub const HUGE: u16 = 7;
 
@@ -40,9 +40,9 @@ pub struct TestHandler {
     pub gate: Notify,
 }
 
-struct Mark<'a>(&'a AtomicUsize);
+struct CountOnDrop<'a>(&'a AtomicUsize);
 
-impl Drop for Mark<'_> {
+impl Drop for CountOnDrop<'_> {
     fn drop(&mut self) {
         self.0.fetch_add(1, Ordering::SeqCst);
     }
@@ -52,12 +52,12 @@ impl Handler for TestHandler {
     fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(async move {
             self.handlers_started.fetch_add(1, Ordering::SeqCst);
-            let _mark = Mark(&self.handlers_ended);
+            let _mark = CountOnDrop(&self.handlers_ended);
             match method {
                 ECHO => Ok(body),
                 HANG => std::future::pending().await,
                 PANIC => panic!("this handler panics"),
-                WHO => Ok(from.to_string().into()),
+                CALLER_ID => Ok(from.to_string().into()),
                 HUGE => Ok(vec![0; holdfast_cluster::link::limits::BODY_BYTES_MAX + 1].into()),
                 GATED => {
                     self.gate.notified().await;
@@ -71,7 +71,7 @@ impl Handler for TestHandler {
     fn stream(&self, _from: PeerId, method: u16, body: Bytes, mut push: StreamSender) -> BoxFuture<'_, u16> {
         Box::pin(async move {
             self.handlers_started.fetch_add(1, Ordering::SeqCst);
-            let _mark = Mark(&self.handlers_ended);
+            let _mark = CountOnDrop(&self.handlers_ended);
             if method == SILENT_STREAM {
                 std::future::pending::<()>().await;
             }
@@ -112,7 +112,7 @@ impl PipeHandler for Echo {
 pub struct Node {
     pub port: Arc<Port>,
     pub addr: SocketAddr,
-    pub work: Arc<TestHandler>,
+    pub handler: Arc<TestHandler>,
     pub counters: Arc<LinkCounters>,
     reserved: Arc<ReservedPort>,
 }
@@ -140,16 +140,16 @@ impl Node {
     ) -> Self {
         let identity = Identity::new("blue", name, secret.as_bytes()).unwrap();
         identity.set_incarnation(7);
-        let (work, counters) = (Arc::<TestHandler>::default(), Arc::<LinkCounters>::default());
+        let (handler, counters) = (Arc::<TestHandler>::default(), Arc::<LinkCounters>::default());
         let services = Services {
-            call_handler: Some(Arc::clone(&work) as Arc<dyn Handler>),
+            call_handler: Some(Arc::clone(&handler) as Arc<dyn Handler>),
             pipe_handler: pipes.then(|| Arc::new(Echo) as Arc<dyn PipeHandler>),
             ..Services::default()
         };
         let port = Port::new(identity, services, tls, Arc::clone(&counters));
         let addr = reserved.address();
         port.serve(TcpListener::bind(addr).await.unwrap());
-        Self { port, addr, work, counters, reserved }
+        Self { port, addr, handler, counters, reserved }
     }
 
     pub async fn restart(&self) -> Self {
@@ -210,6 +210,6 @@ async fn poll_delay() {
 }
 
 /// Awaits a future, and panics if it takes longer than `TIMEOUT`.
-pub async fn with_timeout<T>(what: impl Future<Output = T>) -> T {
-    tokio::time::timeout(TIMEOUT, what).await.expect("the future should complete before the timeout")
+pub async fn with_timeout<T>(future: impl Future<Output = T>) -> T {
+    tokio::time::timeout(TIMEOUT, future).await.expect("the future should complete before the timeout")
 }

@@ -15,7 +15,7 @@ use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 
 use super::support::{
-    COUNTED_STREAM, ECHO, HANG, Node, TIMEOUT, WHO, calls_through, dialer, tls_dialer, to, wait_until,
+    CALLER_ID, COUNTED_STREAM, ECHO, HANG, Node, TIMEOUT, calls_through, dialer, tls_dialer, to, wait_until,
     with_timeout,
 };
 use super::watched::DetectorNode;
@@ -92,7 +92,7 @@ async fn calls_streams_and_pipes_pass_through_mutual_tls() {
     let b = Node::start_tls("b", authority.server_tls()).await;
     let dialer = tls_dialer("a", "secret", authority.client_tls());
     let calls = calls_through(&dialer, &b).await;
-    assert_eq!(calls.call(WHO, Bytes::new(), TIMEOUT).await, Ok("a#0".into()));
+    assert_eq!(calls.call(CALLER_ID, Bytes::new(), TIMEOUT).await, Ok("a#0".into()));
     let large = Bytes::from(vec![3; 700_000]);
     assert_eq!(calls.call(ECHO, large.clone(), TIMEOUT).await, Ok(large));
     let ask: Bytes = [1000_u32.to_be_bytes(), 500_u32.to_be_bytes()].concat().into();
@@ -127,7 +127,7 @@ async fn a_peer_without_a_trusted_certificate_is_rejected() {
     }
     // The dialer also rejects a server from another authority.
     let dialer = tls_dialer("a", "secret", other.client_tls_issued_by(Some(&authority)));
-    assert_eq!(dial_expecting_fault(&dialer, &addr).await, TlsFault::Issuer);
+    assert_eq!(dial_expecting_fault(&dialer, &addr).await, TlsFault::UnknownIssuer);
     // The last dialer may disconnect before its alert is read.
     wait_until("all four failures are counted", || b.figures().refused_tls + b.figures().broken_hellos == 4)
         .await;
@@ -166,7 +166,7 @@ async fn a_server_certificate_must_be_current_and_match_its_host() {
     let b = Node::start_tls("b", authority.server_tls()).await;
     let by_address = authority.client_tls_with(Some(authority.issue()), None);
     let dialer = tls_dialer("a", "secret", by_address);
-    assert_eq!(dial_expecting_fault(&dialer, &b.addr.to_string()).await, TlsFault::Name);
+    assert_eq!(dial_expecting_fault(&dialer, &b.addr.to_string()).await, TlsFault::NameMismatch);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -174,7 +174,7 @@ async fn a_backoff_error_includes_the_tls_failure() {
     let (authority, other) = (Authority::new(), Authority::new());
     let b = Node::start_tls("b", authority.server_tls()).await;
     let dialer = tls_dialer("a", "secret", other.client_tls());
-    assert_eq!(dial_expecting_fault(&dialer, &b.addr.to_string()).await, TlsFault::Issuer);
+    assert_eq!(dial_expecting_fault(&dialer, &b.addr.to_string()).await, TlsFault::UnknownIssuer);
     let again = dialer.dial(&b.addr.to_string(), to("b"), ConnectionKind::Beats).await.unwrap_err();
     assert!(matches!(again, DialError::BackingOff { .. }), "{again:?}");
     assert!(again.to_string().contains("not signed by a CA in this node's tls_ca"), "{again}");
@@ -184,11 +184,11 @@ async fn a_backoff_error_includes_the_tls_failure() {
 async fn plain_and_tls_do_not_mix() {
     let authority = Authority::new();
     let b = Node::start_tls("b", authority.server_tls()).await;
-    assert_eq!(dial_expecting_fault(&dialer("a"), &b.addr.to_string()).await, TlsFault::Wanted);
+    assert_eq!(dial_expecting_fault(&dialer("a"), &b.addr.to_string()).await, TlsFault::PeerRequiresTls);
     wait_until("the port counts the TLS rejection", || b.figures().refused_tls == 1).await;
     let c = Node::start("c").await;
     let dialer = tls_dialer("a", "secret", authority.client_tls());
-    assert_eq!(dial_expecting_fault(&dialer, &c.addr.to_string()).await, TlsFault::Plain);
+    assert_eq!(dial_expecting_fault(&dialer, &c.addr.to_string()).await, TlsFault::PeerLacksTls);
     wait_until("the peer counts the TLS rejection", || c.figures().refused_tls == 1).await;
 }
 
@@ -201,7 +201,7 @@ async fn replacing_certificates_keeps_existing_links() {
     let dialer = tls_dialer("a", "secret", Arc::clone(&client_tls));
     let before = calls_through(&dialer, &b).await;
     b.port.replace_tls(new.server_tls());
-    assert_eq!(dial_expecting_fault(&dialer, &addr).await, TlsFault::Issuer);
+    assert_eq!(dial_expecting_fault(&dialer, &addr).await, TlsFault::UnknownIssuer);
     dialer.clear_backoff(&addr, &to("b"), ConnectionKind::Calls);
     let config = ClientConfig::builder_with_provider(Arc::new(default_provider()));
     let config = config.with_safe_default_protocol_versions().unwrap();
@@ -220,8 +220,8 @@ async fn tls_heartbeat_connections_move_to_the_detector_thread() {
     let tls = || Some((authority.server_tls(), authority.client_tls()));
     let (a, b) =
         (DetectorNode::start_with("a", 1, tls()).await, DetectorNode::start_with("b", 2, tls()).await);
-    a.know(&[b.peer()]);
-    b.know(&[a.peer()]);
+    a.set_peers(&[b.peer()]);
+    b.set_peers(&[a.peer()]);
     a.wait_for_heartbeats(20).await;
     b.wait_for_heartbeats(20).await;
     assert!(a.suspects_nobody() && b.suspects_nobody());

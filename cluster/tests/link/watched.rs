@@ -80,7 +80,7 @@ impl DetectorNode {
         Peer::new(&id.name, id.incarnation, &self.addr.to_string())
     }
 
-    pub fn know(&self, peers: &[Peer]) {
+    pub fn set_peers(&self, peers: &[Peer]) {
         self.detector.set_peers(peers);
         self.links.set_peers(peers);
     }
@@ -166,7 +166,7 @@ async fn process() {
     let words: Vec<&str> = setting.split(' ').collect();
     let node =
         DetectorNode::start_at(words[5].parse().unwrap(), words[0], words[1].parse().unwrap(), None).await;
-    node.know(&[Peer::new(words[2], words[3].parse().unwrap(), words[4])]);
+    node.set_peers(&[Peer::new(words[2], words[3].parse().unwrap(), words[4])]);
     println!("listening on {}", node.addr);
     let mut verdicts = node.detector.suspects();
     let mut telling = tokio::task::JoinSet::new();

@@ -69,7 +69,7 @@ impl BotTurn {
                 let add = add_tags.unwrap_or_default();
                 let remove = remove_tags.unwrap_or_default();
                 let of = of.map_or(TagScope::Conversation, Into::into);
-                acts.push(input::BotAct::ChangeTags(TagChange { of, add, remove }));
+                acts.push(input::BotAct::ChangeTags(TagChange { scope: of, add, remove }));
             }
             if let Some(action) = action {
                 let arguments = serde_json::json!(arguments.unwrap_or_default()).to_string();
@@ -87,12 +87,12 @@ impl BotTurn {
 }
 
 /// A proposal that fits into a request between nodes. The session rejects a part that was cut, as too large.
-pub fn truncated_proposal(action: String, arguments: String, extra: String) -> BotProposal {
+pub fn truncated_proposal(action: String, arguments: String, model_data: String) -> BotProposal {
     let [action, arguments] = [action, arguments].map(|mut text| {
         text.truncate(text.floor_char_boundary(4 * ARGUMENTS_BYTES_MAX));
         text
     });
-    BotProposal { action, arguments, model_data: extra }
+    BotProposal { action, arguments, model_data }
 }
 
 /// Converts a JSON value to a userdata value.

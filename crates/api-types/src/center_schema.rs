@@ -18,7 +18,7 @@ pub fn center_schema() -> Value {
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "Holdfast contact center configuration",
     });
-    merge(of_table(&center::keys()), header)
+    merge(table_schema(&center::keys()), header)
 }
 
 fn merge(mut schema: Value, more: Value) -> Value {
@@ -28,10 +28,10 @@ fn merge(mut schema: Value, more: Value) -> Value {
     schema
 }
 
-fn of_table(table: &TableInfo) -> Value {
+fn table_schema(table: &TableInfo) -> Value {
     let mut properties = Map::new();
     for key in table.keys.iter().chain(table.variants.iter().flat_map(|variant| &variant.keys)) {
-        let schema = of_key(key);
+        let schema = key_schema(key);
         // Several variants may have a key of the same name.
         let schema = match properties.remove(key.name) {
             Some(earlier) if earlier != schema => json!({ "anyOf": [earlier, schema] }),
@@ -46,7 +46,7 @@ fn of_table(table: &TableInfo) -> Value {
         "x-kind": "table",
         "x-order": names(&table.keys).collect::<Vec<_>>(),
         "properties": properties,
-        "required": required(&table.keys),
+        "required": required_names(&table.keys),
         "additionalProperties": false,
     });
     let variants = (!table.variants.is_empty()).then(|| variants.collect::<Vec<_>>());
@@ -62,7 +62,7 @@ fn key_groups(table: &TableInfo) -> Option<Vec<&'static str>> {
 
 /// Restricts a table to the common keys and those of one variant.
 fn variant_schema(table: &TableInfo, variant: &VariantInfo, is_default: bool) -> Value {
-    let mut required = required(&variant.keys);
+    let mut required = required_names(&variant.keys);
     required.extend(table.variant_key.filter(|_| !is_default));
     let schema = json!({
         "title": variant.name,
@@ -71,7 +71,7 @@ fn variant_schema(table: &TableInfo, variant: &VariantInfo, is_default: bool) ->
         "required": required,
         "propertyNames": { "enum": names(&table.keys).chain(names(&variant.keys)).collect::<Vec<_>>() },
     });
-    let tag = table.variant_key.map(|tag| json!({ tag: choice(&[variant.name]) }));
+    let tag = table.variant_key.map(|tag| json!({ tag: choice_schema(&[variant.name]) }));
     merge(schema, json!({ "properties": tag }))
 }
 
@@ -79,11 +79,11 @@ fn names(keys: &[KeyInfo]) -> impl Iterator<Item = &'static str> {
     keys.iter().map(|key| key.name)
 }
 
-fn required(keys: &[KeyInfo]) -> Vec<&'static str> {
+fn required_names(keys: &[KeyInfo]) -> Vec<&'static str> {
     keys.iter().filter(|key| key.is_required).map(|key| key.name).collect()
 }
 
-fn of_key(key: &KeyInfo) -> Value {
+fn key_schema(key: &KeyInfo) -> Value {
     let annotations = json!({
         "description": key.doc,
         "default": key.default.as_ref().and_then(|toml| toml.parse::<toml::Value>().ok()),
@@ -122,10 +122,10 @@ fn shape_schema(shape: &Shape) -> Value {
         }),
         Shape::Duration(range) => amount_schema("duration", range, format_duration_ms),
         Shape::Size(range) => amount_schema("size", range, format_size),
-        Shape::Choice(words) => choice(words),
+        Shape::Choice(words) => choice_schema(words),
         Shape::Reference(section) => json!({ "x-kind": "reference", "type": "string", "x-section": section }),
         Shape::OrWord(value, word) => {
-            json!({ "x-kind": "either", "anyOf": [shape_schema(value), choice(&[word])] })
+            json!({ "x-kind": "either", "anyOf": [shape_schema(value), choice_schema(&[word])] })
         }
         Shape::List(entry) => {
             let entry = shape_schema(entry);
@@ -134,9 +134,9 @@ fn shape_schema(shape: &Shape) -> Value {
         Shape::Map(entry) => {
             json!({ "x-kind": "map", "type": "object", "additionalProperties": shape_schema(entry) })
         }
-        Shape::Table(table) => of_table(table),
+        Shape::Table(table) => table_schema(table),
         Shape::TableList(table, max) => {
-            json!({ "x-kind": "tables", "type": "array", "items": of_table(table), "maxItems": max })
+            json!({ "x-kind": "tables", "type": "array", "items": table_schema(table), "maxItems": max })
         }
         Shape::NamedTables(entry, pattern) => merge(
             json!({ "x-kind": "named", "type": "object", "additionalProperties": shape_schema(entry) }),
@@ -146,17 +146,17 @@ fn shape_schema(shape: &Shape) -> Value {
 }
 
 /// A number with a unit.
-fn amount_schema(kind: &str, range: &RangeInclusive<u64>, write: fn(u64) -> String) -> Value {
+fn amount_schema(kind: &str, range: &RangeInclusive<u64>, format: fn(u64) -> String) -> Value {
     json!({
         "x-kind": kind,
         "type": "string",
         "pattern": "[0-9][^0-9]*[A-Za-z:]",
-        "x-minimum": write(*range.start()),
-        "x-maximum": write(*range.end()),
+        "x-minimum": format(*range.start()),
+        "x-maximum": format(*range.end()),
     })
 }
 
-fn choice(words: &[&str]) -> Value {
+fn choice_schema(words: &[&str]) -> Value {
     let spellings = json!([{ "enum": words }, { "pattern": any_case_pattern(words) }]);
     json!({ "x-kind": "choice", "type": "string", "anyOf": spellings })
 }

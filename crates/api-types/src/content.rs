@@ -143,7 +143,7 @@ impl ContentJson {
     /// # Errors
     /// A time is invalid.
     pub fn into_content(self) -> Result<Content, Malformed> {
-        let items = self.items.into_iter().map(ItemJson::item).collect::<Result<_, _>>()?;
+        let items = self.items.into_iter().map(ItemJson::into_item).collect::<Result<_, _>>()?;
         Ok(Content {
             kind: self.r#type.into(),
             button_label: self.button,
@@ -165,7 +165,7 @@ impl From<&Content> for ContentJson {
 }
 
 impl ItemJson {
-    fn item(self) -> Result<Item, Malformed> {
+    fn into_item(self) -> Result<Item, Malformed> {
         let detail = "`at` must be a time such as 2026-12-24T18:00:00+01:00";
         let at =
             self.at.as_deref().map(|at| time::parse(at).ok_or_else(|| Malformed::new("content", detail)));

@@ -1,6 +1,6 @@
 //! The JSON names of domain enums. A variant that is missing here does not compile.
 
-use holdfast_base::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via};
+use holdfast_base::types::{AssignedVia, Audience, ConsultMode, InboxAlert, PartyId, Role};
 use holdfast_config::center::StaffRole;
 use holdfast_domain::session::content::{FieldInput, RichKind};
 use holdfast_domain::session::event::{
@@ -137,7 +137,7 @@ json_enums! {
     /// Who deleted a file: its sender, staff, or the retention rule.
     FileGoneReasonJson(DeletionReason) as FileGoneReason { Sender = "sender", Staff = "staff", Retention = "rule" }
     /// How an agent got a session: by an offer, a pull, a warm transfer, or promotion from a conference.
-    ViaJson(Via) as AssignedVia { Offer = "offer", Pull = "pull", WarmTransfer = "warm", Promoted = "promoted" }
+    ViaJson(AssignedVia) as AssignedVia { Offer = "offer", Pull = "pull", WarmTransfer = "warm", Promoted = "promoted" }
     /// The customer sees a colleague in a `conference`, but not in a `consult`.
     ConsultModeJson(ConsultMode) as ConsultMode { Consult = "consult", Conference = "conference" }
     /// Why a consult or conference ended.

@@ -17,12 +17,12 @@ fn event(by: Actor, audience: Audience, what: EventKind) -> Event {
         audience,
         request_id: Some(MessageId("m1".into())),
         masked_count: 0,
-        what,
+        kind: what,
     }
 }
 
-fn json(event: &Event, staff: bool) -> serde_json::Value {
-    serde_json::to_value(EventJson::new(event, staff)).unwrap()
+fn json(event: &Event, is_staff: bool) -> serde_json::Value {
+    serde_json::to_value(EventJson::new(event, is_staff)).unwrap()
 }
 
 #[test]

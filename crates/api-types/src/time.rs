@@ -6,7 +6,7 @@ use jiff::tz::TimeZone;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 /// A time in RFC 3339 format, in UTC with milliseconds.
 #[derive(Clone, Copy, Debug, ToSchema)]
@@ -54,7 +54,7 @@ pub fn parse_in(text: &str, zone: &TimeZone, is_end: bool) -> Option<Time> {
     let start = in_zone(local)?;
     if is_end && !text.contains(':') && text.len() <= 10 {
         // The last representable day has no successor.
-        return Some(local.tomorrow().ok().and_then(in_zone).unwrap_or(start.plus(DAY)));
+        return Some(local.tomorrow().ok().and_then(in_zone).unwrap_or(start.plus(DAY_MS)));
     }
     Some(start)
 }

@@ -10,8 +10,8 @@ const VERSION: u8 = 1;
 
 /// Longer texts are truncated, so that an entry takes at most 1 KiB.
 const TEXT_BYTES_MAX: usize = 160;
-const WORD_BYTES: usize = 64;
-const DETAIL_BYTES: usize = 320;
+const NAME_BYTES_MAX: usize = 64;
+const DETAIL_BYTES_MAX: usize = 320;
 
 /// The most conversations and contacts under which one entry is copied.
 const ENTRY_COPIES_MAX: usize = 3;
@@ -127,14 +127,14 @@ impl Entry {
             class,
             at,
             id,
-            node: clean_and_truncate(node, WORD_BYTES),
+            node: clean_and_truncate(node, NAME_BYTES_MAX),
             actor: clean_and_truncate(&event.actor, TEXT_BYTES_MAX),
             client_address: event.client_address.map(|address| address.to_string()).unwrap_or_default(),
-            action: clean_and_truncate(event.action, WORD_BYTES),
+            action: clean_and_truncate(event.action, NAME_BYTES_MAX),
             object: clean_and_truncate(&event.object, TEXT_BYTES_MAX),
-            detail: clean_and_truncate(&event.detail, DETAIL_BYTES),
+            detail: clean_and_truncate(&event.detail, DETAIL_BYTES_MAX),
             outcome,
-            request_id: clean_and_truncate(&event.request_id, WORD_BYTES),
+            request_id: clean_and_truncate(&event.request_id, NAME_BYTES_MAX),
             count: 1,
         }
     }
@@ -165,13 +165,13 @@ impl Entry {
     }
 }
 
-fn clean_and_truncate(text: &str, bytes: usize) -> String {
+fn clean_and_truncate(text: &str, max_bytes: usize) -> String {
     let mut length = 0;
     let visible = text.chars().map(|character| if character.is_control() { ' ' } else { character });
     visible
         .take_while(|character| {
             length += character.len_utf8();
-            length <= bytes
+            length <= max_bytes
         })
         .collect()
 }

@@ -19,8 +19,8 @@ use crate::{Class, Entry};
 /// The write timestamp of every row, because a key has only one content. A delete wins at equal timestamps.
 const WRITE_TIMESTAMP: i64 = 1;
 
-const QUARTER_HOUR: u64 = 900_000;
-const DAY: u64 = 86_400_000;
+const QUARTER_HOUR_MS: u64 = 900_000;
+const DAY_MS: u64 = 86_400_000;
 
 const READ_BYTES_MAX: usize = 1 << 20;
 
@@ -35,7 +35,7 @@ pub(crate) const fn time_of(position: Position) -> Time {
     Time((position >> 64) as u64)
 }
 
-fn key(position: Position) -> Bytes {
+fn clustering_key(position: Position) -> Bytes {
     Bytes::copy_from_slice(&position.to_be_bytes())
 }
 
@@ -64,8 +64,8 @@ impl Class {
     /// The start of the day or quarter hour that contains a time.
     pub(crate) const fn period_start(self, at: Time) -> Time {
         let length = match self {
-            Self::Change => DAY,
-            Self::Access => QUARTER_HOUR,
+            Self::Change => DAY_MS,
+            Self::Access => QUARTER_HOUR_MS,
         };
         Time(at.0 - at.0 % length)
     }
@@ -97,8 +97,8 @@ pub(crate) async fn read_newest(
     if range.is_empty() {
         return Ok((Vec::new(), false));
     }
-    let from = key(range.start);
-    let to = Some(key(range.end));
+    let from = clustering_key(range.start);
+    let to = Some(clustering_key(range.end));
     let slice =
         Slice { table: Table::Audit, partition, from, to, limit, bytes_max: READ_BYTES_MAX, reverse: true };
     let page = rows.read(slice).await?;
@@ -123,9 +123,20 @@ pub(crate) fn batch(entries: &[Entry]) -> Batch {
 }
 
 pub(crate) fn put(partition: Bytes, at: Position, value: Bytes) -> Mutation {
-    Mutation::Put { table: Table::Audit, partition, clustering: key(at), value, timestamp: WRITE_TIMESTAMP }
+    Mutation::Put {
+        table: Table::Audit,
+        partition,
+        clustering: clustering_key(at),
+        value,
+        timestamp: WRITE_TIMESTAMP,
+    }
 }
 
 pub(crate) fn delete(partition: Bytes, at: Position) -> Mutation {
-    Mutation::Delete { table: Table::Audit, partition, clustering: key(at), timestamp: WRITE_TIMESTAMP }
+    Mutation::Delete {
+        table: Table::Audit,
+        partition,
+        clustering: clustering_key(at),
+        timestamp: WRITE_TIMESTAMP,
+    }
 }

@@ -30,7 +30,7 @@ struct Inner {
     next_id: AtomicU64,
     queue: Mutex<Queue>,
     /// Held during a flush.
-    run: tokio::sync::Mutex<Option<RunMarker>>,
+    run_marker: tokio::sync::Mutex<Option<RunMarker>>,
 }
 
 /// The row that says that a node is running. If the next start finds it, the queue was lost.
@@ -57,7 +57,7 @@ impl AuditLog {
             node: node.to_owned(),
             next_id: AtomicU64::new(runtime.random() as u64 >> 1),
             queue: Mutex::default(),
-            run: tokio::sync::Mutex::default(),
+            run_marker: tokio::sync::Mutex::default(),
         });
         let weak = Arc::downgrade(&inner);
         Arc::clone(&runtime).spawn(Box::pin(async move {
@@ -79,9 +79,9 @@ impl AuditLog {
     /// the same after a restart. If the store fails, the next flush tries again.
     pub async fn mark_running(&self, identity: &str) {
         let event = Event::new("system", "gap").detail("the node did not stop cleanly");
-        let gap = Entry { count: 0, ..self.entry(Class::Access, &event, Outcome::Done) };
+        let gap = Entry { count: 0, ..self.new_entry(Class::Access, &event, Outcome::Done) };
         let partition = layout::running_partition(identity);
-        *self.0.run.lock().await = Some(RunMarker { partition, gap, is_stored: false });
+        *self.0.run_marker.lock().await = Some(RunMarker { partition, gap, is_stored: false });
         if let Err(error) = self.flush().await {
             tracing::warn!(%error, "cannot store audit entries; retrying every second");
         }
@@ -95,20 +95,20 @@ impl AuditLog {
 
     /// Queues an entry.
     pub fn record(&self, class: Class, event: &Event, outcome: Outcome) {
-        let entry = self.entry(class, event, outcome);
+        let entry = self.new_entry(class, event, outcome);
         self.0.queue.lock().push(entry);
     }
 
     /// Records a read that clients repeat by themselves, such as a poll: once an hour for each actor and object.
     pub fn record_hourly(&self, event: &Event, outcome: Outcome) {
-        let entry = self.entry(Class::Access, event, outcome);
+        let entry = self.new_entry(Class::Access, event, outcome);
         self.0.queue.lock().push_once_per_hour(entry);
     }
 
     /// Records a rejection that anyone can cause at will, such as a failed sign-in. Each actor and action gets
     /// at most two entries a minute: the first occurrence, and the sum of the others.
-    pub fn record_repeated(&self, event: &Event) {
-        let entry = self.entry(Class::Access, event, Outcome::Rejected);
+    pub fn record_aggregated(&self, event: &Event) {
+        let entry = self.new_entry(Class::Access, event, Outcome::Rejected);
         self.0.queue.lock().tally(entry);
     }
 
@@ -117,7 +117,7 @@ impl AuditLog {
     /// # Errors
     /// The entry may not be stored, so the caller must not make the change.
     pub async fn begin_change(&self, event: Event) -> Result<PendingChange, StoreError> {
-        let entry = self.entry(Class::Change, &event, Outcome::Requested);
+        let entry = self.new_entry(Class::Change, &event, Outcome::Requested);
         self.within_timeout(self.write(&[entry])).await?;
         Ok(PendingChange { log: self.clone(), event: Some(event) })
     }
@@ -127,7 +127,7 @@ impl AuditLog {
     /// # Errors
     /// The entry may not be stored, so the caller repeats the call.
     pub async fn store_done(&self, event: &Event) -> Result<(), StoreError> {
-        self.within_timeout(self.write(&[self.entry(Class::Change, event, Outcome::Done)])).await
+        self.within_timeout(self.write(&[self.new_entry(Class::Change, event, Outcome::Done)])).await
     }
 
     /// Stores the queue now.
@@ -149,7 +149,9 @@ impl AuditLog {
 
     async fn end_run(&self) -> Result<(), StoreError> {
         self.write_queue().await?;
-        let Some(run) = self.0.run.lock().await.take().filter(|run| run.is_stored) else { return Ok(()) };
+        let Some(run) = self.0.run_marker.lock().await.take().filter(|run| run.is_stored) else {
+            return Ok(());
+        };
         let mutations = vec![layout::delete(run.partition.clone(), run.position())];
         Ok(self.0.rows.write(Batch { mutations }).await?)
     }
@@ -172,7 +174,7 @@ impl AuditLog {
     }
 
     async fn write_queue(&self) -> Result<(), StoreError> {
-        let mut run = self.0.run.lock().await;
+        let mut run = self.0.run_marker.lock().await;
         let can_write = self.0.rows.input_rejection().is_none();
         if let Some(run) = run.as_mut().filter(|run| !run.is_stored && can_write) {
             self.begin_run(run).await?;
@@ -182,7 +184,9 @@ impl AuditLog {
         for _ in 0..=QUEUE_ENTRIES_MAX / BATCH_ENTRIES_MAX {
             let entries = {
                 let mut queue = self.0.queue.lock();
-                queue.report_gap(|| self.entry(Class::Access, &Event::new("system", "gap"), Outcome::Done));
+                queue.report_gap(|| {
+                    self.new_entry(Class::Access, &Event::new("system", "gap"), Outcome::Done)
+                });
                 queue.oldest(BATCH_ENTRIES_MAX)
             };
             if entries.is_empty() {
@@ -198,7 +202,7 @@ impl AuditLog {
         Ok(())
     }
 
-    fn entry(&self, class: Class, event: &Event, outcome: Outcome) -> Entry {
+    fn new_entry(&self, class: Class, event: &Event, outcome: Outcome) -> Entry {
         let id = self.0.next_id.fetch_add(1, Ordering::Relaxed);
         Entry::new(class, self.0.runtime.now(), id, &self.0.node, event, outcome)
     }
@@ -232,8 +236,10 @@ impl PendingChange {
     pub async fn finish(mut self, outcome: Outcome, detail: Option<String>) {
         let Some(mut event) = self.event.take() else { return };
         event.detail = detail.unwrap_or(event.detail);
-        let mut unstored =
-            RequeueGuard { log: &self.log, entries: vec![self.log.entry(Class::Change, &event, outcome)] };
+        let mut unstored = RequeueGuard {
+            log: &self.log,
+            entries: vec![self.log.new_entry(Class::Change, &event, outcome)],
+        };
         if self.log.within_timeout(self.log.write(&unstored.entries)).await.is_ok() {
             unstored.entries.clear();
         }

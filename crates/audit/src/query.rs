@@ -75,14 +75,14 @@ pub async fn query(
     let range = position(filter.from.unwrap_or(Time(0)), 0)..cursor.map_or(end, |cursor| cursor.0.min(end));
     let id = filter.object.as_deref().and_then(SessionId::parse);
     let mut sources = match id {
-        Some(id) => vec![Source::object(id, range)],
-        None => Class::ALL.map(|class| Source::class(class, range.clone())).into(),
+        Some(id) => vec![Source::for_object(id, range)],
+        None => Class::ALL.map(|class| Source::for_class(class, range.clone())).into(),
     };
     let object = filter.object.as_deref().filter(|_| id.is_none());
     let is_selected = |entry: &Entry| {
         filter.action.as_ref().is_none_or(|action| *action == entry.action)
-            && filter.actor.as_deref().is_none_or(|actor| is_named(&entry.actor, actor))
-            && object.is_none_or(|object| is_named(&entry.object, object))
+            && filter.actor.as_deref().is_none_or(|actor| matches_name(&entry.actor, actor))
+            && object.is_none_or(|object| matches_name(&entry.object, object))
     };
     let (mut entries, mut scanned) = (Vec::new(), 0);
     loop {
@@ -104,7 +104,7 @@ pub async fn query(
     }
 }
 
-fn is_named(stored: &str, wanted: &str) -> bool {
+fn matches_name(stored: &str, wanted: &str) -> bool {
     let stored = stored.to_lowercase();
     let wanted = wanted.to_lowercase();
     stored == wanted || stored.split_once(':').is_some_and(|(_, name)| name == wanted)
@@ -124,7 +124,7 @@ struct Source {
 }
 
 impl Source {
-    fn class(class: Class, unread: Range<Position>) -> Self {
+    fn for_class(class: Class, unread: Range<Position>) -> Self {
         Self {
             unread,
             buffer: VecDeque::new(),
@@ -135,7 +135,7 @@ impl Source {
         }
     }
 
-    fn object(id: SessionId, unread: Range<Position>) -> Self {
+    fn for_object(id: SessionId, unread: Range<Position>) -> Self {
         let partition = Some((layout::object_partition(id), 0));
         Self {
             unread,

@@ -15,8 +15,8 @@ const TALLIES_MAX: usize = 10_000;
 /// The most distinct reads that are remembered. Beyond that all are forgotten, which only repeats entries.
 const SEEN_READS_MAX: usize = 50_000;
 
-const MINUTE: u64 = 60_000;
-const HOUR: u64 = 60 * MINUTE;
+const MINUTE_MS: u64 = 60_000;
+const HOUR_MS: u64 = 60 * MINUTE_MS;
 
 #[derive(Debug, Default)]
 pub(crate) struct Queue {
@@ -35,18 +35,18 @@ impl Queue {
         if self.waiting.len() < QUEUE_ENTRIES_MAX {
             self.waiting.push_back(entry);
         } else {
-            self.lose(&entry);
+            self.count_lost(&entry);
         }
     }
 
-    fn lose(&mut self, entry: &Entry) {
+    fn count_lost(&mut self, entry: &Entry) {
         self.lost_count += entry.count;
         holdfast_metrics::privacy().audit_dropped.inc_by(entry.count);
     }
 
     /// Queues an entry, unless the same actor, action, object and outcome occurred earlier in this hour.
     pub(crate) fn push_once_per_hour(&mut self, entry: Entry) {
-        let hour = Time(entry.at.0 - entry.at.0 % HOUR);
+        let hour = Time(entry.at.0 - entry.at.0 % HOUR_MS);
         if std::mem::replace(&mut self.seen_hour, hour) != hour || self.seen_reads.len() >= SEEN_READS_MAX {
             self.seen_reads.clear();
         }
@@ -62,12 +62,12 @@ impl Queue {
 
     /// Queues the first entry of an actor and action in each minute, and sums up the others.
     pub(crate) fn tally(&mut self, entry: Entry) {
-        let key = (entry.at.0 / MINUTE, entry.actor.clone(), entry.action.clone());
+        let key = (entry.at.0 / MINUTE_MS, entry.actor.clone(), entry.action.clone());
         let is_full = self.tallies.len() >= TALLIES_MAX;
         match self.tallies.get_mut(&key) {
             Some(Some(sum)) => merge(sum, &entry),
             Some(repeats) => *repeats = Some(entry),
-            None if is_full => self.lose(&entry),
+            None if is_full => self.count_lost(&entry),
             None => {
                 self.tallies.insert(key, None);
                 self.push(entry);
@@ -77,7 +77,7 @@ impl Queue {
 
     /// Queues the sums of the minutes that ended before `now`.
     pub(crate) fn close_tallies(&mut self, now: Time) {
-        let open = self.tallies.split_off(&(now.0 / MINUTE, String::new(), String::new()));
+        let open = self.tallies.split_off(&(now.0 / MINUTE_MS, String::new(), String::new()));
         let closed = std::mem::replace(&mut self.tallies, open);
         closed.into_values().flatten().for_each(|sum| self.push(sum));
     }

@@ -21,32 +21,32 @@ pub(super) struct CompareAndSet {
 /// it, because another node may have written the same value.
 pub(super) async fn claim(
     shared: &Shared,
-    link: &PreparedSession,
-    wanted: CompareAndSet,
+    session: &PreparedSession,
+    request: CompareAndSet,
 ) -> Result<SwapOutcome, WriteError> {
     // Concurrent transactions from one process would only cause Paxos contention.
-    let _alone = shared.compare_and_set_lock.lock().await;
-    let statements = link.prepared.of(wanted.table);
-    let (partition, clustering) = &wanted.key;
-    shared.stats.sent(RequestKind::Claim);
+    let _guard = shared.compare_and_set_lock.lock().await;
+    let statements = session.prepared.of(request.table);
+    let (partition, clustering) = &request.key;
+    shared.stats.record_start(RequestKind::Claim);
     let began = shared.runtime.monotonic_nanos();
-    let answer = match &wanted.expected {
+    let response = match &request.expected {
         None => {
-            let values = (partition, clustering, &wanted.value);
-            link.session.execute_unpaged(&statements.insert_if_absent, values).await
+            let values = (partition, clustering, &request.value);
+            session.session.execute_unpaged(&statements.insert_if_absent, values).await
         }
         Some(expected) => {
-            let values = (&wanted.value, partition, clustering, expected);
-            link.session.execute_unpaged(&statements.claim, values).await
+            let values = (&request.value, partition, clustering, expected);
+            session.session.execute_unpaged(&statements.compare_and_set, values).await
         }
     };
-    shared.record_completion(RequestKind::Claim, began, answer.as_ref().err().map(fault::of));
-    parse_swap(answer).map_err(WriteError::Unknown)
+    shared.record_completion(RequestKind::Claim, began, response.as_ref().err().map(fault::classify));
+    parse_swap(response).map_err(WriteError::Unknown)
 }
 
 /// Parses the response: `[applied]`, followed by the current row if the condition failed.
-fn parse_swap(answer: Result<QueryResult, ExecutionError>) -> Result<SwapOutcome, String> {
-    let rows = answer.map_err(|e| e.to_string())?.into_rows_result().map_err(|e| e.to_string())?;
+fn parse_swap(response: Result<QueryResult, ExecutionError>) -> Result<SwapOutcome, String> {
+    let rows = response.map_err(|e| e.to_string())?.into_rows_result().map_err(|e| e.to_string())?;
     let body = rows.column_specs().get_by_name("body").map(|(at, _)| at);
     let row: Row = rows.first_row().map_err(|e| e.to_string())?;
     match row.columns.first() {

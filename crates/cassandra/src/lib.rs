@@ -76,16 +76,16 @@ struct PreparedSession {
 struct Shared {
     runtime: Arc<dyn Runtime>,
     options: Options,
-    check: SessionCheck,
+    session_check: SessionCheck,
     stats: Arc<Stats>,
-    link: ArcSwapOption<PreparedSession>,
+    session: ArcSwapOption<PreparedSession>,
     circuit: Mutex<Circuit>,
     /// Whether requests may be sent: there is a link and the circuit is closed.
     is_available: watch::Sender<bool>,
-    closing: AtomicBool,
-    queues: Mutex<WriteQueues>,
-    reading: Semaphore,
-    together: Mutex<read::combined::ReadQueue>,
+    is_closing: AtomicBool,
+    write_queues: Mutex<WriteQueues>,
+    read_permits: Semaphore,
+    read_queue: Mutex<read::combined::ReadQueue>,
     compare_and_set_lock: tokio::sync::Mutex<()>,
     unavailable_reason: Mutex<Option<String>>,
 }
@@ -102,15 +102,15 @@ impl Cassandra {
         let shared = Arc::new(Shared {
             runtime,
             options,
-            check,
+            session_check: check,
             stats: Arc::default(),
-            link: ArcSwapOption::empty(),
+            session: ArcSwapOption::empty(),
             circuit: Mutex::default(),
             is_available: watch::Sender::new(false),
-            closing: AtomicBool::new(false),
-            queues: Mutex::new(WriteQueues::new(bounds)),
-            reading: Semaphore::new(limits::CASSANDRA_CONCURRENT_READS),
-            together: Mutex::default(),
+            is_closing: AtomicBool::new(false),
+            write_queues: Mutex::new(WriteQueues::new(bounds)),
+            read_permits: Semaphore::new(limits::CASSANDRA_CONCURRENT_READS),
+            read_queue: Mutex::default(),
             compare_and_set_lock: tokio::sync::Mutex::default(),
             unavailable_reason: Mutex::default(),
         });
@@ -134,20 +134,20 @@ impl Cassandra {
 
     /// Waits until the store is available or closed.
     pub async fn wait_until_available(&self) {
-        let mut opens = self.shared.is_available.subscribe();
+        let mut availability = self.shared.is_available.subscribe();
         // An error means that the store has been dropped.
-        let _ = opens.wait_for(|open| *open || self.shared.closing.load(Acquire)).await;
+        let _ = availability.wait_for(|open| *open || self.shared.is_closing.load(Acquire)).await;
     }
 
     /// The current session, for preflight checks. It may be replaced at any time.
     #[must_use]
     pub fn session(&self) -> Option<Arc<Session>> {
-        self.shared.link.load().as_ref().map(|link| link.session.clone())
+        self.shared.session.load().as_ref().map(|session| session.session.clone())
     }
 
     /// Rejects further requests, and lets those in flight finish.
     pub fn close(&self) {
-        self.shared.closing.store(true, Release);
+        self.shared.is_closing.store(true, Release);
         self.shared.is_available.send_modify(|_| {});
     }
 }
@@ -175,36 +175,36 @@ enum Unavailable {
 impl Shared {
     fn is_available(&self) -> bool {
         !self.stats.circuit_open.load(Acquire)
-            && !self.closing.load(Acquire)
+            && !self.is_closing.load(Acquire)
             && self.stats.is_connected.load(Acquire)
     }
 
-    fn now(&self) -> u64 {
+    fn now_ms(&self) -> u64 {
         self.runtime.monotonic_nanos() / 1_000_000
     }
 
     async fn wait_for_session(&self) -> Result<Arc<PreparedSession>, Unavailable> {
         if !self.is_available() {
-            let mut opens = self.is_available.subscribe();
-            let opened = opens.wait_for(|open| *open || self.closing.load(Acquire));
+            let mut availability = self.is_available.subscribe();
+            let opened = availability.wait_for(|open| *open || self.is_closing.load(Acquire));
             tokio::select! {
                 _ = opened => {}
                 () = self.runtime.sleep(Duration::from_millis(limits::CASSANDRA_SESSION_WAIT_MS)) => {}
             }
         }
-        if self.closing.load(Acquire) {
+        if self.is_closing.load(Acquire) {
             return Err(Unavailable::Closing);
         }
-        let link = self.link.load_full().filter(|_| self.is_available());
-        link.ok_or(Unavailable::Unreachable)
+        let session = self.session.load_full().filter(|_| self.is_available());
+        session.ok_or(Unavailable::Unreachable)
     }
 
-    fn away(&self, away: &Unavailable) -> ReadError {
-        match away {
+    fn read_error(&self, unavailable: &Unavailable) -> ReadError {
+        match unavailable {
             Unavailable::Closing => ReadError("the store is closing".into()),
             Unavailable::Unreachable => {
-                let trouble = self.unavailable_reason.lock().clone();
-                ReadError(trouble.unwrap_or_else(|| "not connected to Cassandra yet".into()))
+                let reason = self.unavailable_reason.lock().clone();
+                ReadError(reason.unwrap_or_else(|| "not connected to Cassandra yet".into()))
             }
         }
     }
@@ -217,7 +217,7 @@ impl Shared {
     /// Adds a finished request to the metrics and to the circuit breaker.
     fn record_completion(&self, kind: RequestKind, began: u64, fault: Option<Fault>) {
         self.record_metrics(kind, began, fault);
-        let now = self.now();
+        let now = self.now_ms();
         let mut circuit = self.circuit.lock();
         let changed = match fault {
             None | Some(Fault::ReplicaFailure | Fault::Other) => circuit.record_response(now),
@@ -229,10 +229,10 @@ impl Shared {
         }
     }
 
-    /// Publishes and logs a change of the circuit breaker. `holds` is true if it has opened.
-    fn publish_circuit(&self, holds: bool, fault: Option<Fault>) {
-        self.stats.circuit_open.store(holds, Release);
-        if holds {
+    /// Publishes and logs a change of the circuit breaker. `is_open` is true if it has opened.
+    fn publish_circuit(&self, is_open: bool, fault: Option<Fault>) {
+        self.stats.circuit_open.store(is_open, Release);
+        if is_open {
             self.stats.circuit_openings.fetch_add(1, Relaxed);
             let why = fault.map_or("unknown", Fault::name);
             *self.unavailable_reason.lock() =
@@ -242,16 +242,16 @@ impl Shared {
             *self.unavailable_reason.lock() = None;
             tracing::info!("Cassandra answers again");
         }
-        self.is_available.send_replace(!holds && self.link.load().is_some());
+        self.is_available.send_replace(!is_open && self.session.load().is_some());
     }
 
     /// Replaces the session with one that has just reached a quorum, and closes the circuit breaker.
-    fn install(&self, link: PreparedSession) {
+    fn install(&self, session: PreparedSession) {
         self.stats.connects.fetch_add(1, Relaxed);
         let mut circuit = self.circuit.lock();
-        self.link.store(Some(Arc::new(link)));
+        self.session.store(Some(Arc::new(session)));
         self.stats.is_connected.store(true, Release);
-        circuit.record_response(self.now());
+        circuit.record_response(self.now_ms());
         self.stats.circuit_open.store(false, Release);
         *self.unavailable_reason.lock() = None;
         self.is_available.send_replace(true);
@@ -260,13 +260,13 @@ impl Shared {
     /// Reserves capacity for a batch until the guard is dropped, or rejects it.
     fn reserve(self: &Arc<Self>, bytes: usize) -> Result<CapacityGuard, WriteRejection> {
         let bytes = i64::try_from(bytes).unwrap_or(i64::MAX);
-        let hold = CapacityGuard { shared: self.clone(), bytes };
+        let guard = CapacityGuard { shared: self.clone(), bytes };
         let held = self.stats.pending_bytes.fetch_add(bytes, Relaxed).saturating_add(bytes);
         let batches = self.stats.pending_batches.fetch_add(1, Relaxed) + 1;
         if batches > limits::CASSANDRA_PENDING_BATCHES_MAX || held > limits::CASSANDRA_PENDING_BYTES_MAX {
             return Err(WriteRejection::Busy);
         }
-        Ok(hold)
+        Ok(guard)
     }
 
     /// Whether three quarters of the write capacity are in use. The rest is reserved for inputs that were
@@ -304,7 +304,7 @@ impl Drop for CapacityGuard {
 
 impl Rows for Cassandra {
     fn input_rejection(&self) -> Option<WriteRejection> {
-        if self.shared.closing.load(Relaxed) {
+        if self.shared.is_closing.load(Relaxed) {
             return Some(WriteRejection::Closing);
         }
         (!self.shared.is_available() || self.shared.is_nearly_full()).then_some(WriteRejection::Busy)
@@ -312,21 +312,21 @@ impl Rows for Cassandra {
 
     fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let shared = self.shared.clone();
-        let hold = match shared.reserve(write::group::batch_bytes(&batch.mutations)) {
-            Ok(hold) => hold,
-            Err(why) => {
+        let guard = match shared.reserve(write::group::batch_bytes(&batch.mutations)) {
+            Ok(guard) => guard,
+            Err(reason) => {
                 shared.stats.rejected_batches.fetch_add(1, Relaxed);
-                return Box::pin(std::future::ready(Err(WriteError::Rejected(why))));
+                return Box::pin(std::future::ready(Err(WriteError::Rejected(reason))));
             }
         };
         if self.shared.is_available() {
             return start_eagerly(async move {
-                let _hold = hold;
+                let _guard = guard;
                 write::write_batch(&shared, batch.mutations).await
             });
         }
         Box::pin(async move {
-            let _hold = hold;
+            let _guard = guard;
             match shared.wait_for_session().await {
                 Ok(_) => write::write_batch(&shared, batch.mutations).await,
                 Err(Unavailable::Closing) => Err(WriteError::Rejected(WriteRejection::Closing)),
@@ -341,37 +341,41 @@ impl Rows for Cassandra {
     fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
-            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
-            read::read_slice(&shared, &link, slice).await
+            let session =
+                shared.wait_for_session().await.map_err(|unavailable| shared.read_error(&unavailable))?;
+            read::read_slice(&shared, &session, slice).await
         })
     }
 
     fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
-            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
-            read::read_all_replicas(&shared, &link, slice).await
+            let session =
+                shared.wait_for_session().await.map_err(|unavailable| shared.read_error(&unavailable))?;
+            read::read_all_replicas(&shared, &session, slice).await
         })
     }
 
     fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
-            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
-            read::read_committed(&shared, &link, slice).await
+            let session =
+                shared.wait_for_session().await.map_err(|unavailable| shared.read_error(&unavailable))?;
+            read::read_committed(&shared, &session, slice).await
         })
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+    fn check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let shared = self.shared.clone();
         start_eagerly(async move {
-            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
-            read::check_fence(&shared, &link, of, RequestKind::FenceCheck).await
+            let session =
+                shared.wait_for_session().await.map_err(|unavailable| shared.read_error(&unavailable))?;
+            read::check_fence(&shared, &session, key, RequestKind::FenceCheck).await
         })
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.write(Batch { mutations: fences::mutations(of) })
+    fn fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.write(Batch { mutations: fences::mutations(key) })
     }
 
     fn compare_and_set(
@@ -384,8 +388,9 @@ impl Rows for Cassandra {
         let shared = self.shared.clone();
         Box::pin(async move {
             match shared.wait_for_session().await {
-                Ok(link) => {
-                    claim::claim(&shared, &link, claim::CompareAndSet { table, key, expected, value }).await
+                Ok(session) => {
+                    claim::claim(&shared, &session, claim::CompareAndSet { table, key, expected, value })
+                        .await
                 }
                 Err(Unavailable::Closing) => Err(WriteError::Rejected(WriteRejection::Closing)),
                 Err(Unavailable::Unreachable) => Err(WriteError::Rejected(WriteRejection::Busy)),

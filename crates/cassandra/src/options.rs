@@ -28,7 +28,7 @@ pub struct Options {
     /// Write requests in flight in total; further writes wait and are batched across partitions.
     pub total_writes_max: usize,
     /// The minimum interval between write requests. Full batches, journal claims and fences are exempt.
-    pub write_pace: Duration,
+    pub min_write_interval: Duration,
     /// After this time a read has failed, and the outcome of a write is unknown.
     pub request_timeout: Duration,
     /// The shortest delay before an idempotent request is also sent to a second server. The delay grows with
@@ -49,7 +49,7 @@ pub struct Credentials {
 #[derive(Clone, Debug, Default)]
 pub struct Tls {
     /// PEM file of the authorities that may sign a server's certificate.
-    pub ca: PathBuf,
+    pub ca_file: PathBuf,
     /// PEM files of the client certificate and its key, if the cluster requires one.
     pub identity: Option<(PathBuf, PathBuf)>,
     /// Whether to skip host name verification; the signature is still verified. Cassandra's certificates
@@ -71,7 +71,7 @@ impl Options {
             connections_per_node: limits::CASSANDRA_CONNECTIONS_PER_NODE,
             partition_writes_max: limits::CASSANDRA_PARTITION_WRITES_MAX,
             total_writes_max: limits::CASSANDRA_CONCURRENT_WRITES,
-            write_pace: Duration::ZERO,
+            min_write_interval: Duration::ZERO,
             request_timeout: Duration::from_millis(limits::CASSANDRA_REQUEST_TIMEOUT_MS),
             speculate_after: Duration::from_millis(limits::CASSANDRA_SPECULATE_MIN_MS),
             compress: false,
@@ -82,7 +82,7 @@ impl Options {
     #[must_use]
     pub fn is_keyspace_unquoted(&self) -> bool {
         let name = self.keyspace.as_bytes();
-        let plain = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || *byte == b'_';
-        (1..=48).contains(&name.len()) && name[0].is_ascii_lowercase() && name.iter().all(plain)
+        let is_allowed = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || *byte == b'_';
+        (1..=48).contains(&name.len()) && name[0].is_ascii_lowercase() && name.iter().all(is_allowed)
     }
 }

@@ -50,7 +50,7 @@ pub(super) struct TableStatements {
     /// Multi-partition reads, indexed by whether the range has an end.
     pub combined_read: [PreparedStatement; 2],
     pub insert_if_absent: PreparedStatement,
-    pub claim: PreparedStatement,
+    pub compare_and_set: PreparedStatement,
 }
 
 #[derive(Debug)]
@@ -70,9 +70,9 @@ impl PreparedStatements {
         options: &Options,
         listener: &Arc<dyn HistoryListener>,
     ) -> Result<Self, ConnectError> {
-        let texts: Vec<Text> =
+        let texts: Vec<Cql> =
             Table::ALL.iter().flat_map(|table| table_cql(&options.keyspace, *table)).collect();
-        let fence_check = fence_check(&options.keyspace);
+        let fence_check = fence_check_cql(&options.keyspace);
         let prepared: Vec<_> = stream::iter(texts.into_iter().chain([fence_check]))
             .map(|text| async move {
                 let mut prepared = prepare(session, options, text).await?;
@@ -98,7 +98,7 @@ fn take_table_statements(from: &mut impl Iterator<Item = PreparedStatement>) -> 
         slices: [[from.next()?, from.next()?], [from.next()?, from.next()?]],
         combined_read: [from.next()?, from.next()?],
         insert_if_absent: from.next()?,
-        claim: from.next()?,
+        compare_and_set: from.next()?,
     })
 }
 
@@ -111,13 +111,13 @@ enum Execution {
     Once,
 }
 
-struct Text(String, Execution);
+struct Cql(String, Execution);
 
 /// The fence check (rule 10). It selects the body too, because read repair restores only the columns that
 /// were read.
-fn fence_check(keyspace: &str) -> Text {
+fn fence_check_cql(keyspace: &str) -> Cql {
     let (name, partition, clustering) = table_and_key_names(Table::Fences);
-    Text(
+    Cql(
         format!(
             "SELECT {clustering}, body FROM {keyspace}.{name} WHERE {partition} = ? AND {clustering} IN (?, ?)"
         ),
@@ -127,38 +127,44 @@ fn fence_check(keyspace: &str) -> Text {
 
 /// One table's statements. A partition delete takes its timestamp from the coordinator's clock. Journal rows
 /// have far lower timestamps, so the delete also covers rows that arrive late.
-fn table_cql(keyspace: &str, table: Table) -> Vec<Text> {
+fn table_cql(keyspace: &str, table: Table) -> Vec<Cql> {
     let (name, p, c) = table_and_key_names(table);
-    let at = format!("{keyspace}.{name}");
-    let write = |text: String| Text(text, Execution::Idempotent);
+    let qualified = format!("{keyspace}.{name}");
+    let write = |text: String| Cql(text, Execution::Idempotent);
     // Tables that change by compare-and-set need serial reads, because a quorum read may miss one in
     // progress.
-    let how = if matches!(table, Table::Cluster | Table::Config | Table::Privacy) {
+    let execution = if matches!(table, Table::Cluster | Table::Config | Table::Privacy) {
         Execution::Serial
     } else {
         Execution::Idempotent
     };
     let slice = |end: &str, order: &str| {
-        Text(format!("SELECT {c}, body FROM {at} WHERE {p} = ? AND {c} >= ?{end}{order}"), how)
+        Cql(format!("SELECT {c}, body FROM {qualified} WHERE {p} = ? AND {c} >= ?{end}{order}"), execution)
     };
-    let first = limits::CASSANDRA_COMBINED_READ_ROWS + 1;
+    let row_limit = limits::CASSANDRA_COMBINED_READ_ROWS + 1;
     let combined_read = |end: &str| {
-        let range = format!("{p} IN ? AND {c} >= ?{end} PER PARTITION LIMIT {first}");
-        Text(format!("SELECT {p}, {c}, body FROM {at} WHERE {range}"), how)
+        let range = format!("{p} IN ? AND {c} >= ?{end} PER PARTITION LIMIT {row_limit}");
+        Cql(format!("SELECT {p}, {c}, body FROM {qualified} WHERE {range}"), execution)
     };
     let (end, backward) = (format!(" AND {c} < ?"), format!(" ORDER BY {c} DESC"));
     vec![
-        write(format!("INSERT INTO {at} ({p}, {c}, body) VALUES (?, ?, ?) USING TIMESTAMP ?")),
-        write(format!("DELETE FROM {at} USING TIMESTAMP ? WHERE {p} = ? AND {c} = ?")),
-        write(format!("DELETE FROM {at} WHERE {p} = ?")),
+        write(format!("INSERT INTO {qualified} ({p}, {c}, body) VALUES (?, ?, ?) USING TIMESTAMP ?")),
+        write(format!("DELETE FROM {qualified} USING TIMESTAMP ? WHERE {p} = ? AND {c} = ?")),
+        write(format!("DELETE FROM {qualified} WHERE {p} = ?")),
         slice("", ""),
         slice("", &backward),
         slice(&end, ""),
         slice(&end, &backward),
         combined_read(""),
         combined_read(&end),
-        Text(format!("INSERT INTO {at} ({p}, {c}, body) VALUES (?, ?, ?) IF NOT EXISTS"), Execution::Once),
-        Text(format!("UPDATE {at} SET body = ? WHERE {p} = ? AND {c} = ? IF body = ?"), Execution::Once),
+        Cql(
+            format!("INSERT INTO {qualified} ({p}, {c}, body) VALUES (?, ?, ?) IF NOT EXISTS"),
+            Execution::Once,
+        ),
+        Cql(
+            format!("UPDATE {qualified} SET body = ? WHERE {p} = ? AND {c} = ? IF body = ?"),
+            Execution::Once,
+        ),
     ]
 }
 
@@ -166,21 +172,17 @@ fn table_cql(keyspace: &str, table: Table) -> Vec<Text> {
 #[must_use]
 pub fn all_cql(keyspace: &str) -> Vec<String> {
     let tables = Table::ALL.iter().flat_map(|table| table_cql(keyspace, *table));
-    tables.chain([fence_check(keyspace)]).map(|Text(text, _)| text).collect()
+    tables.chain([fence_check_cql(keyspace)]).map(|Cql(text, _)| text).collect()
 }
 
-async fn prepare(
-    session: &Session,
-    options: &Options,
-    text: Text,
-) -> Result<PreparedStatement, ConnectError> {
-    let Text(text, how) = text;
+async fn prepare(session: &Session, options: &Options, text: Cql) -> Result<PreparedStatement, ConnectError> {
+    let Cql(text, execution) = text;
     let prepared = session.prepare(Statement::new(text.as_str())).await;
     let mut prepared = prepared.map_err(|e| ConnectError::SchemaMismatch(format!("`{text}`: {e}")))?;
-    prepared.set_is_idempotent(how != Execution::Once);
+    prepared.set_is_idempotent(execution != Execution::Once);
     // Result metadata can be cached, because each statement names its columns.
-    prepared.set_use_cached_result_metadata(how != Execution::Once);
-    match how {
+    prepared.set_use_cached_result_metadata(execution != Execution::Once);
+    match execution {
         Execution::Idempotent => {}
         Execution::Serial => prepared.set_consistency(Consistency::LocalSerial),
         Execution::Once => prepared.set_load_balancing_policy(Some(balancing_policy(options, false))),

@@ -147,16 +147,16 @@ impl Stats {
         Duration::from_micros(self.median_micros.load(Relaxed))
     }
 
-    pub(super) fn sent(&self, kind: RequestKind) {
+    pub(super) fn record_start(&self, kind: RequestKind) {
         self.for_kind(kind).in_flight.fetch_add(1, Relaxed);
     }
 
-    /// Counts the end of a request that [`Self::sent`] counted.
-    pub(super) fn record_end(&self, kind: RequestKind, took: Duration, fault: Option<Fault>) {
+    /// Counts the end of a request that [`Self::record_start`] counted.
+    pub(super) fn record_end(&self, kind: RequestKind, latency: Duration, fault: Option<Fault>) {
         let requests = self.for_kind(kind);
         requests.in_flight.fetch_sub(1, Relaxed);
         requests.completed.fetch_add(1, Relaxed);
-        let micros = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
+        let micros = u64::try_from(latency.as_micros()).unwrap_or(u64::MAX);
         self.step_median(micros);
         if let Some(fault) = fault {
             requests.faults[fault as usize].fetch_add(1, Relaxed);

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-pub(crate) trait Lenient {
+pub(crate) trait LenientJson {
     /// The string, or an empty one.
     fn text(&self) -> &str;
     /// A string that is not blank, or a number as a string.
@@ -14,7 +14,7 @@ pub(crate) trait Lenient {
     fn list(&self) -> &[Value];
 }
 
-impl Lenient for Value {
+impl LenientJson for Value {
     fn text(&self) -> &str {
         self.as_str().unwrap_or_default()
     }

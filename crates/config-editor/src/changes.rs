@@ -7,7 +7,7 @@ use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::diff::Diff;
-use crate::outline::{Outline, scrubber};
+use crate::outline::{ParsedToml, scrubber_for};
 use crate::redact::{Scrubber, redacted_value};
 use crate::schema::{SchemaNode, entry_path, sections};
 use crate::snapshot::{Snapshot, sorted_entries};
@@ -177,14 +177,14 @@ impl<'a> Delta<'a> {
 }
 
 impl Changes {
-    pub(crate) fn of(deltas: Vec<Delta<'_>>, texts: &[&Outline]) -> Self {
-        let scrubber = scrubber(texts);
+    pub(crate) fn of(deltas: Vec<Delta<'_>>, texts: &[&ParsedToml]) -> Self {
+        let scrubber = scrubber_for(texts);
         let deltas: Vec<_> = deltas.into_iter().flat_map(Delta::split_by_step).collect();
         let changes = deltas.iter().take(CHANGES_MAX).map(|delta| delta.describe(&scrubber)).collect();
         Self { changes, change_count: deltas.len() }
     }
 
-    pub(crate) fn between(old: &Outline, new: &Outline) -> Self {
+    pub(crate) fn between(old: &ParsedToml, new: &ParsedToml) -> Self {
         Self::of(deltas(&old.values, &new.values), &[old, new])
     }
 }
@@ -193,12 +193,12 @@ impl Snapshot {
     /// The changes from this version to another, by key.
     #[must_use]
     pub fn changes_to(&self, new: &Self) -> Changes {
-        Changes::between(&self.outline, &new.outline)
+        Changes::between(&self.toml, &new.toml)
     }
 
     /// The changes from this version to another, by line.
     #[must_use]
     pub fn diff_to(&self, new: &Self) -> Diff {
-        Diff::between(&self.outline, &new.outline)
+        Diff::between(&self.toml, &new.toml)
     }
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 use similar::{ChangeTag, DiffOp, TextDiff};
 use utoipa::ToSchema;
 
-use crate::outline::{Outline, scrubber};
+use crate::outline::{ParsedToml, scrubber_for};
 
 const CONTEXT_LINES: usize = 3;
 const LINES_MAX: usize = 2_000;
@@ -47,17 +47,17 @@ pub enum LineKind {
 }
 
 impl Diff {
-    pub(crate) fn between(old: &Outline, new: &Outline) -> Self {
-        let scrubber = scrubber(&[old, new]);
+    pub(crate) fn between(old: &ParsedToml, new: &ParsedToml) -> Self {
+        let scrubber = scrubber_for(&[old, new]);
         let (old, new) = (old.redacted(&scrubber, None), new.redacted(&scrubber, Some(old)));
         let old: Vec<_> = old.lines().collect();
         let new: Vec<_> = new.lines().collect();
         let lines = TextDiff::from_slices(&old, &new);
         let mut diff = Self::default();
-        let mut room = LINES_MAX;
+        let mut lines_left = LINES_MAX;
         for group in lines.grouped_ops(CONTEXT_LINES) {
             let mut changes = group.iter().flat_map(|op| lines.iter_changes(op));
-            let shown = changes.by_ref().take(room).map(|change| DiffLine {
+            let shown = changes.by_ref().take(lines_left).map(|change| DiffLine {
                 kind: match change.tag() {
                     ChangeTag::Equal => LineKind::Same,
                     ChangeTag::Insert => LineKind::Added,
@@ -66,7 +66,7 @@ impl Diff {
                 text: change.value().to_string(),
             });
             let shown: Vec<_> = shown.collect();
-            room -= shown.len();
+            lines_left -= shown.len();
             let start = |range: fn(&DiffOp) -> std::ops::Range<usize>| {
                 group.first().map_or(0, |op| range(op).start) + 1
             };

@@ -20,7 +20,7 @@ use crate::values::{self, ConfigTable, read_key};
 const DEPTH_MAX: usize = 12;
 /// The longest list in a value. Comparing two lists takes quadratic time.
 const LIST_ITEMS_MAX: usize = 2_000;
-const NOT_STORED: &str =
+const UNMATCHED_PLACEHOLDER_ERROR: &str =
     "contains the placeholder `(hidden)`, which matches no stored value; type the whole value";
 
 /// A change of one entry. It has no `Debug`, because its values may be secrets.
@@ -158,7 +158,7 @@ pub(crate) struct EditedText {
 impl<'a> Draft<'a> {
     /// Starts with the values of `base`.
     pub fn new(base: &'a Snapshot) -> Self {
-        Self { base, values: base.outline.values.clone(), replaced_flows: BTreeMap::new() }
+        Self { base, values: base.toml.values.clone(), replaced_flows: BTreeMap::new() }
     }
 
     /// Applies edits in order, and reports each one that is malformed.
@@ -199,12 +199,12 @@ impl<'a> Draft<'a> {
             self.put(&path(key)?, None);
         }
         for (key, value) in &edit.set {
-            check_value(value, 0).map_err(|why| Finding::at(key, &why))?;
+            check_value(value, 0).map_err(|reason| Finding::at(key, &reason))?;
             let path = path(key)?;
             let mut value = value.clone();
-            let stored = values::get(&self.base.outline.values, &path);
+            let stored = values::get(&self.base.toml.values, &path);
             if !restore_secrets(&mut value, stored, SchemaNode::at(&path), &self.base.scrubber) {
-                return Err(Finding::at(key, NOT_STORED));
+                return Err(Finding::at(key, UNMATCHED_PLACEHOLDER_ERROR));
             }
             self.put(&path, Some(value));
         }
@@ -238,11 +238,11 @@ impl<'a> Draft<'a> {
         let scrubber = &self.base.scrubber;
         if !restore_secrets(
             &mut steps,
-            values::get(&self.base.outline.values, path),
+            values::get(&self.base.toml.values, path),
             SchemaNode::at(path),
             scrubber,
         ) {
-            return Err(Finding::new(NOT_STORED));
+            return Err(Finding::new(UNMATCHED_PLACEHOLDER_ERROR));
         }
         document.assign(path, sent, &steps);
         let (text, stored) = (document.into_text(), self.base.entry_text(path).unwrap_or_default());
@@ -258,21 +258,21 @@ impl<'a> Draft<'a> {
     /// Writes the values that differ into the text of the base version.
     pub fn write(self) -> EditedText {
         let mut document = Document::parse(self.base.text());
-        let mut old = self.base.outline.values.clone();
+        let mut old = self.base.toml.values.clone();
         let mut inserted = Vec::new();
         for (name, text) in self.replaced_flows {
             let path = entry_path("flow", &name);
-            let (text, cut) = attach_comments(&text);
+            let (text, trimmed_lines) = attach_comments(&text);
             let is_unchanged = document.tables_text(&path).is_some_and(|stored| stored == text);
             if is_unchanged || document.replace_tables(&path, text.clone()) {
                 values::set(&mut old, &path, values::get(&self.values, &path).cloned().unwrap_or_default());
-                inserted.push((name, text, cut));
+                inserted.push((name, text, trimmed_lines));
             }
         }
         document.assign(&[], &old, &self.values);
         let text = document.into_text();
-        let lines = inserted.into_iter().filter_map(|(name, flow, cut)| {
-            Some((name, (1 + text[..text.find(&flow)?].matches('\n').count(), cut)))
+        let lines = inserted.into_iter().filter_map(|(name, flow, trimmed_lines)| {
+            Some((name, (1 + text[..text.find(&flow)?].matches('\n').count(), trimmed_lines)))
         });
         EditedText { flow_lines: lines.collect(), text }
     }
@@ -281,15 +281,15 @@ impl<'a> Draft<'a> {
 /// Fills the blank lines that separate a flow's first and last comments from its steps, so that they remain
 /// part of it. Also returns the number of blank lines that it cut at the start.
 fn attach_comments(text: &str) -> (String, usize) {
-    let cut = text.lines().take_while(|line| line.trim().is_empty()).count();
-    let mut lines: Vec<&str> = text.trim_end().lines().skip(cut).collect();
+    let trimmed_lines = text.lines().take_while(|line| line.trim().is_empty()).count();
+    let mut lines: Vec<&str> = text.trim_end().lines().skip(trimmed_lines).collect();
     let is_outside = |line: &&mut &str| line.trim().is_empty() || line.trim_start().starts_with('#');
     // The last lines may be inside a multi-line string, which a line that starts with `#` can end.
     let is_after = |line: &&mut &str| is_outside(line) && !line.contains("\"\"\"") && !line.contains("'''");
     let fill = |line: &mut &str| *line = if line.trim().is_empty() { "#" } else { *line };
     lines.iter_mut().take_while(is_outside).for_each(fill);
     lines.iter_mut().rev().take_while(is_after).for_each(fill);
-    (lines.join("\n") + "\n", cut)
+    (lines.join("\n") + "\n", trimmed_lines)
 }
 
 pub(crate) fn check_value(value: &Value, depth: usize) -> Result<(), String> {

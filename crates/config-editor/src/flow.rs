@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use crate::document::Document;
 use crate::edit::{Finding, check_value};
-use crate::outline::Outline;
+use crate::outline::ParsedToml;
 use crate::schema::entry_path;
 use crate::values::{self, ConfigTable};
 
@@ -29,8 +29,8 @@ impl FlowText {
     /// It is not TOML, or defines something else.
     pub fn parse(name: &str, text: &str) -> Result<Self, Finding> {
         let path = entry_path("flow", name);
-        let flow =
-            Outline::parse(text).map_err(|(line, why)| Finding { line: Some(line), ..Finding::new(why) })?;
+        let flow = ParsedToml::parse(text)
+            .map_err(|(line, reason)| Finding { line: Some(line), ..Finding::new(reason) })?;
         let is_alone =
             |table: Option<&Value>| table.and_then(Value::as_object).is_some_and(|table| table.len() == 1);
         let document = Document::parse(&flow.text);

@@ -70,7 +70,7 @@ impl Graph {
         let shown = |text: &Option<String>| text.as_ref().map(|text| scrubber.scrub(text).into_owned());
         let steps = flow.steps.iter().enumerate().map(|(index, step)| GraphStep {
             name: step.name.clone(),
-            action: action(step),
+            action: action_name(step),
             title: shown(&step.title),
             condition: shown(&step.condition),
             after_chat: flow.is_after_chat(index),
@@ -82,7 +82,7 @@ impl Graph {
     }
 }
 
-const fn action(step: &Step) -> &'static str {
+const fn action_name(step: &Step) -> &'static str {
     match step.verb {
         StepAction::Pass => "pass",
         StepAction::Say(_) => "say",
@@ -110,7 +110,7 @@ fn branches(flow: &Flow, index: usize) -> Vec<Branch> {
     if matches!(step.verb, StepAction::Close(_)) {
         branches.push(branch(
             BranchKind::Closed,
-            flow.find(CLOSED_STEP).map(|closed| &flow.steps[closed].name),
+            flow.step_index(CLOSED_STEP).map(|closed| &flow.steps[closed].name),
             None,
         ));
     } else {

@@ -39,7 +39,7 @@ pub use diff::{Diff, DiffLine, Hunk, LineKind};
 pub use edit::{Edit, Finding};
 pub use flow::FlowText;
 pub use graph::{Branch, BranchKind, Graph, GraphStep};
-pub use restore::Overwrite;
+pub use restore::ConsoleOverwrite;
 pub use review::{Proposal, RegainedAccess, Report, Review, retention_delay_warning};
 pub use schema::SectionKind;
 pub use snapshot::{Entry, EntryDetail, EntryPage, SectionSummary, Snapshot};

@@ -13,7 +13,7 @@ use crate::schema::SchemaNode;
 use crate::values::{table_to_json, to_toml};
 
 /// A parsed text, with its secrets.
-pub struct Outline {
+pub struct ParsedToml {
     /// With line feeds as line endings.
     pub text: String,
     pub values: Value,
@@ -26,7 +26,7 @@ struct LocatedString {
     secret_path: Option<String>,
 }
 
-impl Outline {
+impl ParsedToml {
     /// The error is a line and a message.
     pub fn parse(text: &str) -> Result<Self, (usize, String)> {
         check_nesting(text)?;
@@ -36,7 +36,7 @@ impl Outline {
             (1 + before.filter(|byte| *byte == b'\n').count(), format!("invalid TOML: {}", error.message()))
         })?;
         let mut locator = Locator::default();
-        locator.table(document.as_table(), SchemaNode::at(&[]));
+        locator.visit_table(document.as_table(), SchemaNode::at(&[]));
         let values = table_to_json(document.as_table());
         let strings = locator.found;
         Ok(Self { text, values, strings })
@@ -50,30 +50,29 @@ impl Outline {
     /// shows their lines.
     pub fn redacted(&self, scrubber: &Scrubber, previous: Option<&Self>) -> String {
         let previous: Option<BTreeSet<_>> = previous.map(|previous| previous.secrets().collect());
-        let strings =
-            self.strings.iter().filter_map(|LocatedString { range, value, secret_path: secret_at }| {
-                let shown = match secret_at {
-                    Some(path) => {
-                        let is_new = previous
-                            .as_ref()
-                            .is_some_and(|known| !known.contains(&(path.as_str(), value.as_str())));
-                        placeholder(value, if is_new { ", new" } else { "" })
-                    }
-                    None => match scrubber.scrub(value) {
-                        Cow::Borrowed(_) => return None,
-                        Cow::Owned(scrubbed) => scrubbed,
-                    },
-                };
-                Some((range.clone(), to_toml(&shown.into(), SchemaNode::Undeclared)))
-            });
+        let strings = self.strings.iter().filter_map(|LocatedString { range, value, secret_path }| {
+            let shown = match secret_path {
+                Some(path) => {
+                    let is_new = previous
+                        .as_ref()
+                        .is_some_and(|known| !known.contains(&(path.as_str(), value.as_str())));
+                    placeholder(value, if is_new { ", new" } else { "" })
+                }
+                None => match scrubber.scrub(value) {
+                    Cow::Borrowed(_) => return None,
+                    Cow::Owned(scrubbed) => scrubbed,
+                },
+            };
+            Some((range.clone(), to_toml(&shown.into(), SchemaNode::Undeclared)))
+        });
         let replacements = strings.chain(redact_comments(&self.text, scrubber));
         splice(&self.text, replacements.map(|(range, text)| (range, text.into())).collect())
     }
 }
 
 /// Knows the secrets of all these texts.
-pub fn scrubber(outlines: &[&Outline]) -> Scrubber {
-    Scrubber::new(outlines.iter().flat_map(|outline| outline.secrets()).map(|(_, secret)| secret))
+pub fn scrubber_for(texts: &[&ParsedToml]) -> Scrubber {
+    Scrubber::new(texts.iter().flat_map(|outline| outline.secrets()).map(|(_, secret)| secret))
 }
 
 #[derive(Default)]
@@ -83,30 +82,30 @@ struct Locator<'a> {
 }
 
 impl<'a> Locator<'a> {
-    fn table(&mut self, table: &'a dyn TableLike, node: SchemaNode) {
+    fn visit_table(&mut self, table: &'a dyn TableLike, node: SchemaNode) {
         for (key, item) in table.iter() {
             self.path.push(key);
             let node = node.child(key);
             match item {
                 Item::None => {}
-                Item::Value(value) => self.value(value, node),
-                Item::Table(table) => self.table(table, node),
-                Item::ArrayOfTables(tables) => tables.iter().for_each(|table| self.table(table, node)),
+                Item::Value(value) => self.visit_value(value, node),
+                Item::Table(table) => self.visit_table(table, node),
+                Item::ArrayOfTables(tables) => tables.iter().for_each(|table| self.visit_table(table, node)),
             }
             self.path.pop();
         }
     }
 
-    fn value(&mut self, value: &'a toml_edit::Value, node: SchemaNode) {
+    fn visit_value(&mut self, value: &'a toml_edit::Value, node: SchemaNode) {
         match value {
-            toml_edit::Value::Array(values) => values.iter().for_each(|value| self.value(value, node)),
-            toml_edit::Value::InlineTable(table) => self.table(table, node),
+            toml_edit::Value::Array(values) => values.iter().for_each(|value| self.visit_value(value, node)),
+            toml_edit::Value::InlineTable(table) => self.visit_table(table, node),
             toml_edit::Value::String(text) => {
-                let secret_at = is_literal_secret(text.value(), node).then(|| self.path.join("."));
+                let secret_path = is_literal_secret(text.value(), node).then(|| self.path.join("."));
                 self.found.extend(value.span().map(|range| LocatedString {
                     range,
                     value: text.value().clone(),
-                    secret_path: secret_at,
+                    secret_path,
                 }));
             }
             _ => {}

@@ -13,17 +13,17 @@ use crate::changes::{Changes, Delta, deltas};
 use crate::edit::{Draft, Finding};
 use crate::redact::origin_and_path;
 use crate::schema::{SchemaNode, entry_path};
-use crate::snapshot::{Snapshot, read};
+use crate::snapshot::{Snapshot, parse_config};
 use crate::values::{self, child_path};
 
-const PASSWORD: &str = "password_hash";
+const PASSWORD_KEY: &str = "password_hash";
 /// Describes the password, and so stays with it.
 const TEMPORARY_PASSWORD_KEY: &str = "temporary_password";
 
 /// The text of `old`, with the secrets of `current` under every key that both have.
 pub(crate) fn roll_back<'a>(old: &'a Snapshot, current: &Snapshot) -> Draft<'a> {
     let mut draft = Draft::new(old);
-    keep_secrets(&mut draft.values, &current.outline.values, SchemaNode::at(&[]));
+    keep_secrets(&mut draft.values, &current.toml.values, SchemaNode::at(&[]));
     draft
 }
 
@@ -41,9 +41,9 @@ fn keep_secrets(old: &mut Value, current: &Value, node: SchemaNode) {
     if node.variant_key().is_some_and(|tag| old.get(tag) != current.get(tag)) {
         return;
     }
-    if matches!(node.child(PASSWORD), SchemaNode::Secret)
-        && old.contains_key(PASSWORD)
-        && current.contains_key(PASSWORD)
+    if matches!(node.child(PASSWORD_KEY), SchemaNode::Secret)
+        && old.contains_key(PASSWORD_KEY)
+        && current.contains_key(PASSWORD_KEY)
     {
         old.remove(TEMPORARY_PASSWORD_KEY);
         old.extend(
@@ -64,10 +64,9 @@ pub(crate) fn undo<'a>(
 ) -> Result<Draft<'a>, Vec<Finding>> {
     let mut draft = Draft::new(current);
     let mut conflicts = Vec::new();
-    for delta in deltas(&after.outline.values, &before.outline.values) {
-        let now = values::get(&current.outline.values, &delta.path());
-        let has_entry =
-            values::get(&current.outline.values, &entry_path(delta.section, delta.name)).is_some();
+    for delta in deltas(&after.toml.values, &before.toml.values) {
+        let now = values::get(&current.toml.values, &delta.path());
+        let has_entry = values::get(&current.toml.values, &entry_path(delta.section, delta.name)).is_some();
         if now == delta.from && (has_entry || delta.key.is_empty()) {
             apply_delta(&mut draft, &delta, before);
         } else if now != delta.to {
@@ -83,7 +82,7 @@ pub(crate) fn undo<'a>(
 /// Puts back the secrets of `current` that an undo has replaced, and returns a warning for each.
 pub(crate) fn withhold_secrets(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
     let undone = draft.values.clone();
-    keep_secrets(&mut draft.values, &current.outline.values, SchemaNode::at(&[]));
+    keep_secrets(&mut draft.values, &current.toml.values, SchemaNode::at(&[]));
     let warning =
         Finding::new("is not restored, because it is a replaced secret; enter it again if it is right");
     let kept = deltas(&undone, &draft.values).into_iter();
@@ -103,18 +102,19 @@ fn apply_delta(draft: &mut Draft<'_>, delta: &Delta<'_>, source: &Snapshot) {
 /// Keeps the value of `current` wherever the draft would grant more access, and returns a warning for each.
 pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
     // The review reports the errors of an invalid draft.
-    let Ok(parsed) = read(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
-    let value = |path: &[String]| values::get(&current.outline.values, path);
+    let Ok(parsed) = parse_config(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
+    let value = |path: &[String]| values::get(&current.toml.values, path);
     let mut warnings = Vec::new();
     for grant in parsed.center.grants_beyond(current.center()) {
-        let is_whole = grant.key.is_empty() || value(&grant.table_path).is_none() && !grant.is_separable();
+        let is_whole =
+            grant.key.is_empty() || value(&grant.table_path).is_none() && !grant.has_standalone_table();
         let path =
             if is_whole { grant.table_path.clone() } else { child_path(&grant.table_path, &grant.key) };
         if values::get(&draft.values, &path) == value(&path) {
             continue;
         }
         draft.put(&path, value(&path).cloned());
-        if !is_whole && grant.key == PASSWORD {
+        if !is_whole && grant.key == PASSWORD_KEY {
             let flag = child_path(&grant.table_path, TEMPORARY_PASSWORD_KEY);
             draft.put(&flag, value(&flag).cloned());
         }
@@ -132,26 +132,26 @@ pub(crate) fn withhold_group_access(draft: &mut Draft<'_>, current: &Snapshot) -
     if active.sign_in.is_empty() {
         return Vec::new();
     }
-    let Ok(parsed) = read(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
+    let Ok(parsed) = parse_config(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
     let new = &parsed.center;
     let mut warnings = Vec::new();
-    for (name, own) in active.agents.iter().filter(|(name, _)| !new.agents.contains_key(*name)) {
-        if active.is_drill_agent(&name.0) || !may_gain_from_groups(&name.0, own, new) {
+    for (name, agent) in active.agents.iter().filter(|(name, _)| !new.agents.contains_key(*name)) {
+        if active.is_drill_agent(&name.0) || !may_gain_from_groups(&name.0, agent, new) {
             continue;
         }
         let path = entry_path("agent", &name.0);
-        draft.put(&path, values::get(&current.outline.values, &path).cloned());
+        draft.put(&path, values::get(&current.toml.values, &path).cloned());
         draft.put(&child_path(&path, "disabled"), Some(Value::from(true)));
-        draft.put(&child_path(&path, PASSWORD), None);
+        draft.put(&child_path(&path, PASSWORD_KEY), None);
         draft.put(&child_path(&path, TEMPORARY_PASSWORD_KEY), None);
-        for (key, section, names) in [("units", "unit", &own.units), ("queues", "queue", &own.queues)] {
+        for (key, section, names) in [("units", "unit", &agent.units), ("queues", "queue", &agent.queues)] {
             let mut defined = names.clone();
             defined.retain(|entry| values::get(&draft.values, &entry_path(section, entry)).is_some());
             if defined.len() < names.len() {
                 draft.put(&child_path(&path, key), Some(Value::from(defined)));
             }
         }
-        for skill in own.skills.keys().filter(|skill| !new.skills.contains_key(*skill)) {
+        for skill in agent.skills.keys().filter(|skill| !new.skills.contains_key(*skill)) {
             draft.put(&child_path(&child_path(&path, "skills"), skill), None);
         }
         let warning = Finding::new(
@@ -164,32 +164,32 @@ pub(crate) fn withhold_group_access(draft: &mut Draft<'_>, current: &Snapshot) -
 }
 
 /// Only the provider knows a user's current groups, so every group counts.
-fn may_gain_from_groups(name: &str, own: &Agent, center: &Center) -> bool {
-    let may_be_sso_user = own.password.is_empty()
+fn may_gain_from_groups(name: &str, agent: &Agent, center: &Center) -> bool {
+    let may_be_sso_user = agent.password.is_empty()
         || name.contains('@')
         || center.sign_in.values().any(|provider| provider.name != "email");
     let mut groups = center.sign_in.values().flat_map(|provider| provider.group.values());
     may_be_sso_user
-        && !own.is_bot
+        && !agent.is_bot
         && groups.any(|group| {
-            group.roles.iter().any(|role| !own.roles.contains(role))
-                || group.units.iter().any(|unit| !own.units.contains(unit))
+            group.roles.iter().any(|role| !agent.roles.contains(role))
+                || group.units.iter().any(|unit| !agent.units.contains(unit))
         })
 }
 
 /// Consecutive console versions, and the applied file that followed them.
 #[derive(Clone)]
-pub struct Overwrite {
+pub struct ConsoleOverwrite {
     pub before_console: Arc<Snapshot>,
     pub last_console: Arc<Snapshot>,
     pub applied_file: Arc<Snapshot>,
 }
 
-impl Overwrite {
+impl ConsoleOverwrite {
     /// The console's changes that the file lacks.
     #[must_use]
     pub fn lost_changes(&self) -> Changes {
-        Changes::of(self.lost_deltas(), &[&self.before_console.outline, &self.last_console.outline])
+        Changes::of(self.lost_deltas(), &[&self.before_console.toml, &self.last_console.toml])
     }
 
     fn lost_deltas(&self) -> Vec<Delta<'_>> {
@@ -200,12 +200,12 @@ impl Overwrite {
             changed.extend(path.match_indices('.').map(|(at, _)| path[..at].to_owned()));
             changed.insert(path);
         }
-        let mut lost = deltas(&self.before_console.outline.values, &self.last_console.outline.values);
+        let mut lost = deltas(&self.before_console.toml.values, &self.last_console.toml.values);
         lost.retain(|delta| {
             let versions = [&self.last_console, &self.before_console];
             let unit =
                 versions.into_iter().find_map(|it| it.center().unit_of_entry(delta.section, delta.name));
-            values::get(&self.applied_file.outline.values, &delta.path()) != delta.to
+            values::get(&self.applied_file.toml.values, &delta.path()) != delta.to
                 && !synthetic::is_drill_entry(delta.section, delta.name, unit)
                 && changed.contains(&entry_path(delta.section, delta.name).join("."))
         });

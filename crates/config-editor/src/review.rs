@@ -18,9 +18,11 @@ use crate::changes::{Change, Changes, Delta, deltas};
 use crate::diff::Diff;
 use crate::edit::{Draft, Edit, EditedText, Finding};
 use crate::graph::Graph;
-use crate::outline::{Outline, scrubber};
-use crate::restore::{Overwrite, roll_back, undo, withhold_access, withhold_group_access, withhold_secrets};
-use crate::snapshot::{Snapshot, read};
+use crate::outline::{ParsedToml, scrubber_for};
+use crate::restore::{
+    ConsoleOverwrite, roll_back, undo, withhold_access, withhold_group_access, withhold_secrets,
+};
+use crate::snapshot::{Snapshot, parse_config};
 use crate::values;
 
 /// What an admin wants to change.
@@ -32,7 +34,7 @@ pub enum Proposal {
     /// Reverts the changes from the first version to the second, and keeps later ones.
     Undo([Arc<Snapshot>; 2]),
     /// The console changes that an applied file overwrote.
-    Reapply(Overwrite),
+    Reapply(ConsoleOverwrite),
 }
 
 /// The result of a proposal.
@@ -83,7 +85,7 @@ impl Proposal {
         match self {
             Self::Edits(edits) => text_hash(&serde_json::json!(edits).to_string()),
             Self::Undo([before, after]) => text_hash(before.text()) + &text_hash(after.text()),
-            Self::Rollback(version) | Self::Reapply(Overwrite { applied_file: version, .. }) => {
+            Self::Rollback(version) | Self::Reapply(ConsoleOverwrite { applied_file: version, .. }) => {
                 text_hash(version.text())
             }
         }
@@ -127,15 +129,15 @@ impl Proposal {
                 "the configuration must be at most {CENTER_CONFIG_BYTES} bytes"
             ))]);
         }
-        let parsed = read(&edited.text, Origin::New);
+        let parsed = parse_config(&edited.text, Origin::New);
         let stored = parsed.as_ref().ok().and_then(|parsed| parsed.texts.first()).unwrap_or(&edited.text);
-        let outline = Outline::parse(stored).map_err(|(line, why)| {
-            vec![Finding::new(format!("the edited text has an error on line {line}: {why}"))]
+        let outline = ParsedToml::parse(stored).map_err(|(line, reason)| {
+            vec![Finding::new(format!("the edited text has an error on line {line}: {reason}"))]
         })?;
-        let changes = Changes::between(&base.outline, &outline);
-        let diff = Diff::between(&base.outline, &outline);
-        let locate = |problems: Vec<&Problem>, outline: &Outline| {
-            self.locate(problems, &edited, &[&base.outline, outline])
+        let changes = Changes::between(&base.toml, &outline);
+        let diff = Diff::between(&base.toml, &outline);
+        let locate = |problems: Vec<&Problem>, outline: &ParsedToml| {
+            self.locate(problems, &edited, &[&base.toml, outline])
         };
         let parsed = match parsed {
             Ok(parsed) => parsed,
@@ -160,7 +162,7 @@ impl Proposal {
                 Some(Finding { path: change.path.clone(), ..Finding::new(change.warning()?) })
             },
         ));
-        warnings.extend(self.assign_findings(new_staffing_warnings(old, new).into_iter()));
+        warnings.extend(self.attribute_to_edits(new_staffing_warnings(old, new).into_iter()));
         warnings.splice(0..0, retention_delay_warning(old, new));
         warnings.truncate(CONFIG_PROBLEMS_MAX);
         let flows = self.edits().iter().filter(|edit| edit.toml.is_some());
@@ -176,12 +178,12 @@ impl Proposal {
         Ok(Review { report, new_version: Some(result) })
     }
 
-    fn locate(&self, problems: Vec<&Problem>, edited: &EditedText, texts: &[&Outline]) -> Vec<Finding> {
-        let scrubber = scrubber(texts);
+    fn locate(&self, problems: Vec<&Problem>, edited: &EditedText, texts: &[&ParsedToml]) -> Vec<Finding> {
+        let scrubber = scrubber_for(texts);
         let findings = problems
             .iter()
             .map(|problem| (problem.key.clone(), scrubber.scrub(&problem.message).into_owned()));
-        let mut findings = self.assign_findings(findings);
+        let mut findings = self.attribute_to_edits(findings);
         for (finding, problem) in findings.iter_mut().zip(problems) {
             let flow = finding.edit.map(|index| &self.edits()[index]).filter(|edit| edit.toml.is_some());
             let start = flow.and_then(|edit| edited.flow_lines.get(&edit.name));
@@ -192,7 +194,7 @@ impl Proposal {
     }
 
     /// Assigns messages, each with its full key, to the last edit of their entry.
-    pub fn assign_findings(&self, messages: impl Iterator<Item = (String, String)>) -> Vec<Finding> {
+    pub fn attribute_to_edits(&self, messages: impl Iterator<Item = (String, String)>) -> Vec<Finding> {
         let edits: BTreeMap<String, usize> =
             self.edits().iter().map(|edit| edit.path().join(".")).zip(0..).collect();
         let assign = |(path, message): (String, String)| {
@@ -208,7 +210,7 @@ impl Proposal {
     /// The changes from `base` to `current` that this proposal would undo, if it were applied to `current`.
     #[must_use]
     pub fn conflicts(&self, base: &Snapshot, current: &Snapshot) -> Vec<Change> {
-        let mut found = deltas(&base.outline.values, &current.outline.values);
+        let mut found = deltas(&base.toml.values, &current.toml.values);
         if let Self::Edits(edits) = self {
             let mut by_entry: BTreeMap<_, Vec<&Edit>> = BTreeMap::new();
             for edit in edits {
@@ -223,14 +225,14 @@ impl Proposal {
             });
             found.extend(edits.iter().filter_map(|edit| changed_comments(edit, base, current)));
         }
-        Changes::of(found, &[&base.outline, &current.outline]).changes
+        Changes::of(found, &[&base.toml, &current.toml]).changes
     }
 }
 
 /// A flow that an edit replaces, if only its comments or its layout changed in the meantime.
 fn changed_comments<'a>(edit: &'a Edit, base: &'a Snapshot, current: &'a Snapshot) -> Option<Delta<'a>> {
     let path = edit.toml.as_ref().map(|_| edit.path())?;
-    let [from, to] = [base, current].map(|version| values::get(&version.outline.values, &path));
+    let [from, to] = [base, current].map(|version| values::get(&version.toml.values, &path));
     let is_changed = from == to && base.entry_text(&path) != current.entry_text(&path);
     is_changed.then(|| Delta { section: "flow", name: &edit.name, key: Vec::new(), from, to })
 }
@@ -274,10 +276,10 @@ fn line_of(problem: &Problem, text: &str) -> usize {
 
 /// The warnings that `new` has and `old` has not, each with its full key.
 pub(crate) fn new_staffing_warnings(old: &Center, new: &Center) -> Vec<(String, String)> {
-    warnings(new).difference(&warnings(old)).cloned().collect()
+    staffing_warnings(new).difference(&staffing_warnings(old)).cloned().collect()
 }
 
-fn warnings(center: &Center) -> BTreeSet<(String, String)> {
+fn staffing_warnings(center: &Center) -> BTreeSet<(String, String)> {
     let served = served_queues(center);
     let mut found = BTreeSet::new();
     for (name, service) in &center.services {

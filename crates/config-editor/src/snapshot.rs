@@ -14,18 +14,18 @@ use utoipa::ToSchema;
 use crate::document::Document;
 use crate::edit::Finding;
 use crate::graph::Graph;
-use crate::outline::{Outline, scrubber};
+use crate::outline::{ParsedToml, scrubber_for};
 use crate::redact::{PLACEHOLDER_PREFIX, Scrubber, redacted_value};
 use crate::schema::{SchemaNode, SectionKind, entry_path, sections};
 use crate::values::{self, ConfigTable};
 
 /// A valid configuration. What only some requests need is computed on first use.
 pub struct Snapshot {
-    pub(crate) outline: Outline,
+    pub(crate) toml: ParsedToml,
     pub(crate) scrubber: Scrubber,
     pub(crate) warnings: Vec<Problem>,
     center: Center,
-    required: Option<LevelRequirement>,
+    required_level: Option<LevelRequirement>,
     document: OnceLock<Document>,
     /// By section: the name of each entry, and the words by which it is found.
     search_words: OnceLock<BTreeMap<&'static str, Vec<(String, String)>>>,
@@ -82,7 +82,7 @@ pub struct EntryDetail {
     pub graph: Option<Graph>,
 }
 
-pub(crate) fn read(text: &str, origin: Origin) -> Result<ParsedConfig, Vec<Problem>> {
+pub(crate) fn parse_config(text: &str, origin: Origin) -> Result<ParsedConfig, Vec<Problem>> {
     center::read(&[Source { name: "configuration", text }], origin)
 }
 
@@ -92,20 +92,20 @@ impl Snapshot {
     /// # Errors
     /// The first line that this release cannot read. There is no message, since it might quote a secret.
     pub fn parse(text: &str) -> Result<Self, usize> {
-        let outline = Outline::parse(text).map_err(|(line, _)| line)?;
-        let parsed = read(&outline.text, Origin::Stored);
+        let outline = ParsedToml::parse(text).map_err(|(line, _)| line)?;
+        let parsed = parse_config(&outline.text, Origin::Stored);
         Ok(Self::new(outline, parsed.map_err(|errors| errors.first().map_or(1, |error| error.line))?))
     }
 
-    pub(crate) fn new(outline: Outline, parsed: ParsedConfig) -> Self {
-        let (required, ParsedConfig { center, warnings, .. }) = (level::required(&parsed), parsed);
-        let scrubber = scrubber(&[&outline]);
+    pub(crate) fn new(toml: ParsedToml, parsed: ParsedConfig) -> Self {
+        let (required_level, ParsedConfig { center, warnings, .. }) = (level::required(&parsed), parsed);
+        let scrubber = scrubber_for(&[&toml]);
         Self {
-            outline,
+            toml,
             scrubber,
             warnings,
             center,
-            required,
+            required_level,
             document: OnceLock::new(),
             search_words: OnceLock::new(),
         }
@@ -114,7 +114,7 @@ impl Snapshot {
     /// The text, with its secrets.
     #[must_use]
     pub fn text(&self) -> &str {
-        &self.outline.text
+        &self.toml.text
     }
 
     /// The configuration, with its secrets and without a version or level.
@@ -133,7 +133,7 @@ impl Snapshot {
     #[must_use]
     pub fn level_warning(&self, current: u32) -> Option<Finding> {
         let LevelRequirement { level, cause } =
-            self.required.as_ref().filter(|required| required.level > current)?;
+            self.required_level.as_ref().filter(|required| required.level > current)?;
         Some(Finding::new(format!(
             "{cause} raises the storage level from {current} to {level}; earlier releases of Holdfast can then no \
              longer open the store, which ends rollbacks to them"
@@ -144,7 +144,7 @@ impl Snapshot {
     #[must_use]
     pub fn sections(&self) -> Vec<SectionSummary> {
         let summary = |(name, kind)| {
-            let all = sorted_entries(&self.outline.values, name);
+            let all = sorted_entries(&self.toml.values, name);
             let count = all.iter().filter(|(entry, _)| !self.is_synthetic(name, entry)).count();
             SectionSummary { name, kind, count }
         };
@@ -155,7 +155,7 @@ impl Snapshot {
     /// such section. An entry for test conversations is found only by its name.
     #[must_use]
     pub fn search(&self, section: &str, query: &str, after: Option<&str>, limit: usize) -> Option<EntryPage> {
-        let all = self.search_words.get_or_init(|| self.index()).get(section)?;
+        let all = self.search_words.get_or_init(|| self.build_search_words()).get(section)?;
         let (typed, query) = (query, search_key(query));
         let found: Vec<&String> = all
             .iter()
@@ -165,7 +165,7 @@ impl Snapshot {
             .collect();
         let rest = &found[after.map_or(0, |after| found.partition_point(|name| name.as_str() <= after))..];
         let entries: Vec<_> =
-            rest.iter().take(limit).filter_map(|name| self.visible(section, name)).collect();
+            rest.iter().take(limit).filter_map(|name| self.redacted_entry(section, name)).collect();
         let cursor = entries.last().filter(|_| rest.len() > limit).map(|entry| entry.name.clone());
         Some(EntryPage {
             total: found.len(),
@@ -179,7 +179,7 @@ impl Snapshot {
         synthetic::is_drill_entry(section, name, self.center().unit_of_entry(section, name))
     }
 
-    fn index(&self) -> BTreeMap<&'static str, Vec<(String, String)>> {
+    fn build_search_words(&self) -> BTreeMap<&'static str, Vec<(String, String)>> {
         let of_entry = |section: &str, (name, value): (&str, &Value)| {
             let mut text = name.to_owned();
             collect_words(
@@ -189,7 +189,7 @@ impl Snapshot {
             (name.to_owned(), search_key(&text))
         };
         let of_section = |section| {
-            sorted_entries(&self.outline.values, section)
+            sorted_entries(&self.toml.values, section)
                 .into_iter()
                 .map(|entry| of_entry(section, entry))
                 .collect()
@@ -197,10 +197,10 @@ impl Snapshot {
         sections().map(|(section, _)| (section, of_section(section))).collect()
     }
 
-    fn visible(&self, section: &str, name: &str) -> Option<Entry> {
+    fn redacted_entry(&self, section: &str, name: &str) -> Option<Entry> {
         let path = entry_path(section, name);
         let values =
-            redacted_value(values::get(&self.outline.values, &path)?, SchemaNode::at(&path), &self.scrubber);
+            redacted_value(values::get(&self.toml.values, &path)?, SchemaNode::at(&path), &self.scrubber);
         Some(Entry {
             name: name.to_owned(),
             values: if values.is_array() { json!({ "steps": values }) } else { values },
@@ -211,11 +211,11 @@ impl Snapshot {
     #[must_use]
     pub fn entry(&self, section: &str, name: &str) -> Option<EntryDetail> {
         let kind = SectionKind::for_section(section).filter(|kind| *kind != SectionKind::Single)?;
-        let toml = Outline::parse(&self.entry_text(&entry_path(section, name))?)
+        let toml = ParsedToml::parse(&self.entry_text(&entry_path(section, name))?)
             .ok()?
             .redacted(&self.scrubber, None);
         let graph = self.graph(name).filter(|_| kind == SectionKind::Flows);
-        Some(EntryDetail { entry: self.visible(section, name)?, toml, graph })
+        Some(EntryDetail { entry: self.redacted_entry(section, name)?, toml, graph })
     }
 
     pub(crate) fn graph(&self, flow: &str) -> Option<Graph> {
@@ -224,7 +224,7 @@ impl Snapshot {
 
     /// The tables of an entry, with their secrets. They are generated if the entry has no header of its own.
     pub(crate) fn entry_text(&self, path: &[String]) -> Option<String> {
-        let value = values::get(&self.outline.values, path)?;
+        let value = values::get(&self.toml.values, path)?;
         self.document.get_or_init(|| Document::parse(self.text())).tables_text(path).or_else(|| {
             let mut document = Document::parse("");
             document.insert(path, value);

@@ -57,10 +57,10 @@ impl PartialSchema for ConfigValue {
 
 /// A table as a JSON object.
 pub fn table_to_json(table: &dyn TableLike) -> Value {
-    Value::Object(table.iter().map(|(key, item)| (key.to_owned(), of_item(item))).collect())
+    Value::Object(table.iter().map(|(key, item)| (key.to_owned(), item_to_json(item))).collect())
 }
 
-fn of_item(item: &Item) -> Value {
+fn item_to_json(item: &Item) -> Value {
     match item {
         Item::None => Value::Null,
         Item::Value(value) => value_to_json(value),
@@ -137,14 +137,14 @@ pub fn set(root: &mut Value, path: &[String], value: Value) {
     *place = value;
 }
 
-/// Removes a value, and the tables below the first `keep` keys that this leaves empty.
-pub fn unset(root: &mut Value, path: &[String], keep: usize) {
+/// Removes a value, and the tables below the first `keep_depth` keys that this leaves empty.
+pub fn unset(root: &mut Value, path: &[String], keep_depth: usize) {
     let (Some((key, below)), Some(table)) = (path.split_first(), root.as_object_mut()) else { return };
     let is_empty = |value: &Value| value.as_object().is_some_and(Map::is_empty);
     let Some(child) = table.get_mut(key) else { return };
     let was_empty = is_empty(child);
-    unset(child, below, keep.saturating_sub(1));
-    if below.is_empty() || keep == 0 && !was_empty && is_empty(child) {
+    unset(child, below, keep_depth.saturating_sub(1));
+    if below.is_empty() || keep_depth == 0 && !was_empty && is_empty(child) {
         table.remove(key);
     }
 }

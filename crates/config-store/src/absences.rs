@@ -47,11 +47,11 @@ impl OwnAbsence {
 
 /// Applies each absence, unless the configuration has since named another.
 pub(super) fn apply(center: &mut Center, absences: &BTreeMap<AgentId, OwnAbsence>) {
-    for (name, own) in absences {
+    for (name, absence) in absences {
         if let Some(agent) = center.agents.get_mut(name)
-            && (agent.away_until.is_none() || agent.away_until == own.configured_until)
+            && (agent.away_until.is_none() || agent.away_until == absence.configured_until)
         {
-            agent.away_until.clone_from(&own.until);
+            agent.away_until.clone_from(&absence.until);
         }
     }
 }
@@ -69,14 +69,14 @@ pub async fn set(
     for _ in 0..SWAP_ATTEMPTS_MAX {
         passwords::load(rows, centers).await.map_err(unreadable_error)?;
         // In this order, a concurrent load can only make the write lose.
-        let last = centers.passwords_seen();
+        let last = centers.last_password_change();
         if centers.current().agents.get(agent).is_none_or(|known| known.away_until == until) {
             return Ok(());
         }
         let configured = centers.configured_absence(agent);
-        let own = OwnAbsence { agent: agent.clone(), until: until.clone(), configured_until: configured };
+        let absence = OwnAbsence { agent: agent.clone(), until: until.clone(), configured_until: configured };
         // Whether this write or another node's wins, the next round reads the result.
-        passwords::append(rows, last, own.to_bytes()).await?;
+        passwords::append(rows, last, absence.to_bytes()).await?;
     }
     Err(CONTENTION_ERROR)
 }

@@ -23,8 +23,8 @@ use crate::secrets::SecretDirectory;
 /// The configuration as this node knows it.
 #[derive(Debug)]
 pub struct Centers {
-    known: ArcSwap<Known>,
-    /// Serializes changes of `known`.
+    state: ArcSwap<ConfigState>,
+    /// Serializes changes of `state`.
     write_lock: Mutex<()>,
     /// This lock is held while an earlier version is read, so that each version is parsed only once.
     pub(super) former_read_lock: futures_util::lock::Mutex<()>,
@@ -42,7 +42,7 @@ pub struct Centers {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Known {
+struct ConfigState {
     /// The active version as it was parsed.
     declared: Arc<Center>,
     /// The active version, extended with the resolved secrets and the single sign-on users.
@@ -54,32 +54,32 @@ struct Known {
     masks: Arc<BTreeMap<String, Arc<ServiceMasks>>>,
     mask_history: Arc<MaskHistory>,
     former: Arc<FormerVersions>,
-    people: Arc<BTreeMap<AgentId, SsoUser>>,
-    last_people_change: u64,
-    passwords: Arc<Overrides>,
+    sso_users: Arc<BTreeMap<AgentId, SsoUser>>,
+    last_sso_user_change: u64,
+    overrides: Arc<Overrides>,
     last_password_change: u64,
 }
 
-/// A service's masking rules: `all` is applied before any text is stored. Text that is sent to bots is also
+/// A service's masking rules: `before_storage` is applied before any text is stored. Text that is sent to bots is also
 /// masked with `bots`.
 #[derive(Debug, Default)]
 pub(super) struct ServiceMasks {
-    all: Masks,
+    before_storage: Masks,
     bots: Masks,
 }
 
 impl ServiceMasks {
     pub(super) fn of(center: &Center, service: &Service) -> Self {
-        Self { all: center.masks_of(service), bots: center.bot_masks_of(service) }
+        Self { before_storage: center.masks_of(service), bots: center.bot_masks_of(service) }
     }
 }
 
-impl Known {
+impl ConfigState {
     /// Recomputes `current` from the declared version, the users, the passwords and the secret files.
     fn derive_current(&mut self) {
-        let mut current = self.declared.with_people(&self.people);
-        passwords::apply(&mut current, &self.passwords);
-        absences::apply(&mut current, &self.passwords.absences);
+        let mut current = self.declared.with_sso_users(&self.sso_users);
+        passwords::apply(&mut current, &self.overrides);
+        absences::apply(&mut current, &self.overrides.absences);
         self.secret_errors = Arc::new(current.resolve_secrets(&self.secret_files));
         current.messaging = current.messaging.or_else(|| self.default_messaging.clone());
         self.current = Arc::new(current);
@@ -90,9 +90,9 @@ impl Known {
     fn log_secrets(&self, before: &Self) {
         let errors = &self.secret_errors;
         let before = &before.secret_errors;
-        for (key, why) in errors.iter().filter(|(key, why)| before.get(*key) != Some(*why)) {
+        for (key, reason) in errors.iter().filter(|(key, reason)| before.get(*key) != Some(*reason)) {
             tracing::error!(
-                error = format!("{key}: {why}"),
+                error = format!("{key}: {reason}"),
                 runbook = "docs/administration/secrets.md#when-a-file-is-unavailable",
                 "a secret is unavailable; the feature that uses it is disabled on this node"
             );
@@ -102,8 +102,8 @@ impl Known {
         }
     }
 
-    fn knew(&self, agent: &AgentId) -> bool {
-        self.people.contains_key(agent)
+    fn knows_agent(&self, agent: &AgentId) -> bool {
+        self.sso_users.contains_key(agent)
             || self.declared.agents.contains_key(agent)
             || self.former.agents.contains(agent)
     }
@@ -114,7 +114,7 @@ impl Known {
 struct HoursCheck {
     version: u64,
     minute: u64,
-    open: bool,
+    is_open: bool,
     /// When this node saw the service close. The time is 0 if the service is open, or if the service was
     /// already closed at the first check.
     closed_at: Time,
@@ -124,11 +124,11 @@ struct HoursCheck {
 /// service is open.
 #[derive(Debug)]
 pub struct ServiceConfig {
-    of: Arc<Center>,
+    defining_center: Arc<Center>,
     current: Arc<Center>,
     service: String,
     masks: Arc<ServiceMasks>,
-    seen: HoursCheck,
+    hours_check: HoursCheck,
 }
 
 impl Centers {
@@ -136,7 +136,7 @@ impl Centers {
     #[must_use]
     pub fn new(secret_directory: SecretDirectory) -> Self {
         Self {
-            known: ArcSwap::default(),
+            state: ArcSwap::default(),
             write_lock: Mutex::default(),
             former_read_lock: futures_util::lock::Mutex::default(),
             activation_lock: futures_util::lock::Mutex::default(),
@@ -154,16 +154,16 @@ impl Centers {
         self.change(|known| known.default_messaging = url.map(|public_url| Messaging { public_url }));
     }
 
-    fn change<R>(&self, change: impl FnOnce(&mut Known) -> R) -> R {
+    fn change<R>(&self, change: impl FnOnce(&mut ConfigState) -> R) -> R {
         let _writing = self.write_lock.lock();
-        let before = self.known.load_full();
-        let mut known = Known::clone(&before);
+        let before = self.state.load_full();
+        let mut known = ConfigState::clone(&before);
         let result = change(&mut known);
         let version = known.current.version;
         let known = Arc::new(known);
-        self.known.store(known.clone());
+        self.state.store(known.clone());
         known.log_secrets(&before);
-        let has_absence_changed = known.passwords.absences != before.passwords.absences;
+        let has_absence_changed = known.overrides.absences != before.overrides.absences;
         self.active_version
             .send_if_modified(|active| std::mem::replace(active, version) != version || has_absence_changed);
         result
@@ -172,17 +172,17 @@ impl Centers {
     /// The active version.
     #[must_use]
     pub fn current(&self) -> Arc<Center> {
-        self.known.load().current.clone()
+        self.state.load().current.clone()
     }
 
     /// The active version as it was parsed: without secret files, chosen passwords and single sign-on users.
     pub(super) fn declared(&self) -> Arc<Center> {
-        self.known.load().declared.clone()
+        self.state.load().declared.clone()
     }
 
     /// The version that last revoked a grant, among those that this node has read.
     pub(super) fn revoking_version(&self, grant: &Grant) -> Option<u64> {
-        self.known.load().former.grants.get(grant).map(|last| last + 1)
+        self.state.load().former.grants.get(grant).map(|last| last + 1)
     }
 
     /// The active standard responses.
@@ -199,7 +199,7 @@ impl Centers {
 
     /// Activates a configuration version, together with the secret files that it references. Returns false if
     /// the version is not newer than the active version.
-    pub fn add(&self, center: Center, secret_files: SecretFiles) -> bool {
+    pub fn activate(&self, center: Center, secret_files: SecretFiles) -> bool {
         declare_metrics(&center);
         let masks = center.services.iter();
         let masks = masks.map(|(name, service)| (name.clone(), Arc::new(ServiceMasks::of(&center, service))));
@@ -209,14 +209,18 @@ impl Centers {
                 return false;
             }
             let former = Arc::make_mut(&mut known.former);
-            former.absorb(&known.declared, &center);
+            former.record_removals(&known.declared, &center);
             if center.version > known.declared.version + 1 {
                 former.unread_below = center.version;
             }
             known.declared = Arc::new(center);
             known.masks = masks;
             for (name, masks) in known.masks.iter() {
-                Arc::make_mut(&mut known.mask_history).add(known.declared.version, name, &masks.all);
+                Arc::make_mut(&mut known.mask_history).add(
+                    known.declared.version,
+                    name,
+                    &masks.before_storage,
+                );
             }
             known.secret_files = Arc::new(secret_files);
             known.derive_current();
@@ -228,22 +232,22 @@ impl Centers {
     /// [`Self::unread_version_for`].
     #[must_use]
     pub fn known_masks(&self, service: &str) -> Vec<Masks> {
-        self.known.load().mask_history.of(service)
+        self.state.load().mask_history.for_service(service)
     }
 
     /// Earlier configuration versions are read on demand, newest first. Returns `Some(n)` if an unread
-    /// version may contain `wanted`. The caller should then read the versions before version `n`.
+    /// version may contain `lookup`. The caller should then read the versions before version `n`.
     #[must_use]
-    pub fn unread_version_for(&self, wanted: &FormerLookup) -> Option<u64> {
-        let known = self.known.load();
+    pub fn unread_version_for(&self, lookup: &FormerLookup) -> Option<u64> {
+        let known = self.state.load();
         let below = known.former.unread_below;
-        let may_have = match wanted {
+        let may_have = match lookup {
             FormerLookup::Service(name, began_in) => {
                 *began_in < below
                     && !known.declared.services.contains_key(name)
                     && !known.former.services.contains_key(name)
             }
-            FormerLookup::Agent(agent) => !known.knew(agent),
+            FormerLookup::Agent(agent) => !known.knows_agent(agent),
             FormerLookup::AllAgents => true,
             FormerLookup::MasksSince(version) => *version < below,
         };
@@ -256,10 +260,10 @@ impl Centers {
         self.change(|known| {
             let former = Arc::make_mut(&mut known.former);
             if let Some(center) = center {
-                former.absorb(center, &known.declared);
+                former.record_removals(center, &known.declared);
                 let history = Arc::make_mut(&mut known.mask_history);
                 for (name, service) in &center.services {
-                    history.add(version, name, &ServiceMasks::of(center, service).all);
+                    history.add(version, name, &ServiceMasks::of(center, service).before_storage);
                 }
             }
             if former.unread_below == below {
@@ -274,7 +278,7 @@ impl Centers {
 
     /// The number of the active version, and the secret files that it references.
     pub(super) fn secret_files(&self) -> (u64, Arc<SecretFiles>) {
-        let known = self.known.load();
+        let known = self.state.load();
         (known.declared.version, known.secret_files.clone())
     }
 
@@ -291,59 +295,58 @@ impl Centers {
     }
 
     /// Applies changes to the single sign-on users. The changes come from the stored rows up to number
-    /// `seen`.
-    pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, SsoUser)>) {
+    /// `last_change`.
+    pub fn add_sso_users(&self, last_change: u64, changed: Vec<(AgentId, SsoUser)>) {
         self.change(|known| {
-            Arc::make_mut(&mut known.people).extend(changed);
-            known.last_people_change = known.last_people_change.max(seen);
+            Arc::make_mut(&mut known.sso_users).extend(changed);
+            known.last_sso_user_change = known.last_sso_user_change.max(last_change);
             known.derive_current();
         });
     }
 
-    /// The number of the last row that [`Self::add_people`] has applied.
+    /// The number of the last row that [`Self::add_sso_users`] has applied.
     #[must_use]
-    pub fn last_people_change(&self) -> u64 {
-        self.known.load().last_people_change
+    pub fn last_sso_user_change(&self) -> u64 {
+        self.state.load().last_sso_user_change
     }
 
-    /// Applies changes to passwords and absences. The changes come from the stored rows up to number `seen`.
+    /// Applies changes to passwords and absences. The changes come from the stored rows up to number `last_change`.
     /// Does nothing if those rows have already been applied.
-    pub(super) fn add_passwords(&self, seen: u64, changed: Overrides) {
+    pub(super) fn add_passwords(&self, last_change: u64, changed: Overrides) {
         self.change(|known| {
-            if seen > known.last_password_change {
-                Arc::make_mut(&mut known.passwords).extend(changed);
-                known.last_password_change = seen;
+            if last_change > known.last_password_change {
+                Arc::make_mut(&mut known.overrides).extend(changed);
+                known.last_password_change = last_change;
                 known.derive_current();
             }
         });
     }
 
-    pub(super) fn passwords_seen(&self) -> u64 {
-        self.known.load().last_password_change
+    pub(super) fn last_password_change(&self) -> u64 {
+        self.state.load().last_password_change
     }
 
     pub(super) fn configured_absence(&self, agent: &AgentId) -> Option<String> {
-        self.known.load().declared.agents.get(agent)?.away_until.clone()
+        self.state.load().declared.agents.get(agent)?.away_until.clone()
     }
 
     /// A counter that increases with each change to a user's groups or password. Such changes do not create a
     /// new configuration version.
     #[must_use]
     pub fn accounts_revision(&self) -> u64 {
-        let known = self.known.load();
-        known.last_people_change + known.last_password_change
+        let known = self.state.load();
+        known.last_sso_user_change + known.last_password_change
     }
 
     /// Whether an agent has no `[agent.NAME]` table, as is the case for a single sign-on user.
     #[must_use]
     pub fn is_sso_user(&self, agent: &AgentId) -> bool {
-        !self.known.load().declared.agents.contains_key(agent)
+        !self.state.load().declared.agents.contains_key(agent)
     }
 
-    /// A single sign-on user.
     #[must_use]
-    pub fn person(&self, agent: &AgentId) -> Option<SsoUser> {
-        self.known.load().people.get(agent).cloned()
+    pub fn sso_user(&self, agent: &AgentId) -> Option<SsoUser> {
+        self.state.load().sso_users.get(agent).cloned()
     }
 
     /// Completes when a version other than `known` is active.
@@ -373,55 +376,64 @@ impl Centers {
     /// user. See [`Self::unread_version_for`].
     #[must_use]
     pub fn is_known_agent(&self, agent: &AgentId) -> bool {
-        self.known.load().knew(agent)
+        self.state.load().knows_agent(agent)
     }
 
     /// All agents in the configuration versions that this node has read, and all single sign-on users.
     #[must_use]
     pub fn known_agents(&self) -> BTreeSet<AgentId> {
-        let known = self.known.load();
-        known.people.keys().chain(known.declared.agents.keys()).chain(&known.former.agents).cloned().collect()
+        let known = self.state.load();
+        known
+            .sso_users
+            .keys()
+            .chain(known.declared.agents.keys())
+            .chain(&known.former.agents)
+            .cloned()
+            .collect()
     }
 
     /// The workbins that were removed from a unit, according to the earlier versions that this node has read.
     /// A single sign-on user's workbin counts as removed once the user has no unit.
     #[must_use]
     pub fn former_workbins(&self) -> BTreeSet<WorkbinId> {
-        let known = self.known.load();
-        let people = known.people.keys().cloned().map(WorkbinId::Agent);
+        let known = self.state.load();
+        let people = known.sso_users.keys().cloned().map(WorkbinId::Agent);
         let people = people.filter(|workbin| known.current.workbin_units(workbin).is_empty());
         people.chain(known.former.removed_workbins.iter().cloned()).collect()
     }
 
     /// Returns a service as the active version defines it. The open sessions of a removed service still need
-    /// its rules, so they get the service's last definition. A session that is being created (`begins` is
+    /// its rules, so they get the service's last definition. A session that is being created (`is_new_session` is
     /// true) gets `None` for a removed service. The result is also `None` if this node has read no version
     /// that has the service.
     #[must_use]
-    pub fn service_config(&self, service: &str, begins: bool, now: Time) -> Option<ServiceConfig> {
-        let known = self.known.load();
+    pub fn service_config(&self, service: &str, is_new_session: bool, now: Time) -> Option<ServiceConfig> {
+        let known = self.state.load();
         let has = |center: &Center| {
             center.services.get(service).is_some_and(|found| center.queues.contains_key(&found.queue))
         };
         let (center, masks) = if has(&known.current) {
             (&known.current, known.masks.get(service)?)
         } else {
-            let removed =
-                known.former.services.get(service).filter(|removed| !begins && has(&removed.center))?;
+            let removed = known
+                .former
+                .services
+                .get(service)
+                .filter(|removed| !is_new_session && has(&removed.center))?;
             (&removed.center, &removed.masks)
         };
         Some(ServiceConfig {
-            of: center.clone(),
+            defining_center: center.clone(),
             current: known.current.clone(),
             service: service.to_owned(),
             masks: masks.clone(),
-            seen: self.check_hours(center, service, now),
+            hours_check: self.check_hours(center, service, now),
         })
     }
 
     /// Checks whether the service is open. The opening hours are evaluated at most once a minute.
     fn check_hours(&self, center: &Center, service: &str, now: Time) -> HoursCheck {
-        let always = HoursCheck { version: 0, minute: 0, open: true, closed_at: Time(0) };
+        let always = HoursCheck { version: 0, minute: 0, is_open: true, closed_at: Time(0) };
         let name = center.services.get(service).and_then(|service| service.hours.as_ref());
         let Some(hours) = name.and_then(|name| center.hours.get(name)) else { return always };
         let version = center.version;
@@ -435,10 +447,10 @@ impl Centers {
         let closed_at = match before {
             _ if open => Time(0),
             None => Time(0),
-            Some(seen) if seen.open => now,
+            Some(seen) if seen.is_open => now,
             Some(seen) => seen.closed_at,
         };
-        let seen = HoursCheck { version, minute, open, closed_at };
+        let seen = HoursCheck { version, minute, is_open: open, closed_at };
         all.insert(service.to_owned(), seen);
         seen
     }
@@ -448,19 +460,19 @@ impl ServiceConfig {
     /// The service.
     #[must_use]
     pub fn service(&self) -> &Service {
-        &self.of.services[&self.service]
+        &self.defining_center.services[&self.service]
     }
 
     /// The service's queue.
     #[must_use]
     pub fn queue(&self) -> &Queue {
-        &self.of.queues[&self.service().queue]
+        &self.defining_center.queues[&self.service().queue]
     }
 
     /// The masks that the service applies before storage.
     #[must_use]
     pub fn masks(&self) -> &Masks {
-        &self.masks.all
+        &self.masks.before_storage
     }
 
     /// The additional masks for text that the service sends to bots.
@@ -472,15 +484,15 @@ impl ServiceConfig {
     /// Whether the service is within its opening hours.
     #[must_use]
     pub fn is_open(&self) -> bool {
-        self.seen.open
+        self.hours_check.is_open
     }
 
     /// The time at which this node saw the service close, or 0 if the node has not seen that happen. The time
-    /// is converted to the session's clock, which is `ahead` milliseconds ahead of the wall clock.
+    /// is converted to the session's clock, which is `ahead_ms` milliseconds ahead of the wall clock.
     #[must_use]
-    pub fn closed_at(&self, ahead: i64) -> Time {
-        let at = self.seen.closed_at;
-        if at > Time(0) { at.shifted(ahead) } else { at }
+    pub fn closed_at(&self, ahead_ms: i64) -> Time {
+        let at = self.hours_check.closed_at;
+        if at > Time(0) { at.shifted(ahead_ms) } else { at }
     }
 
     /// The active configuration. It may no longer contain the service.

@@ -10,9 +10,9 @@ use holdfast_store::rows::{ReadError, Rows, Slice, SwapOutcome, Table, WriteErro
 
 /// The versions of one document, by the name of their partition.
 #[derive(Clone, Copy, Debug)]
-pub struct Documents(pub &'static str);
+pub struct VersionedDocument(pub &'static str);
 
-impl Documents {
+impl VersionedDocument {
     /// The newest version, if it is above `known`.
     pub async fn newer_than(self, rows: &dyn Rows, known: u64) -> Result<Option<VersionedText>, ReadError> {
         self.read(rows, self.newest_slice(known + 1, None)).await
@@ -66,8 +66,12 @@ impl Documents {
 }
 
 /// Stores a row unless it exists, and returns whether it has this value, possibly from an earlier attempt.
-async fn insert_if_absent(rows: &dyn Rows, at: (Bytes, Bytes), value: Bytes) -> Result<bool, RequestError> {
-    match rows.compare_and_set(Table::Config, at, None, value.clone()).await {
+async fn insert_if_absent(
+    rows: &dyn Rows,
+    row_key: (Bytes, Bytes),
+    value: Bytes,
+) -> Result<bool, RequestError> {
+    match rows.compare_and_set(Table::Config, row_key, None, value.clone()).await {
         Ok(SwapOutcome::Won) => Ok(true),
         Ok(SwapOutcome::Lost(found)) => Ok(found == Some(value)),
         Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),

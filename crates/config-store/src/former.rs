@@ -45,7 +45,7 @@ pub(super) struct RemovedService {
 
 impl FormerVersions {
     /// Keeps what `old` has and `active` lacks.
-    pub(super) fn absorb(&mut self, old: &Center, active: &Center) {
+    pub(super) fn record_removals(&mut self, old: &Center, active: &Center) {
         self.agents.extend(old.agents.keys().filter(|id| !active.agents.contains_key(*id)).cloned());
         for grant in old.grants_beyond(active).into_iter().filter(|_| old.version > 0) {
             let last = self.grants.entry(grant).or_default();

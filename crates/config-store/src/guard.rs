@@ -14,7 +14,7 @@ use holdfast_store::rows::{ReadError, Rows};
 
 use crate::centers::Centers;
 use crate::former::FormerLookup;
-use crate::versions::{self, parse_off_thread, stopping};
+use crate::versions::{self, parse_off_thread, stopping_error};
 
 const HISTORY_PAGE: usize = 100;
 /// The approximate size of an agent's table, from which the cost of a comparison is estimated.
@@ -29,16 +29,17 @@ pub(super) async fn admit(
     new: &Arc<Center>,
     by: &Provenance,
 ) -> Result<(), ApplyError> {
-    let errors = errors(centers, new, by.source).await;
+    let errors = validation_errors(centers, new, by.source).await;
     if !errors.is_empty() {
         return Err(ApplyError::Invalid(errors));
     }
     let (mut restored, mut discarded) = (Vec::new(), Vec::new());
     if by.force < ForceLevel::All {
-        restored = restored_access(rows, runtime, centers, new, by.source).await.map_err(unknown)?;
+        restored = restored_access(rows, runtime, centers, new, by.source).await.map_err(unknown_outcome)?;
     }
     if by.force < ForceLevel::DiscardChanges && !by.source.is_console() {
-        discarded = discarded_changes(rows, runtime, centers, new, by.source).await.map_err(unknown)?;
+        discarded =
+            discarded_changes(rows, runtime, centers, new, by.source).await.map_err(unknown_outcome)?;
     }
     if restored.is_empty() && discarded.is_empty() {
         return Ok(());
@@ -59,18 +60,18 @@ pub async fn preview_errors(
     new: &Arc<Center>,
     source: VersionSource,
 ) -> Result<Vec<String>, RequestError> {
-    let mut errors = errors(centers, new, source).await;
-    errors.extend(restored_access(rows, runtime, centers, new, source).await.map_err(unknown)?);
+    let mut errors = validation_errors(centers, new, source).await;
+    errors.extend(restored_access(rows, runtime, centers, new, source).await.map_err(unknown_outcome)?);
     Ok(errors)
 }
 
-fn unknown(_: ReadError) -> RequestError {
+fn unknown_outcome(_: ReadError) -> RequestError {
     RequestError::Unknown
 }
 
-async fn errors(centers: &Centers, new: &Center, source: VersionSource) -> Vec<String> {
-    if let Some(why) = lockout_error(&centers.declared(), new, source) {
-        return vec![why.to_owned()];
+async fn validation_errors(centers: &Centers, new: &Center, source: VersionSource) -> Vec<String> {
+    if let Some(reason) = lockout_error(&centers.declared(), new, source) {
+        return vec![reason.to_owned()];
     }
     if let Some(table) = canary_unit_grant(new) {
         return vec![format!(
@@ -80,7 +81,7 @@ async fn errors(centers: &Centers, new: &Center, source: VersionSource) -> Vec<S
     let mut center = new.clone();
     let files = centers.secret_directory().read(&center.secret_files()).await;
     let errors = center.resolve_secrets(&files);
-    errors.iter().take(CONFIG_PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}")).collect()
+    errors.iter().take(CONFIG_PROBLEMS_MAX).map(|(key, reason)| format!("{key}: {reason}")).collect()
 }
 
 /// The first table that grants the canary's unit. Lists, reports and searches show only the caller's units.
@@ -110,20 +111,20 @@ fn is_synthetic(path: &str, active: &Center, new: &Center) -> bool {
 /// A file may leave the administration to a key. Nobody can sign in to the console with one.
 fn lockout_error(old: &Center, new: &Center, source: VersionSource) -> Option<&'static str> {
     let is_admin = |agent: &Agent| agent.roles.contains(&StaffRole::Admin);
-    let has_person = |center: &Center| {
+    let has_human_admin = |center: &Center| {
         let mut groups = center.sign_in.values().flat_map(|provider| provider.group.values());
         center.agents.values().any(|agent| is_admin(agent) && !agent.disabled)
             || groups.any(|group| group.roles.contains(&StaffRole::Admin))
     };
     let has_key = |center: &Center| center.keys.values().any(|key| key.roles.contains(&StaffRole::Admin));
-    if has_person(new) {
+    if has_human_admin(new) {
         None
-    } else if has_person(old) && (source.is_console() || new.agents.values().any(is_admin)) {
+    } else if has_human_admin(old) && (source.is_console() || new.agents.values().any(is_admin)) {
         Some(
             "at least one enabled account or group must keep the admin role, or nobody can sign in to the console",
         )
     } else {
-        ((has_person(old) || has_key(old)) && !has_key(new)).then_some(
+        ((has_human_admin(old) || has_key(old)) && !has_key(new)).then_some(
             "at least one agent, key or group must keep the admin role, which is required to apply a configuration",
         )
     }
@@ -160,7 +161,7 @@ async fn restored_access(
         });
         gained
     };
-    let gained = parse_off_thread(runtime, bytes, compare).await.ok_or_else(stopping)?;
+    let gained = parse_off_thread(runtime, bytes, compare).await.ok_or_else(stopping_error)?;
     if !gained.is_empty() {
         versions::load_former(rows, runtime, centers, &FormerLookup::AllAgents).await?;
     }
@@ -223,7 +224,7 @@ async fn discarded_changes(
         changes.retain(|change| !is_synthetic(&change.path, &active, &new));
         changes
     };
-    let changes = parse_off_thread(runtime, bytes, compare).await.ok_or_else(stopping)?;
+    let changes = parse_off_thread(runtime, bytes, compare).await.ok_or_else(stopping_error)?;
     let describe =
         |change: center::Change| format!("{change} (discards a change made since version {start})");
     Ok(changes.into_iter().map(describe).collect())

@@ -36,13 +36,13 @@ impl Levels {
 
     /// Creates the `Levels` of a cluster member.
     #[must_use]
-    pub const fn clustered(runtime: Arc<dyn Runtime>, map: Arc<dyn OwnershipLog>) -> Self {
-        Self { runtime, ownership_log: Some(map) }
+    pub const fn clustered(runtime: Arc<dyn Runtime>, ownership_log: Arc<dyn OwnershipLog>) -> Self {
+        Self { runtime, ownership_log: Some(ownership_log) }
     }
 
     /// The number of nodes that are up; at least 1.
     #[must_use]
-    pub fn live_nodes(&self) -> u32 {
+    pub fn live_node_count(&self) -> u32 {
         let up = self.ownership_log.as_ref().map_or(1, |map| map.view().map.in_state(State::Up).count());
         u32::try_from(up).unwrap_or(u32::MAX).max(1)
     }
@@ -50,7 +50,7 @@ impl Levels {
     /// Whether every node supports `level`, regardless of whether the cluster has been raised to that level.
     #[must_use]
     pub fn is_supported(&self, level: u32) -> bool {
-        self.ownership_log.as_ref().is_none_or(|map| older(&map.view().map, level).is_empty())
+        self.ownership_log.as_ref().is_none_or(|map| older_nodes(&map.view().map, level).is_empty())
     }
 
     /// Raises the level, so that no older release can join any more.
@@ -78,7 +78,7 @@ async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), RaiseError> {
         if seen.map.feature_level() >= level {
             return Ok(());
         }
-        let older = older(&seen.map, level);
+        let older = older_nodes(&seen.map, level);
         if !older.is_empty() {
             return Err(RaiseError::OlderNodes(older));
         }
@@ -94,6 +94,6 @@ async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), RaiseError> {
     }
 }
 
-fn older(map: &Map, level: u32) -> Vec<String> {
+fn older_nodes(map: &Map, level: u32) -> Vec<String> {
     map.nodes().iter().filter(|(_, node)| node.level < level).map(|(name, _)| name.0.clone()).collect()
 }

@@ -26,7 +26,7 @@ impl MaskHistory {
         sets.truncate(MASK_SETS_MAX);
     }
 
-    pub(super) fn of(&self, service: &str) -> Vec<Masks> {
+    pub(super) fn for_service(&self, service: &str) -> Vec<Masks> {
         self.services.get(service).into_iter().flatten().map(|(_, masks)| masks.clone()).collect()
     }
 }

@@ -38,7 +38,10 @@ impl Overrides {
 /// A fingerprint of a password's hash. Tokens carry it, so that a new password ends those of the old one.
 #[must_use]
 pub fn password_fingerprint(hash: &str) -> u64 {
-    Sha256::digest(hash.as_bytes()).iter().take(8).fold(0, |mark, byte| mark << 8 | u64::from(*byte))
+    Sha256::digest(hash.as_bytes())
+        .iter()
+        .take(8)
+        .fold(0, |fingerprint, byte| fingerprint << 8 | u64::from(*byte))
 }
 
 /// Applies each override whose configured hash is still active.
@@ -57,7 +60,7 @@ pub(super) fn apply(center: &mut Center, overrides: &Overrides) {
 /// # Errors
 /// The store does not respond, or holds a row that this release cannot read.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
-    let seen = centers.passwords_seen();
+    let seen = centers.last_password_change();
     let (last, changed) = read_after(rows, seen).await?;
     if last > seen {
         centers.add_passwords(last, changed);
@@ -80,7 +83,7 @@ pub async fn change(
     for _ in 0..SWAP_ATTEMPTS_MAX {
         load(rows, centers).await.map_err(unreadable_error)?;
         // In this order, a concurrent load can only make the write lose.
-        let last = centers.passwords_seen();
+        let last = centers.last_password_change();
         let center = centers.current();
         let Some(known) = center.agents.get(agent) else { return Ok(false) };
         if known.effective_password_hash() != old {
@@ -117,16 +120,16 @@ pub async fn restore_password_overrides(
     exported: &[PasswordOverride],
 ) -> Result<usize, RequestError> {
     let (mut last, mut known) = read_after(rows, 0).await.map_err(unreadable_error)?;
-    let (mut stored, mut lost) = (0, 0);
+    let (mut stored, mut lost_swaps) = (0, 0);
     for new in exported {
         while known.passwords.get(&new.agent).is_none_or(|old| old.changed_at < new.changed_at) {
             if append(rows, last, new.to_bytes()).await? {
-                (last, stored, lost) = (last + 1, stored + 1, 0);
+                (last, stored, lost_swaps) = (last + 1, stored + 1, 0);
                 known.passwords.insert(new.agent.clone(), new.clone());
                 continue;
             }
-            lost += 1;
-            if lost >= SWAP_ATTEMPTS_MAX {
+            lost_swaps += 1;
+            if lost_swaps >= SWAP_ATTEMPTS_MAX {
                 return Err(CONTENTION_ERROR);
             }
             let (newest, changed) = read_after(rows, last).await.map_err(unreadable_error)?;
@@ -143,7 +146,7 @@ async fn read_after(rows: &dyn Rows, seen: u64) -> Result<(u64, Overrides), Read
     let mut last = seen;
     let mut overrides = Overrides::default();
     for row in reading::partition(rows, Table::Config, PARTITION, key(seen + 1)).await? {
-        let damaged = |why| ReadError(format!("passwords: {why}"));
+        let damaged = |error| ReadError(format!("passwords: {error}"));
         if let Some(own) = OwnAbsence::from_bytes(&row.value).map_err(damaged)? {
             overrides.absences.insert(own.agent.clone(), own);
         } else {

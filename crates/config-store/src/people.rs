@@ -5,7 +5,7 @@
 use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::SsoUser;
-use holdfast_domain::stored::{decode_person, encode_person};
+use holdfast_domain::stored::{decode_sso_user, encode_sso_user};
 use holdfast_shard_api::RequestError;
 use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
@@ -22,13 +22,13 @@ const SWAP_ATTEMPTS_MAX: usize = 20;
 /// # Errors
 /// The store does not respond.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
-    let from = key(centers.last_people_change() + 1);
+    let from = key(centers.last_sso_user_change() + 1);
     let found = reading::partition(rows, Table::Config, Bytes::from_static(PARTITION), from).await?;
     let Some(last) = found.last() else { return Ok(()) };
     let seen = parse_number(&last.clustering);
     // A row in a later release's format is skipped, so its user stays unknown to this node.
-    let people = found.iter().filter_map(|row| decode_person(&row.value).ok()).collect();
-    centers.add_people(seen, people);
+    let users = found.iter().filter_map(|row| decode_sso_user(&row.value).ok()).collect();
+    centers.add_sso_users(seen, users);
     Ok(())
 }
 
@@ -40,15 +40,15 @@ pub async fn put(
     rows: &dyn Rows,
     centers: &Centers,
     agent: &AgentId,
-    person: &SsoUser,
+    user: &SsoUser,
 ) -> Result<(), RequestError> {
     for _ in 0..SWAP_ATTEMPTS_MAX {
         load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
-        if centers.person(agent).as_ref() == Some(person) {
+        if centers.sso_user(agent).as_ref() == Some(user) {
             return Ok(());
         }
-        let at = (Bytes::from_static(PARTITION), key(centers.last_people_change() + 1));
-        match rows.compare_and_set(Table::Config, at, None, encode_person(agent, person).into()).await {
+        let at = (Bytes::from_static(PARTITION), key(centers.last_sso_user_change() + 1));
+        match rows.compare_and_set(Table::Config, at, None, encode_sso_user(agent, user).into()).await {
             // Either this write or another node's write took the row. The next iteration reads the row, and
             // retries if the user is still not stored.
             Ok(_) => {}

@@ -5,11 +5,11 @@ use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
 use crate::centers::Centers;
-use crate::documents::Documents;
+use crate::documents::VersionedDocument;
 
 /// The key of the partition that has the version rows.
 pub const PARTITION: &[u8] = RESPONSES.0.as_bytes();
-const RESPONSES: Documents = Documents("responses");
+const RESPONSES: VersionedDocument = VersionedDocument("responses");
 
 /// Activates the newest stored version, if that version is not yet active on this node.
 ///

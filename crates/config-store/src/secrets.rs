@@ -37,7 +37,8 @@ impl SecretDirectory {
 
     /// Reads the named files without blocking the runtime.
     pub async fn read(&self, names: &BTreeSet<String>) -> SecretFiles {
-        let all_fail = |why: &str| names.iter().map(|name| (name.clone(), Err(why.to_owned()))).collect();
+        let all_fail =
+            |reason: &str| names.iter().map(|name| (name.clone(), Err(reason.to_owned()))).collect();
         let Some((path, runtime)) = self.0.as_ref().filter(|_| !names.is_empty()) else {
             return all_fail("cannot be read, because the node has no secrets.directory");
         };

@@ -39,7 +39,7 @@ pub enum UpgradeError {
     #[error("the outcome is unknown, so try again: {0}")]
     Write(#[from] RequestError),
     #[error("a running node has changed the configuration; stop all nodes, and try again")]
-    Changed,
+    ConcurrentChange,
 }
 
 /// The migration of a store below [`FLOOR`].
@@ -63,7 +63,7 @@ impl Upgrade {
             return Ok(None);
         }
         // A version of a later release looks like level 1, and fails here.
-        let mut parsed = versions::read(&text, Origin::Stored).map_err(|found| {
+        let mut parsed = versions::parse_config(&text, Origin::Stored).map_err(|found| {
             UpgradeError::Unreadable(format!("configuration {version}: {}", found.join("; ")))
         })?;
         let references = parsed.center.resolve_secrets(&SecretFiles::default()).into_keys();
@@ -95,10 +95,10 @@ impl Upgrade {
         if !self.links_contacts() {
             return Err(UpgradeError::NeedlessCenter);
         }
-        let parsed = versions::read(text, Origin::New).map_err(ApplyError::Invalid)?;
+        let parsed = versions::parse_config(text, Origin::New).map_err(ApplyError::Invalid)?;
         if let Some(level::LevelRequirement { level, cause }) = level::required(&parsed) {
-            let why = format!("{cause} requires storage level {level}; apply it after the upgrade");
-            return Err(ApplyError::Invalid(vec![why]).into());
+            let reason = format!("{cause} requires storage level {level}; apply it after the upgrade");
+            return Err(ApplyError::Invalid(vec![reason]).into());
         }
         versions::load(rows, runtime, centers).await?;
         guard::admit(rows, runtime, centers, &Arc::new(parsed.center), &Provenance::default()).await?;
@@ -139,7 +139,7 @@ impl Upgrade {
         if is_ours && versions::stored_level(rows).await? >= FLOOR {
             Ok(())
         } else {
-            Err(UpgradeError::Changed)
+            Err(UpgradeError::ConcurrentChange)
         }
     }
 }

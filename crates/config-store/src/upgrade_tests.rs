@@ -22,7 +22,7 @@ async fn old_store() -> (Arc<MemoryRows>, Arc<dyn Runtime>) {
     (rows, SystemRuntime::start())
 }
 
-async fn pending(rows: &dyn Rows) -> Upgrade {
+async fn pending_upgrade(rows: &dyn Rows) -> Upgrade {
     Upgrade::find(rows).await.unwrap().expect("an old store")
 }
 
@@ -38,7 +38,7 @@ async fn a_kill_at_each_write_leaves_a_store_that_migrates_once() {
         let (rows, runtime) = old_store().await;
         let killed = FaultyRows::new(rows.clone());
         killed.hang_swap_after(passing);
-        let result = pending(&killed).await.commit(&killed, &*runtime).now_or_never();
+        let result = pending_upgrade(&killed).await.commit(&killed, &*runtime).now_or_never();
         assert_eq!(result.is_some(), passing == 2, "it has two writes");
         if let Some(upgrade) = Upgrade::find(&*rows).await.unwrap() {
             upgrade.commit(&*rows, &*runtime).await.unwrap();
@@ -50,7 +50,7 @@ async fn a_kill_at_each_write_leaves_a_store_that_migrates_once() {
 #[tokio::test]
 async fn two_commands_at_once_both_succeed() {
     let (rows, runtime) = old_store().await;
-    for upgrade in [pending(&*rows).await, pending(&*rows).await] {
+    for upgrade in [pending_upgrade(&*rows).await, pending_upgrade(&*rows).await] {
         upgrade.commit(&*rows, &*runtime).await.unwrap();
     }
     assert_migrated_once(&*rows).await;
@@ -60,12 +60,12 @@ async fn two_commands_at_once_both_succeed() {
 async fn a_version_that_an_old_node_stores_meanwhile_is_kept() {
     for text in [TEXT.to_owned(), TEXT.replace('U', "V")] {
         let (rows, runtime) = old_store().await;
-        let upgrade = pending(&*rows).await;
+        let upgrade = pending_upgrade(&*rows).await;
         let (text_hash, provenance) = (text_hash(&text), Provenance::default());
         let row = VersionRow { level: 5, text_hash, time: runtime.now(), provenance };
         versions::commit(&*rows, 2, &row, text.clone()).await.unwrap();
-        assert!(matches!(upgrade.commit(&*rows, &*runtime).await, Err(UpgradeError::Changed)));
-        pending(&*rows).await.commit(&*rows, &*runtime).await.unwrap();
+        assert!(matches!(upgrade.commit(&*rows, &*runtime).await, Err(UpgradeError::ConcurrentChange)));
+        pending_upgrade(&*rows).await.commit(&*rows, &*runtime).await.unwrap();
         assert_eq!(versions::text(&*rows, 3, FLOOR).await.unwrap(), Some(text));
     }
 }

@@ -52,19 +52,19 @@ pub async fn load(rows: &dyn Rows, runtime: &dyn Runtime, centers: &Centers) -> 
         let stored = stored_text(rows, &row).await??;
         // Callers that found the same version wait for the first caller, so that the version is parsed only
         // once.
-        let _turn = centers.activation_lock.lock().await;
+        let _guard = centers.activation_lock.lock().await;
         if stored.version <= centers.current().version {
             continue;
         }
         let parsed = parse_off_thread(runtime, stored.text.len(), move || decode(&stored)).await;
-        let ParsedConfig { mut center, mut warnings, .. } = parsed.ok_or_else(stopping)??;
+        let ParsedConfig { mut center, mut warnings, .. } = parsed.ok_or_else(stopping_error)??;
         warnings.retain(|warning| {
             !rows.is_encrypted() || warning.message != center::Problem::LITERAL_SECRET_WARNING
         });
         let version = center.version;
         let files = center.secret_files();
         let files = centers.secret_directory().read(&files).await;
-        if centers.add(center, files) {
+        if centers.activate(center, files) {
             for warning in warnings.iter().filter(|warning| !warning.is_suggestion()) {
                 tracing::warn!(version, error = %warning, "configuration warning");
             }
@@ -85,18 +85,18 @@ pub async fn load_former(
     rows: &dyn Rows,
     runtime: &dyn Runtime,
     centers: &Centers,
-    wanted: &FormerLookup,
+    lookup: &FormerLookup,
 ) -> Result<(), ReadError> {
-    while centers.unread_version_for(wanted).is_some() {
-        let _turn = centers.former_read_lock.lock().await;
-        let Some(below) = centers.unread_version_for(wanted) else { break };
+    while centers.unread_version_for(lookup).is_some() {
+        let _guard = centers.former_read_lock.lock().await;
+        let Some(below) = centers.unread_version_for(lookup) else { break };
         let Some(row) = last_row(rows, 1, Some(below)).await? else {
             centers.add_former(0, below, None);
             continue;
         };
         let version = parse_number(&row.clustering);
         let stored = stored_text(rows, &row).await?;
-        let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping)?;
+        let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping_error)?;
         if let Err(error) = &parsed {
             tracing::warn!(version, %error, "an earlier configuration version cannot be read and is skipped");
         }
@@ -123,7 +123,7 @@ pub async fn version(
         None => {
             let Some(row) = last_row(rows, version, version.checked_add(1)).await? else { return Ok(None) };
             let stored = stored_text(rows, &row).await?;
-            let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping)?;
+            let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping_error)?;
             if let Err(error) = &parsed {
                 tracing::warn!(version, %error, "an earlier configuration version cannot be read and is skipped");
             }
@@ -143,7 +143,7 @@ pub async fn history(rows: &dyn Rows, below: u64, limit: usize) -> Result<Vec<Ve
     if below <= 1 {
         return Ok(Vec::new());
     }
-    let slice = Slice { limit, bytes_max: limits::STORE_PAGE_BYTES, ..newest(1, Some(below)) };
+    let slice = Slice { limit, bytes_max: limits::STORE_PAGE_BYTES, ..newest_slice(1, Some(below)) };
     let info = |row: &Row| VersionInfo {
         version: parse_number(&row.clustering),
         row: VersionRow::from_stored(&row.value),
@@ -162,10 +162,10 @@ pub async fn stored_level(rows: &dyn Rows) -> Result<u32, ReadError> {
 
 /// The row of the highest stored version that is at least `from` and below `to`.
 pub(super) async fn last_row(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
-    Ok(rows.read(newest(from, to)).await?.rows.pop())
+    Ok(rows.read(newest_slice(from, to)).await?.rows.pop())
 }
 
-fn newest(from: u64, to: Option<u64>) -> Slice {
+fn newest_slice(from: u64, to: Option<u64>) -> Slice {
     Slice {
         table: Table::Config,
         partition: Bytes::from_static(PARTITION),
@@ -183,13 +183,13 @@ pub(super) async fn stored_text(
     row: &Row,
 ) -> Result<Result<StoredText, ReadError>, ReadError> {
     let version = parse_number(&row.clustering);
-    let damaged = |why: &str| ReadError(format!("configuration {version}: {why}"));
+    let damaged = |reason: &str| ReadError(format!("configuration {version}: {reason}"));
     let utf8 = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).map_err(|error| damaged(&error.to_string()));
     let Some(VersionRow { level, text_hash, .. }) = VersionRow::from_stored(&row.value) else {
         let applied = utf8(&row.value).map(|stored| level::original_text_and_level(&stored));
         return Ok(applied.map(|(text, level)| StoredText { version, level, text }));
     };
-    let slice = Slice { partition: text_partition(&text_hash), from: Bytes::new(), ..newest(0, None) };
+    let slice = Slice { partition: text_partition(&text_hash), from: Bytes::new(), ..newest_slice(0, None) };
     let found = rows.read(slice).await?.rows.pop();
     let found = found.ok_or_else(|| damaged("its text is missing; restore the whole table `config`"));
     Ok(found.and_then(|found| utf8(&found.value)).map(|text| StoredText { version, level, text }))
@@ -210,12 +210,12 @@ pub(super) async fn parse_off_thread<T: Send + 'static>(
     if bytes <= INLINE_PARSE_BYTES_MAX { Some(parse()) } else { off_thread(runtime, parse).await }
 }
 
-pub(super) fn stopping() -> ReadError {
+pub(super) fn stopping_error() -> ReadError {
     ReadError("the node is stopping".to_owned())
 }
 
 fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<ParsedConfig, ReadError> {
-    let mut parsed = read(text, Origin::Stored)
+    let mut parsed = parse_config(text, Origin::Stored)
         .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
     (parsed.center.version, parsed.center.level) = (version, level);
     if level < crate::upgrade::CONTACTS_LEVEL {
@@ -237,7 +237,7 @@ pub async fn apply(
     (base, text, provenance): (u64, String, Provenance),
 ) -> Result<u64, ApplyError> {
     let parsed = parse_off_thread(runtime, text.len(), move || {
-        read(&text, Origin::New)
+        parse_config(&text, Origin::New)
             .map(|parsed| (level::required(&parsed), parsed.texts.concat(), parsed.center))
     });
     let parsed = parsed.await;
@@ -294,10 +294,10 @@ pub(super) async fn commit(
 /// Stores a row unless it exists. Returns the existing value if there is one.
 async fn insert_if_absent(
     rows: &dyn Rows,
-    at: (Bytes, Bytes),
+    row_key: (Bytes, Bytes),
     value: String,
 ) -> Result<Option<Bytes>, RequestError> {
-    match rows.compare_and_set(Table::Config, at, None, value.into()).await {
+    match rows.compare_and_set(Table::Config, row_key, None, value.into()).await {
         Ok(SwapOutcome::Won) => Ok(None),
         Ok(SwapOutcome::Lost(Some(found))) => Ok(Some(found)),
         Ok(SwapOutcome::Lost(None)) | Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
@@ -312,9 +312,9 @@ async fn level_for(
     required: Option<level::LevelRequirement>,
     levels: &Levels,
 ) -> Result<u32, ApplyError> {
-    let now = current.level.max(level::FLOOR);
-    let required = required.filter(|required| required.level > now);
-    let lowest = required.as_ref().map_or(now, |required| required.level);
+    let current_level = current.level.max(level::FLOOR);
+    let required = required.filter(|required| required.level > current_level);
+    let lowest = required.as_ref().map_or(current_level, |required| required.level);
     let highest = if current.version == 0 { level::NEWEST } else { lowest };
     let mut older = Vec::new();
     for level in (lowest.max(current.level + 1)..=highest).rev() {
@@ -325,7 +325,7 @@ async fn level_for(
         }
     }
     if older.is_empty() {
-        return Ok(now);
+        return Ok(current_level);
     }
     let cause = required.map_or_else(|| "the configuration".to_owned(), |required| required.cause);
     Err(ApplyError::Invalid(vec![format!(
@@ -347,7 +347,7 @@ pub async fn text(rows: &dyn Rows, version: u64, active_level: u32) -> Result<Op
     Ok(Some(if is_before_raise { center::pin_defaults(&text) } else { text }))
 }
 
-pub(super) fn read(text: &str, origin: Origin) -> Result<ParsedConfig, Vec<String>> {
+pub(super) fn parse_config(text: &str, origin: Origin) -> Result<ParsedConfig, Vec<String>> {
     center::read(&[Source { name: "configuration", text }], origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect())
 }

@@ -73,10 +73,10 @@ async fn lacks_newest(
     log: &StoreLog,
     rows: &dyn Rows,
     days: &[String],
-    counts: impl Fn(&EntryName) -> bool,
+    is_relevant: impl Fn(&EntryName) -> bool,
 ) -> Result<bool, LogError> {
     for day in days.iter().rev() {
-        let newest = log.names(day).await?.into_iter().filter(&counts).max();
+        let newest = log.names(day).await?.into_iter().filter(&is_relevant).max();
         if let Some(newest) = newest {
             return Ok(!receipts(rows, day).await?.contains(&newest));
         }
@@ -115,12 +115,12 @@ impl Backlog {
     pub async fn read(log: &StoreLog, rows: &dyn Rows, from: Time) -> Result<Self, LogError> {
         let mut names = Vec::<EntryName>::new();
         let mut missing = BTreeSet::<EntryName>::new();
-        let mut unlogged = 0;
+        let mut unlogged_count = 0;
         for day in log.days().await? {
             let mut logged: BTreeSet<EntryName> = log.names(&day).await?.into_iter().collect();
             let stored = receipts(rows, &day).await?;
             if !stored.is_empty() {
-                unlogged = stored.difference(&logged).count();
+                unlogged_count = stored.difference(&logged).count();
             }
             logged.retain(|name| name.at >= from);
             missing.extend(logged.difference(&stored).copied());
@@ -133,7 +133,7 @@ impl Backlog {
             let decisions = try_join_all(reads).await?;
             entries.extend(chunk.iter().copied().zip(decisions));
         }
-        Ok(Self { entries, missing, unlogged_count: unlogged })
+        Ok(Self { entries, missing, unlogged_count })
     }
 
     /// The decisions that the store may lack, oldest first.

@@ -23,13 +23,13 @@ pub enum Decision {
     /// A customer stopped a conversation's emails or push notifications.
     #[store(4)]
     Unsubscribed { #[store(5)] session: SessionId, #[store(6)] kind: TargetKind, #[store(7)] target: TargetId },
-    /// The channel event `id` unsent the message `of`. Both ids are hashes.
+    /// The channel event `id` unsent the message `target`. Both ids are hashes.
     #[store(5)]
     Unsent {
         #[store(5)] session: SessionId,
         #[store(8)] channel: String,
         #[store(9)] id: MessageId,
-        #[store(10)] of: MessageId,
+        #[store(10)] target: MessageId,
     },
     /// The file that event `seq` shared under `key` was deleted.
     #[store(6)]

@@ -23,7 +23,7 @@ const ENTRY_BYTES_MAX: u64 = 64 << 20;
 pub struct LogLocation {
     objects: Arc<dyn ObjectStore>,
     prefix: String,
-    with_checksums: Arc<dyn ObjectStore>,
+    checksum_objects: Arc<dyn ObjectStore>,
     sends_checksums: Arc<AtomicBool>,
 }
 
@@ -32,7 +32,7 @@ impl LogLocation {
     #[must_use]
     pub fn new(objects: Arc<dyn ObjectStore>, prefix: &str) -> Self {
         Self {
-            with_checksums: objects.clone(),
+            checksum_objects: objects.clone(),
             objects,
             prefix: prefix.to_owned(),
             sends_checksums: Arc::default(),
@@ -43,7 +43,7 @@ impl LogLocation {
     /// them, so the retry of a failed write uses the other client.
     #[must_use]
     pub fn with_checksum_fallback(self, with_checksums: Arc<dyn ObjectStore>) -> Self {
-        Self { with_checksums, ..self }
+        Self { checksum_objects: with_checksums, ..self }
     }
 
     /// The log of the store with this secret.
@@ -72,7 +72,7 @@ impl LogLocation {
     pub async fn test_write(&self) -> Result<(), LogError> {
         let key = self.key("write-test");
         if self.objects.put(&key, b"test".to_vec().into()).await.is_err() {
-            self.with_checksums.put(&key, b"test".to_vec().into()).await?;
+            self.checksum_objects.put(&key, b"test".to_vec().into()).await?;
         }
         Ok(())
     }
@@ -116,7 +116,7 @@ impl StoreLog {
 
     pub(super) async fn put_object(&self, name: EntryName, object: Bytes) -> Result<(), LogError> {
         let has_checksum = self.root.sends_checksums.load(Relaxed);
-        let objects = if has_checksum { &self.root.with_checksums } else { &self.root.objects };
+        let objects = if has_checksum { &self.root.checksum_objects } else { &self.root.objects };
         let result = objects.put(&self.key(name), object.into()).await;
         result.inspect_err(|_| self.root.sends_checksums.store(!has_checksum, Relaxed))?;
         Ok(())

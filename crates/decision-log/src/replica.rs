@@ -40,7 +40,7 @@ async fn keys(rows: &dyn Rows, partition: String, from: String) -> Result<Vec<St
     Ok(found.iter().map(|row| String::from_utf8_lossy(&row.clustering).into_owned()).collect())
 }
 
-async fn shared(rows: &dyn Rows, day: &str, from: Time) -> Result<BTreeSet<EntryName>, LogError> {
+async fn shared_names(rows: &dyn Rows, day: &str, from: Time) -> Result<BTreeSet<EntryName>, LogError> {
     let keys = keys(rows, partition(day), from.0.to_string()).await?;
     Ok(keys.iter().filter_map(|key| EntryName::parse(key)).collect())
 }
@@ -52,7 +52,7 @@ impl StoreLog {
             keys(rows, DAYS_PARTITION.into(), EntryName { at: from, restored_at: from, random: 0 }.day())
                 .await?
         {
-            let shared = shared(rows, &day, from).await?;
+            let shared = shared_names(rows, &day, from).await?;
             if shared.is_empty() {
                 continue;
             }
@@ -72,7 +72,7 @@ impl StoreLog {
     /// sharing them states that their rows are written back.
     pub async fn push(&self, rows: &dyn Rows, is_restore: bool) -> Result<(), LogError> {
         for day in self.days().await? {
-            let names = self.unshared(rows, &day).await?;
+            let names = self.unshared_names(rows, &day).await?;
             if names.is_empty() {
                 continue;
             }
@@ -88,7 +88,7 @@ impl StoreLog {
     pub async fn is_ahead_of_restore(&self, rows: &dyn Rows, status: &StoreStatus) -> Result<bool, LogError> {
         let replayed = status.replay_from..status.restored_at.unwrap_or_default();
         for day in self.days().await? {
-            let mut names = self.unshared(rows, &day).await?;
+            let mut names = self.unshared_names(rows, &day).await?;
             names.retain(|name| replayed.contains(&name.at));
             if !names.is_empty() && !receipts(rows, &day).await?.is_superset(&names) {
                 return Ok(true);
@@ -97,7 +97,7 @@ impl StoreLog {
         Ok(false)
     }
 
-    async fn unshared(&self, rows: &dyn Rows, day: &str) -> Result<BTreeSet<EntryName>, LogError> {
-        Ok(&BTreeSet::from_iter(self.names(day).await?) - &shared(rows, day, Time(0)).await?)
+    async fn unshared_names(&self, rows: &dyn Rows, day: &str) -> Result<BTreeSet<EntryName>, LogError> {
+        Ok(&BTreeSet::from_iter(self.names(day).await?) - &shared_names(rows, day, Time(0)).await?)
     }
 }

@@ -137,14 +137,9 @@ impl RowsLayer for DecisionLog {
         let Some(logged) = LoggedTable::for_partition(table, &key.0).filter(|_| self.is_active()) else {
             return self.0.rows.compare_and_set(table, key, expected, value);
         };
-        let replaces = expected.as_deref().map(fingerprint);
-        let change = RowChange {
-            table: logged,
-            partition: key.0,
-            clustering: key.1,
-            value,
-            previous_fingerprint: replaces,
-        };
+        let previous_fingerprint = expected.as_deref().map(fingerprint);
+        let change =
+            RowChange { table: logged, partition: key.0, clustering: key.1, value, previous_fingerprint };
         let (reply, result) = oneshot::channel();
         self.0.runtime.spawn(Box::pin(self.clone().swap_and_log(change, expected, reply)));
         Box::pin(async move {

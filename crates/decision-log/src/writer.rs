@@ -21,7 +21,7 @@ const CALLER_TIMEOUT: Duration = Duration::from_secs(1);
 pub(super) const BACKOFF_RANGE: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(30));
 /// The most bytes of unwritten entries, and the least that one of them counts for.
 const PENDING_BYTES_MAX: usize = 128 << 20;
-const ENTRY_WEIGHT: usize = 4 << 10;
+const ENTRY_BYTES_MIN: usize = 4 << 10;
 /// From this storage level on, every release that can open the store has a log by default.
 const LOG_BY_DEFAULT_LEVEL: u32 = 7;
 /// Below this level, release 0.6.0 may restore the store, and would reject [`Decision::Erased`].
@@ -36,8 +36,8 @@ pub(super) struct Shared {
     pub rows: Arc<dyn Rows>,
     pub runtime: Arc<dyn Runtime>,
     location: LogLocation,
-    is_default: bool,
-    store: OnceLock<OpenLog>,
+    is_default_location: bool,
+    open_log: OnceLock<OpenLog>,
     /// Set once the shards have started.
     router: OnceLock<Weak<dyn StaffRouter>>,
     pending_bytes: watch::Sender<usize>,
@@ -71,8 +71,8 @@ impl DecisionLog {
             rows,
             runtime,
             location,
-            is_default,
-            store: OnceLock::new(),
+            is_default_location: is_default,
+            open_log: OnceLock::new(),
             router: OnceLock::new(),
             pending_bytes,
             is_slow,
@@ -85,7 +85,7 @@ impl DecisionLog {
 
     /// Starts logging, and returns the log of the store with this secret.
     pub fn open(&self, secret: &[u8; 32], status: StatusCell) -> StoreLog {
-        self.0.store.get_or_init(|| OpenLog { status, log: self.0.location.store_log(secret) }).log.clone()
+        self.0.open_log.get_or_init(|| OpenLog { status, log: self.0.location.store_log(secret) }).log.clone()
     }
 
     /// Opens the log of the router's store. Logging ends with the router.
@@ -97,7 +97,7 @@ impl DecisionLog {
     /// Whether it is open, and its node has not stopped.
     #[must_use]
     pub fn is_active(&self) -> bool {
-        self.0.store.get().is_some() && self.0.router.get().is_none_or(|router| router.strong_count() > 0)
+        self.0.open_log.get().is_some() && self.0.router.get().is_none_or(|router| router.strong_count() > 0)
     }
 
     /// While it is suspended, entries wait as they do during an outage.
@@ -171,7 +171,7 @@ impl DecisionLog {
     }
 
     fn enqueue(&self, at: Time, decision: &Decision) -> Option<oneshot::Receiver<()>> {
-        let store = self.0.store.get().filter(|_| self.is_active())?;
+        let store = self.0.open_log.get().filter(|_| self.is_active())?;
         if *self.0.pending_bytes.borrow() >= PENDING_BYTES_MAX {
             report_loss("too many entries are waiting");
             return None;
@@ -181,7 +181,7 @@ impl DecisionLog {
         let shared = self.0.clone();
         let log = store.log.clone();
         let content = decision.to_bytes();
-        let weight = content.len().max(ENTRY_WEIGHT);
+        let weight = content.len().max(ENTRY_BYTES_MIN);
         let (done, written) = oneshot::channel();
         shared.pending_bytes.send_modify(|bytes| *bytes += weight);
         holdfast_metrics::restore().decisions_pending.inc();
@@ -217,11 +217,11 @@ impl Shared {
         let mut backoff = Backoff::new(BACKOFF_RANGE.0, BACKOFF_RANGE.1);
         let mut has_receipt = false;
         while let Err(error) = self.try_write_entry(log, name, content, &mut has_receipt).await {
-            let pause = backoff.next_delay();
-            if pause == BACKOFF_RANGE.0 {
+            let delay = backoff.next_delay();
+            if delay == BACKOFF_RANGE.0 {
                 tracing::warn!(%error, "a decision is not logged yet; retrying");
             }
-            self.runtime.sleep(pause).await;
+            self.runtime.sleep(delay).await;
         }
         self.is_slow.store(false, Relaxed);
     }
@@ -247,7 +247,9 @@ impl Shared {
         }
         log.put_object(name, object).await?;
         // With the marker, release 0.6.0 starts only if its settings name the log.
-        if !self.has_marker.load(Relaxed) && (!self.is_default || self.has_level(LOG_BY_DEFAULT_LEVEL)) {
+        if !self.has_marker.load(Relaxed)
+            && (!self.is_default_location || self.has_level(LOG_BY_DEFAULT_LEVEL))
+        {
             self.rows.write(Batch { mutations: vec![last_served_row(self.runtime.now())] }).await?;
             self.has_marker.store(true, Relaxed);
         }

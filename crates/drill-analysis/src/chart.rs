@@ -6,11 +6,11 @@ use std::fmt::Write as _;
 use super::window::{MessageTiming, Span, UnixMicros};
 
 const PLOT_WIDTH: f64 = 1_400.0;
-const HEIGHT: f64 = 420.0;
+const PLOT_HEIGHT: f64 = 420.0;
 const LABEL_MARGIN: f64 = 60.0;
 /// Range of the logarithmic pause axis.
 const AXIS_MIN_MS: f64 = 1.0;
-const MAX_MS: f64 = 100_000.0;
+const AXIS_MAX_MS: f64 = 100_000.0;
 
 /// A labelled band in the chart.
 pub struct FaultBand {
@@ -32,13 +32,14 @@ impl TimeAxis {
 }
 
 fn y(pause: f64) -> f64 {
-    let fraction = (pause.clamp(AXIS_MIN_MS, MAX_MS) / AXIS_MIN_MS).ln() / (MAX_MS / AXIS_MIN_MS).ln();
-    LABEL_MARGIN + HEIGHT * (1.0 - fraction)
+    let fraction =
+        (pause.clamp(AXIS_MIN_MS, AXIS_MAX_MS) / AXIS_MIN_MS).ln() / (AXIS_MAX_MS / AXIS_MIN_MS).ln();
+    LABEL_MARGIN + PLOT_HEIGHT * (1.0 - fraction)
 }
 
 /// Renders the messages and marks as an SVG document.
 #[must_use]
-pub fn render(title: &str, messages: &[MessageTiming], marks: &[FaultBand]) -> String {
+pub fn render(title: &str, messages: &[MessageTiming], bands: &[FaultBand]) -> String {
     let from = messages.iter().map(|message| message.scheduled_at).min().unwrap_or(0);
     let to = messages.iter().map(|message| message.scheduled_at).max().unwrap_or(from);
     let scale = TimeAxis { from, to };
@@ -49,12 +50,12 @@ pub fn render(title: &str, messages: &[MessageTiming], marks: &[FaultBand]) -> S
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\" font-family=\"sans-serif\" font-size=\"12\">\n\
          <rect width=\"100%\" height=\"100%\" fill=\"white\"/>\n<text x=\"{LABEL_MARGIN}\" y=\"24\" font-size=\"16\">{}</text>\n",
         PLOT_WIDTH + 2.0 * LABEL_MARGIN,
-        HEIGHT + 2.0 * LABEL_MARGIN,
+        PLOT_HEIGHT + 2.0 * LABEL_MARGIN,
         escape(title),
     );
     write_axes(&mut svg, &scale);
-    for mark in marks {
-        write_mark(&mut svg, &scale, mark);
+    for mark in bands {
+        write_band(&mut svg, &scale, mark);
     }
     write_dots(&mut svg, &scale, messages);
     svg.push_str("</svg>\n");
@@ -82,21 +83,21 @@ fn write_axes(svg: &mut String, scale: &TimeAxis) {
         let _ = writeln!(
             svg,
             "<text x=\"{x:.1}\" y=\"{}\" text-anchor=\"middle\">{second} s</text>",
-            LABEL_MARGIN + HEIGHT + 18.0
+            LABEL_MARGIN + PLOT_HEIGHT + 18.0
         );
     }
 }
 
-fn write_mark(svg: &mut String, scale: &TimeAxis, FaultBand { span, label }: &FaultBand) {
+fn write_band(svg: &mut String, scale: &TimeAxis, FaultBand { span, label }: &FaultBand) {
     let x = scale.x(span.from);
     let end = scale.x(span.to);
     let _ = writeln!(
         svg,
-        "<rect x=\"{x:.1}\" y=\"{LABEL_MARGIN}\" width=\"{:.1}\" height=\"{HEIGHT}\" fill=\"#fdecea\"/>\
+        "<rect x=\"{x:.1}\" y=\"{LABEL_MARGIN}\" width=\"{:.1}\" height=\"{PLOT_HEIGHT}\" fill=\"#fdecea\"/>\
          <line x1=\"{x:.1}\" x2=\"{x:.1}\" y1=\"{LABEL_MARGIN}\" y2=\"{}\" stroke=\"#c0392b\"/>\
          <text transform=\"translate({:.1} {}) rotate(90)\" fill=\"#c0392b\" font-size=\"10\">{label}</text>",
         (end - x).max(1.0),
-        LABEL_MARGIN + HEIGHT,
+        LABEL_MARGIN + PLOT_HEIGHT,
         x + 3.0,
         LABEL_MARGIN + 4.0
     );
@@ -107,7 +108,7 @@ fn write_dots(svg: &mut String, scale: &TimeAxis, messages: &[MessageTiming]) {
     let position = |message: &MessageTiming| {
         let x = scale.x(message.scheduled_at);
         let y = y(message.pause_ms());
-        ((x * 2.0).round() as i64, (y * 2.0).round() as i64, message.acknowledged.is_none())
+        ((x * 2.0).round() as i64, (y * 2.0).round() as i64, message.acknowledged_at.is_none())
     };
     let positions: BTreeSet<_> = messages.iter().map(position).collect();
     for (x, y, is_lost) in positions {
@@ -136,7 +137,7 @@ mod tests {
             session: 1,
             scheduled_at: scheduled,
             first_sent_at: scheduled,
-            acknowledged: Some(scheduled + pause),
+            acknowledged_at: Some(scheduled + pause),
         };
         let messages = [message(0, 5_000), message(1, 5_000), message(60_000_000, 900_000)];
         let svg = render("a & b", &messages, &[]);

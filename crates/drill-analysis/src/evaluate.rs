@@ -11,8 +11,8 @@ use super::window::Percentiles;
 pub struct Finding {
     /// The scenario, and what was measured.
     pub label: String,
-    pub found: f64,
-    pub most: f64,
+    pub value: f64,
+    pub limit: f64,
     /// The unit of both values; empty for a count.
     pub unit: &'static str,
 }
@@ -21,7 +21,7 @@ impl Finding {
     /// Whether the limit was met. A value that could not be measured is NaN, and misses it.
     #[must_use]
     pub fn is_met(&self) -> bool {
-        self.found <= self.most
+        self.value <= self.limit
     }
 }
 
@@ -57,24 +57,28 @@ impl Evaluator {
     }
 
     fn measure(&self, check: Check, rounds: &[&Impact]) -> Option<Finding> {
-        let none = |what: &str, count: &dyn Fn(&Impact) -> usize| {
+        let none = |label: &str, count: &dyn Fn(&Impact) -> usize| {
             let found = rounds.iter().map(|round| count(round)).sum::<usize>() as f64;
-            Some(Finding { label: what.to_owned(), found, most: 0.0, unit: "" })
+            Some(Finding { label: label.to_owned(), value: found, limit: 0.0, unit: "" })
         };
         match check {
-            Check::MedianPause(group, limit) => self.pause("median", |all| all.p50, group, limit, rounds),
-            Check::P99Pause(group, limit) => self.pause("p99", |all| all.p99, group, limit, rounds),
-            Check::LongestPause(group, limit) => self.pause("longest", |all| all.max, group, limit, rounds),
+            Check::MedianPause(group, limit) => {
+                self.pause_finding("median", |all| all.p50, group, limit, rounds)
+            }
+            Check::P99Pause(group, limit) => self.pause_finding("p99", |all| all.p99, group, limit, rounds),
+            Check::LongestPause(group, limit) => {
+                self.pause_finding("longest", |all| all.max, group, limit, rounds)
+            }
             Check::SettledLatency(most) => {
                 let p99 = |of: fn(&Impact) -> &[f64]| {
                     Percentiles::of(rounds.iter().flat_map(|round| of(round)).copied()).p99
                 };
                 let (settled, healthy) =
                     (p99(|round| &round.settled_latencies), p99(|round| &round.baseline_latencies));
-                let what = format!(
+                let label = format!(
                     "p99 latency after ten seconds ({settled:.1} ms) to the baseline's ({healthy:.1} ms)"
                 );
-                Some(Finding { label: what, found: settled / healthy, most, unit: "times" })
+                Some(Finding { label, value: settled / healthy, limit: most, unit: "times" })
             }
             Check::NoFailure(group) => {
                 let of = if group == Group::All { String::new() } else { format!(" of {}", group.label()) };
@@ -93,7 +97,12 @@ impl Evaluator {
             }
             Check::LastReconnection(most) => {
                 let found = worst(rounds, |round| round.last_reconnection_ms);
-                Some(Finding { label: "last client reconnected after".to_owned(), found, most, unit: "ms" })
+                Some(Finding {
+                    label: "last client reconnected after".to_owned(),
+                    value: found,
+                    limit: most,
+                    unit: "ms",
+                })
             }
             Check::Reconnections(most) => {
                 max_per_client("reconnections", most, rounds, |round| Some(round.reconnections))
@@ -104,7 +113,7 @@ impl Evaluator {
         }
     }
 
-    fn pause(
+    fn pause_finding(
         &self,
         statistic: &str,
         select: fn(Percentiles) -> f64,
@@ -117,16 +126,11 @@ impl Evaluator {
         if pauses.count == 0 && self.suite != Suite::Takeover {
             return None;
         }
-        let what = format!("{statistic} pause of {} {}", pauses.count, group.label());
-        Some(Finding {
-            label: what,
-            found: select(pauses),
-            most: self.resolve(limit, rounds).ceil(),
-            unit: "ms",
-        })
+        let label = format!("{statistic} pause of {} {}", pauses.count, group.label());
+        Some(Finding { label, value: select(pauses), limit: self.limit_ms(limit, rounds).ceil(), unit: "ms" })
     }
 
-    fn resolve(&self, limit: PauseLimit, rounds: &[&Impact]) -> f64 {
+    fn limit_ms(&self, limit: PauseLimit, rounds: &[&Impact]) -> f64 {
         let baseline = pooled_baseline(rounds);
         let baseline = if self.adds_baseline && baseline.count > 0 { baseline.p99 } else { 0.0 };
         match self.pause_limit_ms.map_or(limit, PauseLimit::AboveBaseline) {
@@ -145,13 +149,13 @@ fn worst(rounds: &[&Impact], value: impl Fn(&Impact) -> f64) -> f64 {
 
 /// The highest count per sending client; `None` if no round has the count.
 fn max_per_client(
-    what: &str,
-    most: f64,
+    label: &str,
+    limit: f64,
     rounds: &[&Impact],
     count: fn(&Impact) -> Option<usize>,
 ) -> Option<Finding> {
     let clients = |round: &Impact| round.pauses(Group::All).count().max(1) as f64;
     let found =
         rounds.iter().filter_map(|round| Some(count(round)? as f64 / clients(round))).reduce(f64::max)?;
-    Some(Finding { label: what.to_owned(), found, most, unit: "per client" })
+    Some(Finding { label: label.to_owned(), value: found, limit, unit: "per client" })
 }

@@ -56,9 +56,9 @@ pub struct History {
 /// A message whose lines are still being read.
 #[derive(Default)]
 struct PendingMessage {
-    scheduled: UnixMicros,
-    first_sent: Option<UnixMicros>,
-    acknowledged: Option<UnixMicros>,
+    scheduled_at: UnixMicros,
+    first_sent_at: Option<UnixMicros>,
+    acknowledged_at: Option<UnixMicros>,
     /// When an agent first received it.
     delivered_at: Option<UnixMicros>,
     /// Start times of the attempts without a response so far, by attempt number.
@@ -93,14 +93,14 @@ impl History {
     fn parse(input: impl BufRead) -> anyhow::Result<Self> {
         let mut parser = Parser::default();
         for (line, number) in input.lines().zip(1_u64..) {
-            parser.line(&line?).with_context(|| format!("line {number} of the history"))?;
+            parser.parse_line(&line?).with_context(|| format!("line {number} of the history"))?;
         }
         Ok(parser.finish())
     }
 }
 
 impl Parser {
-    fn line(&mut self, line: &str) -> anyhow::Result<()> {
+    fn parse_line(&mut self, line: &str) -> anyhow::Result<()> {
         // Transcripts make up much of a history and are not needed, so skip them without parsing.
         if ["{\"kept\"", "{\"transcript\""].iter().any(|start| line.starts_with(start)) {
             return Ok(());
@@ -109,11 +109,11 @@ impl Parser {
         let kinds = value.as_object().context("not an object")?;
         let (kind, line) = kinds.iter().next().context("an empty object")?;
         match kind.as_str() {
-            "header" => self.header(line),
+            "header" => self.record_header(line),
             "actor" => self.record_actor(line),
-            "session" => self.session(line),
-            "send" => self.send(line),
-            "answer" => self.answer(line),
+            "session" => self.record_session(line),
+            "send" => self.record_send(line),
+            "answer" => self.record_response(line),
             "listen" => self.record_connection(line),
             "event" => {
                 self.record_delivery(line)?;
@@ -123,7 +123,7 @@ impl Parser {
         }
     }
 
-    fn header(&mut self, line: &Value) -> anyhow::Result<()> {
+    fn record_header(&mut self, line: &Value) -> anyhow::Result<()> {
         ensure!(u64_field(line, "version")? <= FORMAT_VERSION_MAX, "written by a newer version");
         self.start = u64_field(line, "began_unix_ms")? * 1_000;
         Ok(())
@@ -137,25 +137,25 @@ impl Parser {
         Ok(())
     }
 
-    fn session(&mut self, line: &Value) -> anyhow::Result<()> {
+    fn record_session(&mut self, line: &Value) -> anyhow::Result<()> {
         let shard = line["id"].as_str().and_then(session_shard).context("no session id")?;
         self.history.session_shards.insert(u32_field(line, "s")?, shard);
         Ok(())
     }
 
-    fn send(&mut self, line: &Value) -> anyhow::Result<()> {
+    fn record_send(&mut self, line: &Value) -> anyhow::Result<()> {
         self.record_activity(line, "b")?;
         let scheduled = self.start + u64_field(line, "i")?;
         let sent = self.start + u64_field(line, "b")?;
         let attempt = u64_field(line, "n")?;
         let pending = self.pending.entry(message_key(line)?).or_default();
-        pending.scheduled = scheduled;
-        pending.first_sent = Some(pending.first_sent.map_or(sent, |first| first.min(sent)));
+        pending.scheduled_at = scheduled;
+        pending.first_sent_at = Some(pending.first_sent_at.map_or(sent, |first| first.min(sent)));
         pending.unanswered_attempts.insert(attempt, sent);
         Ok(())
     }
 
-    fn answer(&mut self, line: &Value) -> anyhow::Result<()> {
+    fn record_response(&mut self, line: &Value) -> anyhow::Result<()> {
         self.record_activity(line, "e")?;
         let session = u32_field(line, "s")?;
         let at = self.start + u64_field(line, "e")?;
@@ -164,7 +164,7 @@ impl Parser {
         let outcome = line["r"].as_object().and_then(|outcomes| outcomes.iter().next());
         let (outcome, code) = outcome.context("no outcome")?;
         if outcome == "ack" {
-            pending.acknowledged.get_or_insert(at);
+            pending.acknowledged_at.get_or_insert(at);
         } else {
             let reason = code.as_str().unwrap_or(outcome).to_owned();
             self.history.failures.push(FailedRequest { session, at, reason });
@@ -173,7 +173,7 @@ impl Parser {
     }
 
     /// Records that an agent received a customer's message. Lines of different actors are unordered, so the
-    /// message's `send` line may come later.
+    /// message's `record_send` line may come later.
     fn record_delivery(&mut self, line: &Value) -> anyhow::Result<()> {
         if line["y"] != "message"
             || line["m"].is_null()
@@ -214,14 +214,14 @@ impl Parser {
                 at,
                 reason: "no answer".to_owned(),
             }));
-            let scheduled = pending.scheduled;
+            let scheduled = pending.scheduled_at;
             let message = |acknowledged| MessageTiming {
                 session,
                 scheduled_at: scheduled,
-                first_sent_at: pending.first_sent.unwrap_or(scheduled),
-                acknowledged,
+                first_sent_at: pending.first_sent_at.unwrap_or(scheduled),
+                acknowledged_at: acknowledged,
             };
-            self.history.customer_messages.push(message(pending.acknowledged));
+            self.history.customer_messages.push(message(pending.acknowledged_at));
             self.history.deliveries.push(message(pending.delivered_at));
         }
         self.history.customer_messages.sort_by_key(|message| (message.scheduled_at, message.session));
@@ -272,7 +272,7 @@ mod tests {
             session: 1,
             scheduled_at: scheduled,
             first_sent_at: first_sent,
-            acknowledged,
+            acknowledged_at: acknowledged,
         };
         assert_eq!(
             history.customer_messages,

@@ -159,7 +159,7 @@ impl Impact {
             history.customer_messages.iter().filter(move |message| span.contains(message.scheduled_at))
         };
         let healthy = sent_in(fault.baseline)
-            .filter(|message| message.acknowledged.is_some_and(|at| at < fault.baseline.to));
+            .filter(|message| message.acknowledged_at.is_some_and(|at| at < fault.baseline.to));
         Self {
             baseline_latencies: healthy.map(MessageTiming::pause_ms).collect(),
             settled_latencies: sent_in(Span { from: window.from + SETTLE_MICROS, ..*window })

@@ -58,13 +58,13 @@ pub enum Check {
 #[must_use]
 pub fn checks(suite: Suite, scenario: &str) -> Option<Vec<Check>> {
     match suite {
-        Suite::Operator => operator(scenario).map(<[Check]>::to_vec),
-        Suite::Takeover => takeover(scenario).map(|checks| [checks, &[AllAcknowledged]].concat()),
-        Suite::Kubernetes => kubernetes(scenario).map(<[Check]>::to_vec),
+        Suite::Operator => operator_checks(scenario).map(<[Check]>::to_vec),
+        Suite::Takeover => takeover_checks(scenario).map(|checks| [checks, &[AllAcknowledged]].concat()),
+        Suite::Kubernetes => kubernetes_checks(scenario).map(<[Check]>::to_vec),
     }
 }
 
-fn operator(scenario: &str) -> Option<&'static [Check]> {
+fn operator_checks(scenario: &str) -> Option<&'static [Check]> {
     Some(match scenario {
         "noop" | "custom" => &[],
         "kill" => &[P99Pause(Affected, AboveBaseline(500.0))],
@@ -91,7 +91,7 @@ fn operator(scenario: &str) -> Option<&'static [Check]> {
     })
 }
 
-fn takeover(scenario: &str) -> Option<&'static [Check]> {
+fn takeover_checks(scenario: &str) -> Option<&'static [Check]> {
     Some(match scenario {
         "kill-follower" => &[P99Pause(Disrupted, Absolute(50.0))],
         "kill-leader" => &[
@@ -133,7 +133,7 @@ fn takeover(scenario: &str) -> Option<&'static [Check]> {
     })
 }
 
-fn kubernetes(step: &str) -> Option<&'static [Check]> {
+fn kubernetes_checks(step: &str) -> Option<&'static [Check]> {
     Some(match step {
         "upgrade" | "rollback" | "scale-up" | "scale-down" | "add-learners" | "remove-learners"
         | "delete-pod" | "drain" | "lose-volume" | "lose-first" => &[NoFailure(All)],

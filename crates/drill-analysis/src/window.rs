@@ -27,20 +27,20 @@ pub struct MessageTiming {
     pub session: u32,
     pub scheduled_at: UnixMicros,
     pub first_sent_at: UnixMicros,
-    pub acknowledged: Option<UnixMicros>,
+    pub acknowledged_at: Option<UnixMicros>,
 }
 
 impl MessageTiming {
     /// Whether it was scheduled within the span, or was still unacknowledged when the span began.
     #[must_use]
     pub fn overlaps(&self, span: Span) -> bool {
-        self.scheduled_at < span.to && self.acknowledged.is_none_or(|at| at >= span.from)
+        self.scheduled_at < span.to && self.acknowledged_at.is_none_or(|at| at >= span.from)
     }
 
     /// Milliseconds from the scheduled send to the acknowledgement; infinite if there was none.
     #[must_use]
     pub fn pause_ms(&self) -> f64 {
-        self.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(self.scheduled_at) as f64 / 1e3)
+        self.acknowledged_at.map_or(f64::INFINITY, |at| at.saturating_sub(self.scheduled_at) as f64 / 1e3)
     }
 }
 
@@ -48,7 +48,7 @@ impl MessageTiming {
 /// within the span count: those still in flight are attributed to the fault.
 #[must_use]
 pub fn baseline_pauses(messages: &[MessageTiming], span: Span) -> BTreeMap<u32, f64> {
-    let within = |message: &&MessageTiming| message.acknowledged.is_some_and(|at| at < span.to);
+    let within = |message: &&MessageTiming| message.acknowledged_at.is_some_and(|at| at < span.to);
     longest_per_session(messages.iter().filter(|message| span.contains(message.scheduled_at)).filter(within))
 }
 
@@ -110,7 +110,7 @@ pub fn delayed_ack_range_ms(messages: &[MessageTiming], span: Span, baseline_max
         .iter()
         .filter(|message| message.overlaps(span) && message.pause_ms() > baseline_max)
         .map(|message| {
-            message.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(span.from) as f64 / 1e3)
+            message.acknowledged_at.map_or(f64::INFINITY, |at| at.saturating_sub(span.from) as f64 / 1e3)
         })
         .collect();
     let first = late.iter().copied().min_by(f64::total_cmp)?;
@@ -123,7 +123,12 @@ mod tests {
 
     fn message(session: u32, scheduled: UnixMicros, acknowledged: UnixMicros) -> MessageTiming {
         let acknowledged = (acknowledged > 0).then_some(acknowledged);
-        MessageTiming { session, scheduled_at: scheduled, first_sent_at: scheduled, acknowledged }
+        MessageTiming {
+            session,
+            scheduled_at: scheduled,
+            first_sent_at: scheduled,
+            acknowledged_at: acknowledged,
+        }
     }
 
     const SPAN: Span = Span { from: 10_000, to: 20_000 };

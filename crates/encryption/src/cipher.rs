@@ -20,10 +20,10 @@ impl Aead {
     }
 
     /// Returns the prefix, the ciphertext and the tag.
-    fn encrypt(&self, nonce: [u8; NONCE_BYTES], context: &[u8], prefix: &[u8], plain: &[u8]) -> Vec<u8> {
-        let mut out = Vec::with_capacity(prefix.len() + plain.len() + TAG_BYTES);
+    fn encrypt(&self, nonce: [u8; NONCE_BYTES], context: &[u8], prefix: &[u8], plaintext: &[u8]) -> Vec<u8> {
+        let mut out = Vec::with_capacity(prefix.len() + plaintext.len() + TAG_BYTES);
         out.extend_from_slice(prefix);
-        out.extend_from_slice(plain);
+        out.extend_from_slice(plaintext);
         let nonce = Nonce::assume_unique_for_key(nonce);
         let tag = self.0.seal_in_place_separate_tag(nonce, Aad::from(context), &mut out[prefix.len()..]);
         out.extend_from_slice(tag.expect("every value is far below the cipher's limit of 64 GiB").as_ref());
@@ -57,9 +57,9 @@ impl NonceCipher {
 
     /// The nonce is the high 96 bits of `unique`.
     #[must_use]
-    pub fn encrypt(&self, unique: u128, plain: &[u8]) -> Vec<u8> {
-        let nonce = truncate(&unique.to_be_bytes());
-        self.0.encrypt(nonce, &[], &nonce, plain)
+    pub fn encrypt(&self, unique: u128, plaintext: &[u8]) -> Vec<u8> {
+        let nonce = nonce_from(&unique.to_be_bytes());
+        self.0.encrypt(nonce, &[], &nonce, plaintext)
     }
 
     /// `None` if authentication fails.
@@ -82,8 +82,8 @@ impl SingleUseCipher {
 
     /// Returns the ciphertext and the tag.
     #[must_use]
-    pub fn encrypt(self, plain: &[u8]) -> Vec<u8> {
-        self.0.encrypt([0; NONCE_BYTES], &[], &[], plain)
+    pub fn encrypt(self, plaintext: &[u8]) -> Vec<u8> {
+        self.0.encrypt([0; NONCE_BYTES], &[], &[], plaintext)
     }
 
     /// `None` if authentication fails.
@@ -107,17 +107,17 @@ impl DeterministicCipher {
 
     /// Returns the unauthenticated `prefix`, the ciphertext and the tag.
     #[must_use]
-    pub fn encrypt(&self, context: &[u8], prefix: &[u8], plain: &[u8]) -> Vec<u8> {
-        self.0.encrypt(truncate(digest(&SHA256, context).as_ref()), context, prefix, plain)
+    pub fn encrypt(&self, context: &[u8], prefix: &[u8], plaintext: &[u8]) -> Vec<u8> {
+        self.0.encrypt(nonce_from(digest(&SHA256, context).as_ref()), context, prefix, plaintext)
     }
 
     /// Takes the ciphertext and the tag. `None` if authentication fails.
     #[must_use]
     pub fn decrypt(&self, context: &[u8], encrypted: &[u8]) -> Option<Vec<u8>> {
-        self.0.decrypt(truncate(digest(&SHA256, context).as_ref()), context, encrypted)
+        self.0.decrypt(nonce_from(digest(&SHA256, context).as_ref()), context, encrypted)
     }
 }
 
-fn truncate(bytes: &[u8]) -> [u8; NONCE_BYTES] {
+fn nonce_from(bytes: &[u8]) -> [u8; NONCE_BYTES] {
     *bytes.first_chunk().expect("the callers pass at least 16 bytes")
 }

@@ -16,7 +16,7 @@ pub const STORED_CHUNK_BYTES: usize = CHUNK_BYTES + TAG_BYTES;
 
 /// The size of the content of an encrypted file.
 #[must_use]
-pub const fn plain_size(stored: u64) -> u64 {
+pub const fn plaintext_size(stored: u64) -> u64 {
     stored.saturating_sub(stored.div_ceil(STORED_CHUNK_BYTES as u64) * TAG_BYTES as u64)
 }
 
@@ -86,10 +86,10 @@ pub struct Encryptor(ChunkCursor);
 
 impl Encryptor {
     /// Returns the chunks that are now known not to be the last.
-    pub fn push(&mut self, plain: &[u8]) -> Bytes {
+    pub fn push(&mut self, plaintext: &[u8]) -> Bytes {
         let chunks = &mut self.0;
         let mut out = Vec::new();
-        chunks.pending.extend_from_slice(plain);
+        chunks.pending.extend_from_slice(plaintext);
         while chunks.pending.len() > CHUNK_BYTES {
             out.extend(chunks.cipher.encrypt(
                 &chunks.associated_data(false),
@@ -146,11 +146,11 @@ impl Decryptor {
         let decrypt =
             |is_last| chunks.cipher.decrypt(&chunks.associated_data(is_last), &chunks.pending[..length]);
         // A reader of a range does not know the file's size. A last chunk must reach the end of the range.
-        let (plain, to) = match (length == STORED_CHUNK_BYTES).then(|| decrypt(false)).flatten() {
-            Some(plain) => (plain, to.min(CHUNK_BYTES)),
+        let (plaintext, to) = match (length == STORED_CHUNK_BYTES).then(|| decrypt(false)).flatten() {
+            Some(plaintext) => (plaintext, to.min(CHUNK_BYTES)),
             None => (decrypt(true)?, to),
         };
-        out.extend_from_slice(plain.get(from..to)?);
+        out.extend_from_slice(plaintext.get(from..to)?);
         self.remaining_range.start = offset + to as u64;
         self.chunks.advance(length);
         Some(())

@@ -16,7 +16,7 @@ pub const ROW_KEY: (&[u8], &[u8]) = (b"encryption", b"");
 pub const KEY_COPIES_MAX: usize = 4;
 
 const VERSION: u8 = 1;
-const WRAPPING: &str = "holdfast key wrapping";
+const WRAPPING_PURPOSE: &str = "holdfast key wrapping";
 
 /// 256 secret bits: a store's data key, or the content of a key file. Only keys derived from it encrypt.
 #[derive(Debug)]
@@ -60,13 +60,13 @@ impl Key {
     /// Encrypts a data key.
     #[must_use]
     pub fn wrap_key(&self, data_key: &Self) -> Bytes {
-        self.cipher(WRAPPING).encrypt(&[], &[], data_key.0.expose_secret()).into()
+        self.cipher(WRAPPING_PURPOSE).encrypt(&[], &[], data_key.0.expose_secret()).into()
     }
 
     /// Reverses [`Self::wrap_key`]; `None` if another key has wrapped it.
     #[must_use]
     pub fn unwrap_key(&self, wrapped: &[u8]) -> Option<Self> {
-        Self::from_bytes(&Zeroizing::new(self.cipher(WRAPPING).decrypt(&[], wrapped)?))
+        Self::from_bytes(&Zeroizing::new(self.cipher(WRAPPING_PURPOSE).decrypt(&[], wrapped)?))
     }
 
     /// The cipher of the search index, if this is the store's data key.

@@ -17,7 +17,7 @@ pub const ENCRYPTED_MARKER: u8 = 0xE1;
 /// larger value must win at equal timestamps.
 pub const SMS_CURSOR_KEY: &[u8] = b"cursor";
 
-const OVERHEAD: usize = 1 + TAG_BYTES;
+const OVERHEAD_BYTES: usize = 1 + TAG_BYTES;
 
 /// A row's table, partition key and clustering key.
 pub type RowKey<'a> = (Table, &'a [u8], &'a [u8]);
@@ -116,7 +116,7 @@ impl EncryptedRows {
         read: impl FnOnce(Slice) -> BoxFuture<Result<Page, ReadError>>,
     ) -> BoxFuture<Result<Page, ReadError>> {
         // A page has as many rows as without encryption, so no caller needs another read.
-        let bytes = slice.bytes_max.saturating_add(slice.limit.saturating_mul(OVERHEAD));
+        let bytes = slice.bytes_max.saturating_add(slice.limit.saturating_mul(OVERHEAD_BYTES));
         let page = read(Slice { bytes_max: bytes, ..slice.clone() });
         let cipher = self.cipher.clone();
         Box::pin(async move { cipher.decrypt_page(&slice, page.await?) })

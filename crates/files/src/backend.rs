@@ -78,7 +78,7 @@ impl FileBackend {
     pub const fn max_file_size(&self) -> u64 {
         match self {
             Self::Directory(..) | Self::Bucket(_) => limits::FILE_BYTES_MAX,
-            Self::Store(_) => limits::STORED_FILE_BYTES,
+            Self::Store(_) => limits::IN_STORE_FILE_BYTES_MAX,
         }
     }
 

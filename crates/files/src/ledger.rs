@@ -13,7 +13,7 @@ use holdfast_store::rows::{Mutation, Slice, Table};
 use crate::retrying_store::RetryingStore;
 use crate::{FileCopy, FilesError};
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 /// Why a file is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub struct LedgerEntry {
     pub copy: FileCopy,
     /// When the upload started, or when the file is due for deletion.
     pub at: Time,
-    pub why: CleanupReason,
+    pub reason: CleanupReason,
 }
 
 /// The lists of files that need cleanup.
@@ -47,29 +47,34 @@ impl Ledger {
     }
 
     pub(super) async fn begin(&self, copy: FileCopy, at: Time) -> Result<LedgerEntry, FilesError> {
-        let noted = LedgerEntry { copy, at, why: CleanupReason::UploadStarted };
-        self.put(&noted).await.map(|()| noted)
+        let entry = LedgerEntry { copy, at, reason: CleanupReason::UploadStarted };
+        self.put(&entry).await.map(|()| entry)
     }
 
-    /// Removes the entry `noted`. Call this once an event is known to refer to the file. If the file has a
-    /// retention period (`keep`, in milliseconds), an entry for the file's deletion is added first.
+    /// Removes the entry `entry`. Call this once an event is known to refer to the file. If the file has a
+    /// retention period (`retention_ms`, in milliseconds), an entry for the file's deletion is added first.
     pub(super) async fn mark_referenced(
         &self,
-        noted: &LedgerEntry,
-        keep: Option<u64>,
+        entry: &LedgerEntry,
+        retention_ms: Option<u64>,
     ) -> Result<(), FilesError> {
-        if let Some(keep) = keep {
-            self.put(&LedgerEntry { at: noted.at.plus(keep), why: CleanupReason::Expires, ..*noted }).await?;
+        if let Some(retention_ms) = retention_ms {
+            self.put(&LedgerEntry {
+                at: entry.at.plus(retention_ms),
+                reason: CleanupReason::Expires,
+                ..*entry
+            })
+            .await?;
         }
-        self.remove(noted).await
+        self.remove(entry).await
     }
 
     /// Removes an entry.
     ///
     /// # Errors
     /// The store does not confirm the deletion.
-    pub async fn remove(&self, noted: &LedgerEntry) -> Result<(), FilesError> {
-        self.delete_row(noted.place()).await
+    pub async fn remove(&self, entry: &LedgerEntry) -> Result<(), FilesError> {
+        self.delete_row(entry.row_key()).await
     }
 
     async fn delete_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
@@ -82,11 +87,11 @@ impl Ledger {
     }
 
     /// Hides a file that is under a legal hold, and postpones its deletion.
-    pub(super) async fn hide(&self, noted: &LedgerEntry, until: Time) -> Result<(), FilesError> {
-        self.put_row(hidden_marker_key(noted.copy)).await?;
-        let postponed = LedgerEntry { at: until, why: CleanupReason::Expires, ..*noted };
+    pub(super) async fn hide(&self, entry: &LedgerEntry, until: Time) -> Result<(), FilesError> {
+        self.put_row(hidden_marker_key(entry.copy)).await?;
+        let postponed = LedgerEntry { at: until, reason: CleanupReason::Expires, ..*entry };
         self.put(&postponed).await?;
-        if postponed == *noted { Ok(()) } else { self.remove(noted).await }
+        if postponed == *entry { Ok(()) } else { self.remove(entry).await }
     }
 
     pub(super) async fn is_hidden(&self, copy: FileCopy) -> Result<bool, FilesError> {
@@ -101,8 +106,8 @@ impl Ledger {
         self.delete_row(hidden_marker_key(copy)).await
     }
 
-    async fn put(&self, noted: &LedgerEntry) -> Result<(), FilesError> {
-        self.put_row(noted.place()).await
+    async fn put(&self, entry: &LedgerEntry) -> Result<(), FilesError> {
+        self.put_row(entry.row_key()).await
     }
 
     async fn put_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
@@ -116,7 +121,7 @@ impl Ledger {
     /// The entries from the start of the day of `at`, up to and including `at`.
     pub(super) async fn due_entries(
         &self,
-        why: CleanupReason,
+        reason: CleanupReason,
         at: Time,
     ) -> Result<Vec<LedgerEntry>, FilesError> {
         let mut from = Bytes::new();
@@ -124,7 +129,7 @@ impl Ledger {
         loop {
             let slice = Slice {
                 table: Table::RecordIndex,
-                partition: partition(why, at),
+                partition: partition(reason, at),
                 from,
                 to: Some(Bytes::copy_from_slice(&at.plus(1).0.to_be_bytes())),
                 limit: 1_000,
@@ -132,7 +137,7 @@ impl Ledger {
                 reverse: false,
             };
             let page = self.rows.read(slice).await?;
-            all.extend(page.rows.iter().filter_map(|row| parse(why, &row.clustering)));
+            all.extend(page.rows.iter().filter_map(|row| parse(reason, &row.clustering)));
             match page.rows.last() {
                 Some(last) if page.has_more => from = [&last.clustering[..], &[0]].concat().into(),
                 _ => return Ok(all),
@@ -142,9 +147,9 @@ impl Ledger {
 }
 
 impl LedgerEntry {
-    fn place(&self) -> (Bytes, Bytes) {
+    fn row_key(&self) -> (Bytes, Bytes) {
         let key = [&self.at.0.to_be_bytes()[..], &self.copy.session.0, &self.copy.key.to_be_bytes()].concat();
-        (partition(self.why, self.at), key.into())
+        (partition(self.reason, self.at), key.into())
     }
 }
 
@@ -153,21 +158,21 @@ fn hidden_marker_key(FileCopy { session, key }: FileCopy) -> (Bytes, Bytes) {
     (index_partition("files:hidden", &format!("{session}/{key:032x}")), Bytes::from_static(&[0]))
 }
 
-fn partition(why: CleanupReason, at: Time) -> Bytes {
-    let name = match why {
+fn partition(reason: CleanupReason, at: Time) -> Bytes {
+    let name = match reason {
         CleanupReason::UploadStarted => "files:begun",
         CleanupReason::Expires => "files:until",
     };
-    index_partition(name, &(at.0 / DAY).to_string())
+    index_partition(name, &(at.0 / DAY_MS).to_string())
 }
 
-fn parse(why: CleanupReason, key: &[u8]) -> Option<LedgerEntry> {
+fn parse(reason: CleanupReason, key: &[u8]) -> Option<LedgerEntry> {
     let (at, rest) = key.split_first_chunk::<8>()?;
     let (session, key) = rest.split_first_chunk::<16>()?;
     let key = u128::from_be_bytes(key.try_into().ok()?);
     Some(LedgerEntry {
         copy: FileCopy { session: SessionId(*session), key },
         at: Time(u64::from_be_bytes(*at)),
-        why,
+        reason,
     })
 }

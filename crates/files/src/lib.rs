@@ -112,8 +112,8 @@ impl Files {
     /// # Errors
     /// The conversation store or the file store does not respond.
     pub async fn begin_copy(&self, copy: FileCopy) -> Result<Upload, FilesError> {
-        let noted = self.add_to_ledger(copy).await?;
-        Ok(Upload { writer: self.writer(copy), copy, noted, files: self.clone() })
+        let entry = self.add_to_ledger(copy).await?;
+        Ok(Upload { writer: self.writer(copy), copy, entry, files: self.clone() })
     }
 
     /// Records a copy in the ledger, so that a sweep checks the copy even if this process crashes.
@@ -121,7 +121,7 @@ impl Files {
     /// # Errors
     /// The conversation store does not confirm the write.
     pub async fn add_to_ledger(&self, copy: FileCopy) -> Result<ledger::LedgerEntry, FilesError> {
-        self.within(self.ledger.begin(copy, self.runtime.now())).await
+        self.with_timeout(self.ledger.begin(copy, self.runtime.now())).await
     }
 
     /// Reads a byte range of a copy. The end is exclusive.
@@ -148,7 +148,7 @@ impl Files {
     /// # Errors
     /// The file store does not respond.
     pub async fn exists(&self, copy: FileCopy) -> Result<bool, FilesError> {
-        self.within(self.backend.has(copy)).await
+        self.with_timeout(self.backend.has(copy)).await
     }
 
     /// Whether a copy may be served: it exists and is not hidden (see [`Self::delete_or_hide`]).
@@ -157,7 +157,7 @@ impl Files {
     /// The conversation store or the file store does not respond.
     pub async fn is_available(&self, copy: FileCopy) -> Result<bool, FilesError> {
         let (is_there, is_hidden) =
-            tokio::try_join!(self.exists(copy), self.within(self.ledger.is_hidden(copy)))?;
+            tokio::try_join!(self.exists(copy), self.with_timeout(self.ledger.is_hidden(copy)))?;
         Ok(is_there && !is_hidden)
     }
 
@@ -167,15 +167,15 @@ impl Files {
     /// # Errors
     /// The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so
     /// a later sweep retries the deletion.
-    pub async fn delete_or_hide(&self, noted: &ledger::LedgerEntry, now: Time) -> Result<(), FilesError> {
-        let is_held = self.holds.is_held(noted.copy.session).await;
+    pub async fn delete_or_hide(&self, entry: &ledger::LedgerEntry, now: Time) -> Result<(), FilesError> {
+        let is_held = self.holds.is_held(entry.copy.session).await;
         if is_held
             .map_err(|error| FilesError::Unavailable(format!("the legal holds cannot be read: {error}")))?
         {
-            return self.within(self.ledger.hide(noted, now.plus(LEGAL_HOLD_RETRY_MS))).await;
+            return self.with_timeout(self.ledger.hide(entry, now.plus(LEGAL_HOLD_RETRY_MS))).await;
         }
-        self.erase(noted.copy).await?;
-        self.ledger.remove(noted).await
+        self.erase(entry.copy).await?;
+        self.ledger.remove(entry).await
     }
 
     /// Deletes a copy, even if it is hidden. The caller must first check that no legal hold applies.
@@ -184,14 +184,17 @@ impl Files {
     /// A store does not respond, so the copy may still exist.
     pub async fn erase(&self, copy: FileCopy) -> Result<(), FilesError> {
         self.delete(copy).await?;
-        self.within(self.ledger.remove_hidden_marker(copy)).await
+        self.with_timeout(self.ledger.remove_hidden_marker(copy)).await
     }
 
     async fn delete(&self, copy: FileCopy) -> Result<(), FilesError> {
-        self.within(self.backend.delete(copy)).await
+        self.with_timeout(self.backend.delete(copy)).await
     }
 
-    async fn within<T>(&self, work: impl Future<Output = Result<T, FilesError>>) -> Result<T, FilesError> {
+    async fn with_timeout<T>(
+        &self,
+        work: impl Future<Output = Result<T, FilesError>>,
+    ) -> Result<T, FilesError> {
         tokio::select! {
             done = work => done,
             () = self.runtime.sleep(Duration::from_millis(limits::FILE_STORE_TIMEOUT_MS)) => {
@@ -205,7 +208,7 @@ impl Files {
 pub struct Upload {
     pub copy: FileCopy,
     writer: FileWriter,
-    noted: ledger::LedgerEntry,
+    entry: ledger::LedgerEntry,
     files: Files,
 }
 
@@ -215,7 +218,7 @@ impl Upload {
     /// # Errors
     /// The write to the file store fails.
     pub async fn write(&mut self, bytes: Bytes) -> Result<(), FilesError> {
-        self.files.within(self.writer.write(bytes)).await
+        self.files.with_timeout(self.writer.write(bytes)).await
     }
 
     /// Completes the copy and makes it readable.
@@ -223,24 +226,24 @@ impl Upload {
     /// # Errors
     /// The write to the file store fails.
     pub async fn finish(&mut self) -> Result<(), FilesError> {
-        self.files.within(self.writer.finish()).await
+        self.files.with_timeout(self.writer.finish()).await
     }
 
-    /// Keeps the copy. Call this once an event refers to the copy. `keep` is the service's optional retention
+    /// Keeps the copy. Call this once an event refers to the copy. `retention_ms` is the service's optional retention
     /// period, in milliseconds. If updating the ledger fails, a later sweep repeats the update.
-    pub async fn keep(self, keep: Option<u64>) {
-        let _ = self.files.ledger.mark_referenced(&self.noted, keep).await;
+    pub async fn keep(self, retention_ms: Option<u64>) {
+        let _ = self.files.ledger.mark_referenced(&self.entry, retention_ms).await;
     }
 
     /// Keeps an imported copy until it expires. A copy that has already expired is passed to
     /// [`Files::delete_or_hide`].
     pub async fn keep_until(self, expires: Option<Time>) -> Result<(), FilesError> {
-        if expires.is_some_and(|expires| expires <= self.noted.at) {
-            return self.files.delete_or_hide(&self.noted, self.noted.at).await;
+        if expires.is_some_and(|expires| expires <= self.entry.at) {
+            return self.files.delete_or_hide(&self.entry, self.entry.at).await;
         }
         self.files
             .ledger
-            .mark_referenced(&self.noted, expires.map(|expires| expires.since(self.noted.at)))
+            .mark_referenced(&self.entry, expires.map(|expires| expires.since(self.entry.at)))
             .await
     }
 
@@ -249,7 +252,7 @@ impl Upload {
     pub async fn discard(mut self) {
         self.writer.abort().await;
         if self.files.delete(self.copy).await.is_ok() {
-            let _ = self.files.ledger.remove(&self.noted).await;
+            let _ = self.files.ledger.remove(&self.entry).await;
         }
     }
 }

@@ -57,8 +57,8 @@ impl Files {
     pub async fn add_to_library(&self, bytes: Bytes) -> Result<LibraryId, FilesError> {
         let id = LibraryId::for_content(&bytes);
         let mut writer = self.writer(id.file_copy());
-        self.within(writer.write(bytes)).await?;
-        self.within(writer.finish()).await?;
+        self.with_timeout(writer.write(bytes)).await?;
+        self.with_timeout(writer.finish()).await?;
         Ok(id)
     }
 }

@@ -31,8 +31,8 @@ pub struct PartsBackend {
 pub struct PartWriter {
     rows: RetryingStore,
     copy: FileCopy,
-    gathered: BytesMut,
-    next: u32,
+    buffer: BytesMut,
+    next_part: u32,
 }
 
 impl PartsBackend {
@@ -41,7 +41,7 @@ impl PartsBackend {
     }
 
     pub(super) fn write(&self, copy: FileCopy) -> PartWriter {
-        PartWriter { rows: self.rows.clone(), copy, gathered: BytesMut::new(), next: 0 }
+        PartWriter { rows: self.rows.clone(), copy, buffer: BytesMut::new(), next_part: 0 }
     }
 
     pub(super) fn read(
@@ -83,29 +83,29 @@ impl PartsBackend {
 impl PartWriter {
     pub(super) async fn write(&mut self, mut bytes: Bytes) -> Result<(), FilesError> {
         while !bytes.is_empty() {
-            let room = limits::FILE_PART_BYTES - self.gathered.len();
-            self.gathered.extend_from_slice(&bytes.split_to(room.min(bytes.len())));
-            if self.gathered.len() == limits::FILE_PART_BYTES {
-                self.put().await?;
+            let room = limits::FILE_PART_BYTES - self.buffer.len();
+            self.buffer.extend_from_slice(&bytes.split_to(room.min(bytes.len())));
+            if self.buffer.len() == limits::FILE_PART_BYTES {
+                self.flush_part().await?;
             }
         }
         Ok(())
     }
 
     pub(super) async fn finish(&mut self) -> Result<(), FilesError> {
-        if !self.gathered.is_empty() {
-            self.put().await?;
+        if !self.buffer.is_empty() {
+            self.flush_part().await?;
         }
-        self.row(END_MARKER_PART, &[]).await
+        self.write_part(END_MARKER_PART, &[]).await
     }
 
-    async fn put(&mut self) -> Result<(), FilesError> {
-        let part = std::mem::take(&mut self.gathered);
-        self.next += 1;
-        self.row(self.next - 1, &part).await
+    async fn flush_part(&mut self) -> Result<(), FilesError> {
+        let part = std::mem::take(&mut self.buffer);
+        self.next_part += 1;
+        self.write_part(self.next_part - 1, &part).await
     }
 
-    async fn row(&self, part: u32, bytes: &[u8]) -> Result<(), FilesError> {
+    async fn write_part(&self, part: u32, bytes: &[u8]) -> Result<(), FilesError> {
         let value = [&[FORMAT_VERSION], bytes].concat().into();
         let partition = partition(self.copy);
         let clustering = part_key(part);

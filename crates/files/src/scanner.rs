@@ -78,7 +78,7 @@ impl Scanner {
             connection.write_all(b"zINSTREAM\0").await?;
             Ok(connection)
         };
-        let connection = within(&self.runtime, limits::FILE_STORE_TIMEOUT_MS, opening).await?;
+        let connection = with_timeout(&self.runtime, limits::FILE_STORE_TIMEOUT_MS, opening).await?;
         Ok(Scan { connection, runtime: self.runtime.clone() })
     }
 }
@@ -98,7 +98,7 @@ impl Scan {
             self.connection.write_all(&length.to_be_bytes()).await?;
             self.connection.write_all(bytes).await
         };
-        within(&self.runtime, limits::FILE_STORE_TIMEOUT_MS, sending).await
+        with_timeout(&self.runtime, limits::FILE_STORE_TIMEOUT_MS, sending).await
     }
 
     /// Tells clamd that the file is complete, and waits for the result.
@@ -109,12 +109,12 @@ impl Scan {
         let asking = async {
             self.connection.write_all(&[0; 4]).await?;
             self.connection.flush().await?;
-            let mut answer = Vec::new();
-            self.connection.take(4_096).read_to_end(&mut answer).await?;
-            Ok(answer)
+            let mut response = Vec::new();
+            self.connection.take(4_096).read_to_end(&mut response).await?;
+            Ok(response)
         };
-        let answer = within(&self.runtime, limits::VIRUS_SCAN_TIMEOUT_MS, asking).await?;
-        parse_verdict(&String::from_utf8_lossy(&answer))
+        let response = with_timeout(&self.runtime, limits::VIRUS_SCAN_TIMEOUT_MS, asking).await?;
+        parse_verdict(&String::from_utf8_lossy(&response))
     }
 }
 
@@ -122,8 +122,8 @@ impl Scan {
 ///
 /// # Errors
 /// The response is not a verdict.
-pub fn parse_verdict(answer: &str) -> Result<Verdict, ScannerUnavailable> {
-    let line = answer.trim_end_matches(['\0', '\n']);
+pub fn parse_verdict(response: &str) -> Result<Verdict, ScannerUnavailable> {
+    let line = response.trim_end_matches(['\0', '\n']);
     let verdict = line.strip_prefix("stream: ").unwrap_or(line);
     match verdict.strip_suffix(" FOUND") {
         Some(name) if name.starts_with("Heuristics.Limits.Exceeded") => Ok(Verdict::Skipped(name.to_owned())),
@@ -133,7 +133,7 @@ pub fn parse_verdict(answer: &str) -> Result<Verdict, ScannerUnavailable> {
     }
 }
 
-async fn within<T>(
+async fn with_timeout<T>(
     runtime: &Arc<dyn Runtime>,
     millis: u64,
     work: impl Future<Output = std::io::Result<T>>,

@@ -17,7 +17,7 @@ use holdfast_shard_api::{Principal, RequestError, StaffRouter};
 use crate::ledger::{CleanupReason, LedgerEntry};
 use crate::{FileCopy, Files, FilesError};
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 /// The job that cleans up the file store.
 pub struct Sweeper {
@@ -59,43 +59,43 @@ impl Sweeper {
     /// # Errors
     /// The ledger cannot be read.
     pub async fn sweep(&self, now: Time) -> Result<(), FilesError> {
-        for (why, last) in [
+        for (reason, last) in [
             (CleanupReason::UploadStarted, now.0.saturating_sub(limits::FILE_ORPHANED_AFTER_MS)),
             (CleanupReason::Expires, now.0),
         ] {
-            for back in 0..limits::FILE_SWEEP_LOOKBACK_DAYS.min(last / DAY + 1) {
+            for back in 0..limits::FILE_SWEEP_LOOKBACK_DAYS.min(last / DAY_MS + 1) {
                 // On the latest day, only the entries up to `last` are due. On earlier days, all entries are
                 // due.
-                let end = if back == 0 { last } else { (last / DAY - back + 1) * DAY - 1 };
-                self.sweep_day(why, Time(end), now).await?;
+                let end = if back == 0 { last } else { (last / DAY_MS - back + 1) * DAY_MS - 1 };
+                self.sweep_day(reason, Time(end), now).await?;
             }
         }
         Ok(())
     }
 
-    async fn sweep_day(&self, why: CleanupReason, end: Time, now: Time) -> Result<(), FilesError> {
-        for noted in self.files.ledger.due_entries(why, end).await? {
-            if let Err(error) = self.process(&noted, now).await {
-                tracing::warn!(session = %noted.copy.session, %error, "cleanup of a file failed and will be retried");
+    async fn sweep_day(&self, reason: CleanupReason, end: Time, now: Time) -> Result<(), FilesError> {
+        for entry in self.files.ledger.due_entries(reason, end).await? {
+            if let Err(error) = self.process(&entry, now).await {
+                tracing::warn!(session = %entry.copy.session, %error, "cleanup of a file failed and will be retried");
             }
         }
         Ok(())
     }
 
-    async fn process(&self, noted: &LedgerEntry, now: Time) -> Result<(), FilesError> {
+    async fn process(&self, entry: &LedgerEntry, now: Time) -> Result<(), FilesError> {
         let unknown = |error: RequestError| FilesError::Unavailable(error.to_string());
-        match (self.find_reference(noted.copy).await.map_err(unknown)?, noted.why) {
+        match (self.find_reference(entry.copy).await.map_err(unknown)?, entry.reason) {
             (FileReference::Event(_), CleanupReason::UploadStarted) => {
-                let keep = self.retention_ms(noted.copy).await.map_err(unknown)?;
-                return self.files.ledger.mark_referenced(noted, keep).await;
+                let keep = self.retention_ms(entry.copy).await.map_err(unknown)?;
+                return self.files.ledger.mark_referenced(entry, keep).await;
             }
             (FileReference::Event(seq), CleanupReason::Expires) => {
-                self.record_deletion(noted.copy, seq).await.map_err(unknown)?;
+                self.record_deletion(entry.copy, seq).await.map_err(unknown)?;
                 holdfast_metrics::files().deleted_expired.inc();
             }
             (FileReference::Nowhere, _) => holdfast_metrics::files().deleted_orphans.inc(),
         }
-        self.files.delete_or_hide(noted, now).await
+        self.files.delete_or_hide(entry, now).await
     }
 
     /// Finds the event that refers to a file. This reads the session's events up to the end, or up to the
@@ -111,13 +111,13 @@ impl Sweeper {
                 page => page?,
             };
             for event in &page.events {
-                match &event.what {
-                    EventKind::Notice(Notice::File { file, .. })
+                match &event.kind {
+                    EventKind::Notice(Notice::File { file_id: file, .. })
                         if FileId::parse(file).is_some_and(|id| id.key == copy.key) =>
                     {
                         found = FileReference::Event(event.seq);
                     }
-                    EventKind::FileDeleted { file, .. } if matches!(found, FileReference::Event(seq) if seq == *file) =>
+                    EventKind::FileDeleted { file_seq: file, .. } if matches!(found, FileReference::Event(seq) if seq == *file) =>
                     {
                         return Ok(FileReference::Nowhere);
                     }
@@ -140,8 +140,13 @@ impl Sweeper {
     /// Records the file's deletion in its conversation, if the conversation still accepts events.
     async fn record_deletion(&self, copy: FileCopy, file: Seq) -> Result<(), RequestError> {
         let id = MessageId(format!("gone-{:032x}", copy.key));
-        let ask = ActRequest { by: Actor::System, id, known_seq: Some(file), act: Act::RemoveFile { file } };
-        match self.router.act(system(), copy.session, ask).await {
+        let request = ActRequest {
+            by: Actor::System,
+            id,
+            known_seq: Some(file),
+            act: Act::RemoveFile { file_seq: file },
+        };
+        match self.router.act(system(), copy.session, request).await {
             Ok(_)
             | Err(RequestError::Rejected(Rejection::Stopped | Rejection::Erased | Rejection::NoFile)) => {
                 Ok(())

@@ -2,7 +2,7 @@
 
 use futures_util::TryStreamExt as _;
 use holdfast_base::types::SessionId;
-use holdfast_encryption::files::{FileCipher, plain_size};
+use holdfast_encryption::files::{FileCipher, plaintext_size};
 use holdfast_encryption::keys::Key;
 use xxhash_rust::xxh3::Xxh3;
 
@@ -31,7 +31,7 @@ impl FileContents {
         let (FileBackend::Directory(store, _) | FileBackend::Bucket(store)) = &self.backend else {
             return Ok(Vec::new());
         };
-        let size = |stored| if self.cipher.is_some() { plain_size(stored) } else { stored };
+        let size = |stored| if self.cipher.is_some() { plaintext_size(stored) } else { stored };
         let files = store.list(None).try_filter_map(|object| {
             std::future::ready(Ok(
                 parse_object_key(object.location.as_ref()).map(|copy| (copy, size(object.size)))

@@ -24,15 +24,15 @@ pub async fn availability_events(
     agent: &AgentId,
     (from, to): (Time, Time),
 ) -> Result<Vec<AgentEvent>, ReadError> {
-    let OpenedJournal::Journal(current @ JournalId::Agent(_, run), read, _) =
+    let OpenedJournal::Journal(current @ JournalId::Agent(_, day_number), read, _) =
         reading::open_day(rows, agent).await?
     else {
         return Ok(Vec::new());
     };
-    let mut days = vec![open_day(rows, &current, &read).await?];
+    let mut days = vec![open_day_events(rows, &current, &read).await?];
     days.retain(|events| events.first().is_some_and(|opened| opened.at < to));
-    for run in (1..run).rev().take(SEARCHED_DAYS_MAX) {
-        let id = JournalId::Agent(agent.clone(), run);
+    for day_number in (1..day_number).rev().take(SEARCHED_DAYS_MAX) {
+        let id = JournalId::Agent(agent.clone(), day_number);
         let record = match holdfast_store::reading::end_proof(rows, &id).await? {
             Some(EndProof::Record(record)) => record,
             // Days expire from the oldest on.
@@ -43,13 +43,17 @@ pub async fn availability_events(
             break;
         }
         if day.as_checkpoint().opened_at < to {
-            days.push(archived_day(rows, &id, record.part_count).await?);
+            days.push(archived_day_events(rows, &id, record.part_count).await?);
         }
     }
     Ok(days.into_iter().rev().flatten().collect())
 }
 
-async fn open_day(rows: &dyn Rows, id: &JournalId, read: &JournalRows) -> Result<Vec<AgentEvent>, ReadError> {
+async fn open_day_events(
+    rows: &dyn Rows,
+    id: &JournalId,
+    read: &JournalRows,
+) -> Result<Vec<AgentEvent>, ReadError> {
     let AdoptOutcome::Adopted(adopted) = adopt(read, Epoch(u64::MAX)) else { return Ok(Vec::new()) };
     let mut events = Vec::new();
     let mut at = Seq(0);
@@ -71,7 +75,11 @@ async fn open_day(rows: &dyn Rows, id: &JournalId, read: &JournalRows) -> Result
     Ok(events)
 }
 
-async fn archived_day(rows: &dyn Rows, id: &JournalId, parts: u32) -> Result<Vec<AgentEvent>, ReadError> {
+async fn archived_day_events(
+    rows: &dyn Rows,
+    id: &JournalId,
+    parts: u32,
+) -> Result<Vec<AgentEvent>, ReadError> {
     let mut events = Vec::new();
     for part in 1..=parts {
         for (seq, body) in record_part(rows, id, part).await? {
@@ -83,7 +91,7 @@ async fn archived_day(rows: &dyn Rows, id: &JournalId, parts: u32) -> Result<Vec
 
 fn decode_availability(seq: Seq, body: &[u8]) -> Result<Option<AgentEvent>, ReadError> {
     let event = stored::decode_agent_event(seq, body).map_err(|error| ReadError(error.to_string()))?;
-    Ok(match event.what {
+    Ok(match event.kind {
         AgentEventKind::Opened { .. }
         | AgentEventKind::SignedIn { .. }
         | AgentEventKind::SignedOut { .. }

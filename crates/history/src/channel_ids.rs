@@ -10,7 +10,7 @@ use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows};
 
-use crate::reading::{contains, event, record_part};
+use crate::reading::{contains, decode_event, record_part};
 
 /// The two ids that a channel event is looked up by, and the events that have them.
 #[derive(Debug, Default)]
@@ -47,7 +47,7 @@ impl ChannelIds {
             self.duplicate_of = Some(event);
         } else if event.request_id.is_some() && event.request_id == self.referenced_id {
             self.referenced_event = Some(event);
-        } else if self.lacks(event.seq) {
+        } else if self.lacks_unconfirmed(event.seq) {
             self.unconfirmed_events.push(event);
         }
     }
@@ -99,14 +99,14 @@ impl ChannelIds {
                 && self.unconfirmed_events.len() == self.unconfirmed_seqs.len()
     }
 
-    fn lacks(&self, seq: Seq) -> bool {
+    fn lacks_unconfirmed(&self, seq: Seq) -> bool {
         self.unconfirmed_seqs.contains(&seq) && self.unconfirmed_events.iter().all(|sent| sent.seq != seq)
     }
 
     /// Decodes only rows that contain one of the ids, or an unconfirmed message.
     fn keep_row_if_matching(&mut self, seq: Seq, body: &[u8]) -> Result<(), ReadError> {
-        if self.lacks(seq) || self.missing_ids().any(|(id, _)| contains(body, id.0.as_bytes())) {
-            self.keep_if_matching(event(seq, body)?);
+        if self.lacks_unconfirmed(seq) || self.missing_ids().any(|(id, _)| contains(body, id.0.as_bytes())) {
+            self.keep_if_matching(decode_event(seq, body)?);
         }
         Ok(())
     }

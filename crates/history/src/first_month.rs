@@ -14,7 +14,7 @@ use crate::records::{FIRST_INDEX_MONTH, month_key, next_month};
 
 const PARTITION: Bytes = Bytes::from_static(b"first-day");
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 /// The row's timestamp is this number minus its day, so the earliest day wins. Part of the storage format.
 const TIMESTAMP_BASE_DAY: u64 = 4_000_000;
 
@@ -34,7 +34,7 @@ impl FirstMonth {
     /// The write that must accompany the list entries of a record, unless a stored row covers its start.
     pub fn required_write(&self, started: Time) -> Option<Mutation> {
         let is_needed = self.stored_upper_bound.lock().is_none_or(|stored| started < stored);
-        let day = (started.0 / DAY).min(TIMESTAMP_BASE_DAY - 1);
+        let day = (started.0 / DAY_MS).min(TIMESTAMP_BASE_DAY - 1);
         is_needed.then(|| Mutation::Put {
             table: Table::RecordIndex,
             partition: PARTITION,
@@ -45,7 +45,7 @@ impl FirstMonth {
     }
 
     /// Notes a successful write, which may have included the row.
-    pub fn note_written(&self, mutations: &[Mutation]) {
+    pub fn record_written(&self, mutations: &[Mutation]) {
         for mutation in mutations {
             if let Mutation::Put { table: Table::RecordIndex, partition, value, .. } = mutation
                 && *partition == PARTITION
@@ -70,7 +70,7 @@ impl FirstMonth {
 }
 
 fn start_of_day(value: &[u8]) -> Time {
-    Time(parse_number(value).saturating_mul(DAY))
+    Time(parse_number(value).saturating_mul(DAY_MS))
 }
 
 /// The first month of the list `all` that has a row, or else the last one that was read.

@@ -180,6 +180,6 @@ pub(super) fn decoded<E>(decode: Decode<E>, seq: Seq, body: &[u8]) -> Result<E, 
     decode(seq, body).map_err(|error| unreadable(format_args!("event {seq}: {error}")))
 }
 
-fn unreadable(why: impl std::fmt::Display) -> SourceError {
-    SourceError::Unreadable(why.to_string())
+fn unreadable(reason: impl std::fmt::Display) -> SourceError {
+    SourceError::Unreadable(reason.to_string())
 }

@@ -22,28 +22,28 @@ use parking_lot::Mutex;
 
 /// The partitions of a group's workbin, in total or per day. Part of the storage format.
 const GROUP_PARTITIONS: u8 = 16;
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 /// The number of days after which all writes that started on a given day have finished.
 const WRITES_DONE_AFTER_DAYS: u64 = 2;
 /// The maximum target number of partitions in a read's first round. Later rounds read more partitions,
 /// because they follow rounds that found too few rows.
 const FIRST_ROUND_PARTITIONS_MAX: usize = 64;
-const LATER_PARTITIONS: usize = 256;
+const LATER_ROUND_PARTITIONS: usize = 256;
 /// The target number of partitions in each round of a bounded read. Together with the index, a filter's
 /// second read and the heads, a page then takes six consecutive reads.
 const BOUNDED_ROUND_PARTITIONS: [usize; 3] = [16, 64, 128];
 /// The target number of partitions per round when counting a unit's list. It is low, so that the count leaves
 /// store capacity for other readers.
 const COUNT_ROUND_PARTITIONS: usize = 16;
-/// Milliseconds that a partition must be unchanged before it is cached. `CACHE_AGE` limits how long it stays
+/// Milliseconds that a partition must be unchanged before it is cached. `CACHE_AGE_MS` limits how long it stays
 /// cached.
 const CACHE_AFTER_MS: u64 = 2_000;
-const CACHE_AGE: u64 = 3_600_000;
+const CACHE_AGE_MS: u64 = 3_600_000;
 /// The most rows in a node's cache. Each partition counts as one more.
 const CACHE_ROWS_MAX: usize = 200_000;
 const PRESENT: &[u8] = &[1];
-const PUT: i64 = 1;
-const DELETE: i64 = 2;
+const PUT_TIMESTAMP: i64 = 1;
+const DELETE_TIMESTAMP: i64 = 2;
 
 /// A list of conversations.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -93,9 +93,9 @@ impl ListedRows {
 
 type Entries = Vec<(RowKey, Bytes)>;
 
-struct Cached {
-    changed: Time,
-    expires: Time,
+struct CachedPartition {
+    changed_at: Time,
+    expires_at: Time,
     rows: Arc<Entries>,
 }
 
@@ -105,13 +105,13 @@ struct Cached {
 #[derive(Default)]
 pub struct PartitionCache {
     /// The cached partitions, and their total size in rows.
-    partitions: Mutex<(BTreeMap<Bytes, Cached>, usize)>,
+    partitions: Mutex<(BTreeMap<Bytes, CachedPartition>, usize)>,
 }
 
 impl PartitionCache {
     fn expire(&self, now: Time) {
         let (partitions, size) = &mut *self.partitions.lock();
-        partitions.retain(|_, cached| cached.expires > now);
+        partitions.retain(|_, cached| cached.expires_at > now);
         *size = partitions.values().map(|cached| cached.rows.len() + 1).sum();
     }
 
@@ -123,22 +123,30 @@ impl PartitionCache {
         (changed, now): (Option<Time>, Time),
     ) -> Result<Option<Arc<Entries>>, ReadError> {
         let Some(changed) = changed.filter(|at| at.plus(CACHE_AFTER_MS) <= now) else { return Ok(None) };
-        let free = {
+        let free_rows = {
             let (partitions, size) = &*self.partitions.lock();
-            if let Some(cached) = partitions.get(partition).filter(|cached| cached.changed == changed) {
+            if let Some(cached) = partitions.get(partition).filter(|cached| cached.changed_at == changed) {
                 return Ok(Some(cached.rows.clone()));
             }
             CACHE_ROWS_MAX.saturating_sub(*size).min(limits::STORE_PAGE_ROWS)
         };
-        let all =
-            read(rows, partition.clone(), RowQuery::first(RowKey::first_of(0), free + 1), free + 1).await?;
+        let all = read(
+            rows,
+            partition.clone(),
+            RowQuery::first(RowKey::first_of_day(0), free_rows + 1),
+            free_rows + 1,
+        )
+        .await?;
         let all = Arc::new(all.unwrap_or_default());
-        if all.len() >= free {
+        if all.len() >= free_rows {
             return Ok(None);
         }
-        let expires = now.plus(now.since(changed).min(CACHE_AGE));
+        let expires = now.plus(now.since(changed).min(CACHE_AGE_MS));
         let (partitions, size) = &mut *self.partitions.lock();
-        partitions.insert(partition.clone(), Cached { changed, expires, rows: all.clone() });
+        partitions.insert(
+            partition.clone(),
+            CachedPartition { changed_at: changed, expires_at: expires, rows: all.clone() },
+        );
         *size += all.len() + 1;
         Ok(Some(all))
     }
@@ -148,16 +156,16 @@ impl PartitionCache {
         &self,
         rows: &dyn Rows,
         partition: Bytes,
-        wanted: RowQuery<'_>,
+        query: RowQuery<'_>,
         size: usize,
         times: (Option<Time>, Time),
     ) -> Result<Option<Entries>, ReadError> {
         let Some(all) = self.get(rows, &partition, times).await? else {
-            return read(rows, partition, wanted, size).await;
+            return read(rows, partition, query, size).await;
         };
-        let rest = &all[all.partition_point(|(key, _)| *key < wanted.from)..];
-        let found = rest.iter().filter(|(_, value)| wanted.filter.is_none_or(|filter| filter(value)));
-        Ok((!rest.is_empty()).then(|| found.take(wanted.limit).cloned().collect()))
+        let rest = &all[all.partition_point(|(key, _)| *key < query.from)..];
+        let found = rest.iter().filter(|(_, value)| query.filter.is_none_or(|filter| filter(value)));
+        Ok((!rest.is_empty()).then(|| found.take(query.limit).cloned().collect()))
     }
 }
 
@@ -206,12 +214,12 @@ impl RowKey {
         Self { seq: Seq(self.seq.0.saturating_add(1)), ..self }
     }
 
-    const fn first_of(day: u64) -> Self {
-        Self::first_at(Time(day.saturating_mul(DAY)))
+    const fn first_of_day(day: u64) -> Self {
+        Self::first_at(Time(day.saturating_mul(DAY_MS)))
     }
 
     const fn day(self) -> u64 {
-        self.at.0 / DAY
+        self.at.0 / DAY_MS
     }
 }
 
@@ -219,13 +227,13 @@ impl RowKey {
 struct IndexPointer {
     day: u64,
     part: u8,
-    written: u64,
-    changed: Option<Time>,
+    written_day: u64,
+    changed_at: Option<Time>,
 }
 
 impl IndexPointer {
     fn bytes(self) -> Bytes {
-        [&self.day.to_be_bytes()[..], &[self.part], &self.written.to_be_bytes()].concat().into()
+        [&self.day.to_be_bytes()[..], &[self.part], &self.written_day.to_be_bytes()].concat().into()
     }
 
     fn parse(bytes: &[u8], value: &[u8]) -> Option<Self> {
@@ -233,7 +241,7 @@ impl IndexPointer {
         let (day, rest) = bytes.split_first_chunk::<8>()?;
         let (part, written) = rest.split_first()?;
         let written = u64::from_be_bytes(written.try_into().ok()?);
-        Some(Self { day: u64::from_be_bytes(*day), part: *part, written, changed })
+        Some(Self { day: u64::from_be_bytes(*day), part: *part, written_day: written, changed_at: changed })
     }
 }
 
@@ -290,17 +298,22 @@ impl List {
 
     fn pointer(&self, key: RowKey, now: Time) -> Mutation {
         let changed = matches!(self, Self::Unit(..)).then_some(now);
-        let clustering =
-            IndexPointer { day: key.day(), part: self.part(key), written: now.0 / DAY, changed }.bytes();
+        let clustering = IndexPointer {
+            day: key.day(),
+            part: self.part(key),
+            written_day: now.0 / DAY_MS,
+            changed_at: changed,
+        }
+        .bytes();
         let value =
             changed.map_or(Bytes::from_static(PRESENT), |at| Bytes::copy_from_slice(&at.0.to_be_bytes()));
-        let timestamp = changed.map_or(PUT, timestamp_at);
+        let timestamp = changed.map_or(PUT_TIMESTAMP, timestamp_at);
         Mutation::Put { table: Table::Workbins, partition: self.index(), clustering, value, timestamp }
     }
 
     fn delete_pointer(&self, pointer: IndexPointer, now: Time) -> Mutation {
         let clustering = pointer.bytes();
-        let timestamp = pointer.changed.and(Some(now)).map_or(DELETE, timestamp_at);
+        let timestamp = pointer.changed_at.and(Some(now)).map_or(DELETE_TIMESTAMP, timestamp_at);
         Mutation::Delete { table: Table::Workbins, partition: self.index(), clustering, timestamp }
     }
 
@@ -313,7 +326,12 @@ impl List {
     /// The delete of a row in one of the two layouts.
     pub fn delete(&self, key: RowKey, is_by_day: bool) -> Mutation {
         let partition = self.partition(is_by_day.then_some(key.day()), self.part(key));
-        Mutation::Delete { table: Table::Workbins, partition, clustering: key.bytes(), timestamp: DELETE }
+        Mutation::Delete {
+            table: Table::Workbins,
+            partition,
+            clustering: key.bytes(),
+            timestamp: DELETE_TIMESTAMP,
+        }
     }
 
     /// The first `limit` keys at or after `from` in the partitions that have no day.
@@ -323,9 +341,9 @@ impl List {
         from: RowKey,
         limit: usize,
     ) -> Result<Vec<RowKey>, ReadError> {
-        let wanted = RowQuery::first(from, limit);
+        let query = RowQuery::first(from, limit);
         let reads: Vec<_> =
-            (0..self.parts()).map(|part| read(rows, self.partition(None, part), wanted, limit)).collect();
+            (0..self.parts()).map(|part| read(rows, self.partition(None, part), query, limit)).collect();
         let found = try_join_all(reads).await?.into_iter().flatten().flatten();
         Ok(lowest_keys(found.map(|(key, _)| key).collect(), limit))
     }
@@ -334,37 +352,38 @@ impl List {
     pub async fn read_by_day(
         &self,
         rows: &dyn Rows,
-        wanted: RowQuery<'_>,
+        query: RowQuery<'_>,
         now: Time,
         cache: &PartitionCache,
     ) -> Result<ListedRows, ReadError> {
         let mut listed = ListedRows::default();
         let mut obsolete = Vec::new();
-        let mut days = self.pointers(rows, wanted.from.day()).await?;
+        let mut days = self.pointers(rows, query.from.day()).await?;
         cache.expire(now);
-        let widths = if wanted.is_bounded {
+        let widths = if query.is_bounded {
             BOUNDED_ROUND_PARTITIONS.to_vec()
         } else if matches!(self, Self::Unit(..)) {
             vec![COUNT_ROUND_PARTITIONS; days.len()]
         } else {
-            [vec![wanted.limit.min(FIRST_ROUND_PARTITIONS_MAX)], vec![LATER_PARTITIONS; days.len()]].concat()
+            [vec![query.limit.min(FIRST_ROUND_PARTITIONS_MAX)], vec![LATER_ROUND_PARTITIONS; days.len()]]
+                .concat()
         };
         let mut round = 0;
         while let Some(&width) = widths.get(round) {
-            let limit = wanted.limit.saturating_sub(listed.rows.len());
+            let limit = query.limit.saturating_sub(listed.rows.len());
             if limit == 0 || days.is_empty() {
                 break;
             }
             // If the first round found too few rows, the filter matches few rows, so read full pages.
-            let size = if round > 0 && wanted.filter.is_some() { usize::MAX } else { limit };
+            let size = if round > 0 && query.filter.is_some() { usize::MAX } else { limit };
             let partitions = self.next_partitions(&mut days, width);
             let mut reads = Vec::new();
             for (partition, pointers) in &partitions {
-                let changed = pointers.last().and_then(|pointer| pointer.changed);
+                let changed = pointers.last().and_then(|pointer| pointer.changed_at);
                 reads.push(cache.read(
                     rows,
                     partition.clone(),
-                    RowQuery { limit, ..wanted },
+                    RowQuery { limit, ..query },
                     size,
                     (changed, now),
                 ));
@@ -379,21 +398,25 @@ impl List {
             };
             for (mut pointers, found) in partitions.into_values().zip(results) {
                 let day = pointers.first().map_or(0, |pointer| pointer.day);
-                if found.is_some() || wanted.from > RowKey::first_of(day) {
+                if found.is_some() || query.from > RowKey::first_of_day(day) {
                     // Keep the newest pointer.
                     pointers.pop();
                 }
-                pointers
-                    .retain(|pointer| pointer.written.saturating_add(WRITES_DONE_AFTER_DAYS) <= now.0 / DAY);
+                pointers.retain(|pointer| {
+                    pointer.written_day.saturating_add(WRITES_DONE_AFTER_DAYS) <= now.0 / DAY_MS
+                });
                 obsolete.extend(pointers.iter().map(|pointer| self.delete_pointer(*pointer, now)));
                 listed.rows.extend(found.unwrap_or_default());
             }
         }
         delete_outdated(rows, obsolete).await;
         listed.rows.sort_by_key(|(key, _)| *key);
-        listed.rows.truncate(wanted.limit);
-        listed.stopped_at =
-            days.keys().next().filter(|_| listed.rows.len() < wanted.limit).map(|day| RowKey::first_of(*day));
+        listed.rows.truncate(query.limit);
+        listed.stopped_at = days
+            .keys()
+            .next()
+            .filter(|_| listed.rows.len() < query.limit)
+            .map(|day| RowKey::first_of_day(*day));
         Ok(listed)
     }
 
@@ -452,13 +475,13 @@ pub async fn delete_outdated(rows: &dyn Rows, mutations: Vec<Mutation>) {
 async fn read(
     rows: &dyn Rows,
     partition: Bytes,
-    wanted: RowQuery<'_>,
+    query: RowQuery<'_>,
     mut size: usize,
 ) -> Result<Option<Vec<(RowKey, Bytes)>>, ReadError> {
     let mut found = Vec::new();
     let mut last = None;
     loop {
-        let from = last.map_or(wanted.from, RowKey::successor);
+        let from = last.map_or(query.from, RowKey::successor);
         let slice = Slice {
             table: Table::Workbins,
             partition: partition.clone(),
@@ -472,20 +495,20 @@ async fn read(
         for row in page.rows {
             let Some(key) = RowKey::parse(&row.clustering) else { continue };
             last = Some(key);
-            if found.len() < wanted.limit && wanted.filter.is_none_or(|filter| filter(&row.value)) {
+            if found.len() < query.limit && query.filter.is_none_or(|filter| filter(&row.value)) {
                 found.push((key, row.value));
             }
         }
-        if !page.has_more || found.len() >= wanted.limit || last < Some(from) {
+        if !page.has_more || found.len() >= query.limit || last < Some(from) {
             return Ok(last.map(|_| found));
         }
-        size = if wanted.filter.is_some() { usize::MAX } else { wanted.limit - found.len() };
+        size = if query.filter.is_some() { usize::MAX } else { query.limit - found.len() };
     }
 }
 
 /// The write of a row that never changes.
 pub const fn put(partition: Bytes, clustering: Bytes, value: Bytes) -> Mutation {
-    Mutation::Put { table: Table::Workbins, partition, clustering, value, timestamp: PUT }
+    Mutation::Put { table: Table::Workbins, partition, clustering, value, timestamp: PUT_TIMESTAMP }
 }
 
 fn timestamp_at(time: Time) -> i64 {

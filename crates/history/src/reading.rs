@@ -34,7 +34,7 @@ impl RetryLookup<'_> {
         if !self.request.ids().any(|id| contains(body, id.0.as_bytes())) {
             return Ok(None);
         }
-        let found = event(seq, body)?;
+        let found = decode_event(seq, body)?;
         Ok((self.request.has_id_of(&found) && self.authors.contains(&found.by)).then_some(found))
     }
 }
@@ -64,22 +64,24 @@ pub async fn open_day(rows: &dyn Rows, agent: &AgentId) -> Result<OpenedJournal,
     let day_key = keys::journal(&JournalId::Agent(agent.clone(), 0));
     let stored_day = reading::partition(rows, Table::RecordHeads, day_key.into(), Bytes::new()).await?;
     let stored_day = stored_day.first().and_then(|row| <[u8; 4]>::try_from(&row.value[..]).ok());
-    let mut run = stored_day.map_or(1, u32::from_be_bytes);
-    let mut held = HeldBefore::default();
-    let mut is_ahead = run > 1;
+    let mut day_number = stored_day.map_or(1, u32::from_be_bytes);
+    let mut carried = HeldBefore::default();
+    let mut is_ahead = day_number > 1;
     loop {
-        match open_journal(rows, JournalId::Agent(agent.clone(), run), std::mem::take(&mut held)).await? {
+        match open_journal(rows, JournalId::Agent(agent.clone(), day_number), std::mem::take(&mut carried))
+            .await?
+        {
             OpenedJournal::Record(_, proof, _) => {
                 let day = stored::decode_agent(&proof.state).map_err(|e| ReadError(e.to_string()))?;
-                held = day.carried_over();
-                run += 1;
+                carried = day.carried_over();
+                day_number += 1;
             }
             // An erased day can be skipped. The newest archived day is never erased, so the search will reach
             // a later archived day and take the carried-over state from there.
-            OpenedJournal::Erased(..) => run += 1,
+            OpenedJournal::Erased(..) => day_number += 1,
             // The day's number was stored, but its first event was lost in a failover. Step back one day,
             // because the initial state must come from the previous day's record.
-            OpenedJournal::Journal(_, read, _) if is_ahead && never_began(&read) => run -= 1,
+            OpenedJournal::Journal(_, read, _) if is_ahead && never_began(&read) => day_number -= 1,
             found @ OpenedJournal::Journal(..) => return Ok(found),
         }
         is_ahead = false;
@@ -100,10 +102,10 @@ pub fn never_began(read: &JournalRows) -> bool {
 pub async fn open_journal(
     rows: &dyn Rows,
     id: JournalId,
-    held: HeldBefore,
+    carried: HeldBefore,
 ) -> Result<OpenedJournal, ReadError> {
     let found = reading::open(rows, &id).await?;
-    Ok(opened(id, found, held))
+    Ok(opened(id, found, carried))
 }
 
 /// Like [`open_journal`], for a conversation that is probably archived.
@@ -112,9 +114,13 @@ pub async fn open_record_or_journal(rows: &dyn Rows, id: JournalId) -> Result<Op
     Ok(opened(id, found, HeldBefore::default()))
 }
 
-fn opened(id: JournalId, (read, proof): (JournalRows, Option<EndProof>), held: HeldBefore) -> OpenedJournal {
+fn opened(
+    id: JournalId,
+    (read, proof): (JournalRows, Option<EndProof>),
+    carried: HeldBefore,
+) -> OpenedJournal {
     match proof {
-        None => OpenedJournal::Journal(id, read, held),
+        None => OpenedJournal::Journal(id, read, carried),
         Some(EndProof::Erased(marker)) => OpenedJournal::Erased(id, marker),
         Some(EndProof::Record(proof)) => {
             OpenedJournal::Record(id, proof, !read.epoch_starts.is_empty() || !read.rows.is_empty())
@@ -135,7 +141,7 @@ pub async fn read_events(
 ) -> Result<Vec<Arc<Event>>, ReadError> {
     let rows = reading::published_events(store, id, chain, range, limit).await?;
     let mut events =
-        rows.iter().map(|(seq, stored)| event(*seq, &stored.body)).collect::<Result<Vec<_>, _>>()?;
+        rows.iter().map(|(seq, stored)| decode_event(*seq, &stored.body)).collect::<Result<Vec<_>, _>>()?;
     redactions.apply_shared(&mut events);
     Ok(events)
 }
@@ -149,7 +155,7 @@ pub async fn find_in_journal(
     id: &JournalId,
     chain: &Chain,
     (after, last): (Seq, Seq),
-    wanted: &RetryLookup<'_>,
+    lookup: &RetryLookup<'_>,
 ) -> Result<Option<Arc<Event>>, ReadError> {
     let mut at = after;
     while at < last {
@@ -157,7 +163,7 @@ pub async fn find_in_journal(
         let Some((end, _)) = page.last() else { return Ok(None) };
         at = *end;
         for (seq, stored) in &page {
-            if let Some(found) = wanted.matching_event(*seq, &stored.body)? {
+            if let Some(found) = lookup.matching_event(*seq, &stored.body)? {
                 return Ok(Some(found));
             }
         }
@@ -186,7 +192,7 @@ pub async fn read_record_page(
     loop {
         for (seq, body) in events.into_iter().filter(|(seq, _)| *seq > from) {
             bytes += body.len();
-            found.push(event(seq, &body)?);
+            found.push(decode_event(seq, &body)?);
             if seq >= last || found.len() >= limit || bytes >= limits::PAGE_BYTES {
                 return Ok(found);
             }
@@ -233,11 +239,11 @@ pub async fn find_in_record(
     store: &dyn Rows,
     id: &JournalId,
     parts: u32,
-    wanted: &RetryLookup<'_>,
+    lookup: &RetryLookup<'_>,
 ) -> Result<Option<Arc<Event>>, ReadError> {
     for part in 1..=parts {
         for (seq, body) in record_part(store, id, part).await? {
-            if let Some(found) = wanted.matching_event(seq, &body)? {
+            if let Some(found) = lookup.matching_event(seq, &body)? {
                 return Ok(Some(found));
             }
         }
@@ -264,7 +270,7 @@ pub(super) async fn record_part(
     read_part(&row.value).map_err(unreadable)
 }
 
-pub(super) fn event(seq: Seq, body: &[u8]) -> Result<Arc<Event>, ReadError> {
+pub(super) fn decode_event(seq: Seq, body: &[u8]) -> Result<Arc<Event>, ReadError> {
     stored::decode_event(seq, body).map(Arc::new).map_err(|e| ReadError(e.to_string()))
 }
 

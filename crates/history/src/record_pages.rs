@@ -51,7 +51,7 @@ impl RecordLists {
         let mut examined = 0;
         while !walk.is_finished() {
             if examined >= limits::RECORDS_SCANNED_MAX {
-                page.cursor = Some(cursor(walk.month, &walk.first_unread_key));
+                page.cursor = Some(format_cursor(walk.month, &walk.first_unread_key));
                 break;
             }
             let mut entries = self.next_entries(&list, &mut walk, wanted).await?;
@@ -59,7 +59,7 @@ impl RecordLists {
             examined += if entries.is_empty() { limits::RECORDS_PER_PAGE } else { entries.len() };
             let excluded = match self.filter.as_ref().filter(|_| is_filtered) {
                 Some(filter) => {
-                    let listed: Vec<_> = entries.iter().map(|entry| (entry.started, entry.id)).collect();
+                    let listed: Vec<_> = entries.iter().map(|entry| (entry.started_at, entry.id)).collect();
                     filter.excluded(query, &listed).await
                 }
                 None => BTreeSet::new(),
@@ -67,7 +67,7 @@ impl RecordLists {
             entries.retain(|entry| !excluded.contains(&entry.id));
             for round in entries.chunks(CONCURRENT_HEAD_READS) {
                 if let Some(last) = self.fill_page(&mut page, limit, round, principal, query).await? {
-                    page.cursor = Some(cursor(last.month, &last.next_key()));
+                    page.cursor = Some(format_cursor(last.month, &last.next_key()));
                     return Ok(page);
                 }
             }
@@ -126,8 +126,8 @@ impl RecordLists {
             width = 2 * (limit - page.heads.len()) * examined / page.heads.len().max(1);
         }
         page.cursor = match entries[..examined].last().filter(|_| examined < entries.len()) {
-            Some(last) => Some(cursor(last.month, &last.next_key())),
-            None => (!walk.is_finished()).then(|| cursor(walk.month, &walk.first_unread_key)),
+            Some(last) => Some(format_cursor(last.month, &last.next_key())),
+            None => (!walk.is_finished()).then(|| format_cursor(walk.month, &walk.first_unread_key)),
         };
         Ok(page)
     }
@@ -167,14 +167,14 @@ impl RecordLists {
 
 struct Entry {
     month: Date,
-    started: Time,
+    started_at: Time,
     id: SessionId,
 }
 
 impl Entry {
     /// The smallest key that sorts after this entry's key.
     fn next_key(&self) -> Bytes {
-        [&index_key(self.started, &JournalId::Session(self.id))[..], &[0]].concat().into()
+        [&index_key(self.started_at, &JournalId::Session(self.id))[..], &[0]].concat().into()
     }
 }
 
@@ -275,7 +275,7 @@ impl ListCursor {
                 self.oldest_month = Date::MAX;
                 return false;
             }
-            let entry = Entry { month: self.month, started, id };
+            let entry = Entry { month: self.month, started_at: started, id };
             self.first_unread_key = entry.next_key();
             entries.push(entry);
             if entries.len() >= wanted {
@@ -291,7 +291,7 @@ impl ListCursor {
     }
 }
 
-fn cursor(month: Date, from: &[u8]) -> String {
+fn format_cursor(month: Date, from: &[u8]) -> String {
     format!("{}.{}", month.strftime("%Y-%m"), hex::encode(from))
 }
 
@@ -354,6 +354,6 @@ mod tests {
         }
         let resumed = RecordQuery { cursor: Some("2026-03.00".into()), ..RecordQuery::default() };
         let walk = ListCursor::begin(&resumed, now);
-        assert_eq!(cursor(walk.month, &walk.first_unread_key), "2026-03.00");
+        assert_eq!(format_cursor(walk.month, &walk.first_unread_key), "2026-03.00");
     }
 }

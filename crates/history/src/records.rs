@@ -43,8 +43,8 @@ pub async fn erase_attribute_rows(
     head: &Head,
     hasher: &Hasher,
 ) -> Result<Vec<Mutation>, ReadError> {
-    let month = month_key(head.started);
-    let entry = index_key(head.started, &JournalId::Session(head.id));
+    let month = month_key(head.started_at);
+    let entry = index_key(head.started_at, &JournalId::Session(head.id));
     let mut reads = Vec::new();
     for (key, value) in &head.contact_attributes {
         let hashed = index_partition(&hasher.record_list(key, value), &month);
@@ -70,7 +70,13 @@ pub fn undelivered_rows(head: &Head) -> impl Iterator<Item = Mutation> {
     head.undelivered.iter().map(move |failure| {
         let list = undelivered_index_name(&failure.name);
         let id = JournalId::Session(head.id);
-        record::put_index_row(&list, &month_key(head.started), head.started, &id, failure_timestamp(failure))
+        record::put_index_row(
+            &list,
+            &month_key(head.started_at),
+            head.started_at,
+            &id,
+            failure_timestamp(failure),
+        )
     })
 }
 
@@ -80,8 +86,8 @@ pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Resu
     let Some(failure) = head.undelivered.iter().find(|failure| failure.name == name) else {
         return Ok(Vec::new());
     };
-    let list = index_partition(&undelivered_index_name(name), &month_key(head.started));
-    let entry = index_key(head.started, &JournalId::Session(head.id));
+    let list = index_partition(&undelivered_index_name(name), &month_key(head.started_at));
+    let entry = index_key(head.started_at, &JournalId::Session(head.id));
     let timestamp = failure_timestamp(failure) + 1;
     if head.state == RecordState::Closed {
         return monthly::deletes(rows, list, None, entry, timestamp).await;
@@ -100,10 +106,10 @@ pub fn clear_text_index_name(key: &str, value: &str) -> String {
 /// The start of the month that follows the month of `at`, in UTC.
 #[must_use]
 pub fn next_month(at: Time) -> Time {
-    const DAY: u64 = 86_400_000;
+    const DAY_MS: u64 = 86_400_000;
     let date = utc_date(at);
     let days_left = (date.days_in_month() - date.day() + 1).unsigned_abs();
-    Time(at.0 - at.0 % DAY).plus(DAY * u64::from(days_left))
+    Time(at.0 - at.0 % DAY_MS).plus(DAY_MS * u64::from(days_left))
 }
 
 /// The month in which a record that started at `at` is listed, as `YYYY-MM` in UTC.
@@ -117,8 +123,8 @@ pub fn month_key(at: Time) -> String {
 pub fn matches(query: &RecordQuery, principal: &Principal, head: &Head) -> bool {
     let in_unit = matches!(principal.by, Actor::System) || principal.units.contains(&head.unit);
     in_unit
-        && query.from.is_none_or(|from| head.started >= from)
-        && query.to.is_none_or(|to| head.started < to)
+        && query.from.is_none_or(|from| head.started_at >= from)
+        && query.to.is_none_or(|to| head.started_at < to)
         && query.service.as_ref().is_none_or(|service| *service == head.service)
         && query.agent.as_ref().is_none_or(|agent| head.agents.contains(agent))
         && query.queue.as_ref().is_none_or(|queue| head.queue.as_ref() == Some(queue))
@@ -133,7 +139,7 @@ pub fn matches(query: &RecordQuery, principal: &Principal, head: &Head) -> bool 
                 || query
                     .linked_matches
                     .get(attribute)
-                    .is_some_and(|linked| linked.contains(&(head.started, head.id)))
+                    .is_some_and(|linked| linked.contains(&(head.started_at, head.id)))
         })
 }
 

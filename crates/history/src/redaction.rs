@@ -63,7 +63,7 @@ pub async fn parts_without_html(
     stamp: i64,
 ) -> Result<Vec<Mutation>, ReadError> {
     let had_html = |event: Event| {
-        let envelope = event.what.envelope();
+        let envelope = event.kind.envelope();
         envelope.is_some_and(|it| it.html.is_some() || it.html_omitted == Some(HtmlOmitted::Redacted))
     };
     let mut writes = Vec::new();

@@ -52,12 +52,12 @@ impl Relation {
 
 /// A related conversation, or the stub of an erased one.
 #[derive(Clone, Debug)]
-pub struct Relative {
+pub struct RelatedSession {
     pub head: Head,
     pub relation: Relation,
 }
 
-impl Relative {
+impl RelatedSession {
     fn is_forward(&self) -> bool {
         self.relation == Relation::Forward
     }
@@ -99,11 +99,12 @@ impl RelationReader {
     ///
     /// # Errors
     /// The store does not respond, or there are too many.
-    pub async fn find(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
+    pub async fn find(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<RelatedSession>> {
         let mut seen: BTreeSet<_> = roots.iter().map(|root| (root.id, false)).collect();
         let reads = roots.into_iter().map(|root| (self.refresh)(root.id, Some(root), true)).collect();
         let roots = concurrently(reads).await?.into_iter().flatten();
-        let mut unexplored: Vec<_> = roots.map(|head| Relative { head, relation: Relation::Later }).collect();
+        let mut unexplored: Vec<_> =
+            roots.map(|head| RelatedSession { head, relation: Relation::Later }).collect();
         let mut entries = if follow.contains(&Relation::Later) { unexplored.clone() } else { Vec::new() };
         let mut found = Vec::new();
         loop {
@@ -131,7 +132,7 @@ impl RelationReader {
 
     /// The thread of a conversation, in two reads each. It also walks on from the entry, because a restored
     /// backup can lack an earlier one.
-    async fn thread(&self, entry: &Relative, follow: &[Relation]) -> Result<Vec<Relative>> {
+    async fn thread(&self, entry: &RelatedSession, follow: &[Relation]) -> Result<Vec<RelatedSession>> {
         let is_root = entry.relation == Relation::Later;
         let first = (!is_root || follow.contains(&Relation::Earlier)).then(|| entry.head.thread_id());
         let mut members = Vec::new();
@@ -146,7 +147,7 @@ impl RelationReader {
                 let Some(head) = head else { break };
                 next = next_in_thread(&*self.rows, &self.hasher, &head).await?;
                 let is_earlier = is_root && !visited.contains(&entry.head.id);
-                members.push(Relative {
+                members.push(RelatedSession {
                     head,
                     relation: if is_earlier { Relation::Earlier } else { entry.relation },
                 });
@@ -157,7 +158,7 @@ impl RelationReader {
 
     /// The conversations that its links name. An interrupted merge leaves a link that its source does not
     /// confirm, and an API key can write that of a forward.
-    async fn linked(&self, from: Relative, follow: &[Relation]) -> Result<Vec<Relative>> {
+    async fn linked(&self, from: RelatedSession, follow: &[Relation]) -> Result<Vec<RelatedSession>> {
         let own = &from.head;
         let Some(links) = own.email_links.as_deref() else { return Ok(Vec::new()) };
         let parsed = |ids: &[String]| Vec::from_iter(ids.iter().filter_map(|id| SessionId::parse(id)));
@@ -181,7 +182,7 @@ impl RelationReader {
                         true
                     }
                 };
-                linked.extend(is_confirmed.then_some(Relative { head, relation }));
+                linked.extend(is_confirmed.then_some(RelatedSession { head, relation }));
             }
         }
         Ok(linked)

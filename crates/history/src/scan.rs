@@ -60,9 +60,9 @@ impl Replay {
         }
         let id = JournalId::Session(state.id());
         let last = state.seq();
-        let stored = Arc::new(StoredEvents { rows, id, location, redactions, last });
+        let stored = Arc::new(StoredEvents { rows, id, location, redactions, last_seq: last });
         let read: ReadPage = Arc::new(move |after| Box::pin(stored.clone().page(after)));
-        Scan { state, is_archived, read }
+        Scan { state, is_archived, read_page: read }
     }
 }
 
@@ -71,13 +71,13 @@ struct StoredEvents {
     id: JournalId,
     location: Location,
     redactions: Redactions,
-    last: Seq,
+    last_seq: Seq,
 }
 
 impl StoredEvents {
     async fn page(self: Arc<Self>, after: Seq) -> Result<ScanPage, SourceError> {
         let events = self.events(after).await?.into_iter();
-        Ok(events.filter(|event| event.seq <= self.last).map(Arc::unwrap_or_clone).collect())
+        Ok(events.filter(|event| event.seq <= self.last_seq).map(Arc::unwrap_or_clone).collect())
     }
 
     async fn events(&self, after: Seq) -> Result<Vec<Arc<Event>>, SourceError> {
@@ -88,7 +88,9 @@ impl StoredEvents {
             Location::Journal(chain) => {
                 let stored = (chain, &self.redactions);
                 let error =
-                    match reading::read_events(rows, id, stored, (after, self.last), PAGE_EVENTS_MAX).await {
+                    match reading::read_events(rows, id, stored, (after, self.last_seq), PAGE_EVENTS_MAX)
+                        .await
+                    {
                         Ok(events) => return Ok(events),
                         Err(error) => error,
                     };

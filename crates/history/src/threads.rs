@@ -35,7 +35,7 @@ pub fn successor_id(hasher: &Hasher, session: SessionId) -> SessionId {
 #[must_use]
 pub fn imported_thread_row(head: &Head) -> Option<Mutation> {
     let list = imported_list(head.thread.filter(|first| *first != head.id)?);
-    Some(record::put_index_row(&list, "", head.started, &JournalId::Session(head.id), 1))
+    Some(record::put_index_row(&list, "", head.started_at, &JournalId::Session(head.id), 1))
 }
 
 fn imported_list(first: SessionId) -> String {
@@ -51,7 +51,7 @@ pub async fn next_in_thread(rows: &dyn Rows, hasher: &Hasher, head: &Head) -> Re
         table: Table::RecordIndex,
         partition: record::index_partition(&imported_list(head.thread.unwrap_or(head.id)), ""),
         from: bytes::Bytes::new(),
-        to: Some(record::index_key(head.started, &JournalId::Session(head.id))),
+        to: Some(record::index_key(head.started_at, &JournalId::Session(head.id))),
         limit: 1,
         bytes_max: usize::MAX,
         reverse: true,
@@ -237,8 +237,8 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             let page =
                 (self.send_to_owner)(Request::Page { principal, session, from, limit }).await?.into_page()?;
             for event in &page.events {
-                observe(&mut customer, event);
-                if let EventKind::Created(init) = &event.what {
+                track_customer(&mut customer, event);
+                if let EventKind::Created(init) = &event.kind {
                     started_by = match &init.creator {
                         Actor::Staff(agent) => Some(agent.0.clone()),
                         Actor::Party(_) | Actor::Integration(_) | Actor::System => {
@@ -264,8 +264,8 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
     ) -> Result<Receipt, RequestError> {
         let Summary { head: last, data, .. } = previous;
         let service = self.center.services.get(&last.service).ok_or(Rejection::NotAsync)?;
-        let within = service.asynchronous.reopen_within;
-        if last.closed_at.is_none_or(|ended| within == 0 || self.now > ended.plus(within)) {
+        let window_ms = service.asynchronous.reopen_within;
+        if last.closed_at.is_none_or(|ended| window_ms == 0 || self.now > ended.plus(window_ms)) {
             return Err(Rejection::ReopenExpired.into());
         }
         if !service.anonymous && last.signed_subject.is_none() {
@@ -320,14 +320,14 @@ fn existing_successor_response(summary: &Summary) -> Result<Response, RequestErr
     if !summary.parties.iter().any(|party| party.id == CUSTOMER_PARTY) {
         return Err(Rejection::SessionOpen.into());
     }
-    let at = summary.head.started;
+    let at = summary.head.started_at;
     let party = Some(CUSTOMER_PARTY);
     let receipt = Receipt { seq: Seq(1), at, is_duplicate: true, added_party: party, masked_count: 0 };
     Ok(Response::Reopened { session: summary.head.id, receipt })
 }
 
-fn observe(customer: &mut Option<Customer>, event: &Event) {
-    match (customer.as_mut(), &event.what) {
+fn track_customer(customer: &mut Option<Customer>, event: &Event) {
+    match (customer.as_mut(), &event.kind) {
         (None, EventKind::Joined(party)) if party.role == Role::Customer => {
             let nick = party.nick.clone();
             *customer = Some(Customer { party: party.id, nick, is_removed: false, started_by: None });

@@ -124,7 +124,7 @@ impl From<Outcome> for EntryResult {
 }
 
 impl Outcome {
-    pub(crate) fn because(self, detail: impl ToString) -> EntryResult {
+    pub(crate) fn with_detail(self, detail: impl ToString) -> EntryResult {
         EntryResult { detail: detail.to_string(), ..self.into() }
     }
 }

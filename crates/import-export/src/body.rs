@@ -38,7 +38,7 @@ pub(crate) struct Piece {
     #[store(1)]
     pub number: u32,
     #[store(2)]
-    pub first: Seq,
+    pub first_seq: Seq,
     #[store(3)]
     pub is_last: bool,
 }
@@ -66,7 +66,7 @@ impl JournalBody {
 
     /// The seq of its first event.
     pub fn first_seq(&self) -> Seq {
-        self.piece.map_or(Seq(1), |piece| piece.first)
+        self.piece.map_or(Seq(1), |piece| piece.first_seq)
     }
 }
 
@@ -126,7 +126,7 @@ pub(crate) struct PersonBody {
     pub agent: AgentId,
     /// Set if the account exists only through single sign-on.
     #[store(2)]
-    pub person: Option<Bytes>,
+    pub sso_user: Option<Bytes>,
     #[store(3)]
     pub binding: Bytes,
     /// The second factor and the language.

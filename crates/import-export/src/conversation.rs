@@ -44,26 +44,26 @@ pub enum InvalidJournal {
     #[error("event {0} cannot be decoded: {1}")]
     Event(Seq, DecodeError),
     #[error("event {0} is out of order; events must be numbered from 1 without gaps")]
-    Order(Seq),
+    OutOfOrder(Seq),
     #[error("it must begin with its creation, and have only one")]
-    Beginning,
+    BadStart,
     #[error("it has not ended")]
     Unfinished,
     #[error("the time of event {0} must be in 1995 or later, and within five years of the first event")]
-    Time(Seq),
+    ImplausibleTime(Seq),
     #[error("event {0} is larger than {limit} KiB", limit = limits::EVENT_BYTES >> 10)]
-    LargeEvent(Seq),
+    EventTooLarge(Seq),
     #[error("it is larger than {} MiB", ENTRY_BYTES_MAX >> 20)]
-    Large,
+    TooLarge,
     #[error("it has too many parties, attributes or userdata, or a name that is too long")]
-    State,
+    StateTooLarge,
     #[error("its data belongs to another kind of entry")]
-    Kind,
+    WrongKind,
 }
 
 impl ImportedRecord {
     pub(crate) fn decode(body: &JournalBody) -> Result<Self, InvalidJournal> {
-        let JournalId::Session(id) = body.id else { return Err(InvalidJournal::Kind) };
+        let JournalId::Session(id) = body.id else { return Err(InvalidJournal::WrongKind) };
         Ok(Self {
             id,
             events: decode_all(&body.events, body.first_seq(), decode_event).collect::<Result<_, _>>()?,
@@ -80,13 +80,13 @@ impl ImportedRecord {
             ..JournalBody::new(JournalId::Session(self.id), events)
         };
         let entry = Entry::new(Kind::Conversation, self.id, &body);
-        if entry.data.len() > ENTRY_BYTES_MAX { Err(InvalidJournal::Large) } else { Ok(entry) }
+        if entry.data.len() > ENTRY_BYTES_MAX { Err(InvalidJournal::TooLarge) } else { Ok(entry) }
     }
 
     /// The events that name an uploaded file, with its id and size.
     pub(crate) fn files(&self) -> impl Iterator<Item = (&Event, FileId, u64)> {
-        self.events.iter().filter_map(|event| match &event.what {
-            EventKind::Notice(Notice::File { file, bytes, .. }) => {
+        self.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Notice(Notice::File { file_id: file, bytes, .. }) => {
                 Some((event, FileId::parse(file)?, *bytes))
             }
             _ => None,
@@ -95,7 +95,7 @@ impl ImportedRecord {
 
     pub(crate) fn file_notice(&self, id: FileId) -> Option<&Notice> {
         let (event, ..) = self.files().find(|(_, named, _)| *named == id)?;
-        if let EventKind::Notice(notice) = &event.what { Some(notice) } else { None }
+        if let EventKind::Notice(notice) = &event.kind { Some(notice) } else { None }
     }
 
     pub(crate) fn file_name(&self, id: FileId) -> Option<&String> {
@@ -113,11 +113,11 @@ impl ImportedRecord {
     /// all that export and import need to know of a conversation as a whole.
     pub(crate) fn extend_outline(&mut self, events: Vec<Event>) {
         fn address(event: &Event) -> Option<&String> {
-            event.what.meta()?.reply_address.as_ref()
+            event.kind.meta()?.reply_address.as_ref()
         }
         for event in events {
-            let is_needed = match &event.what {
-                EventKind::Notice(Notice::File { file, .. }) => FileId::parse(file).is_some(),
+            let is_needed = match &event.kind {
+                EventKind::Notice(Notice::File { file_id: file, .. }) => FileId::parse(file).is_some(),
                 EventKind::Created(_)
                 | EventKind::FileDeleted { .. }
                 | EventKind::Closed { .. }
@@ -144,29 +144,29 @@ impl Replay {
         let session = &mut self.session;
         for event in events {
             if event.seq != session.seq().next() {
-                return Err(InvalidJournal::Order(event.seq));
+                return Err(InvalidJournal::OutOfOrder(event.seq));
             }
-            if matches!(event.what, EventKind::Created(_)) != (event.seq == Seq(1)) {
-                return Err(InvalidJournal::Beginning);
+            if matches!(event.kind, EventKind::Created(_)) != (event.seq == Seq(1)) {
+                return Err(InvalidJournal::BadStart);
             }
             session.apply(event);
             check_time(event.seq, event.at, session.created_at())?;
             if event.seq.0.is_multiple_of(EVENTS_PER_STATE_CHECK) {
-                bounded(|out| encode_session(session, out))?;
+                encode_bounded(|out| encode_session(session, out))?;
             }
         }
         let head = session.head();
         if head.contact_attributes.len() > ATTRIBUTES_MAX
             || head.agents.iter().any(|agent| agent.0.len() > NAME_BYTES_MAX)
         {
-            return Err(InvalidJournal::State);
+            return Err(InvalidJournal::StateTooLarge);
         }
         Ok(())
     }
 
     /// The final state, and its stored form.
     pub(crate) fn finish(self) -> Result<(Session, Vec<u8>), InvalidJournal> {
-        let state = bounded(|out| encode_session(&self.session, out))?;
+        let state = encode_bounded(|out| encode_session(&self.session, out))?;
         if self.session.phase() == Phase::Stopped {
             Ok((self.session, state))
         } else {
@@ -178,20 +178,20 @@ impl Replay {
 /// The final state of a working day.
 pub(crate) fn replay_day(
     agent: &AgentId,
-    run: u32,
+    day_number: u32,
     events: &[StoredEvent],
 ) -> Result<AgentDay, InvalidJournal> {
-    let mut day = AgentDay::new(agent.clone(), run);
+    let mut day = AgentDay::new(agent.clone(), day_number);
     for event in decode_all(events, Seq(1), decode_agent_event) {
         let event = event?;
-        let opens = matches!(event.what, AgentEventKind::Opened { .. });
+        let opens = matches!(event.kind, AgentEventKind::Opened { .. });
         day.apply(&event);
-        if opens != (event.seq == Seq(1)) || day.agent() != agent || run == 0 {
-            return Err(InvalidJournal::Beginning);
+        if opens != (event.seq == Seq(1)) || day.agent() != agent || day_number == 0 {
+            return Err(InvalidJournal::BadStart);
         }
         check_time(event.seq, event.at, day.as_checkpoint().opened_at)?;
         if event.seq.0.is_multiple_of(EVENTS_PER_STATE_CHECK) || event.seq.0 == events.len() as u64 {
-            bounded(|out| encode_agent(&day, out))?;
+            encode_bounded(|out| encode_agent(&day, out))?;
         }
     }
     if day.carried_reservations().is_some() { Ok(day) } else { Err(InvalidJournal::Unfinished) }
@@ -204,7 +204,7 @@ pub(crate) fn decode_all<E>(
 ) -> impl Iterator<Item = Result<E, InvalidJournal>> {
     events.iter().zip((0..).map(move |at| Seq(first.0.saturating_add(at)))).map(move |(event, seq)| {
         if event.bytes.len() > limits::EVENT_BYTES {
-            return Err(InvalidJournal::LargeEvent(seq));
+            return Err(InvalidJournal::EventTooLarge(seq));
         }
         decode(seq, &event.bytes).map_err(|error| InvalidJournal::Event(seq, error))
     })
@@ -214,7 +214,7 @@ pub(crate) fn encode(event: &Event) -> Result<StoredEvent, InvalidJournal> {
     let mut bytes = Vec::new();
     encode_event(event, &mut bytes);
     if bytes.len() > limits::EVENT_BYTES {
-        Err(InvalidJournal::LargeEvent(event.seq))
+        Err(InvalidJournal::EventTooLarge(event.seq))
     } else {
         Ok(bytes.into())
     }
@@ -222,11 +222,11 @@ pub(crate) fn encode(event: &Event) -> Result<StoredEvent, InvalidJournal> {
 
 fn check_time(seq: Seq, at: Time, first: Time) -> Result<(), InvalidJournal> {
     let is_valid = PLAUSIBLE_TIMES.contains(&at) && at.0.abs_diff(first.0) <= JOURNAL_SPAN_MS_MAX;
-    if is_valid { Ok(()) } else { Err(InvalidJournal::Time(seq)) }
+    if is_valid { Ok(()) } else { Err(InvalidJournal::ImplausibleTime(seq)) }
 }
 
-fn bounded(encode: impl FnOnce(&mut Vec<u8>)) -> Result<Vec<u8>, InvalidJournal> {
+fn encode_bounded(encode: impl FnOnce(&mut Vec<u8>)) -> Result<Vec<u8>, InvalidJournal> {
     let mut state = Vec::new();
     encode(&mut state);
-    if state.len() > STATE_BYTES_MAX { Err(InvalidJournal::State) } else { Ok(state) }
+    if state.len() > STATE_BYTES_MAX { Err(InvalidJournal::StateTooLarge) } else { Ok(state) }
 }

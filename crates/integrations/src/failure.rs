@@ -8,7 +8,7 @@ use holdfast_config::center::Secret;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Failure {
     /// An HTTP response other than 2xx.
-    #[error("HTTP {status}{}", suffix(.code.as_deref()))]
+    #[error("HTTP {status}{}", code_suffix(.code.as_deref()))]
     Http {
         /// Its status.
         status: u16,
@@ -19,7 +19,7 @@ pub enum Failure {
         /// The service's own message. It may quote the request, so only a test shows it.
         reason: Box<Secret>,
     },
-    #[error("SMTP {status}{} in reply to {stage}", suffix(.code.as_deref()))]
+    #[error("SMTP {status}{} in reply to {stage}", code_suffix(.code.as_deref()))]
     Smtp {
         /// Its reply code.
         status: u16,
@@ -54,17 +54,17 @@ pub enum Failure {
     EmptyResponse(&'static str),
 }
 
-fn suffix(code: Option<&str>) -> String {
+fn code_suffix(code: Option<&str>) -> String {
     code.map(|code| format!(" {code}")).unwrap_or_default()
 }
 
 impl Failure {
-    pub(super) fn invalid_request(why: &str) -> Self {
-        Self::InvalidRequest(why.to_owned())
+    pub(super) fn invalid_request(reason: &str) -> Self {
+        Self::InvalidRequest(reason.to_owned())
     }
 
-    pub(super) fn invalid_response(why: &str) -> Self {
-        Self::InvalidResponse(why.to_owned())
+    pub(super) fn invalid_response(reason: &str) -> Self {
+        Self::InvalidResponse(reason.to_owned())
     }
 
     /// Names only the position: serde's own message quotes the input.

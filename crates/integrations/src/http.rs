@@ -43,7 +43,7 @@ impl Post {
         Self::new(url, "application/json", body.to_string())
     }
 
-    pub(super) fn header(mut self, name: &str, value: &str) -> Result<Self, Failure> {
+    pub(super) fn with_header(mut self, name: &str, value: &str) -> Result<Self, Failure> {
         let invalid = || Failure::InvalidRequest(format!("the `{name}` header contains invalid characters"));
         let mut value = HeaderValue::from_str(value).map_err(|_| invalid())?;
         value.set_sensitive(true);
@@ -95,10 +95,10 @@ pub(super) async fn send(shared: &Shared, post: Post) -> Result<Response, Failur
 
 /// Sends a request, and returns the head of its response, whatever the status is.
 pub(super) async fn send_for_head(shared: &Shared, post: &Post) -> Result<reqwest::Response, Failure> {
-    start_with(&shared.client, post).await
+    send_with_client(&shared.client, post).await
 }
 
-pub(super) async fn start_with(client: &LazyClient, post: &Post) -> Result<reqwest::Response, Failure> {
+pub(super) async fn send_with_client(client: &LazyClient, post: &Post) -> Result<reqwest::Response, Failure> {
     let client = client.get().map_err(|error| Failure::InvalidRequest(error.to_string()))?;
     let request = client.post(post.url.clone()).headers(post.headers.clone()).body(post.body.clone());
     request.send().await.map_err(network_failure)

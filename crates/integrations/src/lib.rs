@@ -73,15 +73,15 @@ struct Shared {
     channels: channels::ChannelsSlot,
     destinations: Mutex<HashMap<DestinationKey, Arc<Destination>>>,
     deliveries: delivery::Destinations,
-    models: Mutex<HashMap<(model::Feature, String), Arc<Destination>>>,
+    model_destinations: Mutex<HashMap<(model::Feature, String), Arc<Destination>>>,
     knowledge: watch::Sender<Weak<knowledge::Knowledge>>,
     health: HealthLog,
     decisions: OnceLock<DecisionLog>,
     status: OnceLock<StatusCell>,
     aws_credentials: bots::lex::EnvironmentCredentials,
-    smtp_token: email::oauth::TokenCache,
+    smtp_tokens: email::oauth::TokenCache,
     push_credentials: push::Credentials,
-    sign: link::SignLink,
+    sign_link: link::SignLink,
 }
 
 #[derive(PartialEq, Eq, Hash)]
@@ -100,7 +100,7 @@ struct RequestContext<'a> {
 impl Outbound {
     /// Opens no connection yet.
     #[must_use]
-    pub fn new(runtime: Arc<dyn Runtime>, sign: link::SignLink) -> Self {
+    pub fn new(runtime: Arc<dyn Runtime>, sign_link: link::SignLink) -> Self {
         Self(Arc::new(Shared {
             health: HealthLog::new(runtime.clone()),
             runtime,
@@ -111,12 +111,12 @@ impl Outbound {
             decisions: OnceLock::new(),
             status: OnceLock::new(),
             deliveries: delivery::Destinations::default(),
-            models: Mutex::default(),
+            model_destinations: Mutex::default(),
             knowledge: watch::Sender::default(),
             aws_credentials: bots::lex::EnvironmentCredentials::default(),
-            smtp_token: email::oauth::TokenCache::default(),
+            smtp_tokens: email::oauth::TokenCache::default(),
             push_credentials: push::Credentials::default(),
-            sign,
+            sign_link,
         }))
     }
 
@@ -187,7 +187,7 @@ impl OutboundPort for Outbound {
     ) -> BoxFuture<()> {
         let log = self.0.decisions.get().cloned();
         let decision =
-            Decision::Unsent { session, channel: channel.to_owned(), id: id.clone(), of: of.clone() };
+            Decision::Unsent { session, channel: channel.to_owned(), id: id.clone(), target: of.clone() };
         Box::pin(async move {
             if let Some(log) = log {
                 log.record(&decision).await;
@@ -202,18 +202,18 @@ impl OutboundPort for Outbound {
 }
 
 impl Shared {
-    /// The id by which a receiver recognizes duplicates of an item that was written at `written`.
-    fn unique_id(&self, id: &str, written: Time) -> String {
-        self.status.get().map_or_else(|| id.to_owned(), |status| status.get().unique_id(id, written))
+    /// The id by which a receiver recognizes duplicates of an item that was written at `written_at`.
+    fn unique_id(&self, id: &str, written_at: Time) -> String {
+        self.status.get().map_or_else(|| id.to_owned(), |status| status.get().unique_id(id, written_at))
     }
 
     async fn send(&self, request: &Request) -> OutboundResult {
         let started = self.monotonic_now();
-        let destination = self.destination(&request.what);
+        let destination = self.destination(&request.payload);
         let context = RequestContext { shared: self, destination: &destination, request };
-        let outcome = match &request.what {
-            OutboundRequest::WebhookCall { to, data, response_paths: keep, .. } => {
-                webhook::call(&context, to, data, keep).await
+        let outcome = match &request.payload {
+            OutboundRequest::WebhookCall { webhook: to, data, response_paths, .. } => {
+                webhook::call(&context, to, data, response_paths).await
             }
             OutboundRequest::BotTurn(turn) => bots::take_turn(&context, turn).await,
             OutboundRequest::TranscriptEmail(email) => email::send(&context, email).await,
@@ -264,12 +264,12 @@ impl Shared {
         Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
-    /// The future's output, or `None` if `limit` passes first.
-    async fn timeout<T>(&self, limit: Duration, future: impl Future<Output = T>) -> Option<T> {
+    /// The future's output, or `None` if `duration` passes first.
+    async fn timeout<T>(&self, duration: Duration, future: impl Future<Output = T>) -> Option<T> {
         tokio::select! {
             biased;
             output = future => Some(output),
-            () = self.runtime.sleep(limit) => None,
+            () = self.runtime.sleep(duration) => None,
         }
     }
 }

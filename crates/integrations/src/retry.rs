@@ -67,12 +67,12 @@ impl Destination {
 pub(super) struct Call<'a> {
     pub(super) shared: &'a Shared,
     pub(super) destination: &'a Destination,
-    pub(super) within: Duration,
+    pub(super) timeout: Duration,
 }
 
 impl RequestContext<'_> {
     pub(super) const fn call(&self) -> Call<'_> {
-        Call { shared: self.shared, destination: self.destination, within: self.request.timeout }
+        Call { shared: self.shared, destination: self.destination, timeout: self.request.timeout }
     }
 
     pub(super) fn record_health(&self, result: Result<(), &Failure>) {
@@ -82,13 +82,13 @@ impl RequestContext<'_> {
     /// See [`Call::retry`].
     pub(super) async fn retry<T, F>(
         &self,
-        attempt_max: Duration,
+        attempt_timeout: Duration,
         attempt: impl Fn() -> F,
     ) -> Result<T, Failure>
     where
         F: Future<Output = Result<T, Failure>>,
     {
-        self.call().retry(attempt_max, attempt).await
+        self.call().retry(attempt_timeout, attempt).await
     }
 }
 
@@ -129,32 +129,32 @@ impl Call<'_> {
     }
 
     /// Runs `attempt` until it succeeds, fails permanently, or the deadline passes. An attempt gets the
-    /// remaining time, up to `attempt_max`.
+    /// remaining time, up to `attempt_timeout`.
     pub(super) async fn retry<T, F>(
         &self,
-        attempt_max: Duration,
+        attempt_timeout: Duration,
         attempt: impl Fn() -> F,
     ) -> Result<T, Failure>
     where
         F: Future<Output = Result<T, Failure>>,
     {
-        self.retry_while(attempt_max, || true, attempt).await
+        self.retry_while(attempt_timeout, || true, attempt).await
     }
 
     /// Like [`Self::retry`], but a failure is also final if `may_retry` is false after it.
     pub(super) async fn retry_while<T, F>(
         &self,
-        attempt_max: Duration,
+        attempt_timeout: Duration,
         may_retry: impl Fn() -> bool,
         attempt: impl Fn() -> F,
     ) -> Result<T, Failure>
     where
         F: Future<Output = Result<T, Failure>>,
     {
-        let Self { shared, destination, within } = *self;
+        let Self { shared, destination, timeout } = *self;
         let started = shared.monotonic_now();
         let elapsed = || shared.monotonic_now().saturating_sub(started);
-        let remaining = || within.saturating_sub(elapsed());
+        let remaining = || timeout.saturating_sub(elapsed());
         let (mut last_failure, mut attempts) = (None, 0);
         while !remaining().is_zero() {
             let Some(Ok(permit)) = shared.timeout(remaining(), destination.permits.acquire()).await else {
@@ -163,7 +163,7 @@ impl Call<'_> {
             if remaining().is_zero() {
                 return Err(last_failure.unwrap_or(Failure::Saturated));
             }
-            let outcome = shared.timeout(remaining().min(attempt_max), attempt()).await;
+            let outcome = shared.timeout(remaining().min(attempt_timeout), attempt()).await;
             drop(permit);
             let failure = match outcome {
                 Some(Ok(output)) => {

@@ -34,9 +34,9 @@ pub(super) fn sign_with_id(
     if let Some(previous) = &secrets.previous {
         signatures = format!("{signatures} {}", signature(previous, &content)?);
     }
-    post.header("webhook-id", id)?
-        .header("webhook-timestamp", &timestamp.to_string())?
-        .header("webhook-signature", &signatures)
+    post.with_header("webhook-id", id)?
+        .with_header("webhook-timestamp", &timestamp.to_string())?
+        .with_header("webhook-signature", &signatures)
 }
 
 pub(super) fn signature(secret: &str, content: &str) -> Result<String, Failure> {

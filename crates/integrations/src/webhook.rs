@@ -18,7 +18,7 @@ pub(super) async fn call(
     context: &RequestContext<'_>,
     webhook: &Webhook,
     data: &BTreeMap<String, String>,
-    keep: &BTreeMap<String, String>,
+    response_paths: &BTreeMap<String, String>,
 ) -> Result<OutboundResult, Failure> {
     let name = &context.destination.name;
     let request = context.request;
@@ -31,7 +31,7 @@ pub(super) async fn call(
         http::send(context.shared, signature::sign(context, post, &webhook.secrets)?).await
     };
     let response = context.retry(ATTEMPT_TIMEOUT, attempt).await?;
-    if keep.is_empty() {
+    if response_paths.is_empty() {
         return Ok(OutboundResult::Done(BTreeMap::new()));
     }
     // The receiver has acted on the call, so the result is `ok` whatever the body is.
@@ -39,7 +39,9 @@ pub(super) async fn call(
         tracing::warn!(outside = name, session = %request.session, error = %failure, "cannot read the `keep` values of a call");
         Value::Null
     });
-    Ok(OutboundResult::Done(keep.iter().map(|(key, path)| (key.clone(), value_at(&json, path))).collect()))
+    Ok(OutboundResult::Done(
+        response_paths.iter().map(|(key, path)| (key.clone(), value_at(&json, path))).collect(),
+    ))
 }
 
 /// The value at a dotted path; empty if there is none.

@@ -10,7 +10,7 @@ use crate::Article;
 use crate::index::Hit;
 
 const PASSAGES_MAX: usize = 5;
-const REPLY_BYTES: usize = 8_000;
+const REPLY_BYTES_MAX: usize = 8_000;
 
 const INSTRUCTIONS: &str = "You answer a customer in a support chat, using only the numbered passages below. \
     Answer in the customer's language, in a few sentences. After each statement, cite its passage like this: [1]. \
@@ -40,13 +40,13 @@ fn pattern(text: &str) -> Regex {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Rejection {
     #[error("the reply is empty or too long")]
-    Length,
+    InvalidLength,
     #[error("the reply cites no passage")]
     NoCitation,
     #[error("the reply cites a passage that it was not given")]
     UnknownCitation,
     #[error("the reply has a link, address or number that is in no cited passage")]
-    Unsupported,
+    UnsupportedFact,
 }
 
 /// A reply that passed the checks.
@@ -91,8 +91,8 @@ impl<'a> Evidence<'a> {
 
     /// Accepts a reply that cites only these passages, and takes its links and numbers from the cited ones.
     pub fn check(&self, reply: &str) -> Result<CheckedReply, Rejection> {
-        if reply.len() > REPLY_BYTES {
-            return Err(Rejection::Length);
+        if reply.len() > REPLY_BYTES_MAX {
+            return Err(Rejection::InvalidLength);
         }
         let numbers =
             CITATION.find_iter(reply).flat_map(|it| it.as_str().split(|c: char| !c.is_ascii_digit()));
@@ -110,11 +110,11 @@ impl<'a> Evidence<'a> {
         if sources.is_empty() {
             Err(Rejection::NoCitation)
         } else if !text.contains(char::is_alphanumeric) {
-            Err(Rejection::Length)
+            Err(Rejection::InvalidLength)
         } else if facts(&text).is_subset(&supported) {
             Ok(CheckedReply { text, sources })
         } else {
-            Err(Rejection::Unsupported)
+            Err(Rejection::UnsupportedFact)
         }
     }
 }

@@ -8,12 +8,12 @@ use url::Url;
 
 use crate::html::link_destination;
 
-const TEXT_BYTES: usize = 64 << 10;
-const ID_BYTES: usize = 128;
-const TITLE_CHARS: usize = 300;
-const URL_BYTES: usize = 2_000;
+const TEXT_BYTES_MAX: usize = 64 << 10;
+const ID_BYTES_MAX: usize = 128;
+const TITLE_CHARS_MAX: usize = 300;
+const URL_BYTES_MAX: usize = 2_000;
 const QUESTIONS_MAX: usize = 200;
-const QUESTION_CHARS: usize = 500;
+const QUESTION_CHARS_MAX: usize = 500;
 const UNITS_MAX: usize = 100;
 /// The longest text that is sent whole if the customer can read the rest at a URL.
 const WHOLE_TEXT_BYTES_MAX: usize = 1_500;
@@ -96,26 +96,29 @@ impl Article {
             |is_valid: bool, field, expected| is_valid.then_some(()).ok_or(ArticleError { field, expected });
         self.text = self.text.replace("\r\n", "\n").replace('\r', "\n");
         self.text.retain(|c| !c.is_control() || matches!(c, '\n' | '\t'));
-        (self.id, self.title, self.text) = (slug(&self.id), line(&self.title), self.text.trim().to_owned());
-        self.url = self.url.map(|url| line(&url).replace(' ', "%20")).filter(|url| !url.is_empty());
-        self.questions = self.questions.iter().map(|it| line(it)).filter(|it| !it.is_empty()).collect();
+        (self.id, self.title, self.text) =
+            (slug(&self.id), single_line(&self.title), self.text.trim().to_owned());
+        self.url = self.url.map(|url| single_line(&url).replace(' ', "%20")).filter(|url| !url.is_empty());
+        self.questions =
+            self.questions.iter().map(|it| single_line(it)).filter(|it| !it.is_empty()).collect();
         for names in [&mut self.units, &mut self.services] {
-            *names = names.iter().map(|it| line(it).to_lowercase()).filter(|it| !it.is_empty()).collect();
+            *names =
+                names.iter().map(|it| single_line(it).to_lowercase()).filter(|it| !it.is_empty()).collect();
             names.sort_unstable();
             names.dedup();
         }
         require(
-            (1..=TITLE_CHARS).contains(&self.title.chars().count()),
+            (1..=TITLE_CHARS_MAX).contains(&self.title.chars().count()),
             "title",
             "must have 1 to 300 characters",
         )?;
         require(!self.id.is_empty(), "id", "must contain a letter or digit")?;
         require(!self.text.is_empty(), "text", "is empty")?;
-        require(self.text.len() <= TEXT_BYTES, "text", "is larger than 64 KiB; split the article")?;
-        require(self.url.as_deref().is_none_or(is_page), "url", "must start with https:// or http://")?;
+        require(self.text.len() <= TEXT_BYTES_MAX, "text", "is larger than 64 KiB; split the article")?;
+        require(self.url.as_deref().is_none_or(is_web_url), "url", "must start with https:// or http://")?;
         require(self.units.len() <= UNITS_MAX, "units", "must have at most 100 entries")?;
         require(self.services.len() <= UNITS_MAX, "services", "must have at most 100 entries")?;
-        let are_short = self.questions.iter().all(|question| question.chars().count() <= QUESTION_CHARS);
+        let are_short = self.questions.iter().all(|question| question.chars().count() <= QUESTION_CHARS_MAX);
         let expected = "must be at most 200 questions of up to 500 characters";
         require(are_short && self.questions.len() <= QUESTIONS_MAX, "questions", expected)?;
         if let Some(language) = self.language.take().filter(|language| !language.trim().is_empty()) {
@@ -185,17 +188,17 @@ pub(crate) fn slug(text: &str) -> String {
     let text = text.to_lowercase();
     let words = text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty());
     let slug = words.collect::<Vec<_>>().join("-");
-    if slug.len() <= ID_BYTES {
+    if slug.len() <= ID_BYTES_MAX {
         return slug;
     }
-    format!("{}{}", &slug[..slug.floor_char_boundary(ID_BYTES - 32)], Hash::of(&[&slug]))
+    format!("{}{}", &slug[..slug.floor_char_boundary(ID_BYTES_MAX - 32)], Hash::of(&[&slug]))
 }
 
-fn line(text: &str) -> String {
+fn single_line(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join(" ")
 }
 
-fn is_page(url: &str) -> bool {
-    url.len() <= URL_BYTES && Url::parse(url).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
+fn is_web_url(url: &str) -> bool {
+    url.len() <= URL_BYTES_MAX && Url::parse(url).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
 }

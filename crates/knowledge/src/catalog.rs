@@ -28,7 +28,7 @@ pub struct Entry {
     pub hash: Hash,
     pub article: Article,
     short_name: String,
-    passages: usize,
+    passage_count: usize,
 }
 
 impl Entry {
@@ -41,7 +41,7 @@ impl Entry {
 
     fn new(hash: Hash, article: Article) -> Arc<Self> {
         let passages = article.passages().len() + article.questions.len();
-        Arc::new(Self { hash, short_name: article.short_name(), passages, article })
+        Arc::new(Self { hash, short_name: article.short_name(), passage_count: passages, article })
     }
 }
 
@@ -57,9 +57,9 @@ pub struct Catalog {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LimitError {
     #[error("there would be {0} articles, but at most {ARTICLES_MAX} are allowed")]
-    Articles(usize),
+    TooManyArticles(usize),
     #[error("there would be {0} passages and example questions, but at most {PASSAGES_MAX} are allowed")]
-    Passages(usize),
+    TooManyPassages(usize),
 }
 
 /// How one article differs between two versions.
@@ -97,25 +97,25 @@ impl Catalog {
 
     /// The article with this [`Article::short_name`].
     #[must_use]
-    pub fn by_short_name(&self, handle: &str) -> Option<&Article> {
-        self.entries().find(|entry| entry.short_name == handle).map(|entry| &entry.article)
+    pub fn by_short_name(&self, short_name: &str) -> Option<&Article> {
+        self.entries().find(|entry| entry.short_name == short_name).map(|entry| &entry.article)
     }
 
-    /// The next version: without the articles that `removes` selects, and then with these valid, screened ones.
+    /// The next version: without the articles that `should_remove` selects, and then with these valid, screened ones.
     pub fn next_version(
         &self,
         articles: Vec<Article>,
-        removes: impl Fn(&Article) -> bool,
+        should_remove: impl Fn(&Article) -> bool,
     ) -> Result<Self, LimitError> {
-        let kept = self.entries().filter(|entry| !removes(&entry.article)).cloned();
+        let kept = self.entries().filter(|entry| !should_remove(&entry.article)).cloned();
         let entry = |article: Article| match self.entries.get(&article.id) {
             Some(known) if known.article == article => known.clone(),
             _ => Entry::new(Hash::of(&[&article.to_json()]), article),
         };
         let next = Self::new(self.version + 1, kept.chain(articles.into_iter().map(entry)));
-        match (next.entries.len(), next.entries().map(|entry| entry.passages).sum()) {
-            (articles, _) if articles > ARTICLES_MAX => Err(LimitError::Articles(articles)),
-            (_, passages) if passages > PASSAGES_MAX => Err(LimitError::Passages(passages)),
+        match (next.entries.len(), next.entries().map(|entry| entry.passage_count).sum()) {
+            (articles, _) if articles > ARTICLES_MAX => Err(LimitError::TooManyArticles(articles)),
+            (_, passages) if passages > PASSAGES_MAX => Err(LimitError::TooManyPassages(passages)),
             _ => Ok(next),
         }
     }

@@ -38,26 +38,27 @@ pub fn read_questions(path: &str, bytes: &[u8]) -> Result<(Vec<Question>, Vec<Wa
         records::read(path, bytes, COLUMNS, 2)
     };
     let file = file.map_err(|cause| Skipped { source_name: path.to_owned(), cause })?;
-    let partial =
-        file.partial_reason.map(|why| Warning { source_name: path.to_owned(), message: why.to_owned() });
+    let partial = file
+        .partial_reason
+        .map(|reason| Warning { source_name: path.to_owned(), message: reason.to_owned() });
     let mut questions = Vec::new();
     let mut warnings = Vec::from_iter(partial);
-    for (place, entry) in file.entries {
-        if let Some((kind, why)) = file.non_data_entries.get(&place) {
+    for (location, entry) in file.entries {
+        if let Some((kind, reason)) = file.non_data_entries.get(&location) {
             let is_counted = *kind == NotData::Note;
-            let message = format!("{}counted as a question: {why}", if is_counted { "" } else { "not " });
-            warnings.push(Warning { source_name: format!("{path}, {place}"), message });
+            let message = format!("{}counted as a question: {reason}", if is_counted { "" } else { "not " });
+            warnings.push(Warning { source_name: format!("{path}, {location}"), message });
             if !is_counted {
                 continue;
             }
         }
-        let read = entry.and_then(|entry| question(&Record::new(&entry, COLUMNS), file.is_table));
-        questions.push(read.map_err(|cause| Skipped { source_name: format!("{path}, {place}"), cause })?);
+        let read = entry.and_then(|entry| parse_question(&Record::new(&entry, COLUMNS), file.is_table));
+        questions.push(read.map_err(|cause| Skipped { source_name: format!("{path}, {location}"), cause })?);
     }
     Ok((questions, warnings))
 }
 
-fn question(record: &Record, is_table: bool) -> Result<Question, SkipReason> {
+fn parse_question(record: &Record, is_table: bool) -> Result<Question, SkipReason> {
     let question = record.text("question")?;
     if question.is_empty() || !(is_table || record.has("articles")) {
         return Err(SkipReason::Malformed("expected a `question` and its `articles`".to_owned()));
@@ -137,14 +138,14 @@ impl Trial {
         self.question.phrases.iter().all(|phrase| text.to_lowercase().contains(&phrase.to_lowercase()))
     }
 
-    fn miss(&self, threshold: u32) -> Option<String> {
+    fn miss_cause(&self, threshold: u32) -> Option<String> {
         let is_declined = matches!(self.generated, Some(Generated::Declined | Generated::Solved));
         let cause = match &self.generated {
             _ if !self.is_answerable() && (is_declined || self.offers_nothing(threshold)) => return None,
             _ if !self.is_answerable() => "not declined",
             _ if self.rank().is_none() => "not in the top three",
             None if !self.offers_right_article(threshold) => "below the threshold",
-            Some(Generated::Rejected(why)) => return Some(why.to_string()),
+            Some(Generated::Rejected(reason)) => return Some(reason.to_string()),
             _ if is_declined => "declined by the model",
             _ if self.cites_right_article() == Some(false) => "wrong citation",
             _ if !self.has_expected_phrases(threshold) => "a phrase is missing",
@@ -225,7 +226,7 @@ impl Report {
         };
         let miss = |trial: &Trial| {
             let (cause, Question { question, articles, .. }) =
-                (trial.miss(threshold)?, trial.question.clone());
+                (trial.miss_cause(threshold)?, trial.question.clone());
             let found = trial.hits.iter().map(|hit| (hit.article().id.clone(), hit.percent())).collect();
             Some(Miss { question, cause, expected: articles, found })
         };

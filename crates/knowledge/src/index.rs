@@ -136,14 +136,15 @@ impl Index {
             candidates.iter().map(|(position, entry)| (*position, &entry.article)).collect();
         let scores = self.keywords.scores(text, &weighted, &articles)?;
         let mut hits = Vec::new();
-        for ((_, entry), (keywords, near)) in candidates.into_iter().zip(scores) {
+        for ((_, entry), (keywords, offer_share)) in candidates.into_iter().zip(scores) {
             let score = query.embedding.map_or(keywords, |(vector, vectors)| {
-                hybrid(keywords, vectors.cosines(entry.hash, vector).flatten().reduce(f32::max))
+                hybrid_score(keywords, vectors.cosines(entry.hash, vector).flatten().reduce(f32::max))
             });
             // Embeddings give even unrelated texts a part of the threshold.
-            let near = if query.embedding.is_some() { near.max(OFFER_SHARE) } else { near };
+            let offer_share =
+                if query.embedding.is_some() { offer_share.max(OFFER_SHARE) } else { offer_share };
             if score > 0.0 {
-                hits.push(Hit { entry: entry.clone(), score, passages: Vec::new(), offer_share: near });
+                hits.push(Hit { entry: entry.clone(), score, passages: Vec::new(), offer_share });
             }
         }
         hits.sort_by(|a, b| b.score.total_cmp(&a.score));
@@ -171,7 +172,7 @@ impl Index {
     }
 }
 
-fn hybrid(keywords: f32, cosine: Option<f32>) -> f32 {
+fn hybrid_score(keywords: f32, cosine: Option<f32>) -> f32 {
     let mixed = |cosine| KEYWORD_WEIGHT * keywords + (1.0 - KEYWORD_WEIGHT) * cosine;
     cosine.map_or(keywords * KEYWORD_SCALE, mixed).min(1.0)
 }
@@ -184,7 +185,7 @@ fn rank_passages(entry: &Entry, weighted: &[WeightedTerm], query: &Query<'_>) ->
         let all = words_and_stems(passage);
         let present: BTreeSet<&str> = all.split_whitespace().collect();
         let matched: f32 = weighted.iter().filter(|it| present.contains(&*it.term)).map(|it| it.weight).sum();
-        hybrid(matched / highest, cosines.next().flatten())
+        hybrid_score(matched / highest, cosines.next().flatten())
     };
     let mut scored: Vec<_> = entry.article.passages().into_iter().map(score).enumerate().collect();
     scored.sort_by(|(_, a), (_, b)| b.total_cmp(a));

@@ -36,9 +36,9 @@ pub(crate) const OFFER_SHARE: f32 = 0.8;
 const TITLE_OFFER_SHARE: f32 = 0.85;
 /// Sizes the writer's table of terms; it is no limit.
 const WRITER_BYTES: usize = 4 << 20;
-const ALL: Field = Field::from_field_id(0);
-const TITLE: Field = Field::from_field_id(1);
-const EXAMPLES: Field = Field::from_field_id(2);
+const ALL_FIELD: Field = Field::from_field_id(0);
+const TITLE_FIELD: Field = Field::from_field_id(1);
+const EXAMPLES_FIELD: Field = Field::from_field_id(2);
 
 pub(crate) struct KeywordIndex {
     /// One segment, whose documents are the articles in order.
@@ -59,11 +59,11 @@ struct Overlap {
     bm25: f32,
     /// The weight of the terms that it has, and of those among them that are not optional.
     matched_weight: f32,
-    required: f32,
+    required_weight: f32,
     /// The strongest term in each part.
     role_anywhere: TermRole,
-    title: TermRole,
-    examples: TermRole,
+    title_role: TermRole,
+    examples_role: TermRole,
 }
 
 impl KeywordIndex {
@@ -89,10 +89,10 @@ impl KeywordIndex {
             let examples = words_and_stems(&questions.join("\n"));
             let mut document = TantivyDocument::new();
             for part in [&title, &title, &words_and_stems(&without_link_targets(text)), &examples] {
-                document.add_text(ALL, part);
+                document.add_text(ALL_FIELD, part);
             }
-            document.add_text(TITLE, title);
-            document.add_text(EXAMPLES, examples);
+            document.add_text(TITLE_FIELD, title);
+            document.add_text(EXAMPLES_FIELD, examples);
             writer.add_document(document)?;
         }
         let reader = writer.finalize()?.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
@@ -101,7 +101,7 @@ impl KeywordIndex {
 
     /// The terms of a question. The fewer articles have one, the more it weighs.
     pub(crate) fn weighted_terms(&self, text: &str) -> Result<Vec<WeightedTerm>> {
-        let frequency = |term: &str| self.searcher.doc_freq(&Term::from_field_text(ALL, term));
+        let frequency = |term: &str| self.searcher.doc_freq(&Term::from_field_text(ALL_FIELD, term));
         let weigh = |(term, usage): (String, TermUsage)| {
             let with = frequency(&term)? as f32;
             let all = self.searcher.num_docs();
@@ -138,19 +138,19 @@ impl KeywordIndex {
             |it: &Article| it.questions.iter().chain([&it.title]).any(|own| words_and_stems(own) == asked);
         let score = |&(position, article): &(usize, &Article)| {
             let own = overlaps[position];
-            let missing = required - own.required;
-            let heading = own.title.max(own.examples);
+            let missing = required - own.required_weight;
+            let heading = own.title_role.max(own.examples_role);
             let share = |missing: f32| own.bm25 / BM25_SATURATION / (own.matched_weight + missing);
             let scale = if heading > TermRole::Filler { 1.0 } else { TEXT_ONLY_FACTOR };
             let score = match own.role_anywhere {
-                TermRole::Subject if own.title == TermRole::Subject => share(missing * title_cost),
+                TermRole::Subject if own.title_role == TermRole::Subject => share(missing * title_cost),
                 TermRole::Subject => scale * share(missing * text_cost),
                 TermRole::Fragment => scale * share(missing),
                 _ if own.matched_weight > 0.0 && missing <= 0.0 && is_listed(article) => share(0.0),
                 TermRole::Filler if heading == TermRole::Filler => share(missing + SUBJECT_WEIGHT),
                 TermRole::Filler | TermRole::Stop => 0.0,
             };
-            let near = match (own.title, own.role_anywhere) {
+            let offer_share = match (own.title_role, own.role_anywhere) {
                 (TermRole::Subject, _) => TITLE_OFFER_SHARE * title_cost.sqrt(),
                 (_, TermRole::Subject) if text_cost < 1.0 => OFFER_SHARE,
                 (TermRole::Fragment, TermRole::Fragment) | (TermRole::Filler, TermRole::Filler) => {
@@ -158,7 +158,7 @@ impl KeywordIndex {
                 }
                 _ => 1.0,
             };
-            (score, near)
+            (score, offer_share)
         };
         Ok(articles.iter().map(score).collect())
     }
@@ -166,15 +166,19 @@ impl KeywordIndex {
     fn overlaps(&self, weighted: &[WeightedTerm]) -> Result<Vec<Overlap>> {
         let mut all = vec![Overlap::default(); self.searcher.num_docs() as usize];
         for &WeightedTerm { ref term, weight, idf, usage: TermUsage { role, is_optional, .. } } in weighted {
-            self.for_each_match(ALL, term, |at, bm25| {
+            self.for_each_match(ALL_FIELD, term, |at, bm25| {
                 let own = &mut all[at];
                 own.bm25 += bm25 * weight / idf;
                 own.matched_weight += weight;
-                own.required += if is_optional { 0.0 } else { weight };
+                own.required_weight += if is_optional { 0.0 } else { weight };
                 own.role_anywhere = own.role_anywhere.max(role);
             })?;
-            self.for_each_match(TITLE, term, |at, _| all[at].title = all[at].title.max(role))?;
-            self.for_each_match(EXAMPLES, term, |at, _| all[at].examples = all[at].examples.max(role))?;
+            self.for_each_match(TITLE_FIELD, term, |at, _| {
+                all[at].title_role = all[at].title_role.max(role)
+            })?;
+            self.for_each_match(EXAMPLES_FIELD, term, |at, _| {
+                all[at].examples_role = all[at].examples_role.max(role)
+            })?;
         }
         Ok(all)
     }

@@ -2,7 +2,7 @@
 
 use crate::Article;
 
-const PASSAGE_BYTES: usize = 800;
+const PASSAGE_BYTES_MAX: usize = 800;
 /// A shorter passage says too little, so a later break of a weaker kind is preferred.
 const PASSAGE_BYTES_MIN: usize = 200;
 /// Where a passage may end, best first, and from what length. A paragraph is split as late as possible.
@@ -19,7 +19,7 @@ impl Article {
         let mut passages = Vec::new();
         let mut rest = self.text.trim();
         while !rest.is_empty() {
-            let (passage, after) = rest.split_at(first_length(rest));
+            let (passage, after) = rest.split_at(first_passage_length(rest));
             passages.push(passage.trim_end());
             rest = after.trim_start();
         }
@@ -35,8 +35,8 @@ impl Article {
     }
 }
 
-fn first_length(text: &str) -> usize {
-    let [from, to] = [PASSAGE_BYTES_MIN, PASSAGE_BYTES].map(|at| text.floor_char_boundary(at));
+fn first_passage_length(text: &str) -> usize {
+    let [from, to] = [PASSAGE_BYTES_MIN, PASSAGE_BYTES_MAX].map(|at| text.floor_char_boundary(at));
     let window = &text[from..to];
     let last = |(marks, min): &(&[&str], usize)| {
         let ends = marks.iter().filter_map(|mark| Some(window.rfind(mark)? + mark.len()));

@@ -21,7 +21,7 @@ pub(crate) fn as_lists(markdown: &str) -> String {
         match event {
             Event::Start(Tag::TableCell) => cells.push(markdown[range].trim()),
             Event::End(TagEnd::TableHead) => labels = std::mem::take(&mut cells),
-            Event::End(TagEnd::TableRow) => items += &item(&labels, &std::mem::take(&mut cells)),
+            Event::End(TagEnd::TableRow) => items += &list_item(&labels, &std::mem::take(&mut cells)),
             Event::End(TagEnd::Table) if !items.is_empty() => {
                 text.extend([
                     markdown.get(done..range.start).unwrap_or_default(),
@@ -35,7 +35,7 @@ pub(crate) fn as_lists(markdown: &str) -> String {
     text + &markdown[done..]
 }
 
-fn item(labels: &[&str], cells: &[&str]) -> String {
+fn list_item(labels: &[&str], cells: &[&str]) -> String {
     let labelled = |(label, cell): (&&str, &&str)| match label.len() {
         1..=COLUMN_TITLE_BYTES_MAX => format!("{}: {cell}", label.trim_end_matches(':')),
         _ => (*cell).to_owned(),

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
-static ALL: LazyLock<BTreeMap<&str, Texts<'static>>> =
+static TEXTS_BY_LANGUAGE: LazyLock<BTreeMap<&str, Texts<'static>>> =
     LazyLock::new(|| serde_json::from_str(include_str!("texts.json")).expect("a test parses the file"));
 
 /// The messages in one language. `[knowledge.texts]` describes each.
@@ -27,7 +27,8 @@ pub struct Texts<'a> {
 /// The messages in this language, or else in English.
 #[must_use]
 pub fn built_in(language: &str) -> Texts<'static> {
-    ALL.iter()
+    TEXTS_BY_LANGUAGE
+        .iter()
         .find(|(known, _)| holdfast_text::language::is_same(known, language))
-        .map_or(ALL["en"], |(_, texts)| *texts)
+        .map_or(TEXTS_BY_LANGUAGE["en"], |(_, texts)| *texts)
 }

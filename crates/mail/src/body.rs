@@ -17,8 +17,8 @@ const ENCODED_TEXT_BYTES_MAX: usize = 8 << 20;
 /// Parts that mean nothing without the original email.
 pub(crate) const SIGNATURE_MIME_TYPES: [&str; 3] =
     ["application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature"];
-const ATTACHED_EMAIL: &str = "---------- Attached email ----------";
-const NOT_READ: &str = "This email could not be read.";
+const ATTACHED_EMAIL_HEADING: &str = "---------- Attached email ----------";
+const UNREADABLE_NOTICE: &str = "This email could not be read.";
 /// Remarks about what is missing from one email.
 const REMARKS_MAX: usize = 8;
 
@@ -74,7 +74,7 @@ struct Collector {
     html_quote: Option<HtmlQuote>,
     html: Source,
     has_withheld: bool,
-    attached: Vec<AttachedEmail>,
+    attached_emails: Vec<AttachedEmail>,
     /// Whether it quotes an account's link. That may be unrecognizable, in a screenshot or behind a link scanner's
     /// opaque URL, so neither links nor files are kept.
     concerns_account: bool,
@@ -171,7 +171,7 @@ impl Collector {
             Err(_) if wants_text && !known.is_empty() => {
                 self.files.truncate(files);
                 self.source_bytes = self.source_bytes.min(source_bytes + ENCODED_TEXT_BYTES_MAX / 4);
-                self.remark("The formatted version of this email could not be read.");
+                self.add_remark("The formatted version of this email could not be read.");
                 self.visit(form, false)?;
             }
             result => result?,
@@ -210,7 +210,7 @@ impl Collector {
         Ok(())
     }
 
-    fn remark(&mut self, text: &str) {
+    fn add_remark(&mut self, text: &str) {
         let line = format!("[{text}]");
         if self.remarks.len() < REMARKS_MAX && !self.remarks.contains(&line) {
             self.remarks.push(line);
@@ -218,16 +218,16 @@ impl Collector {
     }
 
     fn whole_text(&self) -> String {
-        let text = self.cleaned(&format!("{}{}", self.text, self.appendix));
+        let text = self.without_secrets(&format!("{}{}", self.text, self.appendix));
         format!("{text}\n\n{}", self.remarks.join("\n")).trim().to_owned()
     }
 
     fn forwards(&self, headers: &Headers, whole_text: &str) -> Vec<Forward> {
-        let own = (!self.attached.is_empty()).then(|| self.cleaned(&self.text));
-        Forward::read(headers, own.as_deref().unwrap_or(whole_text), &self.attached)
+        let own = (!self.attached_emails.is_empty()).then(|| self.without_secrets(&self.text));
+        Forward::read(headers, own.as_deref().unwrap_or(whole_text), &self.attached_emails)
     }
 
-    fn cleaned(&self, text: &str) -> String {
+    fn without_secrets(&self, text: &str) -> String {
         let mut text = text.trim().to_owned();
         credentials::remove(&mut text);
         if self.concerns_account {
@@ -249,7 +249,7 @@ impl Collector {
         };
         let source = part.text(length)?;
         if length < part.content.len() {
-            self.remark("The rest of this email is too long to be shown.");
+            self.add_remark("The rest of this email is too long to be shown.");
         }
         if is_html {
             html::read_email(&source, &mut self.budget.html).map_err(|_| Unreadable::TooComplex)
@@ -271,7 +271,8 @@ impl Collector {
         }
         let content = encoding.decode(part.content)?;
         if content.is_empty() {
-            name.iter().for_each(|name| self.remark(&format!("Empty file: {}", headers::line(name))));
+            name.iter()
+                .for_each(|name| self.add_remark(&format!("Empty file: {}", headers::clean_line(name))));
             return Ok(());
         }
         self.html.add_picture(part, &content);
@@ -279,7 +280,7 @@ impl Collector {
         let container = Container::of(part, &content);
         let unpacked = container.and_then(|container| self.unpack(container, part, &content));
         if unpacked.is_none() && container == Some(Container::Email) {
-            append_paragraph(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{NOT_READ}"));
+            append_paragraph(&mut self.appendix, &format!("{ATTACHED_EMAIL_HEADING}\n{UNREADABLE_NOTICE}"));
         }
         let UnpackOutcome { mut files, is_kept, is_read, is_verbatim } = unpacked.unwrap_or_else(|| {
             UnpackOutcome { is_kept: !self.withhold_file(part, &content), ..UnpackOutcome::default() }
@@ -295,7 +296,7 @@ impl Collector {
             }
         }
         let own = is_kept.then(|| Attachment {
-            name: container.map(|it| it.file_name(name)).or_else(|| name.map(headers::line)),
+            name: container.map(|it| it.file_name(name)).or_else(|| name.map(headers::clean_line)),
             declared_mime: part.mime.clone(),
             size: content.len(),
             sha256: hex::encode(aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, &content)),
@@ -329,7 +330,7 @@ impl Collector {
             || credentials::may_occur_in_type(&part.mime) && credentials::occur_in(content)
             || text.as_ref().is_some_and(credentials::occur_in);
         if is_secret {
-            let name = headers::line(part.head.file_name().unwrap_or(&part.mime));
+            let name = headers::clean_line(part.head.file_name().unwrap_or(&part.mime));
             let text = text.as_deref().unwrap_or("Not stored, because it may contain a private link.");
             self.describe_file(&name, text);
         }
@@ -370,19 +371,19 @@ impl Collector {
             let text = inner.whole_text();
             let fields = ["From", "Date", "Subject"].into_iter().filter(|name| head.has(name));
             let fields: String = fields
-                .map(|name| format!("{name}: {}\n", headers::line(&head.decoded_value(name))))
+                .map(|name| format!("{name}: {}\n", headers::clean_line(&head.decoded_value(name))))
                 .collect();
-            append_paragraph(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{fields}\n{text}"));
+            append_paragraph(&mut self.appendix, &format!("{ATTACHED_EMAIL_HEADING}\n{fields}\n{text}"));
             if !is_read || fields.is_empty() && text.is_empty() && inner.files.is_empty() {
-                append_paragraph(&mut self.appendix, NOT_READ);
+                append_paragraph(&mut self.appendix, UNREADABLE_NOTICE);
             }
             let forwards =
-                if self.attached.is_empty() { inner.forwards(&headers, &text) } else { Vec::new() };
-            self.attached.push(AttachedEmail { headers, text, forwards });
+                if self.attached_emails.is_empty() { inner.forwards(&headers, &text) } else { Vec::new() };
+            self.attached_emails.push(AttachedEmail { headers, text, forwards });
         } else {
-            self.add_inner_text(&inner.cleaned(&inner.text));
-            append_paragraph(&mut self.appendix, &inner.cleaned(&inner.appendix));
-            self.attached.append(&mut inner.attached);
+            self.add_inner_text(&inner.without_secrets(&inner.text));
+            append_paragraph(&mut self.appendix, &inner.without_secrets(&inner.appendix));
+            self.attached_emails.append(&mut inner.attached_emails);
             if !self.html.has_html && !inner.concerns_account {
                 self.html = inner.html;
             }
@@ -401,7 +402,7 @@ impl Collector {
 
     /// Outlook repeats the text of a `winmail.dat` outside it.
     fn add_inner_text(&mut self, text: &str) {
-        if self.text.is_empty() || alternative::adds_to(&self.text, text) {
+        if self.text.is_empty() || alternative::has_new_words(&self.text, text) {
             append_paragraph(&mut self.text, text);
         } else {
             let known = std::mem::take(&mut self.text);

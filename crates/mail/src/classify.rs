@@ -60,7 +60,7 @@ pub enum Kind {
 /// words.
 #[derive(Default)]
 pub(crate) struct WordingHints {
-    pub(crate) is_only_bulk_sign: bool,
+    pub(crate) is_bulk_by_wording_only: bool,
     /// Whether nothing else tells it from a person's post to a group.
     pub(crate) is_only_non_post_sign: bool,
     pub(crate) has_responder_subject: bool,
@@ -74,7 +74,7 @@ impl WordingHints {
         let has_robot_subject = has_robot_subject(head);
         let subject = head.decoded_value("Subject").to_lowercase();
         Self {
-            is_only_bulk_sign: *kind == Kind::Message
+            is_bulk_by_wording_only: *kind == Kind::Message
                 && (has_robot_subject
                     || parts.first().is_some_and(|part| reads_like_report(&part.excerpt()))),
             is_only_non_post_sign: has_robot_subject && !has_bulk_headers(head),

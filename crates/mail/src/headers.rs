@@ -9,7 +9,7 @@ use crate::{AuthenticationResults, Dmarc, Relay, TrustedServer, classify, creden
 
 /// What replaces a message id that has a reply token.
 pub const REMOVED_MESSAGE_ID: &str = "removed@holdfast.invalid";
-const ADDRESS_BYTES: usize = 254;
+const ADDRESS_BYTES_MAX: usize = 254;
 const RECIPIENTS_MAX: usize = 50;
 /// The ids of `References` that are kept: the first and the latest ones.
 const REFERENCES_MAX: usize = 8;
@@ -70,10 +70,10 @@ impl Headers {
         let authors =
             from.iter().flat_map(AddressList::mailboxes).filter(|it| it.address().is_some()).count();
         let addresses = |list| senders(list).map(|sender| sender.address).take(RECIPIENTS_MAX).collect();
-        let subject = line(&head.decoded_value("Subject"));
-        let mut references = ids(&head.decoded_value("References"));
+        let subject = clean_line(&head.decoded_value("Subject"));
+        let mut references = message_ids(&head.decoded_value("References"));
         if references.is_empty() {
-            references = ids(&head.decoded_value("In-Reply-To"));
+            references = message_ids(&head.decoded_value("In-Reply-To"));
         }
         if references.len() > REFERENCES_MAX {
             references.drain(1..=references.len() - REFERENCES_MAX);
@@ -102,7 +102,7 @@ impl Headers {
             language: holdfast_text::language::normalize_tag(&head.decoded_value("Content-Language")),
             has_reply_prefix: REPLY_PREFIX.is_match(&subject),
             subject: without_reply_prefix(&subject),
-            message_id: ids(&format!("<{}>", head.decoded_value("Message-ID"))).into_iter().next(),
+            message_id: message_ids(&format!("<{}>", head.decoded_value("Message-ID"))).into_iter().next(),
             references,
             authentication: head
                 .raw_values("Authentication-Results")
@@ -124,11 +124,11 @@ impl Headers {
         self.has_reply_prefix || !self.references.is_empty()
     }
 
-    /// Whether a website may have sent it. With a `shared` sender such as `info@`, it is enough that no header
+    /// Whether a website may have sent it. With a `is_shared_sender` sender such as `info@`, it is enough that no header
     /// names a person's mail program.
     #[must_use]
-    pub const fn may_be_from_site(&self, shared: bool) -> bool {
-        self.is_from_script || shared && !self.is_from_mail_program
+    pub const fn may_be_from_site(&self, is_shared_sender: bool) -> bool {
+        self.is_from_script || is_shared_sender && !self.is_from_mail_program
     }
 
     /// Whether it has a vacation responder's subject. An ambiguous one counts only in an answer to our email,
@@ -188,8 +188,10 @@ fn senders(list: Option<AddressList<'_>>) -> impl Iterator<Item = Sender> {
 
 impl Sender {
     pub(crate) fn new(address: &str, name: Option<&str>) -> Option<Self> {
-        (is_address(address) && !credentials::occur_in(address))
-            .then(|| Self { address: address.to_owned(), name: name.map(line).filter(|it| !it.is_empty()) })
+        (is_address(address) && !credentials::occur_in(address)).then(|| Self {
+            address: address.to_owned(),
+            name: name.map(clean_line).filter(|it| !it.is_empty()),
+        })
     }
 }
 
@@ -201,18 +203,18 @@ pub(crate) fn without_reply_prefix(subject: &str) -> String {
 fn is_address(text: &str) -> bool {
     let is_special = |c: char| c.is_whitespace() || c.is_control() || "@<>()[],;:\\\"".contains(c);
     let is_part = |part: &str| !part.is_empty() && !part.contains(is_special);
-    text.len() <= ADDRESS_BYTES
+    text.len() <= ADDRESS_BYTES_MAX
         && text.split_once('@').is_some_and(|(local, domain)| is_part(local) && is_part(domain))
 }
 
-fn ids(value: &str) -> Vec<String> {
+fn message_ids(value: &str) -> Vec<String> {
     let all = MESSAGE_ID.captures_iter(value).map(|found| found[1].to_owned());
-    all.filter(|id| id.len() <= ADDRESS_BYTES && !id.contains("=?"))
+    all.filter(|id| id.len() <= ADDRESS_BYTES_MAX && !id.contains("=?"))
         .map(|id| if credentials::occur_in(&id) { REMOVED_MESSAGE_ID.to_owned() } else { id })
         .collect()
 }
 
-pub(crate) fn line(text: &str) -> String {
+pub(crate) fn clean_line(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
     let mut line = words.collect::<Vec<_>>().join(" ");
     credentials::remove(&mut line);

@@ -17,9 +17,9 @@ pub use self::sanitize::{SanitizedHtml, WithholdReason, inflate};
 use crate::body::TEXT_BYTES_MAX;
 use crate::quotes::HtmlQuote;
 
-const HIDDEN: [&str; 8] = ["head", "noscript", "script", "style", "title", "template", "svg", "iframe"];
-const PARAGRAPHS: [&str; 10] = ["p", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table"];
-const BLOCKS: [&str; 13] = [
+const HIDDEN_TAGS: [&str; 8] = ["head", "noscript", "script", "style", "title", "template", "svg", "iframe"];
+const PARAGRAPH_TAGS: [&str; 10] = ["p", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table"];
+const BLOCK_TAGS: [&str; 13] = [
     "div",
     "tr",
     "li",
@@ -37,7 +37,7 @@ const BLOCKS: [&str; 13] = [
 const QUOTE_CONTAINERS: [&str; 3] = ["yahoo_quoted", "protonmail_quote", "zmail_extra"];
 /// Bytes and lines of a cell with data. A larger one is part of a layout.
 const DATA_CELL_SIZE_MAX: (usize, usize) = (400, 3);
-const SPAN_MAX: usize = 16;
+const COLSPAN_MAX: usize = 16;
 
 enum Visit<'a> {
     Enter(Node<'a>),
@@ -58,9 +58,9 @@ struct Writer {
     open_lists: Vec<Option<usize>>,
     /// The line breaks or the space that precede the next word.
     pending_breaks: usize,
-    has_space: bool,
-    quotes: usize,
-    preformatted: usize,
+    has_pending_space: bool,
+    quote_depth: usize,
+    pre_depth: usize,
     /// Where the cells of the innermost row start; `None` in a row that contains another.
     cell_starts: Option<Vec<usize>>,
     images: BTreeSet<String>,
@@ -92,7 +92,7 @@ pub(crate) fn read_email(
     budget: &mut ParseBudget,
 ) -> Result<(String, Option<HtmlQuote>), HtmlError> {
     let writer = convert(&parse_within(html, budget)?, Writer { is_email: true, ..Writer::default() });
-    let quote = history::find(&writer.text, writer.markers);
+    let quote = history::find_quote(&writer.text, writer.markers);
     Ok((writer.text, quote))
 }
 
@@ -107,7 +107,7 @@ fn convert(tree: &Tree, mut writer: Writer) -> Writer {
                     // On the line of a choice, it would hide that from a flow.
                     writer.pending_breaks = writer.pending_breaks.max(usize::from(mark == marks::PICTURE));
                     writer.write(&mark);
-                } else if !HIDDEN.contains(&node.tag_name().unwrap_or_default()) {
+                } else if !HIDDEN_TAGS.contains(&node.tag_name().unwrap_or_default()) {
                     writer.enter(&node);
                     let child = node.first_child();
                     stack.push(Visit::Leave(node, writer.text.len()));
@@ -122,7 +122,7 @@ fn convert(tree: &Tree, mut writer: Writer) -> Writer {
 impl Writer {
     fn enter(&mut self, node: &Node<'_>) {
         self.separate(node);
-        self.quotes += usize::from(is_quote(node));
+        self.quote_depth += usize::from(is_quote(node));
         self.strikeout_depth += usize::from(self.is_email && marks::is_crossed_out(node));
         let is_text = node.text().is_some_and(|text| !text.trim().is_empty());
         if is_text && self.strikeout_depth > 0 && !std::mem::replace(&mut self.has_open_mark, true) {
@@ -136,15 +136,15 @@ impl Writer {
             Some("li") => self.start_item(),
             Some("tr") => self.cell_starts = Some(Vec::new()),
             Some("blockquote") => self.cell_starts = None,
-            Some("td" | "th") => self.has_space = true,
-            Some("pre") => self.preformatted += 1,
-            Some("img") => self.image(node),
+            Some("td" | "th") => self.has_pending_space = true,
+            Some("pre") => self.pre_depth += 1,
+            Some("img") => self.write_image(node),
             Some(_) => {}
             None => node.text().iter().for_each(|text| self.write(text)),
         }
     }
 
-    fn image(&mut self, node: &Node<'_>) {
+    fn write_image(&mut self, node: &Node<'_>) {
         let alt = node.attr("alt");
         let alt = alt.as_deref().unwrap_or_default();
         self.write(alt);
@@ -170,14 +170,14 @@ impl Writer {
         }
         self.open_lists.pop_if(|_| matches!(node.tag_name(), Some("ul" | "ol")));
         if let (Some("td" | "th"), Some(cells)) = (node.tag_name(), &mut self.cell_starts) {
-            let span = node.attr("colspan").and_then(|it| it.parse().ok()).unwrap_or(1).clamp(1, SPAN_MAX);
+            let span = node.attr("colspan").and_then(|it| it.parse().ok()).unwrap_or(1).clamp(1, COLSPAN_MAX);
             cells.push(start);
             cells.extend(std::iter::repeat_n(self.text.len(), span - 1));
         } else if node.tag_name() == Some("tr") {
             self.join_cells(start);
         }
-        self.preformatted -= usize::from(node.tag_name() == Some("pre"));
-        self.quotes -= usize::from(is_quote(node));
+        self.pre_depth -= usize::from(node.tag_name() == Some("pre"));
+        self.quote_depth -= usize::from(is_quote(node));
         self.separate(node);
     }
 
@@ -194,7 +194,7 @@ impl Writer {
             return;
         };
         bounds.push(self.text.len());
-        let marks = format!("\n{}", "> ".repeat(self.quotes));
+        let marks = format!("\n{}", "> ".repeat(self.quote_depth));
         let cells: Vec<String> =
             bounds.windows(2).map(|it| self.text[it[0]..it[1]].replace(&marks, "\n")).collect();
         let is_data = |cell: &String| {
@@ -212,9 +212,9 @@ impl Writer {
     fn separate(&mut self, node: &Node<'_>) {
         let tag = node.tag_name().unwrap_or_default();
         // Outlook makes each line a paragraph.
-        if BLOCKS.contains(&tag) || node.attr("class").is_some_and(|class| class == "MsoNormal") {
+        if BLOCK_TAGS.contains(&tag) || node.attr("class").is_some_and(|class| class == "MsoNormal") {
             self.pending_breaks = self.pending_breaks.max(1);
-        } else if PARAGRAPHS.contains(&tag) {
+        } else if PARAGRAPH_TAGS.contains(&tag) {
             self.pending_breaks = 2;
         }
     }
@@ -222,10 +222,10 @@ impl Writer {
     fn write(&mut self, text: &str) {
         self.pending_breaks += usize::from(self.pending_breaks > 0 && text == "\u{a0}");
         for c in text.chars() {
-            if c == '\n' && self.preformatted > 0 {
+            if c == '\n' && self.pre_depth > 0 {
                 self.pending_breaks += 1;
-            } else if c.is_whitespace() && self.preformatted == 0 {
-                self.has_space = true;
+            } else if c.is_whitespace() && self.pre_depth == 0 {
+                self.has_pending_space = true;
             } else if self.text.len() < TEXT_BYTES_MAX {
                 self.start_word();
                 self.text.push(c);
@@ -234,13 +234,13 @@ impl Writer {
     }
 
     fn start_word(&mut self) {
-        if self.has_space && (self.pending_breaks == 0 || self.text.ends_with("\n--")) {
+        if self.has_pending_space && (self.pending_breaks == 0 || self.text.ends_with("\n--")) {
             self.text.push(' ');
         }
         if self.pending_breaks > 0 {
-            self.text.extend(["\n".repeat(self.pending_breaks.min(2)), "> ".repeat(self.quotes)]);
+            self.text.extend(["\n".repeat(self.pending_breaks.min(2)), "> ".repeat(self.quote_depth)]);
         }
-        (self.pending_breaks, self.has_space) = (0, false);
+        (self.pending_breaks, self.has_pending_space) = (0, false);
     }
 }
 

@@ -88,7 +88,7 @@ impl Email {
     /// Classifies it by its headers and parts alone. An authenticated person may well write "Delivery
     /// failure" or paste a server's error.
     pub fn ignore_wording(&mut self) {
-        if self.headers.wording.is_only_bulk_sign {
+        if self.headers.wording.is_bulk_by_wording_only {
             self.kind = Kind::Message;
         }
         self.headers.relay.is_group_post |= self.headers.wording.is_only_non_post_sign;
@@ -104,7 +104,7 @@ impl Email {
         let leaves = root.as_ref().map(mime::Part::leaves).unwrap_or_default();
         let mut kind = classify::classify(&head, &headers, &leaves);
         headers.wording = WordingHints::read(&head, &leaves, &kind);
-        if headers.wording.is_only_bulk_sign {
+        if headers.wording.is_bulk_by_wording_only {
             kind = Kind::Bulk;
         }
         let mut tokens = token::find(&format!(

@@ -28,7 +28,7 @@ impl FileLocation {
     pub fn parse(text: &str) -> Option<Self> {
         let [start, end, encoding, digest] = text.split(' ').collect::<Vec<_>>()[..] else { return None };
         let range = start.parse().ok()?..end.parse().ok()?;
-        Some(Self { range, content_hash: digest.to_owned(), encoding: TransferEncoding::named(encoding) })
+        Some(Self { range, content_hash: digest.to_owned(), encoding: TransferEncoding::from_name(encoding) })
     }
 
     /// The file, if these bytes of `range` are its encoded form.

@@ -40,15 +40,16 @@ pub(crate) enum TransferEncoding {
     QuotedPrintable,
 }
 
-struct Walk<'a> {
+struct PartWalker<'a> {
     raw: &'a [u8],
-    parts: usize,
-    lines: usize,
+    part_count: usize,
+    scanned_lines: usize,
     header_bytes: usize,
 }
 
 pub(crate) fn parse(raw: &[u8]) -> Result<Part<'_>, Unreadable> {
-    let root = Walk { raw, parts: 0, lines: 0, header_bytes: 0 }.part(0..raw.len(), 0)?;
+    let root =
+        PartWalker { raw, part_count: 0, scanned_lines: 0, header_bytes: 0 }.read_part(0..raw.len(), 0)?;
     Ok(Part { is_body: root.is_inline(), ..root })
 }
 
@@ -79,8 +80,8 @@ fn lines(bytes: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
     })
 }
 
-impl<'a> Walk<'a> {
-    fn part(&mut self, range: Range<usize>, depth: usize) -> Result<Part<'a>, Unreadable> {
+impl<'a> PartWalker<'a> {
+    fn read_part(&mut self, range: Range<usize>, depth: usize) -> Result<Part<'a>, Unreadable> {
         let (head, body) = split_head(&self.raw[range.clone()]);
         let offset = range.start + body.ok_or(Unreadable::TooComplex)?;
         self.header_bytes += offset - range.start;
@@ -92,7 +93,7 @@ impl<'a> Walk<'a> {
         if mime.starts_with("multipart/") {
             let boundary = head.content_type_parameter("boundary").ok_or(Unreadable::Malformed)?;
             for child in self.split(offset..range.end, format!("--{}", boundary.trim_end()).as_bytes())? {
-                let child = self.part(child, depth + 1)?;
+                let child = self.read_part(child, depth + 1)?;
                 let is_body = match mime.as_str() {
                     "multipart/alternative" => true,
                     "multipart/related" => children.is_empty(),
@@ -117,8 +118,8 @@ impl<'a> Walk<'a> {
         let mut ranges = Vec::new();
         let mut open = None;
         for (at, line) in lines(&self.raw[range.clone()]) {
-            self.lines += 1;
-            if self.lines > SCANNED_LINES_MAX || self.parts > PARTS_MAX {
+            self.scanned_lines += 1;
+            if self.scanned_lines > SCANNED_LINES_MAX || self.part_count > PARTS_MAX {
                 return Err(Unreadable::TooComplex);
             }
             let Some(suffix @ (b"" | b"--")) = line.strip_prefix(delimiter).map(<[u8]>::trim_ascii) else {
@@ -132,7 +133,7 @@ impl<'a> Walk<'a> {
             if !suffix.is_empty() {
                 break;
             }
-            self.parts += 1;
+            self.part_count += 1;
             open = Some(range.start + at + line.len());
         }
         ranges.extend(open.map(|start| start..range.end));
@@ -201,12 +202,12 @@ impl Part<'_> {
     }
 
     pub(crate) fn encoding(&self) -> TransferEncoding {
-        TransferEncoding::named(&self.head.first_word("Content-Transfer-Encoding"))
+        TransferEncoding::from_name(&self.head.first_word("Content-Transfer-Encoding"))
     }
 
-    /// The text in the first `limit` bytes of its content.
-    pub(crate) fn text(&self, limit: usize) -> Result<String, Unreadable> {
-        let content = &self.content[..self.content.len().min(limit)];
+    /// The text in the first `bytes_max` bytes of its content.
+    pub(crate) fn text(&self, bytes_max: usize) -> Result<String, Unreadable> {
+        let content = &self.content[..self.content.len().min(bytes_max)];
         let encoding = self.encoding();
         let footer = (encoding == TransferEncoding::Base64).then(|| footer_start(content)).flatten();
         let (encoded, footer) = content.split_at(footer.unwrap_or(content.len()));
@@ -234,7 +235,7 @@ impl Part<'_> {
 }
 
 impl TransferEncoding {
-    pub(crate) fn named(name: &str) -> Self {
+    pub(crate) fn from_name(name: &str) -> Self {
         [Self::Base64, Self::QuotedPrintable]
             .into_iter()
             .find(|it| it.name() == name)
@@ -253,7 +254,7 @@ impl TransferEncoding {
         match self {
             Self::Identity => Ok(Cow::Borrowed(bytes)),
             // The decoder would skip such bytes, and return garbage.
-            Self::Base64 if bytes.iter().any(|byte| is_foreign(byte) && !byte.is_ascii_whitespace()) => {
+            Self::Base64 if bytes.iter().any(|byte| is_not_base64(byte) && !byte.is_ascii_whitespace()) => {
                 Err(Unreadable::Malformed)
             }
             Self::Base64 => Ok(mail_parser::Encoding::Base64.decode(bytes)),
@@ -262,7 +263,7 @@ impl TransferEncoding {
     }
 }
 
-fn is_foreign(byte: &u8) -> bool {
+fn is_not_base64(byte: &u8) -> bool {
     !byte.is_ascii_alphanumeric() && !b"+/=".contains(byte)
 }
 
@@ -274,9 +275,9 @@ fn footer_start(content: &[u8]) -> Option<usize> {
         let line = line.trim_ascii();
         if line.is_empty() {
             gap = gap.or(Some(at)).filter(|_| has_data);
-        } else if line.split(is_foreign).any(|run| run.len() >= BASE64_RUN_CHARS_MIN) {
+        } else if line.split(is_not_base64).any(|run| run.len() >= BASE64_RUN_CHARS_MIN) {
             (has_data, gap) = (true, None);
-        } else if line.iter().any(is_foreign) {
+        } else if line.iter().any(is_not_base64) {
             return has_data.then(|| gap.unwrap_or(at));
         } else {
             has_data = true;

@@ -6,7 +6,7 @@ use std::ops::Range;
 use crate::headers::{self, Headers, Sender};
 use crate::mime::Head;
 use crate::quotes::{
-    BLOCK_LINES_MAX, FORWARD_SUBJECT, FROM_LABELS, SUBJECT_LABELS, announces_forward, has_label, label,
+    BLOCK_LINES_MAX, FORWARD_SUBJECT, FROM_LABELS, SUBJECT_LABELS, announces_forward, has_label, header_label,
 };
 use crate::{Body, classify};
 
@@ -124,11 +124,12 @@ pub fn lines_below_headers(text: &str) -> Option<Range<usize>> {
     let is_separator = |line: &str| {
         line.is_empty() || line.starts_with("---") || line.starts_with("___") || announces_forward(line)
     };
-    let start = lines.iter().position(|line| !is_separator(line)).filter(|at| label(lines[*at]).is_some())?;
+    let start =
+        lines.iter().position(|line| !is_separator(line)).filter(|at| header_label(lines[*at]).is_some())?;
     let block = lines[start..].split(|line| line.is_empty()).next()?;
     // Recipients above the subject may wrap, and the text may follow without an empty line.
     let subject = block.iter().position(|line| has_label(line, SUBJECT_LABELS)).unwrap_or(0);
-    let end = subject + block[subject..].iter().take_while(|line| label(line).is_some()).count();
+    let end = subject + block[subject..].iter().take_while(|line| header_label(line).is_some()).count();
     let first = (start + end..lines.len()).find(|at| !lines[*at].is_empty())?;
     block[..end].iter().any(|line| has_label(line, FROM_LABELS)).then_some(first..lines.len())
 }
@@ -199,8 +200,9 @@ impl Body {
     #[must_use]
     pub fn form_senders(&self) -> Vec<Sender> {
         let lines: Vec<&str> = self.sender_lines().filter(|line| !line.trim().is_empty()).collect();
-        let is_field =
-            |line: &str| has_label(line, FROM_LABELS) || label(line).is_some_and(|it| it.contains("mail"));
+        let is_field = |line: &str| {
+            has_label(line, FROM_LABELS) || header_label(line).is_some_and(|it| it.contains("mail"))
+        };
         let sender = |at: usize| {
             if is_field(lines[at]) { field_sender(&lines[at..]) } else { plain_field_sender(&lines[at..]) }
         };
@@ -243,7 +245,7 @@ fn inline_forwards(headers: &Headers, text: &str) -> Vec<Forward> {
         let end = end.unwrap_or(lines.len()).min(from + BLOCK_LINES_MAX);
         let field = |names: &str| (start..end).find(|at| has_label(lines[*at], names));
         let subject = field(SUBJECT_LABELS).and_then(|at| lines[at].split_once([':', '：']));
-        let subject = headers::line(subject.map_or("", |(_, value)| value.trim_start_matches('*')));
+        let subject = headers::clean_line(subject.map_or("", |(_, value)| value.trim_start_matches('*')));
         let senders = field(REPLY_TO_LABELS).into_iter().chain([from]);
         let (comment, text) = text.split_at(text.split_inclusive('\n').take(start).map(str::len).sum());
         // Below a quoted email, unquoted text is the forwarder's again.
@@ -270,7 +272,7 @@ fn without_marks(line: &str) -> &str {
 /// The sender in the first line's value, which may continue on the next line.
 fn field_sender(lines: &[&str]) -> Option<Sender> {
     let (_, value) = lines.first()?.split_once([':', '：'])?;
-    let next = lines.get(1).filter(|line| label(line).is_none_or(|it| it.ends_with("mailto")));
+    let next = lines.get(1).filter(|line| header_label(line).is_none_or(|it| it.ends_with("mailto")));
     sender_in(value).or_else(|| sender_in(&format!("{value} {}", next?)))
 }
 

@@ -112,7 +112,8 @@ impl TokenKey {
         let seq = token.seq.to_be_bytes();
         let issued = token.issued_unix_secs.to_be_bytes();
         let mut bytes =
-            [&[token.thread as u8][..], &token.session, &seq, &issued, &self.hash(recipient)].concat();
+            [&[token.thread as u8][..], &token.session, &seq, &issued, &self.recipient_hash(recipient)]
+                .concat();
         bytes.extend(token.service.iter().flat_map(|service| service.0));
         bytes.extend(token.topic.iter().flat_map(|topic| topic.0));
         let mac = hmac::sign(&self.0, &bytes);
@@ -123,12 +124,12 @@ impl TokenKey {
     /// The latest authentic token that was sent to `recipient`, or with `None` to anybody.
     #[must_use]
     pub fn latest_authentic(&self, candidates: &[String], recipient: Option<&str>) -> Option<ReplyToken> {
-        let valid = candidates.iter().filter_map(|candidate| self.open(candidate, recipient));
+        let valid = candidates.iter().filter_map(|candidate| self.verify(candidate, recipient));
         // A resume email starts its thread, and its `seq` counts the events of another conversation.
         valid.max_by_key(|token| (token.issued_unix_secs, token.thread != Thread::Web, token.seq))
     }
 
-    fn open(&self, text: &str, recipient: Option<&str>) -> Option<ReplyToken> {
+    fn verify(&self, text: &str, recipient: Option<&str>) -> Option<ReplyToken> {
         let bytes = URL_SAFE_NO_PAD.decode(text.strip_prefix(PREFIX)?).ok()?;
         let (signed, mac) = bytes.split_last_chunk::<MAC_BYTES>()?;
         verify_slices_are_equal(&hmac::sign(&self.0, signed).as_ref()[..MAC_BYTES], mac).ok()?;
@@ -152,10 +153,10 @@ impl TokenKey {
         let seq = u32::from_be_bytes(*seq);
         let issued = u32::from_be_bytes(*issued);
         let token = ReplyToken { thread, session: *session, seq, issued_unix_secs: issued, service, topic };
-        recipient.is_none_or(|recipient| self.hash(recipient) == hash).then_some(token)
+        recipient.is_none_or(|recipient| self.recipient_hash(recipient) == hash).then_some(token)
     }
 
-    fn hash(&self, recipient: &str) -> Vec<u8> {
+    fn recipient_hash(&self, recipient: &str) -> Vec<u8> {
         let input = format!("recipient {}", recipient.to_ascii_lowercase());
         hmac::sign(&self.0, input.as_bytes()).as_ref()[..RECIPIENT_HASH_BYTES].to_vec()
     }

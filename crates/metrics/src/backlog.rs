@@ -9,7 +9,7 @@ use prometheus::IntGauge;
 #[derive(Debug)]
 pub(super) struct Backlog {
     pending: IntGauge,
-    oldest: IntGauge,
+    oldest_since: IntGauge,
     /// The number of conversations by the Unix time since which they wait.
     counts_by_since: Mutex<BTreeMap<i64, usize>>,
 }
@@ -22,8 +22,8 @@ pub struct BacklogEntry {
 }
 
 impl Backlog {
-    pub(super) const fn new(pending: IntGauge, oldest: IntGauge) -> Self {
-        Self { pending, oldest, counts_by_since: Mutex::new(BTreeMap::new()) }
+    pub(super) const fn new(pending: IntGauge, oldest_since: IntGauge) -> Self {
+        Self { pending, oldest_since, counts_by_since: Mutex::new(BTreeMap::new()) }
     }
 
     pub(super) fn enter(self: Arc<Self>, since: i64) -> BacklogEntry {
@@ -42,7 +42,7 @@ impl Backlog {
         if let Some(time) = added {
             *by_time.entry(time).or_default() += 1;
         }
-        self.oldest.set(by_time.keys().next().copied().unwrap_or(0));
+        self.oldest_since.set(by_time.keys().next().copied().unwrap_or(0));
     }
 }
 

@@ -4,7 +4,7 @@
 use prometheus::{IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
 use crate::copied::CopiedHistogram;
-use crate::held::{counter, counters, gauge, gauges, kept};
+use crate::held::{counter, counters, gauge, gauges, register_collector};
 use crate::table;
 
 /// The handles of the Cassandra metrics. The values stay at zero with the embedded store.
@@ -42,14 +42,14 @@ pub struct Cassandra {
     pub connect_failures: IntCounter,
     pub is_circuit_open: IntGauge,
     pub circuit_openings: IntCounter,
-    assumptions: IntGaugeVec,
+    preflight_results: IntGaugeVec,
 }
 
 impl Cassandra {
     pub(super) fn register(registry: &Registry) -> Self {
         Self {
             requests: counters(registry, table::CASSANDRA_REQUESTS),
-            latency_seconds: kept(registry, Ok(CopiedHistogram::new(table::CASSANDRA_SECONDS))),
+            latency_seconds: register_collector(registry, Ok(CopiedHistogram::new(table::CASSANDRA_SECONDS))),
             in_flight: gauges(registry, table::CASSANDRA_IN_FLIGHT),
             retries: counter(registry, table::CASSANDRA_RETRIES),
             speculative_requests: counter(registry, table::CASSANDRA_SPECULATED),
@@ -69,17 +69,17 @@ impl Cassandra {
             connect_failures: counter(registry, table::CASSANDRA_CONNECT_FAILURES),
             is_circuit_open: gauge(registry, table::CASSANDRA_CIRCUIT_OPEN),
             circuit_openings: counter(registry, table::CASSANDRA_CIRCUIT_OPENED),
-            assumptions: gauges(registry, table::STORE_ASSUMPTION),
+            preflight_results: gauges(registry, table::STORE_ASSUMPTION),
         }
     }
 
-    /// Sets the request counter of one kind and outcome. The argument `now` is the store's own running total.
-    pub fn set_requests(&self, kind: &'static str, outcome: &'static str, now: u64) {
-        crate::raise_to(&self.requests.with_label_values(&[kind, outcome]), now);
+    /// Sets the request counter of one kind and outcome. The argument `total` is the store's own running total.
+    pub fn set_requests(&self, kind: &'static str, outcome: &'static str, total: u64) {
+        crate::raise_to(&self.requests.with_label_values(&[kind, outcome]), total);
     }
 
     /// Sets the result of one preflight check: 0 for ok, 1 for a warning and 2 for an error.
     pub fn set_preflight_result(&self, code: &'static str, severity: i64) {
-        self.assumptions.with_label_values(&[code]).set(severity);
+        self.preflight_results.with_label_values(&[code]).set(severity);
     }
 }

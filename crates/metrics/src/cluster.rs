@@ -43,8 +43,8 @@ pub struct Cluster {
 impl Cluster {
     pub(super) fn register(registry: &Registry) -> Self {
         let depositions = counters(registry, table::DEPOSITIONS);
-        for why in ["port_closed", "unreachable", "silent", "never_heard"] {
-            depositions.with_label_values(&[why]);
+        for reason in ["port_closed", "unreachable", "silent", "never_heard"] {
+            depositions.with_label_values(&[reason]);
         }
         let pods_unready = counters(registry, table::PODS_UNREADY);
         for outcome in ["told", "failed"] {
@@ -84,8 +84,8 @@ impl Cluster {
 
 fn edge_denied(registry: &Registry) -> IntCounterVec {
     let denied = counters(registry, table::EDGE_DENIED);
-    for what in ["who", "act", "service", "agent", "note", "queues", "recovered", "store"] {
-        denied.with_label_values(&[what]);
+    for kind in ["who", "act", "service", "agent", "note", "queues", "recovered", "store"] {
+        denied.with_label_values(&[kind]);
     }
     denied
 }

@@ -15,7 +15,7 @@ pub struct Contacts {
     pub already_linked: IntCounter,
     pub backfilled_records: IntCounter,
     /// The time that a running backfill has reached, in seconds.
-    pub backfill_reached: IntGauge,
+    pub backfill_reached_at: IntGauge,
     pub identify_seconds: Histogram,
 }
 
@@ -27,7 +27,7 @@ impl Contacts {
             matched: results.with_label_values(&["matched"]),
             already_linked: results.with_label_values(&["repeated"]),
             backfilled_records: results.with_label_values(&["backfilled"]),
-            backfill_reached: gauge(registry, table::BACKFILL_REACHED),
+            backfill_reached_at: gauge(registry, table::BACKFILL_REACHED),
             identify_seconds: histogram(registry, table::IDENTIFY_SECONDS),
         }
     }

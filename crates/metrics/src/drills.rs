@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use prometheus::{GaugeVec, IntGaugeVec, Registry};
 
-use crate::held::{gauges, kept, opts};
+use crate::held::{gauges, opts, register_collector};
 use crate::table;
 
 /// The handles of those metrics. A scenario that has never run has no series.
@@ -19,7 +19,10 @@ impl Drills {
     pub(super) fn register(registry: &Registry) -> Self {
         Self {
             passed: gauges(registry, table::DRILL_PASSED),
-            pause: kept(registry, GaugeVec::new(opts(table::DRILL_PAUSE), table::DRILL_PAUSE.labels)),
+            pause: register_collector(
+                registry,
+                GaugeVec::new(opts(table::DRILL_PAUSE), table::DRILL_PAUSE.labels),
+            ),
             finished_at: gauges(registry, table::DRILL_FINISHED),
         }
     }

@@ -20,8 +20,8 @@ impl Files {
     pub(super) fn register(registry: &Registry) -> Self {
         let results = counters(registry, table::FILES);
         // Export these series at zero, so that alerts see the first failure as an increase.
-        for away in ["files_away", "scanner_away"] {
-            results.with_label_values(&[away]);
+        for outcome in ["files_away", "scanner_away"] {
+            results.with_label_values(&[outcome]);
         }
         let swept = counters(registry, table::FILES_SWEPT);
         Self {

@@ -8,16 +8,16 @@ use crate::table;
 /// The handles of those metrics.
 #[derive(Debug)]
 pub struct Health {
-    pub store: IntGauge,
-    pub stall: IntGauge,
+    pub store_delay: IntGauge,
+    pub stall_delay: IntGauge,
     pub is_withdrawn: IntGauge,
 }
 
 impl Health {
     pub(super) fn register(registry: &Registry) -> Self {
         Self {
-            store: gauge(registry, table::PROBE_STORE),
-            stall: gauge(registry, table::PROBE_STALL),
+            store_delay: gauge(registry, table::PROBE_STORE),
+            stall_delay: gauge(registry, table::PROBE_STALL),
             is_withdrawn: gauge(registry, table::SLOW),
         }
     }

@@ -16,8 +16,8 @@ use crate::table::{self, Kind, LATENCY_BUCKETS_SECS, Metric, WAIT_BUCKETS_SECS};
 #[derive(Debug)]
 pub struct ApiMetrics {
     pub(super) requests: IntCounterVec,
-    pub(super) seconds: HistogramVec,
-    pub(super) sends: HistogramVec,
+    pub(super) request_seconds: HistogramVec,
+    pub(super) send_seconds: HistogramVec,
     pub(super) shed: IntCounterVec,
     pub(super) sockets: IntGaugeVec,
 }
@@ -128,7 +128,7 @@ pub(super) fn opts(metric: Metric) -> Opts {
     Opts::new(metric.name, metric.help)
 }
 
-fn seconds(metric: Metric) -> HistogramOpts {
+fn histogram_opts(metric: Metric) -> HistogramOpts {
     let bounds = if metric.kind == Kind::WaitHistogram {
         WAIT_BUCKETS_SECS.to_vec()
     } else {
@@ -137,41 +137,44 @@ fn seconds(metric: Metric) -> HistogramOpts {
     HistogramOpts::new(metric.name, metric.help).buckets(bounds)
 }
 
-pub(super) fn kept<C: Collector + Clone + 'static>(registry: &Registry, made: prometheus::Result<C>) -> C {
-    let collector = made.expect("names and labels of the table are valid");
+pub(super) fn register_collector<C: Collector + Clone + 'static>(
+    registry: &Registry,
+    created: prometheus::Result<C>,
+) -> C {
+    let collector = created.expect("names and labels of the table are valid");
     registry.register(Box::new(collector.clone())).expect("each metric of the table is registered once");
     collector
 }
 
 pub(super) fn counter(registry: &Registry, metric: Metric) -> IntCounter {
-    kept(registry, IntCounter::with_opts(opts(metric)))
+    register_collector(registry, IntCounter::with_opts(opts(metric)))
 }
 
 pub(super) fn counters(registry: &Registry, metric: Metric) -> IntCounterVec {
-    kept(registry, IntCounterVec::new(opts(metric), metric.labels))
+    register_collector(registry, IntCounterVec::new(opts(metric), metric.labels))
 }
 
 pub(super) fn gauge(registry: &Registry, metric: Metric) -> IntGauge {
-    kept(registry, IntGauge::with_opts(opts(metric)))
+    register_collector(registry, IntGauge::with_opts(opts(metric)))
 }
 
 pub(super) fn gauges(registry: &Registry, metric: Metric) -> IntGaugeVec {
-    kept(registry, IntGaugeVec::new(opts(metric), metric.labels))
+    register_collector(registry, IntGaugeVec::new(opts(metric), metric.labels))
 }
 
 pub(super) fn histogram(registry: &Registry, metric: Metric) -> Histogram {
-    kept(registry, Histogram::with_opts(seconds(metric)))
+    register_collector(registry, Histogram::with_opts(histogram_opts(metric)))
 }
 
 pub(super) fn histograms(registry: &Registry, metric: Metric) -> HistogramVec {
-    kept(registry, HistogramVec::new(seconds(metric), metric.labels))
+    register_collector(registry, HistogramVec::new(histogram_opts(metric), metric.labels))
 }
 
 impl ApiMetrics {
     pub(super) fn register(registry: &Registry) -> Self {
-        let sends = histograms(registry, table::SEND_SECONDS);
+        let send_seconds = histograms(registry, table::SEND_SECONDS);
         for outcome in ["ok", "refused", "busy", "unknown", "failed"] {
-            sends.with_label_values(&[outcome, ""]);
+            send_seconds.with_label_values(&[outcome, ""]);
         }
         let shed = counters(registry, table::SHED);
         // `increase` misses the first burst of a series that did not exist before.
@@ -180,8 +183,8 @@ impl ApiMetrics {
         }
         Self {
             requests: counters(registry, table::REQUESTS),
-            seconds: histograms(registry, table::REQUEST_SECONDS),
-            sends,
+            request_seconds: histograms(registry, table::REQUEST_SECONDS),
+            send_seconds,
             shed,
             sockets: gauges(registry, table::SOCKETS),
         }
@@ -195,12 +198,12 @@ impl Shard {
             template_failures.with_label_values(&[source]);
         }
         let unparked = counters(registry, table::UNPARKED);
-        for why in ["message", "due", "pull", "staff"] {
-            unparked.with_label_values(&[why]);
+        for reason in ["message", "due", "pull", "staff"] {
+            unparked.with_label_values(&[reason]);
         }
         let incarnations_ended = counters(registry, table::INCARNATIONS_ENDED);
-        for why in ["cut", "deposed", "fenced", "failed", "stopped"] {
-            incarnations_ended.with_label_values(&[why]);
+        for reason in ["cut", "deposed", "fenced", "failed", "stopped"] {
+            incarnations_ended.with_label_values(&[reason]);
         }
         Self {
             sends_acknowledged: counter(registry, table::SENDS_ACKNOWLEDGED),
@@ -271,9 +274,15 @@ impl Store {
             commits: counter(registry, table::STORE_COMMITS),
             rows_written: counter(registry, table::STORE_ROWS),
             bytes_written: counter(registry, table::STORE_BYTES),
-            commit_seconds: kept(registry, Counter::with_opts(opts(table::STORE_COMMIT_SECONDS))),
+            commit_seconds: register_collector(
+                registry,
+                Counter::with_opts(opts(table::STORE_COMMIT_SECONDS)),
+            ),
             checkpoints: counter(registry, table::STORE_CHECKPOINTS),
-            checkpoint_seconds: kept(registry, Counter::with_opts(opts(table::STORE_CHECKPOINT_SECONDS))),
+            checkpoint_seconds: register_collector(
+                registry,
+                Counter::with_opts(opts(table::STORE_CHECKPOINT_SECONDS)),
+            ),
             rejected_disk_full: refused.with_label_values(&["full"]),
             rejected_queue_full: refused.with_label_values(&["busy"]),
             reopenings: counter(registry, table::STORE_REOPENED),

@@ -49,7 +49,7 @@ pub use sites::Sites;
 
 struct AllMetrics {
     registry: Registry,
-    edge: ApiMetrics,
+    api: ApiMetrics,
     shard: Shard,
     store: Store,
     cassandra: Cassandra,
@@ -66,7 +66,7 @@ struct AllMetrics {
     sites: Sites,
     health: Health,
     process: Process,
-    config_behind: IntGauge,
+    config_stale_seconds: IntGauge,
     store_reads: IntCounter,
 }
 
@@ -77,7 +77,7 @@ static ALL: LazyLock<AllMetrics> = LazyLock::new(|| {
         .register(Box::new(prometheus::process_collector::ProcessCollector::for_self()))
         .expect("the process collector is registered once");
     AllMetrics {
-        edge: ApiMetrics::register(&registry),
+        api: ApiMetrics::register(&registry),
         shard: Shard::register(&registry),
         store: Store::register(&registry),
         cassandra: Cassandra::register(&registry),
@@ -94,7 +94,7 @@ static ALL: LazyLock<AllMetrics> = LazyLock::new(|| {
         sites: Sites::register(&registry),
         health: Health::register(&registry),
         process: Process::register(&registry),
-        config_behind: held::gauge(&registry, table::CONFIG_BEHIND),
+        config_stale_seconds: held::gauge(&registry, table::CONFIG_BEHIND),
         store_reads: held::counter(&registry, table::STORE_READS),
         registry,
     }
@@ -103,23 +103,23 @@ static ALL: LazyLock<AllMetrics> = LazyLock::new(|| {
 /// A callback that copies externally kept counters before each scrape.
 type ScrapeHook = Box<dyn Fn() + Send>;
 
-static COPIERS: Mutex<Vec<ScrapeHook>> = Mutex::new(Vec::new());
+static SCRAPE_HOOKS: Mutex<Vec<ScrapeHook>> = Mutex::new(Vec::new());
 
 /// Counts one request and records its latency. `surface` names the API, and `outcome` is `ok`, `refused`,
 /// `busy`, `unknown` or `failed`.
 pub fn record_request(surface: &'static str, outcome: &'static str, seconds: f64) {
-    ALL.edge.requests.with_label_values(&[surface, outcome]).inc();
-    ALL.edge.seconds.with_label_values(&[surface]).observe(seconds);
+    ALL.api.requests.with_label_values(&[surface, outcome]).inc();
+    ALL.api.request_seconds.with_label_values(&[surface]).observe(seconds);
 }
 
 /// Counts one act of a client and records its latency. `outcome` has the same values as in [`record_request`].
 pub fn record_act(outcome: &'static str, seconds: f64) {
-    ALL.edge.sends.with_label_values(&[outcome, ""]).observe(seconds);
+    ALL.api.send_seconds.with_label_values(&[outcome, ""]).observe(seconds);
 }
 
 /// Like [`record_act`], for a drill's message.
 pub fn record_drill_act(outcome: &'static str, seconds: f64) {
-    ALL.edge.sends.with_label_values(&[outcome, "true"]).observe(seconds);
+    ALL.api.send_seconds.with_label_values(&[outcome, "true"]).observe(seconds);
 }
 
 /// Records the time from the start of a takeover to the end of a phase.
@@ -134,17 +134,17 @@ pub fn record_drill_takeover(phase: &str, seconds: f64) {
 
 /// Counts a request that was rejected because of a limit.
 pub fn count_shed(reason: &'static str) {
-    ALL.edge.shed.with_label_values(&[reason]).inc();
+    ALL.api.shed.with_label_values(&[reason]).inc();
 }
 
 /// Adds `delta` to the number of open WebSocket connections on one API (`surface`).
 pub fn add_open_sockets(surface: &'static str, delta: i64) {
-    ALL.edge.sockets.with_label_values(&[surface]).add(delta);
+    ALL.api.sockets.with_label_values(&[surface]).add(delta);
 }
 
 /// How long polling for configuration changes has been failing, in seconds.
 pub fn config_stale_seconds() -> &'static IntGauge {
-    &ALL.config_behind
+    &ALL.config_stale_seconds
 }
 
 /// The counter of reads from the embedded store.
@@ -249,22 +249,22 @@ pub fn process() -> &'static Process {
     &ALL.process
 }
 
-/// Registers the callback `copy`, which runs before each scrape. Use such a callback for values that are
+/// Registers the callback `hook`, which runs before each scrape. Use such a callback for values that are
 /// counted elsewhere, such as in the store.
-pub fn before_scrape(copy: impl Fn() + Send + 'static) {
-    COPIERS.lock().push(Box::new(copy));
+pub fn before_scrape(hook: impl Fn() + Send + 'static) {
+    SCRAPE_HOOKS.lock().push(Box::new(hook));
 }
 
-/// Increases `counter` to match a running total (`now`) that the caller keeps.
-pub fn raise_to(counter: &prometheus::IntCounter, now: u64) {
-    counter.inc_by(now.saturating_sub(counter.get()));
+/// Increases `counter` to match a running total (`total`) that the caller keeps.
+pub fn raise_to(counter: &prometheus::IntCounter, total: u64) {
+    counter.inc_by(total.saturating_sub(counter.get()));
 }
 
 /// All metrics in the Prometheus text format.
 #[must_use]
 pub fn scrape() -> Vec<u8> {
-    for copy in COPIERS.lock().iter() {
-        copy();
+    for hook in SCRAPE_HOOKS.lock().iter() {
+        hook();
     }
     let mut text = Vec::with_capacity(32 << 10);
     let written = TextEncoder::new().encode(&ALL.registry.gather(), &mut text);

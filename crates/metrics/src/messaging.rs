@@ -23,8 +23,8 @@ pub struct Messaging {
     pub failing_destinations: IntGaugeVec,
     email_oldest: IntGaugeVec,
     email_review: IntCounterVec,
-    pending: IntGaugeVec,
-    oldest: IntGaugeVec,
+    deliveries_pending: IntGaugeVec,
+    delivery_oldest: IntGaugeVec,
     /// By kind and name.
     backlogs: Mutex<BTreeMap<(&'static str, String), Arc<Backlog>>>,
 }
@@ -38,9 +38,9 @@ impl Messaging {
             deliveries: counters(registry, table::DELIVERIES),
             email_oldest: gauges(registry, table::EMAIL_OLDEST),
             email_review: counters(registry, table::EMAIL_REVIEW),
-            pending: gauges(registry, table::DELIVERIES_PENDING),
+            deliveries_pending: gauges(registry, table::DELIVERIES_PENDING),
             failing_destinations: gauges(registry, table::DELIVERY_FAILING),
-            oldest: gauges(registry, table::DELIVERY_OLDEST),
+            delivery_oldest: gauges(registry, table::DELIVERY_OLDEST),
             backlogs: Mutex::default(),
         }
     }
@@ -74,7 +74,7 @@ impl Messaging {
     pub fn enter_backlog(&self, kind: &'static str, name: &str, since: i64) -> BacklogEntry {
         let create = || {
             let gauge = |gauges: &IntGaugeVec| gauges.with_label_values(&[kind, name]);
-            Arc::new(Backlog::new(gauge(&self.pending), gauge(&self.oldest)))
+            Arc::new(Backlog::new(gauge(&self.deliveries_pending), gauge(&self.delivery_oldest)))
         };
         let backlog = self.backlogs.lock().entry((kind, name.to_owned())).or_insert_with(create).clone();
         backlog.enter(since)

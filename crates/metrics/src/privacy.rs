@@ -19,14 +19,14 @@ pub struct Privacy {
 impl Privacy {
     pub(super) fn register(registry: &Registry) -> Self {
         let erased = counters(registry, table::ERASED);
-        for (kind, why) in [
+        for (kind, reason) in [
             ("conversation", "request"),
             ("conversation", "retention"),
             ("contact", "request"),
             ("contact", "retention"),
             ("agent_day", "retention"),
         ] {
-            erased.with_label_values(&[kind, why]);
+            erased.with_label_values(&[kind, reason]);
         }
         Self {
             erasures_open: gauge(registry, table::ERASURES_OPEN),

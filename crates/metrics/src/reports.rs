@@ -10,11 +10,11 @@ const WAIT_RESULT_LABELS: [&str; 2] = ["in_time", "missed"];
 /// The handles of those metrics. A gauge is 0 on a node that does not do the work.
 #[derive(Debug)]
 pub struct Reports {
-    pub statistics_behind: IntGauge,
+    pub statistics_lag: IntGauge,
     pub statistics_repairs: IntCounter,
-    pub search_behind: IntGauge,
+    pub search_lag: IntGauge,
     pub search_rebuilding: IntGauge,
-    pub search_free: IntGauge,
+    pub search_free_bytes: IntGauge,
     pub export_age: IntGauge,
     service_level_waits: IntGaugeVec,
     service_level_target: IntGaugeVec,
@@ -23,11 +23,11 @@ pub struct Reports {
 impl Reports {
     pub(super) fn register(registry: &Registry) -> Self {
         Self {
-            statistics_behind: gauge(registry, table::STATISTICS_BEHIND),
+            statistics_lag: gauge(registry, table::STATISTICS_BEHIND),
             statistics_repairs: counter(registry, table::STATISTICS_REPAIRS),
-            search_behind: gauge(registry, table::SEARCH_BEHIND),
+            search_lag: gauge(registry, table::SEARCH_BEHIND),
             search_rebuilding: gauge(registry, table::SEARCH_REBUILDING),
-            search_free: gauge(registry, table::SEARCH_FREE),
+            search_free_bytes: gauge(registry, table::SEARCH_FREE),
             export_age: gauge(registry, table::EXPORT_AGE),
             service_level_waits: gauges(registry, table::SERVICE_LEVEL_WAITS),
             service_level_target: gauges(registry, table::SERVICE_LEVEL_TARGET),

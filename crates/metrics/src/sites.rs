@@ -13,7 +13,7 @@ pub struct Sites {
     pub shards: IntGaugeVec,
     pub round_trip: IntGaugeVec,
     pub round_trip_limit: IntGauge,
-    pub isolated: IntGauge,
+    pub is_isolated: IntGauge,
 }
 
 impl Sites {
@@ -24,7 +24,7 @@ impl Sites {
             shards: gauges(registry, table::ZONE_SHARDS),
             round_trip: gauges(registry, table::ZONE_ROUND_TRIP),
             round_trip_limit: gauge(registry, table::ROUND_TRIP_LIMIT),
-            isolated: gauge(registry, table::ISOLATED),
+            is_isolated: gauge(registry, table::ISOLATED),
         }
     }
 }

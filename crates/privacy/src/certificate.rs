@@ -13,7 +13,7 @@ use crate::api::{ErasureCertificate, ErasureKey, ErasureStatus};
 
 /// The most certificates that a request keeps, and the most bytes of a restored one.
 pub(crate) const CERTIFICATES_MAX: usize = 8;
-pub(crate) const CERTIFICATE_BYTES: usize = 32 << 10;
+pub(crate) const CERTIFICATE_BYTES_MAX: usize = 32 << 10;
 
 /// The label under which the signing key is derived from the store's secret.
 const KEY_LABEL: &[u8] = b"holdfast erasure certificate";
@@ -101,10 +101,10 @@ impl Privacy {
         }
     }
 
-    pub(crate) fn sign(&self, statement: &CertificatePayload) -> String {
+    pub(crate) fn sign(&self, content: &CertificatePayload) -> String {
         let pair = self.key_pair();
         let header = json!({ "alg": ALGORITHM, "kid": thumbprint(pair.public_key().as_ref()) });
-        let payload = serde_json::to_vec(statement).expect("a statement has only strings and numbers");
+        let payload = serde_json::to_vec(content).expect("a statement has only strings and numbers");
         let signed = [URL_SAFE_NO_PAD.encode(header.to_string()), URL_SAFE_NO_PAD.encode(payload)].join(".");
         format!("{signed}.{}", URL_SAFE_NO_PAD.encode(pair.sign(signed.as_bytes())))
     }

@@ -11,7 +11,7 @@ use crate::{Privacy, Result};
 /// The contacts that holds named at one moment.
 pub struct ContactHolds {
     privacy: Privacy,
-    named: Vec<ContactId>,
+    held_contacts: Vec<ContactId>,
     /// The conversations that have a hold of their own.
     held_sessions: Vec<SessionId>,
 }
@@ -19,10 +19,11 @@ pub struct ContactHolds {
 impl Privacy {
     /// Reads the holds once, for any number of changes.
     pub async fn contact_holds(&self) -> Result<ContactHolds> {
-        let mut holds = ContactHolds { privacy: self.clone(), named: Vec::new(), held_sessions: Vec::new() };
+        let mut holds =
+            ContactHolds { privacy: self.clone(), held_contacts: Vec::new(), held_sessions: Vec::new() };
         for hold in self.active_holds().await?.iter() {
             match hold.target {
-                HoldTarget::Contact { contact } => holds.named.push(contact),
+                HoldTarget::Contact { contact } => holds.held_contacts.push(contact),
                 HoldTarget::Session { session } => holds.held_sessions.push(session),
                 HoldTarget::Service { .. } => {}
             }
@@ -34,12 +35,12 @@ impl Privacy {
 impl ContactHolds {
     /// Whether a hold forbids the change. One that is already applied is not forbidden, so a retry succeeds.
     pub async fn forbids(&self, change: &Change) -> Result<bool> {
-        if self.named.is_empty() {
+        if self.held_contacts.is_empty() {
             return Ok(false);
         }
         Ok(match change {
-            Change::DeleteNote { contact, .. } => self.held(*contact).await?.is_some(),
-            Change::Edit { contact, edit, .. } => self.held(*contact).await?.is_some_and(|held| {
+            Change::DeleteNote { contact, .. } => self.held_contact(*contact).await?.is_some(),
+            Change::Edit { contact, edit, .. } => self.held_contact(*contact).await?.is_some_and(|held| {
                 let attributes = held.attributes();
                 let identifiers = held.identifiers();
                 let is_stored = |removed: &Identifier| {
@@ -52,8 +53,9 @@ impl ContactHolds {
                     || edit.remove.iter().any(|key| attributes.contains_key(key))
                     || edit.remove_identifiers.iter().any(is_stored)
             }),
-            Change::Split { contact, member } => self.held(*contact).await?.is_some_and(|held| {
-                let both_stay_held = self.named.contains(member) && self.named.contains(&held.id());
+            Change::Split { contact, member } => self.held_contact(*contact).await?.is_some_and(|held| {
+                let both_stay_held =
+                    self.held_contacts.contains(member) && self.held_contacts.contains(&held.id());
                 *member != held.id() && held.profile(*member).is_some() && !both_stay_held
             }),
             Change::Relink { conversation, contact, identifiers } => {
@@ -68,10 +70,10 @@ impl ContactHolds {
             // A merge keeps both profiles, and extends the hold.
             Change::FindOrCreate { .. }
             | Change::AddNote { .. }
-            | Change::AddNoteThrough { .. }
+            | Change::AddNoteViaSession { .. }
             | Change::Merge { .. }
             | Change::AddItem { .. }
-            | Change::ReplyAddress { .. }
+            | Change::SetReplyAddress { .. }
             | Change::Block { .. } => false,
         })
     }
@@ -86,7 +88,7 @@ impl ContactHolds {
         let reader = self.privacy.contacts();
         // The hold of a conversation's own contact covers it under any link.
         let Some(link) = reader.link(session).await? else { return Ok(false) };
-        let Some(held) = self.held(link.contact).await? else { return Ok(false) };
+        let Some(held) = self.held_contact(link.contact).await? else { return Ok(false) };
         if let Some(target) = target {
             return Ok(held.profile(target).is_none());
         }
@@ -96,12 +98,12 @@ impl ContactHolds {
         Ok(!(is_only_match && identifiers.first().is_some_and(|strongest| held.has_identifier(strongest))))
     }
 
-    async fn held(&self, id: ContactId) -> Result<Option<Contact>> {
+    async fn held_contact(&self, id: ContactId) -> Result<Option<Contact>> {
         Ok(self.privacy.contacts().contact(id).await?.filter(|contact| self.covers(contact)))
     }
 
     fn covers(&self, contact: &Contact) -> bool {
-        contact.profiles().iter().any(|profile| self.named.contains(&profile.id))
+        contact.profiles().iter().any(|profile| self.held_contacts.contains(&profile.id))
     }
 }
 

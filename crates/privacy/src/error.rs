@@ -29,8 +29,8 @@ pub enum PrivacyError {
     CountChanged { confirmed: u64, count: u64 },
     #[error("older conversations are still being linked to their contacts")]
     BackfillRunning,
-    #[error("the limit of {limit} {what} has been reached")]
-    TooMany { what: &'static str, limit: usize },
+    #[error("the limit of {limit} {resource} has been reached")]
+    TooMany { resource: &'static str, limit: usize },
     #[error("a request may cover at most {limit} conversations")]
     TooLarge { limit: usize },
     /// A read, a write or a step of an erasure failed. A retry may succeed.

@@ -29,11 +29,11 @@ pub enum FileError {
     #[error("this is not a file of `holdfast erasure export`: its first line must name the format {FORMAT}")]
     NotAnExport,
     #[error("the file has format version {0}, but this release reads only version {VERSION}")]
-    Version(u32),
+    UnsupportedVersion(u32),
     #[error("line {line}: {problem}")]
-    Line { line: usize, problem: String },
-    #[error("the file is incomplete: its first line announces {expected} {what}, but it has {found}")]
-    Count { what: &'static str, expected: usize, found: usize },
+    InvalidLine { line: usize, problem: String },
+    #[error("the file is incomplete: its first line announces {expected} {kind}, but it has {found}")]
+    Incomplete { kind: &'static str, expected: usize, found: usize },
 }
 
 /// The text of a file with these records.
@@ -51,16 +51,16 @@ pub fn read(text: &str) -> Result<Vec<PrivacyRecord>, FileError> {
     let header = lines.next().and_then(|(_, line)| serde_json::from_str::<Header>(line).ok());
     let header = header.filter(|header| header.format == FORMAT).ok_or(FileError::NotAnExport)?;
     if header.version != VERSION {
-        return Err(FileError::Version(header.version));
+        return Err(FileError::UnsupportedVersion(header.version));
     }
-    let parse = |(line, text)| read_line(text).map_err(|problem| FileError::Line { line, problem });
+    let parse = |(line, text)| read_line(text).map_err(|problem| FileError::InvalidLine { line, problem });
     let mut records = lines.map(parse).collect::<Result<Vec<_>, _>>()?;
     let found = Header::of(&records);
-    for (what, expected, found) in
+    for (kind, expected, found) in
         [("holds", header.holds, found.holds), ("erasure requests", header.erasures, found.erasures)]
     {
         if expected != found {
-            return Err(FileError::Count { what, expected, found });
+            return Err(FileError::Incomplete { kind, expected, found });
         }
     }
     records.sort_by_key(|record| record.hold.is_none());

@@ -23,27 +23,27 @@ const HOLDS_MAX: usize = 50_000;
 /// The rows of one store that were already read. Every use reads the newer ones, so it is never stale.
 #[derive(Clone, Default)]
 pub struct HoldCache {
-    known: Arc<Mutex<Known>>,
+    known: Arc<Mutex<CachedHolds>>,
     /// Concurrent writers on one node would only lose to each other.
     write_lock: Arc<Mutex<()>>,
 }
 
 #[derive(Default)]
-struct Known {
+struct CachedHolds {
     /// The number of the last row.
     revision: u64,
     /// The last change of each hold, and its number.
     changes: BTreeMap<EntryId, (u64, Option<Arc<Hold>>)>,
-    inline: Vec<Hold>,
+    legacy_holds: Vec<Hold>,
     active: ActiveHolds,
 }
 
 /// Oldest first.
 pub(crate) type ActiveHolds = Arc<Vec<Arc<Hold>>>;
 
-impl Known {
-    fn update(&mut self, inline: &[Hold], changes: Vec<(u64, HoldChange)>) {
-        if changes.is_empty() && self.inline == inline {
+impl CachedHolds {
+    fn update(&mut self, legacy_holds: &[Hold], changes: Vec<(u64, HoldChange)>) {
+        if changes.is_empty() && self.legacy_holds == legacy_holds {
             return;
         }
         for (revision, change) in changes {
@@ -54,14 +54,15 @@ impl Known {
         }
         let mut changed: Vec<_> = self.changes.values().collect();
         changed.sort_unstable_by_key(|(revision, _)| *revision);
-        let older = inline.iter().filter(|hold| !self.changes.contains_key(&hold.id)).cloned().map(Arc::new);
+        let older =
+            legacy_holds.iter().filter(|hold| !self.changes.contains_key(&hold.id)).cloned().map(Arc::new);
         self.active =
             Arc::new(older.chain(changed.into_iter().filter_map(|(_, hold)| hold.clone())).collect());
-        self.inline = inline.to_vec();
+        self.legacy_holds = legacy_holds.to_vec();
     }
 }
 
-fn key(revision: u64) -> Bytes {
+fn revision_key(revision: u64) -> Bytes {
     Bytes::copy_from_slice(&revision.to_be_bytes())
 }
 
@@ -74,7 +75,7 @@ impl HoldChange {
             }
             (Some(_), Some(_)) => Err(PrivacyError::KeyReused),
             (Some(_), None) if count >= HOLDS_MAX => {
-                Err(PrivacyError::TooMany { what: "legal holds", limit: HOLDS_MAX })
+                Err(PrivacyError::TooMany { resource: "legal holds", limit: HOLDS_MAX })
             }
             (Some(_), None) | (None, Some(_)) => Ok(true),
             (None, None) => Err(PrivacyError::NoHold),
@@ -101,7 +102,7 @@ impl Privacy {
 
     async fn read_holds(&self, state: &State) -> Result<(u64, ActiveHolds)> {
         let mut changes = Vec::new();
-        let from = key(self.cache.known.lock().await.revision + 1);
+        let from = revision_key(self.cache.known.lock().await.revision + 1);
         for row in reading::partition(&*self.source.rows(), Table::Privacy, HOLDS_PARTITION, from).await? {
             changes.push((parse_number(&row.clustering), decode::<HoldChange>(&row.value)?));
         }
@@ -115,7 +116,7 @@ impl Privacy {
         let _turn = self.cache.write_lock.lock().await;
         self.append_change(&self.state().await?, change).await?;
         self.update_state(|state| {
-            state.hold_changes += 1;
+            state.hold_change_count += 1;
             if change.hold.is_none() {
                 state.holds.retain(|hold| hold.id != change.id);
                 state.release_count += 1;
@@ -132,7 +133,7 @@ impl Privacy {
             if !change.is_needed(known, active.len())? {
                 return Ok(());
             }
-            let next = (HOLDS_PARTITION, key(revision + 1));
+            let next = (HOLDS_PARTITION, revision_key(revision + 1));
             if self.source.rows().compare_and_set(Table::Privacy, next, None, encode(change)).await?
                 == SwapOutcome::Won
             {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_domain::contact::Contact;
 use holdfast_domain::session::Head;
-use holdfast_history::related::{Relation, Relative};
+use holdfast_history::related::{RelatedSession, Relation};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::erasure::Holds;
 use holdfast_store::erasure::{self, Marker};
@@ -148,7 +148,7 @@ impl Privacy {
     }
 
     pub(crate) async fn erasure_marker(&self, session: SessionId) -> Result<Option<Marker>> {
-        Ok(erasure::marker(&*self.source.rows(), &JournalId::Session(session)).await?)
+        Ok(erasure::read_marker(&*self.source.rows(), &JournalId::Session(session)).await?)
     }
 
     pub(crate) async fn require_head(&self, session: SessionId) -> Result<Head> {
@@ -228,7 +228,7 @@ impl<'a> HoldCoverage<'a> {
         let mut next = Some(session);
         let mut visited = BTreeSet::new();
         while let Some(session) = next.filter(|session| visited.insert(*session)) {
-            if self.names(&HoldTarget::Session { session }) {
+            if self.has_hold_on(&HoldTarget::Session { session }) {
                 return Ok(true);
             }
             let Some(head) = self.privacy.find_head(session).await? else {
@@ -250,7 +250,7 @@ impl<'a> HoldCoverage<'a> {
 
     async fn covers_head(&self, head: Head) -> Result<bool> {
         let session = head.id;
-        if self.names(&HoldTarget::Service { service: head.service.clone() })
+        if self.has_hold_on(&HoldTarget::Service { service: head.service.clone() })
             || self.holds.iter().any(|hold| hold.thread == Some(head.thread_id()))
             || self.covers_contact_of(session, Some(&head)).await?
         {
@@ -265,10 +265,10 @@ impl<'a> HoldCoverage<'a> {
 
     async fn covers_rest_of_thread(&self, checked: &Head) -> Result<bool> {
         let related = self.privacy.related_via_owners(vec![checked.clone()], Relation::SAME_CUSTOMER, false);
-        for Relative { head, .. } in related.await? {
+        for RelatedSession { head, .. } in related.await? {
             let session = head.id;
             if !head.erased
-                && (self.names(&HoldTarget::Session { session })
+                && (self.has_hold_on(&HoldTarget::Session { session })
                     || self.covers_contact_of(session, Some(&head)).await?)
             {
                 return Ok(true);
@@ -313,7 +313,7 @@ impl<'a> HoldCoverage<'a> {
 
     /// Whether a hold names the contact or one that is merged with it.
     pub async fn covers_contact(&self, contact: ContactId) -> Result<bool> {
-        let is_named = |contact| self.names(&HoldTarget::Contact { contact });
+        let is_named = |contact| self.has_hold_on(&HoldTarget::Contact { contact });
         if !self.has_contact_holds() || is_named(contact) {
             return Ok(is_named(contact));
         }
@@ -321,7 +321,7 @@ impl<'a> HoldCoverage<'a> {
         Ok(found.iter().flat_map(Contact::profiles).any(|profile| is_named(profile.id)))
     }
 
-    fn names(&self, target: &HoldTarget) -> bool {
+    fn has_hold_on(&self, target: &HoldTarget) -> bool {
         self.holds.iter().any(|hold| hold.target == *target)
     }
 

@@ -55,8 +55,8 @@ pub use rows::{fuzz_rows as fuzz_row, has_decisions, request_to_repeat};
 /// Reads or erasures that one operation has in flight.
 const CONCURRENCY: usize = 16;
 
-const HOUR: u64 = 3_600_000;
-const DAY: u64 = 24 * HOUR;
+const HOUR_MS: u64 = 3_600_000;
+const DAY_MS: u64 = 24 * HOUR_MS;
 
 type Result<T, E = PrivacyError> = std::result::Result<T, E>;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_history::related::{RelatedError, Relation, RelationReader, Relative};
+use holdfast_history::related::{RelatedError, RelatedSession, Relation, RelationReader};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::contacts::Hasher;
@@ -15,7 +15,7 @@ use crate::{Privacy, Result};
 
 impl Privacy {
     /// The conversations and stubs that these relations lead to, as their owners know them.
-    pub async fn related(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
+    pub async fn related(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<RelatedSession>> {
         self.related_via_owners(roots, follow, true).await
     }
 
@@ -26,7 +26,7 @@ impl Privacy {
         roots: Vec<Head>,
         follow: &[Relation],
         is_newest: bool,
-    ) -> Result<Vec<Relative>> {
+    ) -> Result<Vec<RelatedSession>> {
         let privacy = self.clone();
         let refresh = move |session, stored, is_named| -> BoxFuture<Result<Option<Head>, RelatedError>> {
             let head = privacy.clone().refreshed(session, stored, is_newest, is_named);

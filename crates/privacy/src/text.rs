@@ -10,7 +10,7 @@ use crate::{PrivacyError, Requester, Result};
 const REFERENCE_CHARS_MAX: usize = 100;
 
 /// The first half of the SHA-256 of several parts.
-pub fn hash(parts: &[&[u8]]) -> u128 {
+pub fn hash_parts(parts: &[&[u8]]) -> u128 {
     let framed = parts.iter().flat_map(|part| [&(part.len() as u64).to_be_bytes()[..], part].concat());
     let hash = digest(&SHA256, &framed.collect::<Vec<u8>>());
     hash.as_ref().iter().take(16).fold(0, |number, byte| (number << 8) | u128::from(*byte))
@@ -18,7 +18,7 @@ pub fn hash(parts: &[&[u8]]) -> u128 {
 
 /// The id of the hold or request that this call creates.
 pub fn derive_id(kind: &str, requester: Requester<'_>) -> EntryId {
-    EntryId(hash(&[kind.as_bytes(), requester.name.as_bytes(), requester.idempotency_key.as_bytes()]))
+    EntryId(hash_parts(&[kind.as_bytes(), requester.name.as_bytes(), requester.idempotency_key.as_bytes()]))
 }
 
 /// The SHA-256 in hexadecimal of sorted ids, each followed by a line feed.

@@ -34,22 +34,22 @@ impl Simulator {
 pub(crate) fn handle(world: &mut World, request: &Request) -> (Response, bool) {
     if !crypto::has_standard_signature(request) {
         world.note_rejection("consumer", "invalid signature");
-        return (plain_error(&Failure::Unauthorized), false);
+        return (generic_error(&Failure::Unauthorized), false);
     }
     if let Some(failure) = injected_failure(world, Target::Consumer) {
-        return (plain_error(&failure), false);
+        return (generic_error(&failure), false);
     }
     world.consumer_requests.push((request.header("webhook-id").to_owned(), request.params.clone()));
     (respond(200, json!({})), true)
 }
 
 /// The response of a system that has no error codes of its own.
-pub(crate) fn plain_error(failure: &Failure) -> Response {
-    let response = respond(plain_status(failure), json!({"error": failure.detail()}));
+pub(crate) fn generic_error(failure: &Failure) -> Response {
+    let response = respond(generic_status(failure), json!({"error": failure.detail()}));
     if *failure == Failure::Throttled { with_header(response, "retry-after", "1") } else { response }
 }
 
-pub(crate) fn plain_status(failure: &Failure) -> u16 {
+pub(crate) fn generic_status(failure: &Failure) -> u16 {
     match failure {
         Failure::Invalid(_) | Failure::WindowClosed | Failure::QuotaExceeded => 400,
         Failure::Unauthorized => 401,

@@ -114,7 +114,7 @@ async fn act(
     Json(action): Json<Action>,
 ) -> Result<Json<Value>, Error> {
     let phone = simulator.phone(kind, number).backdated(Duration::from_secs(query.age.into()));
-    let webhooks = phone.prepare(&action)?;
+    let webhooks = phone.perform(&action)?;
     let id = webhooks.last().map(|webhook| webhook.message_id.clone());
     // Redelivery continues if the caller disconnects.
     let delivery = tokio::spawn(async move { phone.deliver(&webhooks).await });

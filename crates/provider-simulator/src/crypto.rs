@@ -87,9 +87,9 @@ pub(crate) fn has_standard_signature(request: &Request) -> bool {
         && request.header("webhook-signature").split(' ').any(|signature| signature == expected)
 }
 
-/// Whether a time in Unix seconds is within `tolerance` seconds of the clock.
-pub(crate) fn is_recent(time: Option<i64>, tolerance: u64) -> bool {
-    time.is_some_and(|time| time.abs_diff(now_ms() / 1_000) <= tolerance)
+/// Whether a time in Unix seconds is within `tolerance_secs` seconds of the clock.
+pub(crate) fn is_recent(time: Option<i64>, tolerance_secs: u64) -> bool {
+    time.is_some_and(|time| time.abs_diff(now_ms() / 1_000) <= tolerance_secs)
 }
 
 /// The header and claims of a JWT, if `verify` accepts its signed bytes and signature.

@@ -69,35 +69,35 @@ pub(crate) struct FaultState {
 }
 
 pub(crate) struct Faults {
-    settings: HashMap<(Target, Fault), FaultState>,
-    random: u64,
+    states: HashMap<(Target, Fault), FaultState>,
+    rng_state: u64,
 }
 
 impl Faults {
     pub(crate) fn new(seed: u64) -> Self {
-        Self { settings: HashMap::new(), random: seed }
+        Self { states: HashMap::new(), rng_state: seed }
     }
 
-    pub(crate) fn script(&mut self, target: Target, fault: Fault, times: u32) {
-        let setting = self.settings.entry((target, fault)).or_default();
+    pub(crate) fn add_occurrences(&mut self, target: Target, fault: Fault, times: u32) {
+        let setting = self.states.entry((target, fault)).or_default();
         setting.times = setting.times.saturating_add(times);
     }
 
     pub(crate) fn set_probability(&mut self, target: Target, fault: Fault, probability: f64) {
-        self.settings.entry((target, fault)).or_default().probability = probability;
+        self.states.entry((target, fault)).or_default().probability = probability;
     }
 
     pub(crate) fn clear(&mut self) {
-        self.settings.clear();
+        self.states.clear();
     }
 
     pub(crate) fn list(&self) -> impl Iterator<Item = (Target, Fault, FaultState)> {
-        self.settings.iter().map(|((target, fault), setting)| (*target, *fault, *setting))
+        self.states.iter().map(|((target, fault), setting)| (*target, *fault, *setting))
     }
 
     pub(crate) fn occurs(&mut self, target: impl Into<Target>, fault: Fault) -> bool {
-        let Some(setting) = self.settings.get_mut(&(target.into(), fault)) else { return false };
-        let occurs = setting.times > 0 || next_fraction(&mut self.random) < setting.probability;
+        let Some(setting) = self.states.get_mut(&(target.into(), fault)) else { return false };
+        let occurs = setting.times > 0 || next_fraction(&mut self.rng_state) < setting.probability;
         setting.times = setting.times.saturating_sub(1);
         setting.occurred += u64::from(occurs);
         occurs

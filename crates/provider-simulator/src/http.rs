@@ -66,7 +66,7 @@ impl Request {
             method: head.method.to_string(),
             url: String::new(),
             path: head.uri.path().split('/').skip(2).map(str::to_owned).collect(),
-            query: form(head.uri.query().unwrap_or_default().as_bytes()),
+            query: parse_form(head.uri.query().unwrap_or_default().as_bytes()),
             body,
             params: Value::Null,
             uploads: Vec::new(),
@@ -77,7 +77,7 @@ impl Request {
         if content_type.starts_with("application/json") {
             request.params = serde_json::from_slice(&request.body).unwrap_or_default();
         } else if content_type.starts_with("application/x-www-form-urlencoded") {
-            request.params = form(&request.body).into_iter().collect();
+            request.params = parse_form(&request.body).into_iter().collect();
         } else if let Ok(boundary) = multer::parse_boundary(&content_type) {
             request.read_multipart(boundary).await?;
         }
@@ -128,7 +128,7 @@ impl Request {
     }
 }
 
-pub(crate) fn form(bytes: &[u8]) -> Vec<(String, String)> {
+pub(crate) fn parse_form(bytes: &[u8]) -> Vec<(String, String)> {
     form_urlencoded::parse(bytes).into_owned().collect()
 }
 
@@ -165,19 +165,27 @@ pub(crate) fn require(valid: bool, expected: &str) -> Result<(), Failure> {
     if valid { Ok(()) } else { Err(Failure::Invalid(expected.to_owned())) }
 }
 
-/// The required string at a JSON pointer, of at most `max` characters.
-pub(crate) fn required_text<'a>(value: &'a Value, pointer: &str, max: usize) -> Result<&'a str, Failure> {
+/// The required string at a JSON pointer, of at most `chars_max` characters.
+pub(crate) fn required_text<'a>(
+    value: &'a Value,
+    pointer: &str,
+    chars_max: usize,
+) -> Result<&'a str, Failure> {
     let text = value.pointer(pointer).and_then(Value::as_str);
-    let text = text.filter(|text| !text.trim().is_empty() && text.chars().count() <= max);
-    text.ok_or_else(|| Failure::Invalid(format!("{pointer} must be a string of 1 to {max} characters")))
+    let text = text.filter(|text| !text.trim().is_empty() && text.chars().count() <= chars_max);
+    text.ok_or_else(|| Failure::Invalid(format!("{pointer} must be a string of 1 to {chars_max} characters")))
 }
 
 /// The same, but empty if it is absent.
-pub(crate) fn optional_text<'a>(value: &'a Value, pointer: &str, max: usize) -> Result<&'a str, Failure> {
+pub(crate) fn optional_text<'a>(
+    value: &'a Value,
+    pointer: &str,
+    chars_max: usize,
+) -> Result<&'a str, Failure> {
     if value.pointer(pointer).is_none_or(|found| found == "") {
         Ok("")
     } else {
-        required_text(value, pointer, max)
+        required_text(value, pointer, chars_max)
     }
 }
 

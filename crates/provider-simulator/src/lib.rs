@@ -116,7 +116,7 @@ impl Simulator {
 
     /// Applies a fault to the next requests that it can affect.
     pub fn inject(&self, target: impl Into<Target>, fault: Fault, times: u32) {
-        self.world().faults.script(target.into(), fault, times);
+        self.world().faults.add_occurrences(target.into(), fault, times);
     }
 
     /// Applies a fault at random: with probability 1 always, and with 0 no longer.

@@ -79,7 +79,7 @@ pub enum Action {
     File {
         name: String,
         mime: String,
-        #[serde(deserialize_with = "base64")]
+        #[serde(deserialize_with = "deserialize_base64")]
         data: Vec<u8>,
         caption: Option<String>,
     },
@@ -136,7 +136,7 @@ impl Action {
     }
 }
 
-fn base64<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
+fn deserialize_base64<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
     let text = String::deserialize(deserializer)?;
     crypto::from_base64(&text).ok_or_else(|| serde::de::Error::custom("data must be Base64"))
 }

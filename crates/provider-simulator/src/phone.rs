@@ -66,7 +66,7 @@ impl Phone {
     }
 
     /// [`Self::send`] for a text.
-    pub async fn text(&self, text: &str) -> String {
+    pub async fn send_text(&self, text: &str) -> String {
         self.send(Action::text(text)).await
     }
 
@@ -78,20 +78,20 @@ impl Phone {
     /// Performs an action, and returns its id once Holdfast has acknowledged it. Fails if the channel has no
     /// such action, or if the provider gives up.
     pub async fn try_send(&self, action: Action) -> anyhow::Result<String> {
-        let webhooks = self.prepare(&action)?;
+        let webhooks = self.perform(&action)?;
         self.deliver(&webhooks).await?;
         Ok(webhooks.last().map(|webhook| webhook.message_id.clone()).unwrap_or_default())
     }
 
     /// Performs an action, but leaves its webhook to [`Simulator::post`]. Panics if it causes none.
     pub fn webhook(&self, action: Action) -> Webhook {
-        let last = self.prepare(&action).and_then(|mut all| all.pop().context("the action has no webhook"));
+        let last = self.perform(&action).and_then(|mut all| all.pop().context("the action has no webhook"));
         last.unwrap_or_else(|error| panic!("{error:#}"))
     }
 
     /// Like [`Self::webhook`], for an action with several: a long text over SMPP has one for each part.
     pub fn webhooks(&self, action: Action) -> Vec<Webhook> {
-        self.prepare(&action).unwrap_or_else(|error| panic!("{error:#}"))
+        self.perform(&action).unwrap_or_else(|error| panic!("{error:#}"))
     }
 
     pub(crate) async fn deliver(&self, webhooks: &[Webhook]) -> anyhow::Result<()> {
@@ -114,7 +114,7 @@ impl Phone {
         Ok(())
     }
 
-    pub(crate) fn prepare(&self, action: &Action) -> anyhow::Result<Vec<Webhook>> {
+    pub(crate) fn perform(&self, action: &Action) -> anyhow::Result<Vec<Webhook>> {
         let kind = self.kind;
         let mut world = self.simulator.world();
         let url = world.webhook_url(kind);
@@ -123,15 +123,15 @@ impl Phone {
         let serial = world.next_serial();
         let file = store_file(&mut world, kind, action);
         let thread = world.thread(kind, self.number);
-        let Some(input) = resolve(thread, action, file.as_ref())? else {
-            return Ok(read(kind, thread, &url));
+        let Some(input) = resolve_input(thread, action, file.as_ref())? else {
+            return Ok(mark_read(kind, thread, &url));
         };
         let time = now_ms() - i64::try_from(self.age.as_millis())?;
         let event = InputMeta { thread, id: &id, serial, unix_ms: time, api_url: &api_url };
         let body = kind.provider().inbound_webhook(&event, &input);
         let body = body.with_context(|| format!("{} does not support this action", kind.title()))?;
-        let shown = bubble_for(&input).map(|message| Message { id: id.clone(), time, ..message });
-        apply(thread, action, shown);
+        let bubble = bubble_for(&input).map(|message| Message { id: id.clone(), time, ..message });
+        apply(thread, action, bubble);
         let bodies =
             if kind == Kind::Smpp { smpp::part_webhooks(&thread.address, &body, serial) } else { vec![body] };
         let webhook = |body| Webhook { message_id: id.clone(), body, kind, url: url.clone(), forged: false };
@@ -156,7 +156,7 @@ fn store_file(world: &mut World, kind: Kind, action: &Action) -> Option<File> {
 }
 
 /// Looks up what an action refers to. `None` for reading, which causes receipts instead.
-fn resolve<'a>(
+fn resolve_input<'a>(
     thread: &'a Thread,
     action: &'a Action,
     file: Option<&'a File>,
@@ -179,7 +179,7 @@ fn resolve<'a>(
         Action::Delete { message } => Input::Delete { message: find(message)? },
         Action::Tap { title } => {
             let mut offers = thread.messages.iter().rev().filter(|message| message.from_business);
-            let tap = offers.find_map(|message| tap(message, title));
+            let tap = offers.find_map(|message| tap_input(message, title));
             tap.with_context(|| format!("this phone has no choice {title:?}"))?
         }
         Action::Read => return Ok(None),
@@ -190,7 +190,7 @@ fn resolve<'a>(
     }))
 }
 
-fn tap<'a>(message: &'a Message, title: &str) -> Option<Input<'a>> {
+fn tap_input<'a>(message: &'a Message, title: &str) -> Option<Input<'a>> {
     match message.choices.iter().find(|choice| choice.title == title) {
         Some(choice) => Some(Input::Tap { message, choice }),
         None => Some(Input::Text { text: message.menu_number(title)?.to_string(), quoted: None }),
@@ -216,12 +216,12 @@ fn bubble_for(input: &Input<'_>) -> Option<Message> {
     })
 }
 
-fn apply(thread: &mut Thread, action: &Action, shown: Option<Message>) {
-    if let Some(message) = shown.as_ref().filter(|message| !message.from_business) {
+fn apply(thread: &mut Thread, action: &Action, bubble: Option<Message>) {
+    if let Some(message) = bubble.as_ref().filter(|message| !message.from_business) {
         thread.last_inbound_at = thread.last_inbound_at.max(Some(message.time));
         (thread.replies_since_inbound, thread.opted_out) = (0, false);
     }
-    thread.messages.extend(shown);
+    thread.messages.extend(bubble);
     thread.opted_out |= matches!(action, Action::OptOut);
     let (Action::Reaction { message, .. } | Action::Edit { message, .. } | Action::Delete { message }) =
         action
@@ -238,12 +238,12 @@ fn apply(thread: &mut Thread, action: &Action, shown: Option<Message>) {
     }
 }
 
-fn read(kind: Kind, thread: &mut Thread, url: &str) -> Vec<Webhook> {
+fn mark_read(kind: Kind, thread: &mut Thread, url: &str) -> Vec<Webhook> {
     let mut webhooks = Vec::new();
     for index in 0..thread.messages.len() {
         let message = &thread.messages[index];
         if message.from_business && message.status == Status::Delivered {
-            webhooks.extend(kind.receipt(thread, message, Ok(Status::Read), url));
+            webhooks.extend(kind.receipt_webhook(thread, message, Ok(Status::Read), url));
             thread.messages[index].status = Status::Read;
         }
     }

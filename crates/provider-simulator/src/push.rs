@@ -9,7 +9,7 @@ use axum::response::Response;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::consumer::{plain_error, plain_status};
+use crate::consumer::{generic_error, generic_status};
 use crate::crypto::{self, hmac_sha256};
 use crate::http::{Failure, Request, authorize, require, respond, scalar_text, with_header};
 use crate::server::injected_failure;
@@ -99,13 +99,13 @@ impl Simulator {
         let token = crypto::hex(crypto::sha256(&public_key));
         let mut world = self.world();
         let notifications = Vec::new();
-        let server_key = P256_KEY.public_key().as_ref().to_vec();
+        let vapid_key = P256_KEY.public_key().as_ref().to_vec();
         world.devices.push(DeviceState {
             service,
             token,
             key,
             public_key,
-            vapid_key: server_key,
+            vapid_key,
             registered: true,
             notifications,
         });
@@ -130,7 +130,7 @@ impl Device {
     }
 
     /// Accepts this public VAPID key, instead of the one in [`Simulator::push_toml`].
-    pub fn expect_key(&self, key: Vec<u8>) {
+    pub fn expect_vapid_key(&self, key: Vec<u8>) {
         self.simulator.world().devices[self.index].vapid_key = key;
     }
 
@@ -160,26 +160,26 @@ pub(crate) fn handle(world: &mut World, request: &Request) -> (Response, bool) {
         }
         ["apns", "3", "device", token] => (PushService::Apns, token.to_owned()),
         ["custom"] => (PushService::Custom, scalar_text(&request.params["deviceId"])),
-        _ => return (plain_error(&Failure::NotFound), false),
+        _ => return (generic_error(&Failure::NotFound), false),
     };
     match notify(world, service, &token, request) {
         Ok(()) if service == PushService::Web => (respond(201, json!({})), true),
         Ok(()) => (respond(200, json!({"name": format!("projects/{PROJECT}/messages/1")})), true),
-        Err(failure) => (error(service, &failure), false),
+        Err(failure) => (error_response(service, &failure), false),
     }
 }
 
 fn notify(world: &mut World, service: PushService, token: &str, request: &Request) -> Result<(), Failure> {
     let is_addressed = |own: &DeviceState| own.service == service && own.token == token && own.registered;
     let index = world.devices.iter().position(is_addressed).ok_or(Failure::Unreachable)?;
-    let payload = payload(world, &world.devices[index], request);
+    let payload = read_payload(world, &world.devices[index], request);
     let payload = payload.inspect_err(|failure| world.note_rejection("push", failure.detail()))?;
     injected_failure(world, Target::Push).map_or(Ok(()), Err)?;
     world.devices[index].notifications.push(payload);
     Ok(())
 }
 
-fn payload(world: &World, device: &DeviceState, request: &Request) -> Result<Value, Failure> {
+fn read_payload(world: &World, device: &DeviceState, request: &Request) -> Result<Value, Failure> {
     let fits = device.service == PushService::Custom || request.body.len() <= PAYLOAD_BYTES_MAX;
     require(fits, "the payload exceeds 4,096 bytes")?;
     match device.service {
@@ -268,7 +268,7 @@ fn issue_token(world: &mut World, request: &Request) -> Response {
     )
 }
 
-fn error(service: PushService, failure: &Failure) -> Response {
+fn error_response(service: PushService, failure: &Failure) -> Response {
     let (fcm_status, fcm_code, apns_reason) = match failure {
         Failure::Unauthorized => ("UNAUTHENTICATED", "", "ExpiredProviderToken"),
         Failure::Unreachable => ("NOT_FOUND", "UNREGISTERED", "Unregistered"),
@@ -276,9 +276,9 @@ fn error(service: PushService, failure: &Failure) -> Response {
         Failure::Unavailable => ("UNAVAILABLE", "UNAVAILABLE", "ServiceUnavailable"),
         _ => ("INVALID_ARGUMENT", "INVALID_ARGUMENT", "BadPayload"),
     };
-    let status = plain_status(failure);
+    let status = generic_status(failure);
     match service {
-        PushService::Web | PushService::Custom => plain_error(failure),
+        PushService::Web | PushService::Custom => generic_error(failure),
         PushService::Apns => {
             respond(if status == 401 { 403 } else { status }, json!({"reason": apns_reason}))
         }

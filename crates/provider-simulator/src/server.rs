@@ -140,7 +140,7 @@ fn accept(
         (None, None) => vec![Ok(Status::Sent), Ok(Status::Delivered)],
     };
     let receipts =
-        stages.into_iter().filter_map(|stage| kind.receipt(thread, &message, stage, &url)).collect();
+        stages.into_iter().filter_map(|stage| kind.receipt_webhook(thread, &message, stage, &url)).collect();
     let response = kind.provider().accepted_response(thread, &message);
     (thread.replies_since_inbound, thread.typing_until) = (thread.replies_since_inbound + 1, 0);
     thread.messages.push(message);
@@ -148,7 +148,7 @@ fn accept(
 }
 
 async fn download_file(simulator: &Simulator, url: &str, name: &str) -> Result<File, Failure> {
-    let invalid = |why: &str| Failure::Invalid(format!("cannot download the linked file: {why}"));
+    let invalid = |reason: &str| Failure::Invalid(format!("cannot download the linked file: {reason}"));
     let url = simulator.world().route(url).ok_or_else(|| invalid("it is not on loopback"))?;
     let response = simulator.0.client.get(url).send().await.map_err(|_| Failure::Unavailable)?;
     if !response.status().is_success() {

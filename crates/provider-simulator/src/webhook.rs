@@ -7,7 +7,7 @@ use crate::{Fault, Kind, Simulator};
 pub(crate) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The backoff between redeliveries. Real providers wait minutes or hours.
 const FIRST_BACKOFF: Duration = Duration::from_millis(100);
-const LONGEST_BACKOFF: Duration = Duration::from_secs(2);
+const BACKOFF_MAX: Duration = Duration::from_secs(2);
 /// How long [`Fault::LateReceipts`] holds them back; longer than a closed conversation waits.
 const LATE_RECEIPT_DELAY: Duration = Duration::from_secs(60);
 
@@ -36,7 +36,7 @@ impl Webhook {
         Self { forged: true, ..self }
     }
 
-    pub(crate) fn key(&self, secret: impl AsRef<[u8]>) -> Vec<u8> {
+    pub(crate) fn signing_key(&self, secret: impl AsRef<[u8]>) -> Vec<u8> {
         let mut key = secret.as_ref().to_vec();
         if let Some(last) = key.last_mut() {
             *last ^= u8::from(self.forged);
@@ -98,7 +98,7 @@ impl Simulator {
                 break;
             }
             tokio::time::sleep(backoff).await;
-            backoff = LONGEST_BACKOFF.min(backoff * 2);
+            backoff = BACKOFF_MAX.min(backoff * 2);
             status = self.post(webhook).await;
         }
         if !matches!(status, Some(200..300)) {

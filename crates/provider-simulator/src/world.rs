@@ -24,7 +24,7 @@ pub(crate) struct World {
     pub telegram_webhook: Option<(String, Value)>,
     pub sms_center: smpp::SmsCenter,
     threads: HashMap<(Kind, u32), Thread>,
-    numbers: HashMap<(Kind, String), u32>,
+    numbers_by_address: HashMap<(Kind, String), u32>,
     files: HashMap<String, File>,
     token_generations: HashMap<Target, u32>,
     /// Ids start from the clock, so that they stay unique when the simulator restarts.
@@ -77,7 +77,7 @@ impl World {
             telegram_webhook: None,
             sms_center: smpp::SmsCenter::default(),
             threads: HashMap::new(),
-            numbers: HashMap::new(),
+            numbers_by_address: HashMap::new(),
             files: HashMap::new(),
             token_generations: HashMap::new(),
             id_base: now_ms().unsigned_abs(),
@@ -117,7 +117,7 @@ impl World {
     pub(crate) fn thread(&mut self, kind: Kind, number: u32) -> &mut Thread {
         self.threads.entry((kind, number)).or_insert_with(|| {
             let addresses = kind.provider().addresses(number);
-            self.numbers.extend(addresses.iter().map(|address| ((kind, address.clone()), number)));
+            self.numbers_by_address.extend(addresses.iter().map(|address| ((kind, address.clone()), number)));
             Thread { number, address: addresses[0].clone(), ..Thread::default() }
         })
     }
@@ -127,7 +127,7 @@ impl World {
     }
 
     pub(crate) fn thread_at(&mut self, kind: Kind, address: &str) -> Option<&mut Thread> {
-        let known = self.numbers.get(&(kind, address.to_owned())).copied();
+        let known = self.numbers_by_address.get(&(kind, address.to_owned())).copied();
         let number = known.or_else(|| customer_at(kind, address))?;
         Some(self.thread(kind, number))
     }

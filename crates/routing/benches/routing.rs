@@ -70,7 +70,7 @@ struct Simulation {
     now: Time,
     arrivals: u64,
     decisions: u64,
-    free: std::collections::BTreeMap<AgentId, u32>,
+    free_capacity: std::collections::BTreeMap<AgentId, u32>,
     /// The conversations being served, oldest first.
     active: VecDeque<(AgentId, u32)>,
 }
@@ -86,7 +86,7 @@ impl Simulation {
             now: Time(0),
             arrivals: 0,
             decisions: 0,
-            free,
+            free_capacity: free,
             active: VecDeque::new(),
         };
         agents.iter().for_each(|agent| simulation.announce(agent, |free| free));
@@ -98,16 +98,16 @@ impl Simulation {
     }
 
     fn announce(&mut self, agent: &AgentId, change: impl FnOnce(u32) -> u32) {
-        let Some(free) = self.free.get_mut(agent) else { return };
+        let Some(free) = self.free_capacity.get_mut(agent) else { return };
         *free = change(*free);
         let queues = self.center.agents[agent].queues.clone();
         let availability = Availability {
             queues,
-            ready: true,
+            is_ready: true,
             free_capacity: *free,
             free_consults: 4,
             idle_since: self.now,
-            load: CAPACITY - *free,
+            used_capacity: CAPACITY - *free,
             capacity: CAPACITY,
         };
         self.matchmaker.announce(agent, availability);
@@ -118,21 +118,21 @@ impl Simulation {
         let n = self.arrivals;
         let number = seeded_below(self.arrivals, 0, QUEUES);
         let queue = format!("q{number}");
-        let mut needs = default_requirements(&self.center, &self.center.services[&queue], &queue);
-        needs.weight = 1 + u32::from(seeded_below(n, 1, 5) == 0);
+        let mut requirements = default_requirements(&self.center, &self.center.services[&queue], &queue);
+        requirements.weight = 1 + u32::from(seeded_below(n, 1, 5) == 0);
         if seeded_below(n, 2, 3) == 0 {
             let language = format!("k{}", seeded_below(n, 3, 4));
-            needs.tiers.iter_mut().for_each(|tier| tier.min_skills.extend([(language.clone(), 1)]));
+            requirements.tiers.iter_mut().for_each(|tier| tier.min_skills.extend([(language.clone(), 1)]));
         }
         let agent = AgentId(format!("a{}", seeded_below(n, 4, AGENTS / QUEUES) * QUEUES + number));
-        needs.prefer =
+        requirements.preference =
             (seeded_below(n, 5, 10) == 0).then_some(AgentPreference { agent, duration_ms: 60_000 });
         let request = RoutingRequest {
             queue,
             priority: i32::from(seeded_below(n, 6, 8) == 0),
             waiting_since: self.now,
             unit: Some("shop".to_owned()),
-            requirements: needs,
+            requirements,
             ..RoutingRequest::default()
         };
         self.matchmaker.register(SessionId(u128::from(n).to_be_bytes()), request, self.now);
@@ -147,13 +147,13 @@ impl Simulation {
         self.decisions += 1;
     }
 
-    /// Refills the queues to `backlog`, ends the oldest conversation if there are `active`, and matches.
-    fn step(&mut self, backlog: u64, active: usize) {
+    /// Refills the queues to `backlog`, ends the oldest conversation if there are `max_active`, and matches.
+    fn step(&mut self, backlog: u64, max_active: usize) {
         self.now = self.now.plus(ARRIVAL_INTERVAL_MS);
         while self.waiting() < backlog {
             self.add_request();
         }
-        if self.active.len() >= active
+        if self.active.len() >= max_active
             && let Some((agent, weight)) = self.active.pop_front()
         {
             self.announce(&agent, |free| free + weight);
@@ -171,15 +171,15 @@ impl Simulation {
 }
 
 #[expect(clippy::disallowed_methods, reason = "a benchmark measures real time")]
-fn measure(center: &Arc<Center>, backlog: u64, active: usize) -> f64 {
+fn decisions_per_sec(center: &Arc<Center>, backlog: u64, max_active: usize) -> f64 {
     let mut simulation = Simulation::new(center.clone());
     while simulation.decisions < DECISIONS / 5 {
-        simulation.step(backlog, active);
+        simulation.step(backlog, max_active);
     }
     let started = Instant::now();
     let before = simulation.decisions;
     while simulation.decisions < before + DECISIONS {
-        simulation.step(backlog, active);
+        simulation.step(backlog, max_active);
     }
     (simulation.decisions - before) as f64 / started.elapsed().as_secs_f64()
 }
@@ -190,7 +190,7 @@ fn main() -> Outcome<()> {
     for (name, backlog, active) in
         [("10,000 waiting, all agents busy", 10_000, 1), ("most agents free", 1, 1_000)]
     {
-        let rate = measure(&center, backlog, active);
+        let rate = decisions_per_sec(&center, backlog, active);
         writeln!(std::io::stdout(), "{name}: {rate:.0} decisions per second")?;
         is_met &= rate >= TARGET_DECISIONS_PER_SEC;
     }

@@ -86,17 +86,17 @@ impl Member {
     pub(super) const fn has_capacity(&self, weight: u32) -> bool {
         match weight {
             0 => self.availability.free_consults > self.proposed_consults,
-            _ => self.free() >= weight,
+            _ => self.free_capacity() >= weight,
         }
     }
 
-    const fn free(&self) -> u32 {
+    const fn free_capacity(&self) -> u32 {
         self.availability.free_capacity.saturating_sub(self.proposed_weight)
     }
 
     /// A proposal in flight counts like the offer that it will become.
     pub(super) fn turn(&self) -> Turn {
-        let load = self.availability.load.saturating_add(self.proposed_weight);
+        let load = self.availability.used_capacity.saturating_add(self.proposed_weight);
         let since = self.availability.idle_since;
         let idle_since = if self.proposed_weight > 0 { since.max(self.proposed_at) } else { since };
         Turn { is_busy: load > 0, idle_since, load }
@@ -108,25 +108,25 @@ impl Member {
     }
 
     /// Orders agents by turn, and then by name.
-    pub(super) fn sort_key(&self) -> Order {
+    pub(super) fn sort_key(&self) -> SortKey {
         (self.turn(), self.id.clone())
     }
 }
 
-type Order = (Turn, Arc<AgentId>);
+type SortKey = (Turn, Arc<AgentId>);
 
 #[derive(Clone, Debug, Default)]
 struct QueueAgents {
-    all: BTreeMap<Order, Arc<Member>>,
+    all: BTreeMap<SortKey, Arc<Member>>,
     /// Those who have free capacity and are not paused, the most capacity first. A search for a heavy request
     /// thus stops before the many agents who only have room for a light one.
-    free: BTreeMap<(Reverse<u32>, Order), Arc<Member>>,
+    by_free_capacity: BTreeMap<(Reverse<u32>, SortKey), Arc<Member>>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Roster {
     members: BTreeMap<AgentId, Arc<Member>>,
-    teams: BTreeMap<QueueKey, QueueAgents>,
+    by_queue: BTreeMap<QueueKey, QueueAgents>,
     pauses: BTreeSet<(Time, Arc<AgentId>)>,
     /// The agents who changed since the last matching.
     changed_agents: BTreeSet<Arc<AgentId>>,
@@ -219,12 +219,12 @@ impl Roster {
 
     fn index(&mut self, member: &Arc<Member>) {
         self.pauses.extend(member.paused_until.map(|until| (until, member.id.clone())));
-        let key = (Reverse(member.free()), member.sort_key());
+        let key = (Reverse(member.free_capacity()), member.sort_key());
         for queue in &member.availability.queues {
-            let team = self.teams.entry(QueueKey::of(queue)).or_default();
+            let team = self.by_queue.entry(QueueKey::of(queue)).or_default();
             team.all.insert(key.1.clone(), member.clone());
             if member.has_capacity(1) && member.paused_until.is_none() {
-                team.free.insert(key.clone(), member.clone());
+                team.by_free_capacity.insert(key.clone(), member.clone());
             }
         }
     }
@@ -233,13 +233,13 @@ impl Roster {
         if let Some(until) = member.paused_until {
             self.pauses.remove(&(until, member.id.clone()));
         }
-        let key = (Reverse(member.free()), member.sort_key());
+        let key = (Reverse(member.free_capacity()), member.sort_key());
         for queue in &member.availability.queues {
-            let Some(team) = self.teams.get_mut(&QueueKey::of(queue)) else { continue };
+            let Some(team) = self.by_queue.get_mut(&QueueKey::of(queue)) else { continue };
             team.all.remove(&key.1);
-            team.free.remove(&key);
+            team.by_free_capacity.remove(&key);
             if team.all.is_empty() {
-                self.teams.remove(&QueueKey::of(queue));
+                self.by_queue.remove(&QueueKey::of(queue));
             }
         }
     }
@@ -253,19 +253,23 @@ impl Roster {
     }
 
     pub(super) fn signed_in(&self, queue: &str) -> impl Iterator<Item = &Member> + use<'_> {
-        self.teams.get(&QueueKey::of(queue)).into_iter().flat_map(|team| team.all.values()).map(Arc::as_ref)
+        self.by_queue
+            .get(&QueueKey::of(queue))
+            .into_iter()
+            .flat_map(|team| team.all.values())
+            .map(Arc::as_ref)
     }
 
     /// The agents of a queue who may have the capacity for this weight.
     pub(super) fn candidates(&self, queue: QueueKey, weight: u32) -> impl Iterator<Item = &Member> + use<'_> {
-        let team = self.teams.get(&queue);
+        let team = self.by_queue.get(&queue);
         let all = team.filter(|_| weight == 0).into_iter().flat_map(|team| team.all.values());
-        let free = team.filter(|_| weight > 0).into_iter().flat_map(|team| &team.free);
+        let free = team.filter(|_| weight > 0).into_iter().flat_map(|team| &team.by_free_capacity);
         let free = free.take_while(move |((Reverse(free), _), _)| *free >= weight).map(|(_, member)| member);
         all.chain(free).map(Arc::as_ref)
     }
 
     pub(super) fn free_count(&self, queue: &str) -> usize {
-        self.teams.get(&QueueKey::of(queue)).map_or(0, |team| team.free.len())
+        self.by_queue.get(&QueueKey::of(queue)).map_or(0, |team| team.by_free_capacity.len())
     }
 }

@@ -9,7 +9,7 @@ use holdfast_config::center::Center;
 use xxhash_rust::xxh3::{Xxh3, xxh3_128};
 
 use super::agents::Member;
-use super::request::{ActiveTier, Waiting};
+use super::request::{ActiveTier, WaitingRequest};
 
 /// A hash of a queue's name, which compares faster than the name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -89,14 +89,14 @@ impl RequestClass {
 }
 
 impl Member {
-    pub(super) fn is_in(&self, unit: Option<&String>) -> bool {
+    pub(super) fn is_in_unit(&self, unit: Option<&String>) -> bool {
         self.profile.units.as_ref().zip(unit).is_none_or(|(units, unit)| units.contains(unit))
     }
 
-    /// As [`Self::is_in`], but without comparing names in the usual case.
+    /// As [`Self::is_in_unit`], but without comparing names in the usual case.
     fn is_in_unit_of(&self, class: &RequestClass) -> bool {
         (class.unit_position.is_some() && class.unit_position == self.profile.home_unit)
-            || self.is_in(class.unit.as_ref())
+            || self.is_in_unit(class.unit.as_ref())
     }
 
     /// The agent's level in a skill; 0 if they lack it.
@@ -113,7 +113,7 @@ impl Member {
     }
 
     const fn check_capacity(&self, weight: u32) -> Result<(), NoOfferCause> {
-        if !self.availability.ready {
+        if !self.availability.is_ready {
             Err(NoOfferCause::NotReady)
         } else if !self.has_capacity(weight) {
             Err(NoOfferCause::AtCapacity)
@@ -125,7 +125,7 @@ impl Member {
     }
 }
 
-impl Waiting {
+impl WaitingRequest {
     /// The first open tier through which the agent is eligible; `None` for the `exclusive` agent, who needs
     /// no tier.
     pub(super) fn eligible_tier(

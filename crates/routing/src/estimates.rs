@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use holdfast_base::types::routing::WaitEstimate;
 use holdfast_base::types::{SessionId, Time};
 
-use super::{Matchmaker, count};
+use super::{Matchmaker, saturating_u32};
 
 const MEAN_INTERVAL_COUNT: usize = 20;
 /// An estimate needs two answers within this many milliseconds.
@@ -45,7 +45,7 @@ impl AnswerRates {
         }
     }
 
-    pub(super) fn record(&mut self, queue: &str, session: SessionId, now: Time) {
+    pub(super) fn record_answer(&mut self, queue: &str, session: SessionId, now: Time) {
         let Some(log) = self.0.get_mut(queue) else { return };
         if log.answers.len() > MEAN_INTERVAL_COUNT {
             log.answers.pop_front();
@@ -84,7 +84,7 @@ impl AnswerRates {
         move |position| {
             let wait = rate.map(|(span, intervals)| span.saturating_mul(u64::from(position)) / intervals);
             let wait_s = wait.map(|wait| u32::try_from(wait.div_ceil(1_000)).unwrap_or(u32::MAX));
-            WaitEstimate { position, wait_s }
+            WaitEstimate { position, wait_secs: wait_s }
         }
     }
 
@@ -98,7 +98,11 @@ impl Matchmaker {
     #[must_use]
     pub fn estimate(&self, session: SessionId, now: Time) -> Option<WaitEstimate> {
         let waiting = self.queues.get(session.into())?;
-        Some(self.rates.estimate(&waiting.request.queue, count(self.queues.count_ahead_of(waiting) + 1), now))
+        Some(self.rates.estimate(
+            &waiting.request.queue,
+            saturating_u32(self.queues.count_ahead_of(waiting) + 1),
+            now,
+        ))
     }
 
     /// The estimated wait in seconds of a conversation that enters the queue now.
@@ -106,12 +110,16 @@ impl Matchmaker {
     pub fn estimated_wait_secs(&self, queue: &str, now: Time) -> Option<u32> {
         match self.waiting_count(queue) {
             0 if self.free_agents(queue) > 0 => Some(0),
-            waiting => self.rates.estimate(queue, waiting.saturating_add(1), now).wait_s,
+            waiting => self.rates.estimate(queue, waiting.saturating_add(1), now).wait_secs,
         }
     }
 
     /// The estimates that changed since the last call, or all of them.
-    pub fn changed_estimates(&mut self, all: bool, now: Time) -> Vec<(SessionId, WaitEstimate)> {
-        self.queues.update_estimates(all, |queue| self.rates.estimator(queue, now))
+    pub fn changed_estimates(
+        &mut self,
+        include_unchanged: bool,
+        now: Time,
+    ) -> Vec<(SessionId, WaitEstimate)> {
+        self.queues.update_estimates(include_unchanged, |queue| self.rates.estimator(queue, now))
     }
 }

@@ -11,8 +11,8 @@ use holdfast_base::types::{AgentId, SessionId, Time};
 
 use super::agents::Member;
 use super::matching::Choice;
-use super::request::{ActiveTier, Waiting};
-use super::{Matchmaker, count};
+use super::request::{ActiveTier, WaitingRequest};
+use super::{Matchmaker, saturating_u32};
 
 /// Why a conversation is waiting. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -39,14 +39,19 @@ pub struct WaitReport {
 }
 
 impl Matchmaker {
-    pub(super) fn reasons(&self, waiting: &Waiting, choice: &Choice<'_>, now: Time) -> MatchReasons {
+    pub(super) fn match_reasons(
+        &self,
+        waiting: &WaitingRequest,
+        choice: &Choice<'_>,
+        now: Time,
+    ) -> MatchReasons {
         let levels =
             waiting.required_skills().chain(choice.tier.iter().flat_map(|tier| tier.class.skills.keys()));
         let levels = levels.map(|skill| (skill.clone(), choice.agent.skill_level(skill)));
         MatchReasons {
             tier: choice.tier.map_or(0, |tier| tier.number),
-            sessions_ahead: count(self.queues.count_ahead_of(waiting)),
-            eligible_agents: choice.eligible,
+            sessions_ahead: saturating_u32(self.queues.count_ahead_of(waiting)),
+            eligible_agents: choice.eligible_count,
             idle_ms: now.since(choice.agent.turn().idle_since),
             skill_levels: levels.filter(|(_, level)| *level > 0).collect(),
             runner_up: choice.runner_up.cloned(),
@@ -55,7 +60,7 @@ impl Matchmaker {
     }
 
     /// The agents whose turn comes before the chosen one's, in that order.
-    fn skipped_agents(&self, waiting: &Waiting, chosen: &Member) -> Vec<SkippedCandidate> {
+    fn skipped_agents(&self, waiting: &WaitingRequest, chosen: &Member) -> Vec<SkippedCandidate> {
         let limit = chosen.sort_key();
         let earlier = |queue| {
             let members = self.roster.signed_in(queue).take(limits::SKIPPED_AGENTS_MAX);
@@ -110,7 +115,7 @@ impl Matchmaker {
 
 fn describe(tier: &ActiveTier) -> Tier {
     Tier {
-        opens_after_ms: tier.after,
+        opens_after_ms: tier.opens_after_ms,
         queue: tier.class.queue.clone(),
         min_skills: tier.class.skills.clone(),
     }

@@ -35,7 +35,7 @@ use holdfast_config::center::Center;
 use self::agents::Roster;
 use self::estimates::AnswerRates;
 use self::proposals::Proposals;
-use self::request::Waiting;
+use self::request::WaitingRequest;
 use self::wait_queue::WaitQueues;
 
 /// The matchmaker. The same calls with the same times give the same proposals.
@@ -43,7 +43,7 @@ use self::wait_queue::WaitQueues;
 pub struct Matchmaker {
     center: Arc<Center>,
     /// Whether it ranks as with `routing.balance_load`, whatever that is set to.
-    always_balances: bool,
+    always_balances_load: bool,
     queues: WaitQueues,
     roster: Roster,
     proposals: Proposals,
@@ -62,7 +62,7 @@ impl Matchmaker {
     pub fn new(center: Arc<Center>) -> Self {
         Self {
             center,
-            always_balances: false,
+            always_balances_load: false,
             queues: WaitQueues::default(),
             roster: Roster::default(),
             proposals: Proposals::default(),
@@ -76,11 +76,11 @@ impl Matchmaker {
     /// The same matchmaker, which prefers the lowest share of capacity in use under any configuration.
     #[must_use]
     pub fn with_load_balancing(self) -> Self {
-        Self { always_balances: true, ..self }
+        Self { always_balances_load: true, ..self }
     }
 
     fn balances_load(&self) -> bool {
-        self.always_balances || self.center.balances_load()
+        self.always_balances_load || self.center.balances_load()
     }
 
     /// Applies a configuration to all agents and waiting requests. Passing the active one costs nothing.
@@ -126,7 +126,7 @@ impl Matchmaker {
         let proposal = replaced
             .filter(|it| it.request.avoided_agents == request.avoided_agents)
             .and_then(|it| it.proposal);
-        let mut waiting = Waiting::new(id, request, &self.center, now);
+        let mut waiting = WaitingRequest::new(id, request, &self.center, now);
         waiting.proposal = proposal;
         self.insert(waiting, now);
         true
@@ -140,11 +140,11 @@ impl Matchmaker {
             if waiting.request.is_offline_message || self.waiting_messages(queue) > 0 {
                 self.rates.forget_stale(queue, now);
             }
-            self.rates.record(queue, id.session, now);
+            self.rates.record_answer(queue, id.session, now);
         }
     }
 
-    fn insert(&mut self, waiting: Waiting, now: Time) {
+    fn insert(&mut self, waiting: WaitingRequest, now: Time) {
         let ignored = waiting.ignored(&self.center).filter(|name| self.ignored.insert(name.clone()));
         self.newly_ignored.extend(ignored);
         let queue = &waiting.request.queue;
@@ -154,7 +154,7 @@ impl Matchmaker {
         self.queues.insert(waiting, &self.roster, now);
     }
 
-    fn remove(&mut self, id: RoutingRequestId, now: Time) -> Option<Waiting> {
+    fn remove(&mut self, id: RoutingRequestId, now: Time) -> Option<WaitingRequest> {
         let waiting = self.queues.remove(id)?;
         if self.waiting_count(&waiting.request.queue) == 0 {
             self.rates.stop_clock(&waiting.request.queue, now);
@@ -224,13 +224,13 @@ impl Matchmaker {
     /// The number of conversations in a queue, including those with a proposal in flight.
     #[must_use]
     pub fn waiting_count(&self, queue: &str) -> u32 {
-        count(self.queues.length(queue))
+        saturating_u32(self.queues.queue_len(queue))
     }
 
     /// The part of [`Self::waiting_count`] that is left messages and emails.
     #[must_use]
     pub fn waiting_messages(&self, queue: &str) -> u32 {
-        count(self.queues.message_count(queue))
+        saturating_u32(self.queues.message_count(queue))
     }
 
     /// Whether an agent of the queue is signed in.
@@ -242,7 +242,7 @@ impl Matchmaker {
     /// The number of the queue's agents who have free capacity.
     #[must_use]
     pub fn free_agents(&self, queue: &str) -> u32 {
-        count(self.roster.free_count(queue))
+        saturating_u32(self.roster.free_count(queue))
     }
 
     /// The removed skills and queues that requests have named since the last call, once per configuration.
@@ -251,6 +251,6 @@ impl Matchmaker {
     }
 }
 
-fn count(number: usize) -> u32 {
+fn saturating_u32(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }

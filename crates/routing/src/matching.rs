@@ -11,7 +11,7 @@ use holdfast_base::types::{AgentId, ReservationId, Time};
 use super::agents::Member;
 use super::eligibility::QueueKey;
 use super::ranking::Ranking;
-use super::request::{ActiveTier, Waiting};
+use super::request::{ActiveTier, WaitingRequest};
 use super::wait_queue::RequestSet;
 use super::{Matchmaker, Proposal};
 
@@ -21,13 +21,17 @@ pub(super) struct Choice<'a> {
     /// `None` for the preferred agent.
     pub(super) tier: Option<&'a ActiveTier>,
     pub(super) runner_up: Option<&'a AgentId>,
-    pub(super) eligible: u32,
+    pub(super) eligible_count: u32,
 }
 
 impl Matchmaker {
     /// Makes all possible matches, up to [`limits::PROPOSALS_PER_ROUND`]; [`Self::next_wake`] then asks for another
-    /// call. `generate` returns a new reservation id for each.
-    pub fn make_matches(&mut self, now: Time, generate: &mut dyn FnMut() -> ReservationId) -> Vec<Proposal> {
+    /// call. `generate_id` returns a new reservation id for each.
+    pub fn make_matches(
+        &mut self,
+        now: Time,
+        generate_id: &mut dyn FnMut() -> ReservationId,
+    ) -> Vec<Proposal> {
         self.fire_timers(now);
         for agent in self.roster.take_changed() {
             self.queues.on_agent_changed(&agent, &self.roster);
@@ -41,7 +45,7 @@ impl Matchmaker {
             if !self.has_agent_for(&source) {
                 continue;
             }
-            if let Some(proposal) = self.decide(rank.2, now, generate) {
+            if let Some(proposal) = self.propose(rank.2, now, generate_id) {
                 self.roster.reserve(&proposal.agent, proposal.weight, now);
                 self.queues.set_proposal(rank.2, Some(proposal.reservation), &self.roster);
                 self.proposals.insert(proposal.clone(), now);
@@ -58,7 +62,7 @@ impl Matchmaker {
     fn has_agent_for(&self, source: &RequestSet) -> bool {
         match source {
             RequestSet::Preferring(agent) => {
-                self.roster.get(agent).is_some_and(|member| member.availability.ready)
+                self.roster.get(agent).is_some_and(|member| member.availability.is_ready)
             }
             RequestSet::Class(class) => {
                 self.roster.candidates(class.queue_key, class.weight).any(|member| class.is_eligible(member))
@@ -66,33 +70,33 @@ impl Matchmaker {
         }
     }
 
-    fn decide(
+    fn propose(
         &self,
         id: RoutingRequestId,
         now: Time,
-        generate: &mut dyn FnMut() -> ReservationId,
+        generate_id: &mut dyn FnMut() -> ReservationId,
     ) -> Option<Proposal> {
         // A request with several open tiers may have been matched through another class.
         let waiting = self.queues.get(id).filter(|waiting| waiting.proposal.is_none())?;
-        let choice = self.choose(waiting, now)?;
+        let choice = self.choose_agent(waiting, now)?;
         let queue = choice.tier.map_or(&waiting.request.queue, |tier| &tier.class.queue);
         Some(Proposal {
-            reservation: generate(),
+            reservation: generate_id(),
             session: id.session,
             consult_seq: id.consult_seq,
             agent: AgentId::clone(&choice.agent.id),
             queue: queue.clone(),
-            deadline: now.plus(waiting.offer_timeout(queue, &self.center)),
+            deadline: now.plus(waiting.offer_timeout_ms(queue, &self.center)),
             weight: waiting.weight(),
-            reasons: self.reasons(waiting, &choice, now),
+            reasons: self.match_reasons(waiting, &choice, now),
         })
     }
 
-    fn choose<'a>(&'a self, waiting: &'a Waiting, now: Time) -> Option<Choice<'a>> {
+    fn choose_agent<'a>(&'a self, waiting: &'a WaitingRequest, now: Time) -> Option<Choice<'a>> {
         if let Some(exclusive) = waiting.exclusive_agent(&self.roster) {
             let agent = self.roster.get(exclusive)?;
             let tier = waiting.eligible_tier(agent, Some(exclusive)).ok()?;
-            return Some(Choice { agent, tier, runner_up: None, eligible: 1 });
+            return Some(Choice { agent, tier, runner_up: None, eligible_count: 1 });
         }
         let mut ranking = Ranking::new(waiting, &self.center, self.balances_load(), now);
         let mut eligible = 0;
@@ -102,13 +106,13 @@ impl Matchmaker {
         });
         let (agent, tier) = ranking.pop()?;
         let runner_up = ranking.pop().map(|(member, _)| &*member.id);
-        Some(Choice { agent, tier: Some(tier), runner_up, eligible })
+        Some(Choice { agent, tier: Some(tier), runner_up, eligible_count: eligible })
     }
 
     /// Each eligible agent once, with the first tier that they meet.
     fn eligible_agents<'a>(
         &'a self,
-        waiting: &'a Waiting,
+        waiting: &'a WaitingRequest,
     ) -> impl Iterator<Item = (&'a Member, &'a ActiveTier)> {
         waiting.open_queues().flat_map(move |queue| {
             let is_same = move |other: &str| std::ptr::eq(other, queue) || other == queue;

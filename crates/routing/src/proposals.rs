@@ -50,7 +50,7 @@ enum Stage {
 #[derive(Clone, Debug)]
 struct InFlight {
     proposal: Proposal,
-    expires: Time,
+    expires_at: Time,
     stage: Stage,
 }
 
@@ -63,9 +63,9 @@ pub(super) struct Proposals {
 
 impl Proposals {
     pub(super) fn insert(&mut self, proposal: Proposal, now: Time) {
-        let expires = now.plus(limits::PROPOSAL_TIMEOUT_MS);
-        self.by_expiry.insert((expires, proposal.reservation));
-        self.all.insert(proposal.reservation, InFlight { proposal, expires, stage: Stage::Sent });
+        let expires_at = now.plus(limits::PROPOSAL_TIMEOUT_MS);
+        self.by_expiry.insert((expires_at, proposal.reservation));
+        self.all.insert(proposal.reservation, InFlight { proposal, expires_at, stage: Stage::Sent });
     }
 
     pub(super) fn confirm(&mut self, reservation: ReservationId) {
@@ -88,8 +88,8 @@ impl Proposals {
 
     /// Returns the proposal, and whether it still counted against the agent's announced capacity.
     pub(super) fn remove(&mut self, reservation: ReservationId) -> Option<(Proposal, bool)> {
-        let InFlight { proposal, expires, stage } = self.all.remove(&reservation)?;
-        self.by_expiry.remove(&(expires, reservation));
+        let InFlight { proposal, expires_at, stage } = self.all.remove(&reservation)?;
+        self.by_expiry.remove(&(expires_at, reservation));
         if let Some(confirmed) = self.confirmed.get_mut(&proposal.agent) {
             confirmed.retain(|other| *other != reservation);
             if confirmed.is_empty() {

@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
 
 use super::agents::Member;
-use super::request::{ActiveTier, Waiting};
+use super::request::{ActiveTier, WaitingRequest};
 
 /// The smallest is the best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,8 +32,8 @@ type TopTwo<'a> = [Option<Candidate<'a>>; 2];
 
 /// Finds the best two agents.
 pub(super) struct Ranking<'a> {
-    waiting: &'a Waiting,
-    skill_weight: i64,
+    waiting: &'a WaitingRequest,
+    skill_weight_ms: i64,
     balances_load: bool,
     now: Time,
     idle: TopTwo<'a>,
@@ -41,10 +41,10 @@ pub(super) struct Ranking<'a> {
 }
 
 impl<'a> Ranking<'a> {
-    pub(super) fn new(waiting: &'a Waiting, center: &Center, balances_load: bool, now: Time) -> Self {
+    pub(super) fn new(waiting: &'a WaitingRequest, center: &Center, balances_load: bool, now: Time) -> Self {
         let queue = center.queues.get(&waiting.request.queue);
-        let skill_weight = queue.map_or(0, |queue| queue.skill_weight.cast_signed());
-        Self { waiting, skill_weight, balances_load, now, idle: [None; 2], busy: [None; 2] }
+        let skill_weight_ms = queue.map_or(0, |queue| queue.skill_weight.cast_signed());
+        Self { waiting, skill_weight_ms, balances_load, now, idle: [None; 2], busy: [None; 2] }
     }
 
     pub(super) fn add(&mut self, member: &'a Member, tier: &'a ActiveTier) {
@@ -85,6 +85,6 @@ impl<'a> Ranking<'a> {
         let required = self.waiting.tiers.first().map_or(&[][..], |tier| &tier.class.skill_levels);
         let levels: i64 =
             required.iter().map(|(position, _)| i64::from(member.skill_level_at(*position))).sum();
-        time.0.cast_signed().saturating_sub(levels * self.skill_weight)
+        time.0.cast_signed().saturating_sub(levels * self.skill_weight_ms)
     }
 }

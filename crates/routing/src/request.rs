@@ -31,37 +31,37 @@ pub enum Unconfigured {
 pub(super) struct ActiveTier {
     /// Its place in the request, counted from 1.
     pub(super) number: u32,
-    pub(super) after: u64,
+    pub(super) opens_after_ms: u64,
     pub(super) class: Arc<RequestClass>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Preferred {
+pub(super) struct ActivePreference {
     pub(super) agent: AgentId,
     pub(super) until: Time,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Waiting {
+pub(super) struct WaitingRequest {
     pub(super) request: RoutingRequest,
     pub(super) rank: Rank,
     /// In the order in which they open.
     pub(super) tiers: Vec<ActiveTier>,
-    pub(super) open_tiers: usize,
+    pub(super) open_tier_count: usize,
     /// `None` once it has expired.
-    pub(super) preferred: Option<Preferred>,
+    pub(super) preferred: Option<ActivePreference>,
     /// Until then, agents who declined are not asked at all.
     pub(super) avoid_until: Option<Time>,
     pub(super) renewed_at: Time,
     pub(super) proposal: Option<ReservationId>,
 }
 
-impl Waiting {
+impl WaitingRequest {
     pub(super) fn new(id: RoutingRequestId, request: RoutingRequest, center: &Center, now: Time) -> Self {
         let mut waiting = Self {
             rank: (0, request.waiting_since, id),
             tiers: Vec::new(),
-            open_tiers: 0,
+            open_tier_count: 0,
             preferred: None,
             avoid_until: (!request.avoided_agents.is_empty()).then(|| now.plus(limits::REOFFER_DELAY_MS)),
             renewed_at: now,
@@ -73,13 +73,15 @@ impl Waiting {
         waiting
     }
 
-    fn initial_preference(&self, center: &Center, now: Time) -> Option<Preferred> {
+    fn initial_preference(&self, center: &Center, now: Time) -> Option<ActivePreference> {
         let request = &self.request;
-        let (agent, until) = match &request.requirements.prefer {
-            Some(preference) => (&preference.agent, self.start().plus(preference.duration_ms)),
-            None => (request.preferred_agent.as_ref()?, now.plus(self.offer_timeout(&request.queue, center))),
+        let (agent, until) = match &request.requirements.preference {
+            Some(preference) => (&preference.agent, self.queued_at().plus(preference.duration_ms)),
+            None => {
+                (request.preferred_agent.as_ref()?, now.plus(self.offer_timeout_ms(&request.queue, center)))
+            }
         };
-        (!request.avoided_agents.contains(agent)).then(|| Preferred { agent: agent.clone(), until })
+        (!request.avoided_agents.contains(agent)).then(|| ActivePreference { agent: agent.clone(), until })
     }
 
     /// Derives the rank and the tiers. [`Self::advance`] must follow.
@@ -100,14 +102,18 @@ impl Waiting {
             .filter(|(tier, _)| tier.queue == request.queue || center.queues.contains_key(&tier.queue))
             .map(|(tier, number)| ActiveTier {
                 number,
-                after: tier.opens_after_ms,
+                opens_after_ms: tier.opens_after_ms,
                 class: class(&tier.queue, &tier.min_skills),
             })
             .collect();
         if self.tiers.is_empty() {
-            self.tiers.push(ActiveTier { number: 1, after: 0, class: class(&request.queue, &Skills::new()) });
+            self.tiers.push(ActiveTier {
+                number: 1,
+                opens_after_ms: 0,
+                class: class(&request.queue, &Skills::new()),
+            });
         }
-        self.open_tiers = 0;
+        self.open_tier_count = 0;
     }
 
     /// The skills and overflow queues that [`Self::configure`] leaves out.
@@ -123,9 +129,13 @@ impl Waiting {
 
     /// Opens the tiers that are due, and ends the restrictions that have expired.
     pub(super) fn advance(&mut self, now: Time) {
-        let waited = now.since(self.start());
-        self.open_tiers =
-            self.tiers.iter().take_while(|tier| tier.after <= waited).count().max(self.open_tiers);
+        let waited = now.since(self.queued_at());
+        self.open_tier_count = self
+            .tiers
+            .iter()
+            .take_while(|tier| tier.opens_after_ms <= waited)
+            .count()
+            .max(self.open_tier_count);
         self.preferred.take_if(|preferred| preferred.until <= now);
         self.avoid_until.take_if(|until| *until <= now);
     }
@@ -134,10 +144,10 @@ impl Waiting {
     pub(super) fn next_wake(&self) -> Option<Time> {
         let preference = self.preferred.as_ref().map(|preferred| preferred.until);
         let tier = self.next_tier().map(|(_, opens)| opens);
-        [preference, tier, self.avoid_until, self.expires()].into_iter().flatten().min()
+        [preference, tier, self.avoid_until, self.expires_at()].into_iter().flatten().min()
     }
 
-    pub(super) fn expires(&self) -> Option<Time> {
+    pub(super) fn expires_at(&self) -> Option<Time> {
         self.id().consult_seq.map(|_| self.renewed_at.plus(CONSULT_EXPIRY_MS))
     }
 
@@ -147,7 +157,7 @@ impl Waiting {
         let agent = &self.preferred.as_ref()?.agent;
         let request = &self.request;
         let member = roster.get(agent)?;
-        (member.serves(&request.queue) && member.is_in(request.unit.as_ref())).then_some(agent)
+        (member.serves(&request.queue) && member.is_in_unit(request.unit.as_ref())).then_some(agent)
     }
 
     pub(super) const fn id(&self) -> RoutingRequestId {
@@ -159,11 +169,11 @@ impl Waiting {
     }
 
     pub(super) fn open_tiers(&self) -> &[ActiveTier] {
-        &self.tiers[..self.open_tiers]
+        &self.tiers[..self.open_tier_count]
     }
 
     pub(super) fn next_tier(&self) -> Option<(&ActiveTier, Time)> {
-        self.tiers.get(self.open_tiers).map(|tier| (tier, self.start().plus(tier.after)))
+        self.tiers.get(self.open_tier_count).map(|tier| (tier, self.queued_at().plus(tier.opens_after_ms)))
     }
 
     /// The queues of the open tiers, each once.
@@ -180,12 +190,12 @@ impl Waiting {
         self.tiers.iter().take(1).flat_map(|tier| tier.class.skills.keys())
     }
 
-    pub(super) fn offer_timeout(&self, queue: &str, center: &Center) -> u64 {
+    pub(super) fn offer_timeout_ms(&self, queue: &str, center: &Center) -> u64 {
         let queue = center.queues.get(queue);
         queue.map_or(self.request.offer_timeout_ms, |queue| queue.offer_timeout)
     }
 
-    fn start(&self) -> Time {
+    fn queued_at(&self) -> Time {
         self.request.queued_at.unwrap_or(self.request.waiting_since)
     }
 }

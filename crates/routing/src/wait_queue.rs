@@ -10,7 +10,7 @@ use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 
 use super::agents::Roster;
 use super::eligibility::{QueueKey, RequestClass};
-use super::request::{Rank, Waiting};
+use super::request::{Rank, WaitingRequest};
 
 /// An ordered set of requests that matching walks.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,7 +23,7 @@ pub(super) enum RequestSet {
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaitQueues {
     /// Boxed, because a request leaves and enters the map at each change.
-    requests: BTreeMap<RoutingRequestId, Box<Waiting>>,
+    requests: BTreeMap<RoutingRequestId, Box<WaitingRequest>>,
     /// The conversations of each queue, with the estimate that their owner was last sent. No consults.
     by_queue: BTreeMap<String, BTreeMap<Rank, Option<WaitEstimate>>>,
     /// Those of them that are left messages or emails.
@@ -41,11 +41,11 @@ impl WaitQueues {
         self.requests.len()
     }
 
-    pub(super) fn get(&self, id: RoutingRequestId) -> Option<&Waiting> {
+    pub(super) fn get(&self, id: RoutingRequestId) -> Option<&WaitingRequest> {
         self.requests.get(&id).map(Box::as_ref)
     }
 
-    pub(super) fn insert(&mut self, mut waiting: Waiting, roster: &Roster, now: Time) {
+    pub(super) fn insert(&mut self, mut waiting: WaitingRequest, roster: &Roster, now: Time) {
         waiting.advance(now);
         if waiting.id().consult_seq.is_none() {
             self.by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank, None);
@@ -56,7 +56,7 @@ impl WaitQueues {
         self.index(Box::new(waiting), roster);
     }
 
-    pub(super) fn remove(&mut self, id: RoutingRequestId) -> Option<Waiting> {
+    pub(super) fn remove(&mut self, id: RoutingRequestId) -> Option<WaitingRequest> {
         let waiting = self.unindex(id)?;
         remove_rank(&mut self.messages_by_queue, &waiting.request.queue, waiting.rank);
         if let Some(ranks) = self.by_queue.get_mut(&waiting.request.queue) {
@@ -68,7 +68,7 @@ impl WaitQueues {
         Some(*waiting)
     }
 
-    pub(super) fn take_all(&mut self) -> Vec<Waiting> {
+    pub(super) fn take_all(&mut self) -> Vec<WaitingRequest> {
         std::mem::take(self).requests.into_values().map(|waiting| *waiting).collect()
     }
 
@@ -102,9 +102,9 @@ impl WaitQueues {
         while self.next_wake().is_some_and(|at| at <= now) {
             let Some((_, id)) = self.timers.pop_first() else { break };
             // Such a request only gains tiers, so it can stay in the lists that it is in.
-            let stays = self.get(id).is_some_and(|it| it.preferred.is_none() && it.expires().is_none());
+            let stays = self.get(id).is_some_and(|it| it.preferred.is_none() && it.expires_at().is_none());
             let due = if stays { self.requests.remove(&id) } else { self.unindex(id) };
-            if let Some(mut waiting) = due.filter(|waiting| waiting.expires().is_none_or(|at| now < at)) {
+            if let Some(mut waiting) = due.filter(|waiting| waiting.expires_at().is_none_or(|at| now < at)) {
                 waiting.advance(now);
                 self.index(waiting, roster);
             }
@@ -133,15 +133,15 @@ impl WaitQueues {
         self.dirty_sets.extend(admitting.cloned().map(RequestSet::Class));
     }
 
-    fn index(&mut self, waiting: Box<Waiting>, roster: &Roster) {
+    fn index(&mut self, waiting: Box<WaitingRequest>, roster: &Roster) {
         self.timers.extend(waiting.next_wake().map(|at| (at, waiting.id())));
         if waiting.proposal.is_none() {
-            self.list(&waiting, roster);
+            self.add_to_sets(&waiting, roster);
         }
         self.requests.insert(waiting.id(), waiting);
     }
 
-    fn list(&mut self, waiting: &Waiting, roster: &Roster) {
+    fn add_to_sets(&mut self, waiting: &WaitingRequest, roster: &Roster) {
         if let Some(preferred) = &waiting.preferred {
             self.preferring.entry(preferred.agent.clone()).or_default().insert(waiting.rank);
         }
@@ -156,7 +156,7 @@ impl WaitQueues {
         }
     }
 
-    fn unindex(&mut self, id: RoutingRequestId) -> Option<Box<Waiting>> {
+    fn unindex(&mut self, id: RoutingRequestId) -> Option<Box<WaitingRequest>> {
         let waiting = self.requests.remove(&id)?;
         if let Some(at) = waiting.next_wake() {
             self.timers.remove(&(at, id));
@@ -178,8 +178,8 @@ impl WaitQueues {
     }
 
     /// The first request of a source after `after`.
-    pub(super) fn next_in(&self, source: &RequestSet, after: Option<Rank>) -> Option<Rank> {
-        let ranks = match source {
+    pub(super) fn next_in(&self, set: &RequestSet, after: Option<Rank>) -> Option<Rank> {
+        let ranks = match set {
             RequestSet::Preferring(agent) => self.preferring.get(agent)?,
             RequestSet::Class(class) => self.classes_by_queue.get(&class.queue_key)?.get(class)?,
         };
@@ -187,11 +187,11 @@ impl WaitQueues {
     }
 
     /// The number of conversations before this request in its queue. Walks the queue up to it.
-    pub(super) fn count_ahead_of(&self, waiting: &Waiting) -> usize {
+    pub(super) fn count_ahead_of(&self, waiting: &WaitingRequest) -> usize {
         self.by_queue.get(&waiting.request.queue).map_or(0, |ranks| ranks.range(..waiting.rank).count())
     }
 
-    pub(super) fn length(&self, queue: &str) -> usize {
+    pub(super) fn queue_len(&self, queue: &str) -> usize {
         self.by_queue.get(queue).map_or(0, BTreeMap::len)
     }
 
@@ -202,7 +202,7 @@ impl WaitQueues {
     /// Walks each queue once. Returns the estimates that differ from the last walk's, or all of them.
     pub(super) fn update_estimates<F: Fn(u32) -> WaitEstimate>(
         &mut self,
-        all: bool,
+        include_unchanged: bool,
         estimator: impl Fn(&str) -> F,
     ) -> Vec<(SessionId, WaitEstimate)> {
         let mut changed = Vec::new();
@@ -210,7 +210,7 @@ impl WaitQueues {
             let estimate = estimator(queue);
             for (((_, _, id), reported), position) in ranks.iter_mut().zip(1..) {
                 let current = estimate(position);
-                if reported.replace(current) != Some(current) || all {
+                if reported.replace(current) != Some(current) || include_unchanged {
                     changed.push((id.session, current));
                 }
             }

@@ -71,41 +71,45 @@ pub struct WallClock {
 }
 
 impl WallClock {
-    /// Starts at the system clock's time. `ticks` is the monotonic clock in nanoseconds.
+    /// Starts at the system clock's time. `monotonic_nanos` is the monotonic clock in nanoseconds.
     #[must_use]
-    pub fn new(system: Time, ticks: u64) -> Self {
+    pub fn new(system: Time, monotonic_nanos: u64) -> Self {
         Self {
-            offset_ms: system.ahead_of(Time(ticks / NANOS_PER_MS)),
+            offset_ms: system.ahead_of(Time(monotonic_nanos / NANOS_PER_MS)),
             pending_step: None,
             forward_steps: (0, 0),
         }
     }
 
     /// The wall-clock time, given the current readings of both clocks.
-    pub fn read(&mut self, system: Time, ticks: u64) -> Time {
-        let millis = ticks / NANOS_PER_MS;
-        let ahead = system.ahead_of(Time(millis));
-        let is_near = |other: i64| ahead.abs_diff(other) <= limits::CLOCK_TOLERANCE_MS;
+    pub fn read(&mut self, system: Time, monotonic_nanos: u64) -> Time {
+        let millis = monotonic_nanos / NANOS_PER_MS;
+        let offset_ms = system.ahead_of(Time(millis));
+        let is_near = |other: i64| offset_ms.abs_diff(other) <= limits::CLOCK_TOLERANCE_MS;
         match self.pending_step {
             _ if is_near(self.offset_ms) => self.pending_step = None,
             Some((other, since)) if is_near(other) => {
                 if millis.saturating_sub(since) >= limits::CLOCK_JUMP_CONFIRM_MS {
                     let earlier_steps = if self.stepped_recently(millis) { self.forward_steps.0 } else { 0 };
-                    self.forward_steps = ((earlier_steps + ahead - self.offset_ms).max(0), millis);
-                    self.offset_ms = ahead;
+                    self.forward_steps = ((earlier_steps + offset_ms - self.offset_ms).max(0), millis);
+                    self.offset_ms = offset_ms;
                     self.pending_step = None;
                 }
             }
-            _ => self.pending_step = Some((ahead, millis)),
+            _ => self.pending_step = Some((offset_ms, millis)),
         }
         Time(millis).shifted(self.offset_ms)
     }
 
     /// Like [`Self::read`], but subtracts the forward steps that were adopted within the last
     /// [`limits::CLOCK_JUMP_GRACE_MS`] milliseconds.
-    pub fn now_without_jumps(&mut self, system: Time, ticks: u64) -> Time {
-        let now = self.read(system, ticks);
-        if self.stepped_recently(ticks / NANOS_PER_MS) { now.shifted(-self.forward_steps.0) } else { now }
+    pub fn now_without_jumps(&mut self, system: Time, monotonic_nanos: u64) -> Time {
+        let now = self.read(system, monotonic_nanos);
+        if self.stepped_recently(monotonic_nanos / NANOS_PER_MS) {
+            now.shifted(-self.forward_steps.0)
+        } else {
+            now
+        }
     }
 
     const fn stepped_recently(&self, millis: u64) -> bool {
@@ -119,21 +123,21 @@ const NANOS_PER_MS: u64 = 1_000_000;
 #[derive(Clone)]
 pub struct SteadyClock {
     runtime: Arc<dyn Runtime>,
-    ahead: i64,
+    offset_ms: i64,
 }
 
 impl SteadyClock {
     /// Starts at the current wall-clock time.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Self {
-        let ahead = runtime.now().ahead_of(Time(runtime.monotonic_nanos() / NANOS_PER_MS));
-        Self { runtime, ahead }
+        let offset_ms = runtime.now().ahead_of(Time(runtime.monotonic_nanos() / NANOS_PER_MS));
+        Self { runtime, offset_ms }
     }
 
     /// The current time by this clock.
     #[must_use]
     pub fn now(&self) -> Time {
-        Time(self.runtime.monotonic_nanos() / NANOS_PER_MS).shifted(self.ahead)
+        Time(self.runtime.monotonic_nanos() / NANOS_PER_MS).shifted(self.offset_ms)
     }
 }
 
@@ -148,9 +152,9 @@ pub fn system_clock() -> Time {
 /// The production runtime: Tokio, the system clock and the operating system's random source.
 #[derive(Debug)]
 pub struct SystemRuntime {
-    began: std::time::Instant,
-    clock: fn() -> Time,
-    day: Mutex<WallClock>,
+    started_at: std::time::Instant,
+    system_clock: fn() -> Time,
+    wall_clock: Mutex<WallClock>,
 }
 
 impl SystemRuntime {
@@ -164,23 +168,23 @@ impl SystemRuntime {
     #[must_use]
     #[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
     pub fn with_clock(clock: fn() -> Time) -> Arc<dyn Runtime> {
-        let day = Mutex::new(WallClock::new(clock(), 0));
-        Arc::new(Self { began: std::time::Instant::now(), clock, day })
+        let wall_clock = Mutex::new(WallClock::new(clock(), 0));
+        Arc::new(Self { started_at: std::time::Instant::now(), system_clock: clock, wall_clock })
     }
 }
 
 #[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
 impl Runtime for SystemRuntime {
     fn now(&self) -> Time {
-        self.day.lock().read((self.clock)(), self.monotonic_nanos())
+        self.wall_clock.lock().read((self.system_clock)(), self.monotonic_nanos())
     }
 
     fn now_without_jumps(&self) -> Time {
-        self.day.lock().now_without_jumps((self.clock)(), self.monotonic_nanos())
+        self.wall_clock.lock().now_without_jumps((self.system_clock)(), self.monotonic_nanos())
     }
 
     fn monotonic_nanos(&self) -> u64 {
-        u64::try_from(self.began.elapsed().as_nanos()).unwrap_or(u64::MAX)
+        u64::try_from(self.started_at.elapsed().as_nanos()).unwrap_or(u64::MAX)
     }
 
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>) {
@@ -219,13 +223,20 @@ mod tests {
     const HOUR: i64 = 3_600_000;
 
     /// Reads the clock at each of these seconds, while the system clock is offset by the given milliseconds
-    /// (`ahead`). Returns the last results of `read` and `now_without_jumps`.
-    fn read_each_second(day: &mut WallClock, seconds: std::ops::Range<u64>, ahead: i64) -> (Time, Time) {
+    /// (`offset_ms`). Returns the last results of `read` and `now_without_jumps`.
+    fn read_each_second(
+        wall_clock: &mut WallClock,
+        seconds: std::ops::Range<u64>,
+        offset_ms: i64,
+    ) -> (Time, Time) {
         let mut last = (Time(0), Time(0));
         for second in seconds {
-            let system = Time(START + second * 1_000).shifted(ahead);
-            let ticks = second * 1_000 * NANOS_PER_MS;
-            last = (day.read(system, ticks), day.now_without_jumps(system, ticks));
+            let system = Time(START + second * 1_000).shifted(offset_ms);
+            let monotonic_nanos = second * 1_000 * NANOS_PER_MS;
+            last = (
+                wall_clock.read(system, monotonic_nanos),
+                wall_clock.now_without_jumps(system, monotonic_nanos),
+            );
         }
         last
     }
@@ -233,11 +244,11 @@ mod tests {
     #[test]
     fn a_brief_clock_step_is_ignored_and_a_lasting_one_is_adopted() {
         for by in [HOUR, -HOUR, 24 * HOUR] {
-            let mut day = WallClock::new(Time(START), 0);
-            assert_eq!(read_each_second(&mut day, 0..10, 0).0, Time(START + 9_000));
-            assert_eq!(read_each_second(&mut day, 10..14, by).0, Time(START + 13_000));
-            assert_eq!(read_each_second(&mut day, 14..20, 0).0, Time(START + 19_000));
-            let (now, without_jumps) = read_each_second(&mut day, 20..40, by);
+            let mut wall_clock = WallClock::new(Time(START), 0);
+            assert_eq!(read_each_second(&mut wall_clock, 0..10, 0).0, Time(START + 9_000));
+            assert_eq!(read_each_second(&mut wall_clock, 10..14, by).0, Time(START + 13_000));
+            assert_eq!(read_each_second(&mut wall_clock, 14..20, 0).0, Time(START + 19_000));
+            let (now, without_jumps) = read_each_second(&mut wall_clock, 20..40, by);
             assert_eq!(now, Time(START + 39_000).shifted(by), "a lasting step must be adopted");
             assert_eq!(
                 without_jumps,
@@ -249,10 +260,10 @@ mod tests {
 
     #[test]
     fn clock_drift_is_followed_in_small_steps() {
-        let mut day = WallClock::new(Time(START), 0);
+        let mut wall_clock = WallClock::new(Time(START), 0);
         for second in 0..100_000 {
             let system = Time(START + second * 1_001);
-            let apart = day.read(system, second * 1_000 * NANOS_PER_MS).0.abs_diff(system.0);
+            let apart = wall_clock.read(system, second * 1_000 * NANOS_PER_MS).0.abs_diff(system.0);
             assert!(apart <= 2 * limits::CLOCK_TOLERANCE_MS, "{apart} ms after {second} s");
         }
     }

@@ -15,10 +15,10 @@ type BoxFuture<T> = std::pin::Pin<Box<dyn Future<Output = T> + Send>>;
 pub struct PausedClock {
     origin: tokio::time::Instant,
     /// The time of day at `origin`.
-    start: AtomicU64,
+    origin_unix_ms: AtomicU64,
     is_fixed: bool,
-    draws: AtomicU64,
-    timers: AtomicUsize,
+    random_counter: AtomicU64,
+    timer_count: AtomicUsize,
 }
 
 impl PausedClock {
@@ -35,21 +35,21 @@ impl PausedClock {
     fn new(start: Time, is_fixed: bool) -> Arc<Self> {
         Arc::new(Self {
             origin: tokio::time::Instant::now(),
-            start: AtomicU64::new(start.0),
+            origin_unix_ms: AtomicU64::new(start.0),
             is_fixed,
-            draws: AtomicU64::new(1),
-            timers: AtomicUsize::new(0),
+            random_counter: AtomicU64::new(1),
+            timer_count: AtomicUsize::new(0),
         })
     }
 
     /// Sets the time of day, forward or back, without running any timer.
     pub fn set(&self, now: Time) {
-        self.start.store(now.0 - self.elapsed_millis(), SeqCst);
+        self.origin_unix_ms.store(now.0 - self.elapsed_millis(), SeqCst);
     }
 
     /// How many timers have been set.
     pub fn timer_count(&self) -> usize {
-        self.timers.load(SeqCst)
+        self.timer_count.load(SeqCst)
     }
 
     fn elapsed_millis(&self) -> u64 {
@@ -58,15 +58,15 @@ impl PausedClock {
 
     /// Sets the time of day forward without running the timers in between.
     pub fn skip_ms(&self, millis: u64) {
-        self.start.fetch_add(millis, SeqCst);
+        self.origin_unix_ms.fetch_add(millis, SeqCst);
     }
 
     /// Lets simulated time pass until the condition holds, for at most ten minutes.
-    pub async fn wait_until(&self, what: &str, mut condition: impl AsyncFnMut() -> bool) {
+    pub async fn wait_until(&self, description: &str, mut condition: impl AsyncFnMut() -> bool) {
         assert!(!self.is_fixed, "a fixed clock never reaches the deadline");
         let deadline = self.now().plus(600_000);
         while !condition().await {
-            assert!(self.now() < deadline, "timed out waiting for {what}");
+            assert!(self.now() < deadline, "timed out waiting for {description}");
             self.sleep(Duration::from_millis(500)).await;
         }
     }
@@ -75,7 +75,7 @@ impl PausedClock {
 #[expect(clippy::disallowed_methods, reason = "this is the runtime")]
 impl Runtime for PausedClock {
     fn now(&self) -> Time {
-        Time(self.start.load(SeqCst)).plus(self.elapsed_millis())
+        Time(self.origin_unix_ms.load(SeqCst)).plus(self.elapsed_millis())
     }
 
     fn monotonic_nanos(&self) -> u64 {
@@ -87,7 +87,7 @@ impl Runtime for PausedClock {
     }
 
     fn sleep(&self, wait: Duration) -> BoxFuture<()> {
-        self.timers.fetch_add(1, SeqCst);
+        self.timer_count.fetch_add(1, SeqCst);
         Box::pin(tokio::time::sleep(wait))
     }
 
@@ -95,11 +95,12 @@ impl Runtime for PausedClock {
         work();
     }
 
-    fn terminate(&self, why: &str) {
-        panic!("the node gave up: {why}");
+    fn terminate(&self, reason: &str) {
+        panic!("the node gave up: {reason}");
     }
 
     fn random(&self) -> u128 {
-        u128::from(self.draws.fetch_add(1, SeqCst)).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)
+        u128::from(self.random_counter.fetch_add(1, SeqCst))
+            .wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)
     }
 }

@@ -25,7 +25,7 @@ pub(crate) struct Customer {
     /// Counts customers from 1.
     pub(crate) number: u64,
     pub(crate) language_index: usize,
-    pub(crate) first: &'static str,
+    pub(crate) first_name: &'static str,
     /// Their name and, unless they are anonymous, their email address and perhaps a phone number.
     pub(crate) attributes: BTreeMap<String, String>,
     pub(crate) is_vip: bool,
@@ -38,12 +38,12 @@ pub(crate) struct Customers {
     /// Known customers who have no open conversation.
     remembered: Vec<Customer>,
     count: u64,
-    links: u128,
+    link_count: u128,
 }
 
 impl Customers {
     pub(crate) const fn new(hasher: Hasher) -> Self {
-        Self { hasher, remembered: Vec::new(), count: 0, links: 0 }
+        Self { hasher, remembered: Vec::new(), count: 0, link_count: 0 }
     }
 
     /// A returning customer or a new one. [`Self::remember`] takes them back after the conversation.
@@ -71,7 +71,7 @@ impl Customers {
         Customer {
             number: self.count,
             language_index: languages.iter().take_while(|language| language.code != spoken.code).count(),
-            first,
+            first_name: first,
             is_vip: !attributes.is_empty() && random.chance(0.05),
             attributes,
             previous: None,
@@ -111,8 +111,8 @@ impl Customers {
         contact.update_profile(contact.id(), |profile| {
             self.store_profile(profile, conversation.started_at, out)
         });
-        self.links += 1;
-        let link = Link { stamp: 1, ..Link::new(contact.id(), false, self.links) };
+        self.link_count += 1;
+        let link = Link { stamp: 1, ..Link::new(contact.id(), false, self.link_count) };
         out.extend([rows::put_session(conversation, &link), rows::put_link(conversation.session, &link)]);
         Some(Identification {
             contact: link.contact,

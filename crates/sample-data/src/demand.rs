@@ -27,7 +27,7 @@ const END_MARGIN_MS: u64 = 8 * MINUTE;
 #[derive(Clone, Copy)]
 pub(crate) struct Slot {
     pub(crate) start: Time,
-    pub(crate) length: u64,
+    pub(crate) length_ms: u64,
     pub(crate) is_open: bool,
     /// The conversations that a whole hour is expected to have.
     pub(crate) forecast: f64,
@@ -47,23 +47,24 @@ pub(crate) fn slots(plan: Plan, hours: &Hours, random: &mut Random) -> Result<Ve
     let last = Time(plan.end.0 - END_MARGIN_MS);
     let mut slots = Vec::new();
     let mut weights = Vec::new();
-    let mut of_day = 1.0;
+    let mut day_factor = 1.0;
     let mut incident_hours = 0_u8;
     for start in (first..last.0).step_by(HOUR as usize).map(Time) {
         let at = local(start).map_err(invalid)?;
         if at.hour() == 0 {
-            of_day = random.log_normal_factor(0.09);
+            day_factor = random.log_normal_factor(0.09);
         }
         incident_hours =
             if random.chance(INCIDENT_PROBABILITY) { 2 } else { incident_hours.saturating_sub(1) };
         let is_open = hours.is_open(start);
-        let of_hour =
+        let hour_demand =
             DEMAND_BY_HOUR[at.hour() as usize].min(if is_open { f64::MAX } else { CLOSED_DEMAND_MAX });
-        let forecast = of_hour * DEMAND_BY_WEEKDAY[at.weekday().to_monday_zero_offset() as usize];
+        let forecast = hour_demand * DEMAND_BY_WEEKDAY[at.weekday().to_monday_zero_offset() as usize];
         let length = last.since(start).min(HOUR);
-        let deviation = of_day * random.log_normal_factor(0.12) * if incident_hours > 0 { 1.9 } else { 1.0 };
+        let deviation =
+            day_factor * random.log_normal_factor(0.12) * if incident_hours > 0 { 1.9 } else { 1.0 };
         weights.push(forecast * deviation * length as f64 / HOUR as f64);
-        slots.push(Slot { start, length, is_open, forecast, arrivals: 0 });
+        slots.push(Slot { start, length_ms: length, is_open, forecast, arrivals: 0 });
     }
     let scale = plan.conversations as f64 / weights.iter().sum::<f64>();
     let mut cumulative = 0.0;

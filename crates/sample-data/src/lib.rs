@@ -31,7 +31,7 @@ pub use configuration::DEMO_CENTER;
 use holdfast_store::rows::{ReadError, WriteError};
 pub use morning::{INBOX_CENTER, fill_inbox};
 pub use plan::Plan;
-pub use store::{Progress, StoredHistory, fill, has_sample_data};
+pub use store::{Progress, StoredHistory, fill_history, has_sample_data};
 
 /// The userdata key that every generated conversation has.
 pub const SAMPLE_KEY: &str = holdfast_shard_api::messaging::delivery::SAMPLE_KEY;

@@ -14,7 +14,7 @@ use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
-    Park, SessionInit, TagChange, Target,
+    Park, SessionInit, TagChange, TransferTarget,
 };
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::{DecisionContext, Presence, Session, email};
@@ -49,8 +49,8 @@ pub async fn fill_inbox(router: &dyn StaffRouter) -> Result<(), SampleError> {
         let (id, mutations) = generate(router, script)?;
         source.rows().write(Batch { mutations }).await?;
         // The read makes the owner claim and list the journal.
-        let who = Principal::in_units(Actor::System, vec![DEMO_UNIT.to_owned()]);
-        router.summary(who, id).await.map_err(|error| ReadError(error.to_string()))?;
+        let principal = Principal::in_units(Actor::System, vec![DEMO_UNIT.to_owned()]);
+        router.summary(principal, id).await.map_err(|error| ReadError(error.to_string()))?;
     }
     Ok(())
 }
@@ -63,12 +63,12 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
     let end = runtime.now();
     let mut lines = script.lines();
     let header: Vec<_> = lines.next().unwrap_or_default().split(" | ").collect();
-    let real = mailbox_session_id(router, &header);
-    let id = real.unwrap_or_else(|| {
+    let mailbox_id = mailbox_session_id(router, &header);
+    let id = mailbox_id.unwrap_or_else(|| {
         SessionId(uuid::Builder::from_random_bytes(runtime.random().to_be_bytes()).into_uuid().into_bytes())
     });
     let mut thread = Thread {
-        rules: DecisionContext {
+        context: DecisionContext {
             service,
             service_queue: &center.queues[&service.queue],
             is_service_open: true,
@@ -92,11 +92,13 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
         thread.fire_timers_until(Time(end.0 - minutes.parse::<u64>().map_err(invalid)? * MINUTE))?;
         let text = text.replace("\\n", "\n");
         match author {
-            "customer" => thread.receive(&header, text, real.is_some())?,
-            agent => thread.act(Actor::Staff(AgentId(agent.to_owned())), agents_act(&text, thread.now))?,
+            "customer" => thread.receive(&header, text, mailbox_id.is_some())?,
+            agent => {
+                thread.act(Actor::Staff(AgentId(agent.to_owned())), parse_agent_act(&text, thread.now))?
+            }
         }
         while let Some(next) = thread.session.next_send() {
-            let sent = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent);
+            let sent = DeliveryRecorded::new(next.target, next.message_seq, DeliveryOutcome::Sent);
             thread.act(Actor::System, Act::RecordDelivery(sent))?;
         }
     }
@@ -112,11 +114,11 @@ fn mailbox_session_id(router: &dyn StaffRouter, header: &[&str]) -> Option<Sessi
     Some(book.first_session(channel, &ChannelAddress::new(ChannelKind::Email, address)?))
 }
 
-fn agents_act(text: &str, now: Time) -> Act {
+fn parse_agent_act(text: &str, now: Time) -> Act {
     let (command, rest) = text.split_once(' ').unwrap_or_default();
     let argument = rest.to_owned();
     match command {
-        "/assign" => Act::Transfer { target: Target::Agent(AgentId(argument)) },
+        "/assign" => Act::Transfer { target: TransferTarget::Agent(AgentId(argument)) },
         "/tag" => Act::ChangeTags(TagChange { add: vec![argument], ..TagChange::default() }),
         "/snooze" => {
             Act::Park(Park { due_at: Some(now.plus(2 * DAY)), note: Some(argument), ..Park::default() })
@@ -130,12 +132,12 @@ fn agents_act(text: &str, now: Time) -> Act {
     }
 }
 
-fn map<const N: usize>(entries: [(&str, &str); N]) -> BTreeMap<String, String> {
+fn string_map<const N: usize>(entries: [(&str, &str); N]) -> BTreeMap<String, String> {
     entries.map(|(key, value)| (key.to_owned(), value.to_owned())).into()
 }
 
 struct Thread<'a> {
-    rules: DecisionContext<'a>,
+    context: DecisionContext<'a>,
     session: Session,
     presence: Presence,
     now: Time,
@@ -146,17 +148,21 @@ impl Thread<'_> {
     fn receive(&mut self, header: &[&str], text: String, is_real: bool) -> Result<(), SampleError> {
         let &[channel, name, address, ..] = header else { return Err(invalid("a header is incomplete")) };
         let sender = if is_real { address.to_owned() } else { format!("sample-{address}") };
-        let facts = if is_real { map([(email::KIND_FACT, email::KIND_PERSONAL)]) } else { BTreeMap::new() };
+        let facts =
+            if is_real { string_map([(email::KIND_FACT, email::KIND_PERSONAL)]) } else { BTreeMap::new() };
         let origin =
             ChannelOrigin { name: channel.to_owned(), address: sender.clone(), ..ChannelOrigin::default() };
         let init = Box::new(SessionInit {
             service: SERVICE.to_owned(),
             unit: DEMO_UNIT.to_owned(),
-            config_version: self.rules.center.version,
-            contact_attributes: map([("name", name), ("email", address)]),
+            config_version: self.context.center.version,
+            contact_attributes: string_map([("name", name), ("email", address)]),
             signed_subject: None,
             creator: Actor::System,
-            data: header.get(3).map(|subject| map([(email::SUBJECT_KEY, *subject)])).unwrap_or_default(),
+            data: header
+                .get(3)
+                .map(|subject| string_map([(email::SUBJECT_KEY, *subject)]))
+                .unwrap_or_default(),
             reopened: None,
             has_excerpt: false,
             channel: (channel != "web").then(|| Box::new(origin)),
@@ -178,15 +184,18 @@ impl Thread<'_> {
             Act::Create { init, customer_nick: nick, first_message: Some(text) }
         };
         self.act(Actor::System, act)?;
-        self.act(Actor::System, Act::ChangeUserdata { set: map([(SAMPLE_KEY, "yes")]), remove: Vec::new() })
+        self.act(
+            Actor::System,
+            Act::ChangeUserdata { set: string_map([(SAMPLE_KEY, "yes")]), remove: Vec::new() },
+        )
     }
 
     fn fire_timers_until(&mut self, until: Time) -> Result<(), SampleError> {
         for _ in 0..TIMERS_PER_LINE_MAX {
-            let due = self.session.next_wake(&self.presence, &self.rules);
+            let due = self.session.next_wake(&self.presence, &self.context);
             let Some(due) = due.filter(|due| *due <= until) else { break };
             self.now = self.now.max(due);
-            self.input(&Input::Clock)?;
+            self.apply_input(&Input::Clock)?;
         }
         self.now = until;
         Ok(())
@@ -196,12 +205,12 @@ impl Thread<'_> {
         let seq = self.session.seq();
         let id = MessageId(format!("sample-{}", seq.0));
         let after = Some(seq);
-        self.input(&Input::Request(ActRequest { by, id, known_seq: after, act }))
+        self.apply_input(&Input::Request(ActRequest { by, id, known_seq: after, act }))
     }
 
-    fn input(&mut self, input: &Input) -> Result<(), SampleError> {
+    fn apply_input(&mut self, input: &Input) -> Result<(), SampleError> {
         let decision =
-            self.session.decide(&mut self.presence, input, &self.rules, self.now).map_err(invalid)?;
+            self.session.decide(&mut self.presence, input, &self.context, self.now).map_err(invalid)?;
         let id = JournalId::Session(self.session.id());
         for draft in decision.drafts {
             let event = draft.into_event(self.session.seq().next(), self.now);

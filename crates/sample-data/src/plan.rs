@@ -27,8 +27,12 @@ impl Plan {
     /// Exactly this many conversations. They fill `days` whole local days and the day of `end`, and all have
     /// ended by `end`.
     pub fn new(conversations: u64, days: u64, end: Time) -> Result<Self, SampleError> {
-        check("the number of sample days", days, DAYS_MAX)?;
-        check("the number of sample conversations for these days", conversations, days * DAILY_SESSIONS_MAX)?;
+        check_range("the number of sample days", days, DAYS_MAX)?;
+        check_range(
+            "the number of sample conversations for these days",
+            conversations,
+            days * DAILY_SESSIONS_MAX,
+        )?;
         if end.since(EARLIEST_START) < (days + 1) * DAY {
             return Err(SampleError::TooEarly);
         }
@@ -46,6 +50,6 @@ impl Plan {
     }
 }
 
-fn check(what: &'static str, found: u64, max: u64) -> Result<(), SampleError> {
+fn check_range(what: &'static str, found: u64, max: u64) -> Result<(), SampleError> {
     if (1..=max).contains(&found) { Ok(()) } else { Err(SampleError::Range { what, min: 1, max, found }) }
 }

@@ -47,7 +47,7 @@ impl Random {
     }
 
     /// Milliseconds around a median in seconds, with a long tail.
-    pub(crate) fn delay_ms(&mut self, median: f64, spread: f64) -> u64 {
-        (median * self.log_normal_factor(spread) * SECOND as f64) as u64
+    pub(crate) fn delay_ms(&mut self, median_secs: f64, spread: f64) -> u64 {
+        (median_secs * self.log_normal_factor(spread) * SECOND as f64) as u64
     }
 }

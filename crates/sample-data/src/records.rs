@@ -31,9 +31,11 @@ impl OpenJournal {
         self.archive(session.seq(), state, out);
         let head = session.head();
         out.push(record::put_head(&self.id, encode_head(&head), head.seq.0.cast_signed()));
-        let month = record_month(head.started);
+        let month = record_month(head.started_at);
         let lists = index_names(&head, hasher);
-        out.extend(lists.iter().map(|list| record::put_index_row(list, &month, head.started, &self.id, 1)));
+        out.extend(
+            lists.iter().map(|list| record::put_index_row(list, &month, head.started_at, &self.id, 1)),
+        );
     }
 
     /// The record, and the row from which a sign-in finds the agent's latest day.

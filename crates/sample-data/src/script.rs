@@ -94,18 +94,18 @@ impl ScriptFacts<'_> {
         script
     }
 
-    /// The agent resolves the question. `waited` is the customer's wait in milliseconds, which lowers the score.
-    pub(crate) fn with_agent(&self, habits: Habits, waited: u64, random: &mut Random) -> Script {
+    /// The agent resolves the question. `waited_ms` is the customer's wait in milliseconds, which lowers the score.
+    pub(crate) fn with_agent(&self, habits: Habits, waited_ms: u64, random: &mut Random) -> Script {
         let mut script = self.greeting(habits, random);
         let checks_at = random.index(4);
         for (index, turn) in self.language.turns(self.topic.name).iter().skip(1).enumerate() {
-            if index == checks_at && !turn.is_customers {
+            if index == checks_at && !turn.is_from_customer {
                 script.extend(self.dialogue("checking", habits, random));
                 // An occasional long search misses the reply deadline.
-                let (pause, action) = self.say(turn, habits, random);
+                let (pause, action) = self.timed_action(turn, habits, random);
                 script.push_back((pause + random.delay_ms(45.0, 0.7), action));
             } else {
-                script.push_back(self.say(turn, habits, random));
+                script.push_back(self.timed_action(turn, habits, random));
             }
         }
         let tags = self.topic.tags.iter().chain(self.is_vip.then_some(&"vip"));
@@ -117,7 +117,7 @@ impl ScriptFacts<'_> {
         } else {
             script.extend(self.dialogue("closing", habits, random));
             script.push_back((random.delay_ms(7.0, 0.5), Action::AgentCloses));
-            let annoyance = if self.is_on_channel { 0.1 } else { (waited as f64 / 200_000.0).min(1.2) };
+            let annoyance = if self.is_on_channel { 0.1 } else { (waited_ms as f64 / 200_000.0).min(1.2) };
             let mood = 4.6 + habits.score_bonus - annoyance - if is_escalated { 1.5 } else { 0.0 };
             script.extend(rating(mood, 0.55, random));
         }
@@ -139,12 +139,12 @@ impl ScriptFacts<'_> {
     }
 
     fn dialogue(&self, section: &str, habits: Habits, random: &mut Random) -> Script {
-        self.language.turns(section).iter().map(|turn| self.say(turn, habits, random)).collect()
+        self.language.turns(section).iter().map(|turn| self.timed_action(turn, habits, random)).collect()
     }
 
-    fn say(&self, turn: &Turn, habits: Habits, random: &mut Random) -> (u64, Action) {
+    fn timed_action(&self, turn: &Turn, habits: Habits, random: &mut Random) -> (u64, Action) {
         let mut text = self.values.fill(random.pick::<&str>(&turn.wordings));
-        if !turn.is_customers {
+        if !turn.is_from_customer {
             return (random.delay_ms(25.0 * habits.time_factor, 0.7), Action::Agent(text));
         }
         if random.chance(0.12) {

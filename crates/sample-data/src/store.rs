@@ -40,7 +40,7 @@ pub struct StoredHistory {
 
 /// Generates and stores a history. The store must have no configuration yet, and `secret` is the cluster's.
 /// `progress` is called after each batch.
-pub async fn fill(
+pub async fn fill_history(
     rows: &dyn Rows,
     runtime: &dyn Runtime,
     secret: &[u8; 32],
@@ -53,7 +53,7 @@ pub async fn fill(
     let mut mutations = simulation.next_rows(BATCH_ROWS)?;
     while !mutations.is_empty() {
         let batch = Batch { mutations };
-        let finished = simulation.finished();
+        let finished = simulation.finished_count();
         // The store writes this batch while the next one is generated.
         let pending = rows.write(batch.clone());
         mutations = simulation.next_rows(BATCH_ROWS)?;
@@ -70,8 +70,8 @@ pub async fn fill(
     }
     Ok(StoredHistory {
         center_toml: text,
-        conversations: simulation.finished(),
-        rejected_acts: simulation.rejected(),
+        conversations: simulation.finished_count(),
+        rejected_acts: simulation.rejected_count(),
     })
 }
 

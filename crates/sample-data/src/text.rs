@@ -36,10 +36,10 @@ const REQUIRED_SECTIONS: [&str; 13] = [
     "bot_unhelpful",
     "bot_handover",
 ];
-const LISTS: [&str; 4] = ["first", "last", "city", "product"];
+const LIST_SECTIONS: [&str; 4] = ["first", "last", "city", "product"];
 
 pub(crate) struct Turn {
-    pub(crate) is_customers: bool,
+    pub(crate) is_from_customer: bool,
     pub(crate) wordings: Vec<&'static str>,
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn languages() -> Result<Vec<Language>, SampleError> {
 
 impl Language {
     fn parse(code: &'static str, weight: u64, text: &'static str) -> Result<Self, SampleError> {
-        let invalid = |what: &str| SampleError::Configuration(format!("text/{code}.txt: {what}"));
+        let invalid = |problem: &str| SampleError::Configuration(format!("text/{code}.txt: {problem}"));
         let mut sections = BTreeMap::<_, Vec<Turn>>::new();
         let mut name = "";
         for line in text.lines().filter(|line| !line.is_empty()) {
@@ -69,12 +69,16 @@ impl Language {
             let (mark, words) = line.split_once(' ').ok_or_else(|| invalid(line))?;
             let turns = sections.entry(name).or_default();
             match mark {
-                "C" | "A" | "-" => turns.push(Turn { is_customers: mark == "C", wordings: Vec::new() }),
+                "C" | "A" | "-" => turns.push(Turn { is_from_customer: mark == "C", wordings: Vec::new() }),
                 "|" => {}
                 _ => return Err(invalid(line)),
             }
             let wordings = &mut turns.last_mut().ok_or_else(|| invalid(line))?.wordings;
-            if LISTS.contains(&name) { wordings.extend(words.split(", ")) } else { wordings.push(words) }
+            if LIST_SECTIONS.contains(&name) {
+                wordings.extend(words.split(", "))
+            } else {
+                wordings.push(words)
+            }
         }
         let topics: Vec<_> = TOPICS.iter().filter(|topic| sections.contains_key(topic.name)).collect();
         match REQUIRED_SECTIONS.iter().find(|name| !sections.contains_key(*name)) {
@@ -99,10 +103,10 @@ pub(crate) struct PhraseValues(Vec<(&'static str, String)>);
 
 impl PhraseValues {
     /// Order, parcel and invoice numbers give the history the large vocabulary of a real one.
-    pub(crate) fn new(language: &Language, first: &str, random: &mut Random) -> Self {
+    pub(crate) fn new(language: &Language, first_name: &str, random: &mut Random) -> Self {
         Self(vec![
             ("agent", String::new()),
-            ("first", first.to_owned()),
+            ("first", first_name.to_owned()),
             ("city", language.phrase("city", random).to_owned()),
             ("product", language.phrase("product", random).to_owned()),
             ("order", format!("HF-{}", random.number(1_000_000..10_000_000))),

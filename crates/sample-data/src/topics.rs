@@ -18,9 +18,9 @@ const fn topic(
     (service, queue): (&'static str, &'static str),
     disposition: &'static str,
     tags: &'static [&'static str],
-    self_service: f64,
+    bot_success_rate: f64,
 ) -> Topic {
-    Topic { name, weight, service, queue, disposition, tags, bot_success_rate: self_service }
+    Topic { name, weight, service, queue, disposition, tags, bot_success_rate }
 }
 
 const HELP: (&str, &str) = ("support", "support");

@@ -14,12 +14,12 @@ const PHONE_DIGITS_RANGE: RangeInclusive<usize> = 7..=18;
 /// The most characters between two digits, as in `) - `.
 const DIGIT_GAP_CHARS_MAX: usize = 4;
 
-pub(crate) struct Number {
+pub(crate) struct PhoneNumber {
     pub byte_range: Range<usize>,
     pub terms: Vec<String>,
 }
 
-pub(crate) fn find_numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
+pub(crate) fn find_numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<PhoneNumber> {
     let mut found = Vec::new();
     let mut from = 0;
     while let Some(offset) = text[from..].find(|c| to_ascii_digit(c).is_some()) {
@@ -33,7 +33,7 @@ pub(crate) fn find_numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
                 Some(before) => (before, format!("+{digits}")),
                 None => (before, digits),
             };
-            found.push(Number { byte_range: from + before.len()..end, terms: phones(&number) });
+            found.push(PhoneNumber { byte_range: from + before.len()..end, terms: phones(&number) });
         }
         from = end;
     }
@@ -51,8 +51,9 @@ fn digits_at(text: &str) -> (String, usize) {
             continue;
         }
         gap += 1;
-        let groups = matches!(c, ' ' | '-' | '.' | '/' | '(' | ')' | '\u{a0}' | '\u{2010}'..='\u{2015}');
-        if !groups || gap > DIGIT_GAP_CHARS_MAX || text[at..].starts_with(". ") {
+        let is_separator =
+            matches!(c, ' ' | '-' | '.' | '/' | '(' | ')' | '\u{a0}' | '\u{2010}'..='\u{2015}');
+        if !is_separator || gap > DIGIT_GAP_CHARS_MAX || text[at..].starts_with(". ") {
             break;
         }
     }

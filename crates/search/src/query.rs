@@ -8,10 +8,10 @@ use crate::Id;
 use crate::phone::{self, PhoneTerms};
 use crate::reference::Reference;
 
-const QUERY_CHARACTERS: usize = 1_000;
+const QUERY_CHARS_MAX: usize = 1_000;
 /// A run of characters in a script without spaces counts as one term.
 const QUERY_TERMS_MAX: usize = 64;
-const PREFIX_CHARACTERS: usize = 2;
+const PREFIX_CHARS_MIN: usize = 2;
 /// Shorter words with `ae`, `oe` or `ue`, such as `does`, would find other words.
 const DIGRAPH_WORD_CHARS_MIN: usize = 5;
 
@@ -28,11 +28,11 @@ pub struct Query {
 pub enum QueryError {
     #[error("must contain a letter or a digit")]
     Empty,
-    #[error("must have at most {QUERY_CHARACTERS} characters")]
+    #[error("must have at most {QUERY_CHARS_MAX} characters")]
     TooLong,
     #[error("must have at most {QUERY_TERMS_MAX} words and numbers")]
     TooManyTerms,
-    #[error("must have at least {PREFIX_CHARACTERS} letters or digits before each *")]
+    #[error("must have at least {PREFIX_CHARS_MIN} letters or digits before each *")]
     ShortPrefix,
 }
 
@@ -71,13 +71,14 @@ impl Query {
     /// # Errors
     /// If there is nothing to search for, or the query exceeds a limit.
     pub fn parse(text: &str, phones: PhoneTerms<'_>) -> Result<Self, QueryError> {
-        let clauses: Vec<Clause> = clauses(text, phones)?.into_iter().map(|(_, clause)| clause).collect();
+        let clauses: Vec<Clause> =
+            parse_clauses(text, phones)?.into_iter().map(|(_, clause)| clause).collect();
         if clauses.is_empty() { Err(QueryError::Empty) } else { Ok(Self { clauses }) }
     }
 
     /// The words, phrases and numbers of a valid query that must each match, as they were typed.
     pub fn parts<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Vec<&'a str> {
-        clauses(text, phones).into_iter().flatten().map(|(part, _)| part).collect()
+        parse_clauses(text, phones).into_iter().flatten().map(|(part, _)| part).collect()
     }
 
     /// This query, with documents that match a part whatever their text is. A part is an index into
@@ -113,8 +114,8 @@ impl Term {
 }
 
 /// Each clause with its text.
-fn clauses<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
-    if text.chars().nth(QUERY_CHARACTERS).is_some() {
+fn parse_clauses<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
+    if text.chars().nth(QUERY_CHARS_MAX).is_some() {
         return Err(QueryError::TooLong);
     }
     if count_terms(&Tokens::from_text(text)) > QUERY_TERMS_MAX {
@@ -126,10 +127,11 @@ fn clauses<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Cl
         // The last section follows either a closing quote or an unmatched one.
         if index % 2 == 1 && index + 1 < sections.len() {
             clauses.extend(
-                quoted(section, phones).map(|clause| (section.trim_end_matches(['*', '＊', ' ']), clause)),
+                quoted_clause(section, phones)
+                    .map(|clause| (section.trim_end_matches(['*', '＊', ' ']), clause)),
             );
         } else {
-            clauses.extend(unquoted(section, phones)?);
+            clauses.extend(unquoted_clauses(section, phones)?);
         }
     }
     Ok(clauses)
@@ -141,7 +143,7 @@ fn count_terms(tokens: &Tokens) -> usize {
     tokens.list().len() - 2 * pairs
 }
 
-fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
+fn quoted_clause(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
     let phrase = phrase(&Tokens::from_text(text))?;
     let whole = phone::find_numbers(text, phones)
         .into_iter()
@@ -154,7 +156,7 @@ fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
     })
 }
 
-fn unquoted<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
+fn unquoted_clauses<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
     let mut clauses = Vec::new();
     let mut from = 0;
     for number in phone::find_numbers(text, phones) {
@@ -171,7 +173,7 @@ fn unquoted<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, C
         clauses.extend(word_clauses(&before[from..])?);
         from = number.byte_range.end;
         let part = &text[number.byte_range];
-        clauses.push((part, Clause { phones: number.terms, ..group(part)? }));
+        clauses.push((part, Clause { phones: number.terms, ..group_clause(part)? }));
     }
     clauses.extend(word_clauses(&text[from..])?);
     Ok(clauses)
@@ -186,18 +188,18 @@ fn word_clauses(text: &str) -> Result<Vec<(&str, Clause)>, QueryError> {
     for run in pieces.chunk_by(|one, next| is_group(one) && is_group(next)) {
         let (part, after) = rest.split_at(run.iter().map(|piece| piece.len()).sum());
         rest = after;
-        clauses.push((part.trim(), group(part)?));
+        clauses.push((part.trim(), group_clause(part)?));
     }
     clauses.retain(|(_, clause)| !clause.phrases.is_empty());
     Ok(clauses)
 }
 
-fn group(text: &str) -> Result<Clause, QueryError> {
-    let phrases = words(text)?;
+fn group_clause(text: &str) -> Result<Clause, QueryError> {
+    let phrases = word_phrases(text)?;
     let joined = match &phrases[..] {
         [] => None,
         [single] => umlaut_variant(text, single),
-        [_, ..] => word(text)?.filter(|it| Reference::of(it).is_some()),
+        [_, ..] => word_phrase(text)?.filter(|it| Reference::of(it).is_some()),
     };
     Ok(Clause { phrases, joined, ..Clause::default() })
 }
@@ -227,16 +229,16 @@ fn without_digraphs(word: &str) -> String {
     (0..letters.len()).filter(|at| !is_digraph(*at)).map(|at| letters[at]).collect()
 }
 
-fn words(text: &str) -> Result<Vec<Phrase>, QueryError> {
-    text.split_whitespace().filter_map(|text| word(text).transpose()).collect()
+fn word_phrases(text: &str) -> Result<Vec<Phrase>, QueryError> {
+    text.split_whitespace().filter_map(|text| word_phrase(text).transpose()).collect()
 }
 
-fn word(text: &str) -> Result<Option<Phrase>, QueryError> {
+fn word_phrase(text: &str) -> Result<Option<Phrase>, QueryError> {
     let tokens = Tokens::from_text(text);
     let (Some(mut phrase), Some(last)) = (phrase(&tokens), tokens.list().last()) else { return Ok(None) };
     // Characters and pairs already match anywhere in a run, so a star after them changes nothing.
     if last.kind == Kind::Word && text[last.source_range.end..].starts_with(['*', '＊']) {
-        if phrase.terms.iter().map(|term| term.text.chars().count()).sum::<usize>() < PREFIX_CHARACTERS {
+        if phrase.terms.iter().map(|term| term.text.chars().count()).sum::<usize>() < PREFIX_CHARS_MIN {
             return Err(QueryError::ShortPrefix);
         }
         if let Some(term) = phrase.terms.last_mut() {

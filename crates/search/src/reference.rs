@@ -26,7 +26,7 @@ impl Reference {
         is_reference.then_some(Self { text, is_prefix: phrase.terms.last()?.is_prefix })
     }
 
-    pub(crate) const fn bytes(&self) -> usize {
+    pub(crate) const fn byte_len(&self) -> usize {
         self.text.len()
     }
 

@@ -6,17 +6,17 @@ use std::ops::Range;
 use holdfast_text::tokens::{Token, Tokens, extends_cluster};
 use serde::{Deserialize, Serialize};
 
-use crate::phone::{self, Number, PhoneTerms};
+use crate::phone::{self, PhoneNumber, PhoneTerms};
 use crate::query::{Clause, Phrase, Query, Term};
 use crate::reference::Reference;
 
-const SNIPPETS: usize = 3;
+const SNIPPETS_MAX: usize = 3;
 /// The most characters before the first match of a snippet.
 const LEAD_CHARS_MAX: usize = 50;
 /// The most characters from the start of that match.
 const BODY_CHARS_MAX: usize = 150;
-const MATCHING_KEYS: usize = 1_000;
-const WORDS: usize = 200;
+const MATCHING_KEYS_MAX: usize = 1_000;
+const WORDS_MAX: usize = 200;
 
 /// Where a query matches a document.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -71,7 +71,7 @@ pub fn excerpts<'a>(
     for (key, text) in passages {
         tokens.retokenize(text);
         let numbers = if has_phones { phone::find_numbers(text, phones) } else { Vec::new() };
-        let matches = matches(query, &tokens, &numbers);
+        let matches = find_matches(query, &tokens, &numbers);
         if !matches.is_empty() {
             found.push(Passage { key, text, matches });
         }
@@ -98,23 +98,27 @@ pub fn excerpts<'a>(
     found.retain(|passage| !passage.matches.is_empty());
     let mut matching: Vec<u64> = found.iter().map(|passage| passage.key).collect();
     matching.dedup();
-    matching.truncate(MATCHING_KEYS);
-    Some(Excerpts { snippets: choose_snippets(&found, query.clauses.len()), matching, words: words(&found) })
+    matching.truncate(MATCHING_KEYS_MAX);
+    Some(Excerpts {
+        snippets: choose_snippets(&found, query.clauses.len()),
+        matching,
+        words: matched_words(&found),
+    })
 }
 
-fn words(found: &[Passage<'_>]) -> Vec<String> {
+fn matched_words(found: &[Passage<'_>]) -> Vec<String> {
     let mut seen = HashSet::new();
     let texts =
         found.iter().flat_map(|passage| passage.matches.iter().map(|it| &passage.text[it.source.clone()]));
-    texts.filter(|text| seen.insert(*text)).take(WORDS).map(str::to_owned).collect()
+    texts.filter(|text| seen.insert(*text)).take(WORDS_MAX).map(str::to_owned).collect()
 }
 
 /// The matches in one passage, ordered by their start.
-fn matches(query: &Query, tokens: &Tokens, numbers: &[Number]) -> Vec<Match> {
+fn find_matches(query: &Query, tokens: &Tokens, numbers: &[PhoneNumber]) -> Vec<Match> {
     let mut matches = Vec::new();
     for (clause, Clause { phrases, phones, joined, .. }) in query.clauses.iter().enumerate() {
         let same = numbers.iter().filter(|number| number.terms.iter().any(|term| phones.contains(term)));
-        let same: Vec<&Number> = same.collect();
+        let same: Vec<&PhoneNumber> = same.collect();
         let is_in_number = |source: &Range<usize>| {
             let next = same.partition_point(|number| number.byte_range.end < source.end);
             same.get(next).is_some_and(|number| number.byte_range.start <= source.start)
@@ -155,9 +159,9 @@ fn occurrence(phrase: &Phrase, tokens: &Tokens, first: usize) -> Option<Range<us
 }
 
 /// Takes the first match of each clause that no snippet shows yet, and then the earliest other passages.
-fn choose_snippets(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
+fn choose_snippets(found: &[Passage<'_>], clause_count: usize) -> Vec<Snippet> {
     let mut windows: Vec<(usize, Range<usize>)> = Vec::new();
-    for clause in 0..clauses {
+    for clause in 0..clause_count {
         let mut starts = found.iter().enumerate().flat_map(|(index, passage)| {
             passage
                 .matches
@@ -168,7 +172,7 @@ fn choose_snippets(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
         let is_shown = |(index, start): (usize, usize)| {
             windows.iter().any(|(passage, window)| *passage == index && window.contains(&start))
         };
-        if windows.len() < SNIPPETS
+        if windows.len() < SNIPPETS_MAX
             && !starts.clone().any(is_shown)
             && let Some((index, start)) = starts.next()
         {
@@ -176,14 +180,14 @@ fn choose_snippets(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
         }
     }
     for (index, passage) in found.iter().enumerate() {
-        if windows.len() < SNIPPETS && windows.iter().all(|(shown, _)| *shown != index) {
+        if windows.len() < SNIPPETS_MAX && windows.iter().all(|(shown, _)| *shown != index) {
             windows.extend(
                 passage.matches.first().map(|it| (index, snippet_range(passage.text, it.source.start))),
             );
         }
     }
     windows.sort_by_key(|(index, window)| (*index, window.start));
-    windows.into_iter().map(|(index, window)| cut(&found[index], window)).collect()
+    windows.into_iter().map(|(index, window)| cut_snippet(&found[index], window)).collect()
 }
 
 /// The bytes to show around a match. It ends at spaces if possible, and never separates a mark from its base.
@@ -208,7 +212,7 @@ fn snippet_range(text: &str, start: usize) -> Range<usize> {
     from..start + length
 }
 
-fn cut(passage: &Passage<'_>, window: Range<usize>) -> Snippet {
+fn cut_snippet(passage: &Passage<'_>, window: Range<usize>) -> Snippet {
     let mut parts: Vec<Part> = Vec::new();
     let mut push = |text: &str, is_match: bool| match parts.last_mut() {
         _ if text.is_empty() => {}

@@ -92,7 +92,7 @@ impl PasswordOverride {
 #[derive(Debug, Default)]
 pub struct Access {
     state: watch::Sender<State>,
-    groups: [watch::Sender<()>; WAKE_GROUPS as usize],
+    wake_groups: [watch::Sender<()>; WAKE_GROUPS as usize],
     /// Serializes this node's writers, whose compare-and-set operations would otherwise conflict.
     pub write_lock: tokio::sync::Mutex<()>,
     /// The hash of each bucket that was added, so that an unchanged one is not decoded again.
@@ -101,7 +101,7 @@ pub struct Access {
 
 #[derive(Debug, Default)]
 struct State {
-    people_revision: u64,
+    accounts_revision: u64,
     revocations: BTreeMap<AgentId, Vec<Revocation>>,
 }
 
@@ -111,7 +111,9 @@ impl Access {
     pub fn revocation_cutoff(&self, agent: &AgentId, device: &str) -> Option<Time> {
         let state = self.state.borrow();
         let all = state.revocations.get(agent)?.iter();
-        all.filter(|one| one.device.as_deref().is_none_or(|own| own == device)).map(|one| one.cutoff).max()
+        all.filter(|revocation| revocation.device.as_deref().is_none_or(|own| own == device))
+            .map(|revocation| revocation.cutoff)
+            .max()
     }
 
     /// Completes at the next change of the revocations, of passwords, or of the groups of single sign-on users.
@@ -125,14 +127,15 @@ impl Access {
     }
 
     fn group(&self, agent: &AgentId) -> &watch::Sender<()> {
-        &self.groups[usize::from(place::shard_of_agent(agent, WAKE_GROUPS))]
+        &self.wake_groups[usize::from(place::shard_of_agent(agent, WAKE_GROUPS))]
     }
 
     /// Adds revocations. An entry is dropped only if another entry covers it, so the result does not depend
     /// on the order in which store reads finish.
-    pub fn add(&self, entries: Vec<Revocation>) {
-        let covers = |one: &Revocation, other: &Revocation| {
-            one.cutoff >= other.cutoff && (one.device.is_none() || one.device == other.device)
+    pub fn add_revocations(&self, entries: Vec<Revocation>) {
+        let covers = |revocation: &Revocation, other: &Revocation| {
+            revocation.cutoff >= other.cutoff
+                && (revocation.device.is_none() || revocation.device == other.device)
         };
         self.state.send_if_modified(|state| {
             let mut has_changed = false;
@@ -151,12 +154,12 @@ impl Access {
     }
 
     /// Wakes open streams if users' groups or passwords have changed, which happens without a new configuration version.
-    pub fn set_people_revision(&self, revision: u64) {
+    pub fn set_accounts_revision(&self, revision: u64) {
         if self
             .state
-            .send_if_modified(|state| std::mem::replace(&mut state.people_revision, revision) != revision)
+            .send_if_modified(|state| std::mem::replace(&mut state.accounts_revision, revision) != revision)
         {
-            self.groups.iter().for_each(|group| group.send_replace(()));
+            self.wake_groups.iter().for_each(|group| group.send_replace(()));
         }
     }
 }

@@ -4,7 +4,7 @@ use holdfast_base::types::{AgentId, SessionId, Time};
 
 /// Where a customer waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WaitPlace {
+pub enum WaitLocation {
     Queue,
     /// Open in the team inbox.
     Inbox,
@@ -18,7 +18,7 @@ pub enum WaitPlace {
 pub struct WaitingCustomer {
     pub session: SessionId,
     pub since: Time,
-    pub place: WaitPlace,
+    pub location: WaitLocation,
     pub service: String,
     /// `None` for a web chat.
     pub channel: Option<String>,

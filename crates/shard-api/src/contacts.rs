@@ -37,7 +37,7 @@ pub fn into_identification(outcome: DirectoryResponse) -> Result<Identification,
 }
 
 /// The result of a change. An outcome of another kind leaves the result unknown.
-pub fn into_written(outcome: DirectoryResponse) -> Result<ChangeResult, DirectoryError> {
+pub fn into_change_result(outcome: DirectoryResponse) -> Result<ChangeResult, DirectoryError> {
     match outcome {
         DirectoryResponse::Written(written) => Ok(written),
         DirectoryResponse::Rejected(error) => Err(error.into()),
@@ -48,7 +48,7 @@ pub fn into_written(outcome: DirectoryResponse) -> Result<ChangeResult, Director
 }
 
 /// The result of an erasure. An outcome of another kind leaves the result unknown.
-pub fn into_erased(outcome: DirectoryResponse) -> Result<ErasureResult, DirectoryError> {
+pub fn into_erasure_result(outcome: DirectoryResponse) -> Result<ErasureResult, DirectoryError> {
     match outcome {
         DirectoryResponse::Erased(erased) => Ok(erased),
         DirectoryResponse::Rejected(error) => Err(error.into()),

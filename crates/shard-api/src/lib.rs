@@ -83,7 +83,7 @@ pub enum RequestError {
     StoreFull,
     #[error("the reader is behind; page through the earlier events first")]
     #[peer(6)]
-    Behind,
+    ReaderBehind,
     /// The session's state machine has failed. The published events can still be read.
     #[error("this session is quarantined")]
     #[peer(7)]
@@ -127,7 +127,7 @@ pub enum Delivery {
         session: SessionId,
         party: PartyId,
         agent: Option<Box<AgentId>>,
-        on: bool,
+        is_typing: bool,
         preview: Option<Arc<str>>,
     },
     /// The unmasked text of a message, for staff in the conversation.
@@ -170,7 +170,7 @@ pub struct PartyInfo {
     #[peer(3)]
     pub nick: String,
     #[peer(4)]
-    pub is_here: bool,
+    pub is_present: bool,
     #[peer(5)]
     pub is_typing: bool,
 }
@@ -339,7 +339,7 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// Streams the published events after `from` to the mailbox until the connection closes. The reader's
     /// party counts as connected for as long as the stream lasts.
     ///
-    /// Returns the seq of the last published event. Fails with [`RequestError::Behind`] if the owner no
+    /// Returns the seq of the last published event. Fails with [`RequestError::ReaderBehind`] if the owner no
     /// longer has all the requested events in memory. The reader must then catch up with
     /// [`SessionRouter::page`] and attach again.
     fn attach(
@@ -347,11 +347,11 @@ pub trait SessionRouter: Send + Sync + 'static {
         principal: Principal,
         session: SessionId,
         from: Seq,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) -> BoxFuture<Result<Seq, RequestError>>;
 
     /// Ends a subscription that [`SessionRouter::attach`] started.
-    fn detach(&self, session: SessionId, to: &Mailbox);
+    fn detach(&self, session: SessionId, mailbox: &Mailbox);
 
     /// Frees the resources of a stream that ended without a call to [`SessionRouter::detach`].
     fn stream_ended(&self, _session: SessionId, _to: &Mailbox) {}
@@ -415,11 +415,11 @@ pub trait StaffRouter:
         &self,
         agent: AgentId,
         device: String,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>>;
 
     /// Ends a subscription that [`StaffRouter::attach_agent`] started.
-    fn detach_agent(&self, agent: &AgentId, to: &Mailbox);
+    fn detach_agent(&self, agent: &AgentId, mailbox: &Mailbox);
 
     fn agent_summary(&self, agent: AgentId) -> BoxFuture<Result<AgentSummary, RequestError>> {
         let sent = self.send(Request::AgentSummary { agent });
@@ -442,7 +442,7 @@ pub trait StaffRouter:
         request: ChangeRequest,
     ) -> BoxFuture<Result<ChangeResult, contacts::DirectoryError>> {
         let sent = self.send(Request::Contact(Box::new(ContactRequest::Change(request))));
-        Box::pin(async move { contacts::into_written(sent.await?.into_contact()?) })
+        Box::pin(async move { contacts::into_change_result(sent.await?.into_contact()?) })
     }
 
     /// Validates and stores a new version of the configuration. `base` is the version that the caller edited.
@@ -478,7 +478,7 @@ pub trait StaffRouter:
     fn responses_text(&self, version: u64) -> BoxFuture<Result<Option<String>, RequestError>>;
 
     /// Stores a user who has signed in through single sign-on. Every node then knows the user as an agent.
-    fn put_sso_user(&self, agent: AgentId, person: SsoUser) -> BoxFuture<Result<(), RequestError>>;
+    fn put_sso_user(&self, agent: AgentId, user: SsoUser) -> BoxFuture<Result<(), RequestError>>;
 
     /// Whether an agent exists only through single sign-on, and not in the configuration.
     fn is_sso_user(&self, agent: &AgentId) -> bool;
@@ -491,7 +491,7 @@ pub trait StaffRouter:
 
     /// An overview of the conversations and agents of all nodes. It is refreshed every second while there is
     /// a subscriber.
-    fn overview(&self) -> watch::Receiver<crate::overview::OverviewSnapshot>;
+    fn watch_overview(&self) -> watch::Receiver<crate::overview::OverviewSnapshot>;
 
     /// Whether this node runs the cluster-wide housekeeping. Two nodes can safely run the housekeeping at the
     /// same time.

@@ -16,14 +16,14 @@ pub trait MailboxMeter: Send + Sync {
 /// The sending end of one connection's deliveries. Cheap to clone, and passed with each request.
 #[derive(Clone, Debug)]
 pub struct Mailbox {
-    to: mpsc::Sender<Delivery>,
+    sender: mpsc::Sender<Delivery>,
     shared: Arc<Shared>,
     number: u64,
 }
 
 #[derive(Debug)]
 struct Shared {
-    overflow: AtomicBool,
+    has_overflowed: AtomicBool,
     meter: Option<Weak<dyn MailboxMeter>>,
 }
 
@@ -33,16 +33,26 @@ static NEXT_NUMBER: AtomicU64 = AtomicU64::new(1);
 impl Mailbox {
     /// Creates a mailbox and the receiver that the connection reads.
     #[must_use]
-    pub fn open(places: usize) -> (Self, mpsc::Receiver<Delivery>) {
-        Self::metered(places, None)
+    pub fn open(capacity: usize) -> (Self, mpsc::Receiver<Delivery>) {
+        Self::metered(capacity, None)
     }
 
     /// Like [`Self::open`], with a meter that sees each delivery.
     #[must_use]
-    pub fn metered(places: usize, meter: Option<Weak<dyn MailboxMeter>>) -> (Self, mpsc::Receiver<Delivery>) {
-        let (to, from) = mpsc::channel(places);
+    pub fn metered(
+        capacity: usize,
+        meter: Option<Weak<dyn MailboxMeter>>,
+    ) -> (Self, mpsc::Receiver<Delivery>) {
+        let (to, from) = mpsc::channel(capacity);
         let number = NEXT_NUMBER.fetch_add(1, Ordering::Relaxed);
-        (Self { to, shared: Arc::new(Shared { overflow: AtomicBool::new(false), meter }), number }, from)
+        (
+            Self {
+                sender: to,
+                shared: Arc::new(Shared { has_overflowed: AtomicBool::new(false), meter }),
+                number,
+            },
+            from,
+        )
     }
 
     /// The connection's number in this process.
@@ -53,19 +63,19 @@ impl Mailbox {
 
     /// Queues a delivery. `false` means that the connection is closed or too slow, and gets no more.
     pub fn put(&self, delivery: Delivery) -> bool {
-        if self.shared.overflow.load(Ordering::Relaxed) {
+        if self.shared.has_overflowed.load(Ordering::Relaxed) {
             return false;
         }
-        match self.to.try_reserve() {
-            Ok(place) => {
+        match self.sender.try_reserve() {
+            Ok(permit) => {
                 if let Some(meter) = self.shared.meter.as_ref().and_then(Weak::upgrade) {
                     meter.on_queued(&delivery);
                 }
-                place.send(delivery);
+                permit.send(delivery);
                 true
             }
             Err(mpsc::error::TrySendError::Full(_)) => {
-                self.shared.overflow.store(true, Ordering::Relaxed);
+                self.shared.has_overflowed.store(true, Ordering::Relaxed);
                 false
             }
             Err(mpsc::error::TrySendError::Closed(_)) => false,
@@ -75,18 +85,18 @@ impl Mailbox {
     /// Whether both belong to the same connection.
     #[must_use]
     pub fn is_same(&self, other: &Self) -> bool {
-        self.to.same_channel(&other.to)
+        self.sender.same_channel(&other.sender)
     }
 
     /// Whether the connection is gone.
     #[must_use]
     pub fn is_closed(&self) -> bool {
-        self.to.is_closed()
+        self.sender.is_closed()
     }
 
     /// Whether a delivery was dropped, so that the client must resume.
     #[must_use]
     pub fn has_overflowed(&self) -> bool {
-        self.shared.overflow.load(Ordering::Relaxed)
+        self.shared.has_overflowed.load(Ordering::Relaxed)
     }
 }

@@ -37,7 +37,7 @@ impl Reply {
             Self::Mailbox(to, tag) => {
                 to.put(crate::Delivery::ActResult { tag, result });
             }
-            Self::Sink(waiter) => waiter.give(result),
+            Self::Sink(waiter) => waiter.send(result),
             Self::Nobody => {}
         }
     }
@@ -45,7 +45,7 @@ impl Reply {
 
 /// Receives the results of several requests, each identified by a tag.
 pub trait ReplySink: Send + Sync + 'static {
-    fn answered(&self, tag: u64, result: Result<Receipt, RequestError>);
+    fn on_result(&self, tag: u64, result: Result<Receipt, RequestError>);
 
     /// Called if the worker ended without producing a result. The act may still have been stored, so the
     /// caller must retry the act with the same id at the shard's next owner.
@@ -54,7 +54,7 @@ pub trait ReplySink: Send + Sync + 'static {
 
 /// A reply that is owed to a [`ReplySink`]. If it is dropped without a result, it calls [`ReplySink::on_lost`].
 pub struct PendingReply {
-    to: Option<Arc<dyn ReplySink>>,
+    sink: Option<Arc<dyn ReplySink>>,
     tag: u64,
 }
 
@@ -62,24 +62,24 @@ impl PendingReply {
     /// A reply to the request with this tag.
     #[must_use]
     pub fn new(to: Arc<dyn ReplySink>, tag: u64) -> Self {
-        Self { to: Some(to), tag }
+        Self { sink: Some(to), tag }
     }
 
     /// Discards the reply without notifying the sink.
     pub fn forget(mut self) {
-        self.to = None;
+        self.sink = None;
     }
 
-    fn give(mut self, result: Result<Receipt, RequestError>) {
-        if let Some(to) = self.to.take() {
-            to.answered(self.tag, result);
+    fn send(mut self, result: Result<Receipt, RequestError>) {
+        if let Some(to) = self.sink.take() {
+            to.on_result(self.tag, result);
         }
     }
 }
 
 impl Drop for PendingReply {
     fn drop(&mut self) {
-        if let Some(to) = self.to.take() {
+        if let Some(to) = self.sink.take() {
             to.on_lost(self.tag);
         }
     }
@@ -98,7 +98,7 @@ pub enum Query {
     Attach {
         /// Only events after this seq are sent.
         from: Seq,
-        to: Mailbox,
+        mailbox: Mailbox,
         /// Receives the last published seq.
         reply: oneshot::Sender<Result<Seq, RequestError>>,
     },
@@ -136,7 +136,7 @@ impl Query {
 #[derive(Debug)]
 pub struct PublishedQuery {
     pub journal: JournalId,
-    pub load: bool,
+    pub may_load: bool,
     pub reply: oneshot::Sender<Result<Chain, RequestError>>,
 }
 

@@ -37,7 +37,7 @@ pub trait Owners: Send + Sync + 'static {
 pub trait SharedOwners: Send + Sync + 'static {
     fn owner(&self, shard: u16) -> Owner;
     fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> BoxFuture<()>;
-    fn others(&self) -> Vec<Arc<str>>;
+    fn other_nodes(&self) -> Vec<Arc<str>>;
 }
 
 impl<T: SharedOwners> Owners for Arc<T> {
@@ -50,7 +50,7 @@ impl<T: SharedOwners> Owners for Arc<T> {
     }
 
     fn other_nodes(&self) -> Vec<Arc<str>> {
-        T::others(self)
+        T::other_nodes(self)
     }
 }
 
@@ -73,13 +73,13 @@ pub struct NoResponse;
 
 /// The transport to other nodes.
 pub trait Peers: Send + Sync + 'static {
-    /// Calls a node, with the timeout `within`.
+    /// Calls a node, with the timeout `timeout`.
     fn call(
         &self,
         node: &str,
         method: Method,
         body: Bytes,
-        within: Duration,
+        timeout: Duration,
     ) -> BoxFuture<Result<Bytes, NoResponse>>;
 
     /// Opens a stream of messages from a node. The stream lasts until that node closes it, or until the
@@ -87,7 +87,7 @@ pub trait Peers: Send + Sync + 'static {
     ///
     /// # Errors
     /// The node is currently unreachable.
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse>;
+    fn open_stream(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse>;
 
     /// The configured round-trip time between sites; `None` if the cluster has one site.
     fn round_trip(&self) -> Option<Duration> {
@@ -99,11 +99,11 @@ pub trait Peers: Send + Sync + 'static {
 #[derive(Clone, Copy, Debug)]
 pub enum Timeout {
     /// See [`limits::STORE_PEER_PROBE_AFTER_MS`].
-    StoreSilent,
+    StoreProbeAfter,
     /// See [`limits::STORE_PEER_PROBE_TIMEOUT_MS`].
-    StoreAsked,
+    StoreProbe,
     /// See [`limits::STORE_PEER_PROBE_GRACE_MS`].
-    StoreTurn,
+    StoreProbeGrace,
     /// How long a router waits for the owner to confirm a new stream.
     StreamOpen,
     /// A node whose store requests take less than this is never slow, however fast its peers are.
@@ -115,9 +115,9 @@ impl Timeout {
     /// minimum.
     pub fn duration(self, peers: &dyn Peers) -> Duration {
         let (millis, round_trips) = match self {
-            Self::StoreSilent => (limits::STORE_PEER_PROBE_AFTER_MS, 25),
-            Self::StoreAsked => (limits::STORE_PEER_PROBE_TIMEOUT_MS, 15),
-            Self::StoreTurn => (limits::STORE_PEER_PROBE_GRACE_MS, 10),
+            Self::StoreProbeAfter => (limits::STORE_PEER_PROBE_AFTER_MS, 25),
+            Self::StoreProbe => (limits::STORE_PEER_PROBE_TIMEOUT_MS, 15),
+            Self::StoreProbeGrace => (limits::STORE_PEER_PROBE_GRACE_MS, 10),
             Self::StreamOpen => (limits::OWNER_BACKOFF_MS * 10, 15),
             Self::SlowThreshold => (100, 5),
         };

@@ -80,7 +80,7 @@ pub struct Request {
     pub session: SessionId,
     pub service: String,
     pub timeout: Duration,
-    pub what: OutboundRequest,
+    pub payload: OutboundRequest,
 }
 
 /// The request of a started action.

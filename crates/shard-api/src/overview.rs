@@ -82,7 +82,7 @@ pub struct AgentOverview {
     pub reservations: u32,
     #[peer(8)]
     pub queues: Vec<String>,
-    /// The weights of reservations and external work, if they differ from `busy`.
+    /// The weights of reservations and external work, if they differ from `reservations`.
     #[peer(180)]
     pub weighted_load: Option<u32>,
 }
@@ -153,25 +153,25 @@ pub struct SessionFilter {
 }
 
 impl SessionFilter {
-    fn matches(&self, line: &SessionOverview) -> bool {
+    fn matches(&self, entry: &SessionOverview) -> bool {
         if !self.sessions.is_empty() {
-            return self.sessions.contains(&line.id);
+            return self.sessions.contains(&entry.id);
         }
-        line.waiting_since.is_some()
-            && (line.waiting_since, Some(line.id)) > (self.after_time, self.after_session)
-            && (line.priority > 0 || !self.is_prioritized)
-            && self.units.contains(&line.unit)
+        entry.waiting_since.is_some()
+            && (entry.waiting_since, Some(entry.id)) > (self.after_time, self.after_session)
+            && (entry.priority > 0 || !self.is_prioritized)
+            && self.units.contains(&entry.unit)
             && (self.queues.is_empty()
-                || line.queue.as_ref().is_some_and(|queue| self.queues.contains(queue)))
+                || entry.queue.as_ref().is_some_and(|queue| self.queues.contains(queue)))
     }
 
     /// The first matching conversations, longest wait first.
     #[must_use]
-    pub fn select<'a>(&self, lines: impl Iterator<Item = &'a SessionOverview>) -> Vec<SessionOverview> {
-        let mut found: Vec<&SessionOverview> = lines.filter(|line| self.matches(line)).collect();
-        let rank = |line: &SessionOverview| self.is_prioritized.then_some(std::cmp::Reverse(line.priority));
-        found.sort_unstable_by_key(|line| (rank(line), line.waiting_since, line.id));
-        found.dedup_by_key(|line| line.id);
+    pub fn select<'a>(&self, entries: impl Iterator<Item = &'a SessionOverview>) -> Vec<SessionOverview> {
+        let mut found: Vec<&SessionOverview> = entries.filter(|entry| self.matches(entry)).collect();
+        let rank = |entry: &SessionOverview| self.is_prioritized.then_some(std::cmp::Reverse(entry.priority));
+        found.sort_unstable_by_key(|entry| (rank(entry), entry.waiting_since, entry.id));
+        found.dedup_by_key(|entry| entry.id);
         found.into_iter().take(self.limit).cloned().collect()
     }
 }
@@ -187,8 +187,8 @@ pub struct OverviewSnapshot {
 /// The records of this node's workers, and the combined overview while it has subscribers.
 pub struct Overviews {
     shards: Box<[Mutex<ShardOverview>]>,
-    seen: watch::Sender<OverviewSnapshot>,
-    wanted: Notify,
+    snapshot: watch::Sender<OverviewSnapshot>,
+    subscribed: Notify,
     expire_count: Mutex<u64>,
 }
 
@@ -208,8 +208,8 @@ impl Overviews {
         let shards = (0..shards).map(|_| Mutex::default()).collect();
         Arc::new(Self {
             shards,
-            seen: watch::channel(OverviewSnapshot::default()).0,
-            wanted: Notify::new(),
+            snapshot: watch::channel(OverviewSnapshot::default()).0,
+            subscribed: Notify::new(),
             expire_count: Mutex::new(0),
         })
     }
@@ -239,7 +239,7 @@ impl Overviews {
             part.waiting.remove(&session.id());
             return;
         }
-        let is_same = part.sessions.get(&session.id()).is_some_and(|line| line.is_current_for(session));
+        let is_same = part.sessions.get(&session.id()).is_some_and(|entry| entry.is_current_for(session));
         if !is_same {
             part.sessions.insert(session.id(), SessionOverview::of(session));
             part.waiting.remove(&session.id());
@@ -250,8 +250,8 @@ impl Overviews {
     /// Removes a dormant session unless it is assigned; record lists still show it.
     pub fn remove_dormant(&self, shard: u16, epoch: Epoch, session: SessionId) {
         let mut part = self.shards[usize::from(shard)].lock();
-        let is_free = part.sessions.get(&session).is_some_and(|line| line.agent.is_none());
-        if part.epoch == Some(epoch) && is_free {
+        let is_unassigned = part.sessions.get(&session).is_some_and(|entry| entry.agent.is_none());
+        if part.epoch == Some(epoch) && is_unassigned {
             part.sessions.remove(&session);
             part.waiting.remove(&session);
         }
@@ -267,8 +267,8 @@ impl Overviews {
             part.agents.remove(day.agent());
             return;
         }
-        let line = AgentOverview::of(day, part.agents.get(day.agent()));
-        part.agents.insert(day.agent().clone(), line);
+        let entry = AgentOverview::of(day, part.agents.get(day.agent()));
+        part.agents.insert(day.agent().clone(), entry);
     }
 
     /// The overview of this node.
@@ -278,9 +278,9 @@ impl Overviews {
         for part in &self.shards {
             let part = part.lock();
             all.agents.extend(part.agents.values().cloned());
-            for line in part.sessions.values() {
-                all.count(line);
-                all.sessions.push(line.clone());
+            for entry in part.sessions.values() {
+                all.add_to_totals(entry);
+                all.sessions.push(entry.clone());
             }
         }
         all.sorted_and_limited()
@@ -304,15 +304,15 @@ impl Overviews {
     /// Subscribes to the overview of all nodes, which is collected only while there are subscribers.
     #[must_use]
     pub fn subscribe(&self) -> watch::Receiver<OverviewSnapshot> {
-        let seen = self.seen.subscribe();
-        self.wanted.notify_one();
-        seen
+        let snapshot = self.snapshot.subscribe();
+        self.subscribed.notify_one();
+        snapshot
     }
 
     /// Completes when there is a subscriber.
     pub async fn wait_for_subscriber(&self) {
-        while self.seen.receiver_count() == 0 {
-            self.wanted.notified().await;
+        while self.snapshot.receiver_count() == 0 {
+            self.subscribed.notified().await;
         }
     }
 
@@ -321,9 +321,9 @@ impl Overviews {
     pub fn expire(&self) {
         let mut expiries = self.expire_count.lock();
         *expiries += 1;
-        self.seen.send_if_modified(|seen| {
-            seen.collected_at = Time(0);
-            Arc::make_mut(&mut seen.overview).sessions.iter_mut().for_each(|line| line.nick = None);
+        self.snapshot.send_if_modified(|snapshot| {
+            snapshot.collected_at = Time(0);
+            Arc::make_mut(&mut snapshot.overview).sessions.iter_mut().for_each(|entry| entry.nick = None);
             false
         });
     }
@@ -346,10 +346,10 @@ impl Overviews {
 
     /// Publishes an overview to the subscribers.
     pub fn publish(&self, at: Time, found: Overview) {
-        self.seen.send_modify(|seen| {
-            seen.collected_at = at;
-            if *seen.overview != found {
-                seen.overview = Arc::new(found);
+        self.snapshot.send_modify(|snapshot| {
+            snapshot.collected_at = at;
+            if *snapshot.overview != found {
+                snapshot.overview = Arc::new(found);
             }
         });
     }
@@ -378,21 +378,21 @@ impl Overview {
     /// are not waiting, the overdue ones come first.
     #[must_use]
     pub fn sorted_and_limited(mut self) -> Self {
-        self.sessions.sort_by_key(|line| {
-            let is_open = line.waiting_since.is_none();
+        self.sessions.sort_by_key(|entry| {
+            let is_open = entry.waiting_since.is_none();
             (
                 is_open,
-                is_open && line.missed_deadline.is_none(),
-                line.waiting_since.unwrap_or(line.created_at),
-                line.id,
+                is_open && entry.missed_deadline.is_none(),
+                entry.waiting_since.unwrap_or(entry.created_at),
+                entry.id,
             )
         });
         let mut counts: HashMap<(String, bool), usize> = HashMap::new();
         let mut known = HashSet::new();
-        self.sessions.retain(|line| {
-            let count = counts.entry((line.unit.clone(), line.waiting_since.is_some())).or_default();
+        self.sessions.retain(|entry| {
+            let count = counts.entry((entry.unit.clone(), entry.waiting_since.is_some())).or_default();
             *count += 1;
-            *count <= UNIT_SESSIONS_MAX && known.insert(line.id)
+            *count <= UNIT_SESSIONS_MAX && known.insert(entry.id)
         });
         self.agents.sort_by(|one, other| one.agent.cmp(&other.agent));
         self.agents.dedup_by(|one, other| one.agent == other.agent);
@@ -403,21 +403,21 @@ impl Overview {
     /// Finds an agent, after [`Self::sorted_and_limited`].
     #[must_use]
     pub fn agent(&self, agent: &AgentId) -> Option<&AgentOverview> {
-        self.agents.binary_search_by(|line| line.agent.cmp(agent)).ok().map(|at| &self.agents[at])
+        self.agents.binary_search_by(|entry| entry.agent.cmp(agent)).ok().map(|at| &self.agents[at])
     }
 
     /// The Available people of each queue that has any, ordered by name, without absent ones.
     #[must_use]
     pub fn available_by_queue(&self, center: &Center, now: Time) -> BTreeMap<String, Vec<AgentId>> {
         let mut teams = BTreeMap::<String, Vec<AgentId>>::new();
-        for line in self.agents.iter().filter(|line| line.is_signed_in && line.is_ready) {
-            for name in &line.queues {
+        for entry in self.agents.iter().filter(|entry| entry.is_signed_in && entry.is_ready) {
+            for name in &entry.queues {
                 if center
                     .queues
                     .get(name)
-                    .is_some_and(|queue| center.is_at_work(&line.agent, &queue.unit, now))
+                    .is_some_and(|queue| center.is_at_work(&entry.agent, &queue.unit, now))
                 {
-                    teams.entry(name.clone()).or_default().push(line.agent.clone());
+                    teams.entry(name.clone()).or_default().push(entry.agent.clone());
                 }
             }
         }
@@ -431,18 +431,18 @@ impl Overview {
             && self.silent_shards.binary_search(&place::shard_of_agent(agent, self.shard_count)).is_ok()
     }
 
-    fn count(&mut self, line: &SessionOverview) {
-        let totals = self.units.entry(line.unit.clone()).or_default();
-        if line.waiting_since.is_none() {
+    fn add_to_totals(&mut self, entry: &SessionOverview) {
+        let totals = self.units.entry(entry.unit.clone()).or_default();
+        if entry.waiting_since.is_none() {
             totals.open += 1;
             return;
         }
         totals.waiting += 1;
-        if let Some(queue) = &line.queue {
+        if let Some(queue) = &entry.queue {
             self.queues
                 .entry(queue.clone())
                 .or_default()
-                .add(QueueTotals { count: 1, longest_wait_since: line.waiting_since });
+                .add(QueueTotals { count: 1, longest_wait_since: entry.waiting_since });
         }
     }
 }
@@ -462,7 +462,7 @@ impl SessionOverview {
             service: session.service().to_owned(),
             queue: session.last_queue().map(str::to_owned),
             agent: session.assignment().map(|(agent, _)| agent.clone()),
-            nick: customer(session).map(str::to_owned),
+            nick: customer_nick(session).map(str::to_owned),
             created_at: session.created_at(),
             waiting_since: session.queue_and_wait_start().map(|(_, since)| since),
             is_wrapping_up: session.phase() == Phase::Offline,
@@ -477,7 +477,7 @@ impl SessionOverview {
     fn is_current_for(&self, session: &Session) -> bool {
         self.agent.as_ref() == session.assignment().map(|(agent, _)| agent)
             && self.queue.as_deref() == session.last_queue()
-            && self.nick.as_deref() == customer(session)
+            && self.nick.as_deref() == customer_nick(session)
             && self.waiting_since == session.queue_and_wait_start().map(|(_, since)| since)
             && self.missed_deadline == session.missed_deadline()
             && self.priority == session.queued_priority().0
@@ -486,7 +486,7 @@ impl SessionOverview {
     }
 }
 
-fn customer(session: &Session) -> Option<&str> {
+fn customer_nick(session: &Session) -> Option<&str> {
     session.parties().find(|(party, _)| party.role == Role::Customer).map(|(party, _)| party.nick.as_str())
 }
 
@@ -499,9 +499,10 @@ impl AgentOverview {
 
     fn of(day: &AgentDay, before: Option<&Self>) -> Self {
         let (is_ready, reason) = day.readiness();
-        let is_here = !day.devices().is_empty();
+        let is_signed_in = !day.devices().is_empty();
         let is_same = before.map(|before| {
-            (before.is_signed_in, before.is_ready, before.reason.as_deref()) == (is_here, is_ready, reason)
+            (before.is_signed_in, before.is_ready, before.reason.as_deref())
+                == (is_signed_in, is_ready, reason)
         });
         let since = match (before, is_same) {
             (Some(before), Some(true)) => before.state_since,
@@ -514,16 +515,16 @@ impl AgentOverview {
                 .min()
                 .filter(|at| *at == day.last_event_at()),
         };
-        let busy = u32::try_from(day.reservations().len()).unwrap_or(u32::MAX);
+        let reservations = u32::try_from(day.reservations().len()).unwrap_or(u32::MAX);
         Self {
             agent: day.agent().clone(),
-            is_signed_in: is_here,
+            is_signed_in,
             is_ready,
             reason: reason.map(str::to_owned),
             state_since: since,
             capacity: day.capacity(),
-            reservations: busy,
-            weighted_load: Some(day.load().total()).filter(|load| *load != busy),
+            reservations,
+            weighted_load: Some(day.load().total()).filter(|load| *load != reservations),
             queues: day.queues().to_vec(),
         }
     }

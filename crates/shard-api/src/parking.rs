@@ -55,8 +55,8 @@ pub struct ListCounts {
     pub total: u32,
     /// By the queue whose agents see them; `None` for the whole unit.
     pub by_team: BTreeMap<Option<String>, u32>,
-    pub channels: BTreeMap<Option<String>, u32>,
-    pub agents: BTreeMap<Option<AgentId>, u32>,
+    pub by_channel: BTreeMap<Option<String>, u32>,
+    pub by_agent: BTreeMap<Option<AgentId>, u32>,
     /// The rows with a positive priority and their values, the highest first.
     pub prioritized: Vec<(SessionId, Bytes)>,
     /// Whether the list has more rows than are counted.
@@ -94,7 +94,7 @@ pub trait ParkingLists {
     fn unit_list(
         &self,
         list: UnitList,
-        selection: ListFilter,
+        filter: ListFilter,
         paging: Paging,
     ) -> BoxFuture<Result<RecordPage, RequestError>>;
 

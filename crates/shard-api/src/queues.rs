@@ -27,13 +27,13 @@ pub struct QueueStats {
 
 impl holdfast_domain::session::QueueLookup for QueueStats {
     fn length_and_staffing(&self, name: &str) -> (u32, bool) {
-        let now = self.queue(name);
-        (now.waiting, now.is_staffed)
+        let status = self.queue(name);
+        (status.waiting, status.is_staffed)
     }
 
     fn free_agents_and_wait(&self, name: &str) -> (u32, Option<u32>) {
-        let now = self.queue(name);
-        (now.free_agents, now.wait_s)
+        let status = self.queue(name);
+        (status.free_agents, status.wait_s)
     }
 }
 

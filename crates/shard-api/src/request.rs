@@ -13,7 +13,7 @@ use holdfast_store::journal::Epoch;
 use holdfast_store::journal::epoch_start::Chain;
 
 use crate::background::erasure::ErasureRequest;
-use crate::background::import::{RecordImport, RecordImported};
+use crate::background::import::{ImportOutcome, RecordImport};
 use crate::health::HealthReport;
 use crate::overview::Overview;
 use crate::queues::QueueStatus;
@@ -79,10 +79,10 @@ pub enum Request {
     Reopen { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId },
     /// Starts an unverified conversation from a closed one, for the holder of its link. Any node serves it.
     #[peer(221)]
-    Continue { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId, #[peer(221)] first: FirstMessage },
-    /// Which rows of a journal are published. With `load`, the owner starts to load it if necessary.
+    Continue { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId, #[peer(221)] first_message: FirstMessage },
+    /// Which rows of a journal are published. With `may_load`, the owner starts to load it if necessary.
     #[peer(240)]
-    PublishedRows { #[peer(240)] journal: JournalId, #[peer(241)] load: bool },
+    PublishedRows { #[peer(240)] journal: JournalId, #[peer(241)] may_load: bool },
     #[peer(244)]
     Erase(#[peer(244)] Box<ErasureRequest>),
     /// Has one node purge its search index.
@@ -160,7 +160,7 @@ pub enum Response {
     #[peer(120)]
     Contact(#[peer(120)] Box<DirectoryResponse>),
     #[peer(251)]
-    Imported(#[peer(251)] RecordImported),
+    Imported(#[peer(251)] ImportOutcome),
     /// Success, for a request without a result.
     #[peer(8)]
     Done,
@@ -222,7 +222,7 @@ of_kind! {
     /// The chain of the published events.
     into_published -> Chain: Self::PublishedRows(chain) => chain;
     /// The result of an import.
-    into_imported -> RecordImported: Self::Imported(imported) => imported;
+    into_imported -> ImportOutcome: Self::Imported(imported) => imported;
     /// The marker of the erased journal.
     into_marker -> Marker: Self::Erased(marker) => marker;
     /// A node's delays.

@@ -13,7 +13,7 @@ use holdfast_domain::session::{OpenConsult, Reader, Session, ViewLevel};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct Staffing {
     #[peer(1)]
-    pub assigned: Option<AgentId>,
+    pub assigned_agent: Option<AgentId>,
     #[peer(2)]
     pub consults: Vec<OpenConsult>,
     /// Set in a conversation on a channel.
@@ -62,7 +62,7 @@ impl Staffing {
         }
         let assigned = session.assignment().map(|(agent, _)| agent.clone());
         Self {
-            assigned,
+            assigned_agent: assigned,
             consults: session.consults().to_vec(),
             channel: ChannelState::of(session),
             waiting_since: None,
@@ -103,7 +103,7 @@ pub struct AgentSummary {
     #[peer(5)]
     pub capacity: u32,
     #[peer(6)]
-    pub held: BTreeMap<ReservationId, HeldReservation>,
+    pub reservations: BTreeMap<ReservationId, HeldReservation>,
     #[peer(180)]
     pub external_work: BTreeMap<String, ExternalWork>,
 }
@@ -112,7 +112,7 @@ impl AgentSummary {
     /// The weights of all reservations and external work.
     #[must_use]
     pub fn load(&self) -> Load {
-        Load::compute(self.held.values(), &self.external_work)
+        Load::compute(self.reservations.values(), &self.external_work)
     }
 
     /// Checks whether the agent could be invited to a consult of this weight now. It reserves nothing.

@@ -46,7 +46,7 @@ pub struct Reconciler<'a> {
 }
 
 struct WatermarkEvent {
-    at: (Epoch, Seq),
+    position: (Epoch, Seq),
     watermark: Seq,
     is_recent: bool,
 }
@@ -85,23 +85,23 @@ impl Reconciler<'_> {
         let checkpoint = read.checkpoint.take();
         let starts = read.epoch_starts.clone();
         read.epoch_starts.values_mut().for_each(|start| start.watermark = Seq(0));
-        let mut promises = self.read_events(id, &mut read).await?;
+        let mut watermarks = self.read_events(id, &mut read).await?;
         let (chain, last) = match adopt(&read, Epoch(u64::MAX)) {
             AdoptOutcome::Adopted(adopted) => (adopted.chain, adopted.last_seq),
             AdoptOutcome::Empty | AdoptOutcome::Evicted | AdoptOutcome::Damaged { .. } => {
                 (Vec::new(), Seq(0))
             }
         };
-        promises.retain(|promise| promise.watermark > last || last == Seq(0));
+        watermarks.retain(|promise| promise.watermark > last || last == Seq(0));
         let ahead = checkpoint.filter(|it| epoch_of(&it.chain, it.seq) != epoch_of(&chain, it.seq));
         if read.damage.is_some()
-            || promises.iter().any(|promise| !promise.is_recent)
+            || watermarks.iter().any(|promise| !promise.is_recent)
             || ahead.as_ref().is_some_and(|it| !self.is_recent(state_time(id, &it.state)))
         {
             return Ok((Vec::new(), false));
         }
         writes.extend(ahead.map(|_| delete(Table::Heads, Bytes::new())));
-        for WatermarkEvent { at: (epoch, seq), .. } in promises {
+        for WatermarkEvent { position: (epoch, seq), .. } in watermarks {
             let partition = keys::segment_partition(id, keys::segment(seq));
             writes.push(self.delete(Table::Journal, partition, keys::event(epoch, seq)));
         }
@@ -136,23 +136,25 @@ impl Reconciler<'_> {
         id: &JournalId,
         read: &mut JournalRows,
     ) -> Result<Vec<WatermarkEvent>, ReadError> {
-        let mut promises = Vec::new();
+        let mut watermarks = Vec::new();
         for segment in 0..u32::MAX {
             let partition = keys::segment_partition(id, segment);
-            let known = promises.len();
+            let known = watermarks.len();
             let mut rows = PartitionRows::new(self.rows, Table::Journal, partition, Bytes::new());
             while let Some(row) = rows.next().await? {
-                let Some(at) = read.ok_or_record_damage(keys::parse_event(&row.clustering)) else { continue };
+                let Some(position) = read.ok_or_record_damage(keys::parse_event(&row.clustering)) else {
+                    continue;
+                };
                 let Some(stored) = read.ok_or_record_damage(StoredEvent::read(row.value)) else { continue };
-                let is_recent = self.is_recent(event_time(id, at.1, &stored.body));
-                promises.push(WatermarkEvent { at, watermark: stored.watermark, is_recent });
-                read.rows.insert(at, StoredEvent::new(Seq(0), stored.rows_left, &[]));
+                let is_recent = self.is_recent(event_time(id, position.1, &stored.body));
+                watermarks.push(WatermarkEvent { position, watermark: stored.watermark, is_recent });
+                read.rows.insert(position, StoredEvent::new(Seq(0), stored.rows_left, &[]));
             }
-            if promises.len() == known {
+            if watermarks.len() == known {
                 break;
             }
         }
-        Ok(promises)
+        Ok(watermarks)
     }
 
     fn is_recent(&self, at: Option<Time>) -> bool {

@@ -49,7 +49,7 @@ impl ChannelAdapter for Account {
         &self.sender_address
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile { has_receipts: true, ..ProviderProfile::default() }
     }
 

@@ -9,8 +9,8 @@ use crate::{RawReceipt, address};
 
 /// The bits of `esm_class`.
 const MESSAGE_TYPE_MASK: u8 = 0x3C;
-const RECEIPT: u8 = 0x04;
-pub(crate) const HAS_HEADER: u8 = 0x40;
+const RECEIPT_FLAG: u8 = 0x04;
+pub(crate) const HEADER_FLAG: u8 = 0x40;
 
 /// The tags of TLVs.
 const RECEIPTED_ID_TAG: u16 = 0x001E;
@@ -161,24 +161,24 @@ impl Incoming {
         let destination = fields.address()?;
         let content = if command == CommandId::DataSm {
             let [esm_class, _registered_delivery, data_coding] = fields.bytes()?;
-            content(esm_class, data_coding, &[], fields.0)
+            read_content(esm_class, data_coding, &[], fields.0)
         } else {
             let [esm_class, _protocol, _priority] = fields.bytes()?;
             let _schedule = fields.string()?;
             let _validity = fields.string()?;
             let [_registered_delivery, _replace, data_coding, _default_message, length] = fields.bytes()?;
             let short_message = fields.take_up_to(length.into());
-            content(esm_class, data_coding, short_message, fields.0)
+            read_content(esm_class, data_coding, short_message, fields.0)
         };
         Some(Self { source, destination, content })
     }
 }
 
-fn content(esm_class: u8, data_coding: u8, short_message: &[u8], tlvs: &[u8]) -> Content {
+fn read_content(esm_class: u8, data_coding: u8, short_message: &[u8], tlvs: &[u8]) -> Content {
     let options = Tlvs::read(tlvs);
     let data = options.payload.unwrap_or(short_message);
-    let (header, bytes) = if esm_class & HAS_HEADER == 0 { (&[][..], data) } else { split_header(data) };
-    if esm_class & RECEIPT != 0 {
+    let (header, bytes) = if esm_class & HEADER_FLAG == 0 { (&[][..], data) } else { split_header(data) };
+    if esm_class & RECEIPT_FLAG != 0 {
         // The fields are ASCII. Without its zero bytes, so is a receipt in UCS-2.
         let text = bytes.iter().filter(|byte| **byte != 0).copied().map(char::from).collect();
         return Content::Receipt(RawReceipt { text, message_id: options.message_id, state: options.state });
@@ -187,7 +187,7 @@ fn content(esm_class: u8, data_coding: u8, short_message: &[u8], tlvs: &[u8]) ->
         return Content::Notice;
     }
     let in_tlvs = || Concatenation::new(options.reference?, options.total, options.number);
-    let concatenation = concatenation(header).or_else(in_tlvs);
+    let concatenation = read_concatenation(header).or_else(in_tlvs);
     Content::Message(Piece { data_coding, bytes: bytes.to_vec(), concatenation })
 }
 
@@ -197,7 +197,7 @@ fn split_header(data: &[u8]) -> (&[u8], &[u8]) {
     split.unwrap_or((&[], data))
 }
 
-fn concatenation(mut elements: &[u8]) -> Option<Concatenation> {
+fn read_concatenation(mut elements: &[u8]) -> Option<Concatenation> {
     while let [kind, length, rest @ ..] = elements {
         let (value, next) = rest.split_at_checked(usize::from(*length))?;
         match (kind, value) {

@@ -1,8 +1,8 @@
 //! Delivery receipts, which state their content in TLVs, in the text of SMPP 3.4 appendix B, or in both.
 
 use holdfast_channel_adapters::{
-    Address, ErrorClass, IgnoreReason, InboundEvent, InboundKind, Profile, Reason, Receipt, ReceiptStatus,
-    ReceiptTarget,
+    Address, ErrorClass, FailureReason, IgnoreReason, InboundEvent, InboundKind, Profile, Receipt,
+    ReceiptStatus, ReceiptTarget,
 };
 
 use crate::{Account, ReceiptIdFormat};
@@ -50,7 +50,7 @@ impl RawReceipt {
         let is_code = |error: &&str| error.len() <= 5 && error.bytes().all(|byte| byte.is_ascii_hexdigit());
         let code =
             self.field("err").filter(is_code).map_or(name.to_owned(), |error| format!("{name} {error}"));
-        Some(ReceiptStatus::Failed(Reason::new(class, text).with_code(code)))
+        Some(ReceiptStatus::Failed(FailureReason::new(class, text).with_code(code)))
     }
 }
 

@@ -22,13 +22,13 @@ pub(crate) fn address_family(key: &str) -> Option<&'static str> {
     families.into_iter().find(|(_, nouns)| fits(nouns)).map(|(family, _)| family)
 }
 
-fn consists_of(text: &str, nouns: &str, has_noun: bool, words: usize) -> bool {
-    if text.is_empty() || words == 0 {
+fn consists_of(text: &str, nouns: &str, has_noun: bool, words_max: usize) -> bool {
+    if text.is_empty() || words_max == 0 {
         return text.is_empty() && has_noun;
     }
     let starts = |list: &str, has_noun| {
         let mut rests = list.split(' ').filter_map(|word| text.strip_prefix(word));
-        rests.any(|rest| consists_of(rest, nouns, has_noun, words - 1))
+        rests.any(|rest| consists_of(rest, nouns, has_noun, words_max - 1))
     };
     starts(nouns, true) || starts(OWN_ADDRESS_WORDS, has_noun)
 }
@@ -37,21 +37,21 @@ fn consists_of(text: &str, nouns: &str, has_noun: bool, words: usize) -> bool {
 pub(crate) fn is_address(cell: &str) -> bool {
     let cell = cell.trim();
     let is_email = cell.split_once('@').is_some_and(|(_, domain)| domain.contains('.'));
-    (is_email && !cell.contains(' ')) || (cell.starts_with('+') && is_complete(cell, 7))
+    (is_email && !cell.contains(' ')) || (cell.starts_with('+') && is_complete_address(cell, 7))
 }
 
-fn is_complete(piece: &str, digits: usize) -> bool {
-    piece.contains('@') || piece.chars().filter(char::is_ascii_digit).count() >= digits
+fn is_complete_address(piece: &str, digits_min: usize) -> bool {
+    piece.contains('@') || piece.chars().filter(char::is_ascii_digit).count() >= digits_min
 }
 
 /// The addresses in a cell. Punctuation separates only complete ones, so `030 / 23125007` stays whole.
-pub fn addresses(cell: &str) -> impl Iterator<Item = &str> {
+pub fn split_addresses(cell: &str) -> impl Iterator<Item = &str> {
     cell.split(ADDRESS_SEPARATOR.trim())
         .flat_map(|part| split(part, &[';', ',', '|'], 7))
         .flat_map(|part| split(part, &['/'], 9))
 }
 
-fn split<'a>(text: &'a str, marks: &[char], digits: usize) -> Vec<&'a str> {
+fn split<'a>(text: &'a str, marks: &[char], digits_min: usize) -> Vec<&'a str> {
     let pieces: Vec<&str> = text.split(marks).map(str::trim).filter(|piece| !piece.is_empty()).collect();
-    if pieces.iter().all(|piece| is_complete(piece, digits)) { pieces } else { vec![text.trim()] }
+    if pieces.iter().all(|piece| is_complete_address(piece, digits_min)) { pieces } else { vec![text.trim()] }
 }

@@ -87,7 +87,7 @@ pub fn is_total_label(cell: &str) -> bool {
 #[must_use]
 pub fn is_scientific(value: &str) -> bool {
     value.split_once(['e', 'E']).is_some_and(|(mantissa, exponent)| {
-        let has_fraction = decimal(mantissa).is_some();
+        let has_fraction = split_decimal(mantissa).is_some();
         let digits = exponent.strip_prefix(['+', '-']).or(has_fraction.then_some(exponent));
         (has_fraction || (mantissa.len() == 1 && is_digits(mantissa))) && digits.is_some_and(is_digits)
     })
@@ -97,13 +97,13 @@ pub(crate) fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-fn decimal(text: &str) -> Option<(&str, &str)> {
+fn split_decimal(text: &str) -> Option<(&str, &str)> {
     text.split_once(['.', ',']).filter(|(whole, fraction)| is_digits(whole) && is_digits(fraction))
 }
 
 /// The digits of a whole number that is written with decimals. `1.000` could be a thousand, and gives `None`.
 pub(crate) fn without_zero_fraction(text: &str) -> Option<&str> {
-    decimal(text).filter(|(_, fraction)| matches!(*fraction, "0" | "00")).map(|(whole, _)| whole)
+    split_decimal(text).filter(|(_, fraction)| matches!(*fraction, "0" | "00")).map(|(whole, _)| whole)
 }
 
 pub(crate) fn is_formula_error(value: &str) -> bool {

@@ -65,9 +65,10 @@ impl Encoding {
     ) -> Result<Self, SheetError> {
         let mut start = Vec::new();
         file.by_ref().take(SIGNATURE_BYTES).read_to_end(&mut start)?;
-        if let Some((_, what)) = NON_CSV_SIGNATURES.iter().find(|(signature, _)| start.starts_with(signature))
+        if let Some((_, description)) =
+            NON_CSV_SIGNATURES.iter().find(|(signature, _)| start.starts_with(signature))
         {
-            return Err(SheetError::NotCsv(what));
+            return Err(SheetError::NotCsv(description));
         }
         if start.starts_with(b"BEGIN:VCARD") {
             return Err(SheetError::VCard);

@@ -102,7 +102,7 @@ impl RowProblem {
     #[must_use]
     pub fn new(field: Option<&str>, cause: Cause, value: &str) -> Self {
         let value = shorten(value);
-        let message = message(cause, &value);
+        let message = default_message(cause, &value);
         Self { field: field.map(shorten), column: None, cause, value, message }
     }
 
@@ -122,7 +122,7 @@ impl RowProblem {
     }
 }
 
-fn message(cause: Cause, value: &str) -> String {
+fn default_message(cause: Cause, value: &str) -> String {
     match cause {
         Cause::Required => "a value is required".to_owned(),
         Cause::ScientificNotation => format!(

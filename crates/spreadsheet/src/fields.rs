@@ -55,7 +55,7 @@ const FIRST_NAME: Field =
 const LAST_NAME: Field =
     Field("last_name", Format::PersonName, "lastname surname familyname nachname familienname");
 
-const AGENTS: &[Field] = &[
+const AGENT_FIELDS: &[Field] = &[
     Field(
         "name",
         Format::Key,
@@ -83,7 +83,7 @@ const AGENTS: &[Field] = &[
     Field("skill.", Format::Number, "skill fahigkeit faehigkeit"),
 ];
 
-const CONTACTS: &[Field] = &[
+const CONTACT_FIELDS: &[Field] = &[
     Field(
         "customer",
         Format::Identifier,
@@ -112,7 +112,7 @@ const CONTACTS: &[Field] = &[
     Field("phone.", Format::Addresses, ""),
 ];
 
-const RESPONSES: &[Field] = &[
+const RESPONSE_FIELDS: &[Field] = &[
     Field("name", Format::Key, "name title titel bezeichnung"),
     Field("shortcut", Format::Line, "shortcut abbreviation kurzel kuerzel abkurzung abkuerzung"),
     Field("category", Format::Line, "category kategorie"),
@@ -143,10 +143,10 @@ impl Field {
             suffix = suffix.trim_matches(['(', ')', ' ']).replace('_', "-");
         }
         let is_named = self.2.split_whitespace().any(|alias| alias == header_key(family));
-        (is_named && self.allows(&suffix)).then(|| format!("{}{suffix}", self.0))
+        (is_named && self.allows_suffix(&suffix)).then(|| format!("{}{suffix}", self.0))
     }
 
-    fn allows(&self, suffix: &str) -> bool {
+    fn allows_suffix(&self, suffix: &str) -> bool {
         if self.1 == Format::Addresses {
             return suffix.len() <= 4 && crate::cell::is_digits(suffix);
         }
@@ -164,9 +164,9 @@ impl Field {
 impl Kind {
     const fn fields(self) -> &'static [Field] {
         match self {
-            Self::Agents => AGENTS,
-            Self::Contacts => CONTACTS,
-            Self::Responses => RESPONSES,
+            Self::Agents => AGENT_FIELDS,
+            Self::Contacts => CONTACT_FIELDS,
+            Self::Responses => RESPONSE_FIELDS,
         }
     }
 
@@ -189,7 +189,7 @@ impl Kind {
     /// The format of a field, if this kind has it.
     pub(crate) fn format(self, name: &str) -> Option<Format> {
         let is_it = |field: &&Field| match name.strip_prefix(field.0) {
-            Some(suffix) if field.is_family() => field.allows(suffix),
+            Some(suffix) if field.is_family() => field.allows_suffix(suffix),
             suffix => suffix == Some(""),
         };
         self.fields().iter().find(is_it).map(|field| field.1)
@@ -212,7 +212,7 @@ impl Kind {
             }
         }
         if self == Self::Contacts {
-            complete_contacts(&keys, &mut mapped);
+            complete_contact_mapping(&keys, &mut mapped);
         }
         mapped
     }
@@ -234,7 +234,7 @@ pub(crate) fn without_remark(title: &str) -> &str {
     title.rsplit_once(['[', '(']).filter(|(_, rest)| is_remark(rest)).map_or(title, |(name, _)| name)
 }
 
-fn complete_contacts(keys: &[String], mapped: &mut [Option<String>]) {
+fn complete_contact_mapping(keys: &[String], mapped: &mut [Option<String>]) {
     // Beside "Vorname", "Name" is the last name.
     let has = |name: &str| mapped.iter().any(|to| to.as_deref() == Some(name));
     if has("first_name") && !has("last_name") {

@@ -26,7 +26,7 @@ mod sheet;
 mod values;
 mod workbook;
 
-pub use addresses::{ADDRESS_SEPARATOR, addresses};
+pub use addresses::{ADDRESS_SEPARATOR, split_addresses};
 pub use cell::{clean, header_key, is_scientific, is_total_label, shorten};
 pub use encoding::Encoding;
 pub use errors::{Cause, RowProblem, SheetError};

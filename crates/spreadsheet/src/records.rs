@@ -27,10 +27,10 @@ pub struct Record {
 enum State {
     /// The cell has only spaces so far.
     Start,
-    Plain,
+    Unquoted,
     Quoted,
     /// After a quotation mark within quotes, which either closes them or is doubled.
-    Quote,
+    AfterQuote,
     /// After the closing quotation mark and a space.
     Closed,
 }
@@ -39,8 +39,8 @@ enum State {
 pub(crate) struct Records<B> {
     text: B,
     separator: u8,
-    rows: u32,
-    lines: u32,
+    row_count: u32,
+    line_count: u32,
     follows_return: bool,
     has_ended: bool,
     /// The cells of the last record, including blank ones.
@@ -56,14 +56,23 @@ struct PartialRecord {
 }
 
 impl<B: BufRead> Records<B> {
-    /// `lines` precede the text without being rows.
-    pub(crate) const fn new(text: B, separator: u8, lines: u32) -> Self {
-        Self { text, separator, rows: 0, lines, follows_return: false, has_ended: false, last_row_width: 0 }
+    /// `line_count` precede the text without being rows.
+    pub(crate) const fn new(text: B, separator: u8, line_count: u32) -> Self {
+        Self {
+            text,
+            separator,
+            row_count: 0,
+            line_count,
+            follows_return: false,
+            has_ended: false,
+            last_row_width: 0,
+        }
     }
 
     fn read(&mut self) -> Result<Option<Record>, SheetError> {
-        self.rows = self.rows.saturating_add(1);
-        let record = Record { row: self.rows, line: self.lines.saturating_add(1), ..Record::default() };
+        self.row_count = self.row_count.saturating_add(1);
+        let record =
+            Record { row: self.row_count, line: self.line_count.saturating_add(1), ..Record::default() };
         let mut partial =
             PartialRecord { record, cell: Vec::new(), column: 0, state: State::Start, bytes: 0 };
         loop {
@@ -81,7 +90,7 @@ impl<B: BufRead> Records<B> {
                     continue;
                 }
                 let byte = if byte == b'\r' { b'\n' } else { byte };
-                self.lines = self.lines.saturating_add(u32::from(byte == b'\n'));
+                self.line_count = self.line_count.saturating_add(u32::from(byte == b'\n'));
                 is_complete = partial.push(byte, self.separator)?;
             }
             self.text.consume(used);
@@ -120,15 +129,15 @@ impl PartialRecord {
                 (State::Quoted, false)
             }
             (State::Start, b' ') => (State::Start, true),
-            (State::Quoted, b'"') => (State::Quote, false),
-            (State::Quoted, _) | (State::Quote, b'"') => (State::Quoted, true),
+            (State::Quoted, b'"') => (State::AfterQuote, false),
+            (State::Quoted, _) | (State::AfterQuote, b'"') => (State::Quoted, true),
             // Some programs pad a file with zero bytes or end it with Ctrl-Z.
-            (State::Quote | State::Closed, b' ' | b'\t' | 0 | 0x1a) => (State::Closed, false),
-            (State::Quote | State::Closed, _) => {
+            (State::AfterQuote | State::Closed, b' ' | b'\t' | 0 | 0x1a) => (State::Closed, false),
+            (State::AfterQuote | State::Closed, _) => {
                 self.record.has_stray_quote = true;
-                (State::Plain, true)
+                (State::Unquoted, true)
             }
-            (State::Start | State::Plain, _) => (State::Plain, true),
+            (State::Start | State::Unquoted, _) => (State::Unquoted, true),
         };
         self.state = state;
         if is_kept {

@@ -82,12 +82,12 @@ pub fn read(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetEr
     read_sheet(file, kind, options, None)
 }
 
-/// Like [`read`], but reads the `chosen` sheet if the file is a workbook.
+/// Like [`read`], but reads the `sheet_name` sheet if the file is a workbook.
 pub fn read_sheet(
     file: &[u8],
     kind: Kind,
     options: &Options,
-    chosen: Option<&str>,
+    sheet_name: Option<&str>,
 ) -> Result<Sheet, SheetError> {
     if file.len() > FILE_BYTES_MAX {
         return Err(SheetError::TooLarge(FILE_BYTES_MAX));
@@ -96,7 +96,7 @@ pub fn read_sheet(
         return read_csv(file, kind, options);
     }
     let Worksheet { name, sheet_names: names, mut csv, lacks_formula_results: lacks_results } =
-        Worksheet::read(file, chosen, |titles| kind.header_score(titles))?;
+        Worksheet::read(file, sheet_name, |titles| kind.header_score(titles))?;
     let warning = lacks_results.then(|| SheetError::MissingResults.to_string());
     csv.insert_str(0, "\u{feff}sep=,\n");
     Ok(Sheet {
@@ -117,7 +117,7 @@ fn read_csv(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetEr
         encoding_samples: Vec::new(),
         separator: char::from(reader.separator()),
         header_row: header.row,
-        columns: columns(kind, &header.cells, options)?,
+        columns: map_columns(kind, &header.cells, options)?,
         mapping_error: None,
         rows: Vec::new(),
         sheet_name: None,
@@ -134,7 +134,7 @@ fn read_csv(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetEr
         record.cells.iter_mut().filter(|cell| !cell.is_empty()).for_each(|cell| *cell = clean(cell));
         sheet.take_samples(&record.cells);
         if sheet.mapping_error.is_none() {
-            let row = sheet.row(kind, &record);
+            let row = sheet.build_row(kind, &record);
             values += row.values.len();
             sheet.rows.push(row);
         }
@@ -146,9 +146,9 @@ fn read_csv(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetEr
     Ok(sheet)
 }
 
-fn columns(kind: Kind, titles: &[String], options: &Options) -> Result<Vec<SheetColumn>, SheetError> {
+fn map_columns(kind: Kind, titles: &[String], options: &Options) -> Result<Vec<SheetColumn>, SheetError> {
     let column = |(index, (title, field)): (usize, (&String, Option<String>))| SheetColumn {
-        letter: letter(index),
+        letter: column_letter(index),
         header: shorten(title),
         // A chosen column takes its field from a detected one.
         field: field.filter(|field| !options.columns.values().any(|chosen| chosen == field)),
@@ -168,9 +168,9 @@ fn columns(kind: Kind, titles: &[String], options: &Options) -> Result<Vec<Sheet
     Ok(columns)
 }
 
-fn letter(index: usize) -> String {
+fn column_letter(index: usize) -> String {
     let last = ('A'..='Z').nth(index % 26).unwrap_or('A');
-    if index < 26 { last.to_string() } else { format!("{}{last}", letter(index / 26 - 1)) }
+    if index < 26 { last.to_string() } else { format!("{}{last}", column_letter(index / 26 - 1)) }
 }
 
 fn mapping_error(kind: Kind, columns: &[SheetColumn], header_row: u32) -> Option<String> {
@@ -209,7 +209,7 @@ impl Sheet {
         }
     }
 
-    fn row(&self, kind: Kind, record: &Record) -> Row {
+    fn build_row(&self, kind: Kind, record: &Record) -> Row {
         let cells = self.columns.iter().zip(&record.cells).filter(|(_, cell)| !cell.is_empty());
         let values = cells.filter_map(|(column, cell)| Some((column.field.clone()?, cell.clone())));
         let mut row = Row::new(kind, record.row, values);
@@ -228,7 +228,7 @@ impl Sheet {
             record.cells.iter().enumerate().skip(self.columns.len()).find(|(_, cell)| !cell.is_empty())
         {
             let problem = RowProblem::new(None, Cause::ExtraCells, cell);
-            return Some(RowProblem { column: Some(letter(index)), ..problem });
+            return Some(RowProblem { column: Some(column_letter(index)), ..problem });
         }
         let (_, first) = NotData::classify(&record.cells, self.columns.len(), kind == Kind::Responses)?;
         Some(RowProblem::new(None, Cause::NotData, first))

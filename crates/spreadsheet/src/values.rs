@@ -8,8 +8,9 @@ use crate::cell::{self, header_key, trim_and_compose};
 use crate::fields::Format;
 use crate::{ADDRESS_SEPARATOR, Cause, Kind, RowProblem};
 
-const YES: [&str; 12] = ["true", "yes", "y", "x", "1", "wahr", "ja", "j", "vrai", "oui", "verdadero", "si"];
-const NO: [&str; 9] = ["false", "no", "n", "0", "falsch", "nein", "faux", "non", "falso"];
+const TRUE_WORDS: [&str; 12] =
+    ["true", "yes", "y", "x", "1", "wahr", "ja", "j", "vrai", "oui", "verdadero", "si"];
+const FALSE_WORDS: [&str; 9] = ["false", "no", "n", "0", "falsch", "nein", "faux", "non", "falso"];
 /// Bytes of a value, except the text of a response. No field stores as much.
 pub(crate) const VALUE_BYTES_MAX: usize = 64 << 10;
 /// Roles as other help desks name them, in lower case.
@@ -112,7 +113,7 @@ impl Row {
         let says = |field: &str, inactive: bool| {
             self.get(field).is_some_and(|text| {
                 let word = header_key(text);
-                (text != "-" && boolean(text) == Ok(inactive))
+                (text != "-" && parse_boolean(text) == Ok(inactive))
                     || INACTIVE_STATUSES.split(' ').any(|it| it == word)
             })
         };
@@ -158,8 +159,8 @@ fn normalize(format: Format, value: &str) -> Result<String, Cause> {
         Format::List => Ok(join_distinct(normalized_entries(value))),
         Format::Roles => Ok(normalize_roles(value)),
         Format::Skills => normalize_skills(value),
-        Format::Number => number(value).map(|number| number.to_string()),
-        Format::Boolean => boolean(value).map(|is_set| is_set.to_string()),
+        Format::Number => parse_number(value).map(|number| number.to_string()),
+        Format::Boolean => parse_boolean(value).map(|is_set| is_set.to_string()),
     }
 }
 
@@ -193,13 +194,13 @@ fn normalize_skills(list: &str) -> Result<String, Cause> {
     let skill = |entry: String| {
         let (name, level) =
             entry.split_once(':').filter(|(name, _)| !name.is_empty()).ok_or(Cause::NotASkill)?;
-        Ok(format!("{name}:{}", number(level).map_err(|_| Cause::NotASkill)?))
+        Ok(format!("{name}:{}", parse_number(level).map_err(|_| Cause::NotASkill)?))
     };
     let skills: Vec<String> = normalized_entries(&tight).map(skill).collect::<Result<_, Cause>>()?;
     Ok(join_distinct(skills.into_iter()))
 }
 
-fn number(text: &str) -> Result<u32, Cause> {
+fn parse_number(text: &str) -> Result<u32, Cause> {
     let text = ComposingNormalizer::new_nfkc().normalize(text);
     if cell::is_scientific(&text) {
         let value: f64 = text.replace(',', ".").parse().map_err(|_| Cause::NotANumber)?;
@@ -210,11 +211,11 @@ fn number(text: &str) -> Result<u32, Cause> {
     digits.parse().ok().filter(|_| cell::is_digits(digits)).ok_or(Cause::NotANumber)
 }
 
-fn boolean(text: &str) -> Result<bool, Cause> {
-    let word = number(text).map_or_else(|_| header_key(text), |number| number.to_string());
-    if YES.contains(&word.as_str()) || matches!(text, "✓" | "✔") {
+fn parse_boolean(text: &str) -> Result<bool, Cause> {
+    let word = parse_number(text).map_or_else(|_| header_key(text), |number| number.to_string());
+    if TRUE_WORDS.contains(&word.as_str()) || matches!(text, "✓" | "✔") {
         Ok(true)
-    } else if NO.contains(&word.as_str()) || text == "-" {
+    } else if FALSE_WORDS.contains(&word.as_str()) || text == "-" {
         Ok(false)
     } else {
         Err(Cause::NotABoolean)

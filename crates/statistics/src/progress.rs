@@ -57,7 +57,7 @@ pub async fn day_revisions(rows: &dyn Rows, first: Day, last: Day) -> Result<BTr
     Ok(revisions.collect())
 }
 
-pub(crate) fn revise(day: Day, timestamp: i64) -> Mutation {
+pub(crate) fn revision_mutation(day: Day, timestamp: i64) -> Mutation {
     let value = Bytes::copy_from_slice(&timestamp.to_be_bytes());
     Mutation::Put {
         table: Table::Statistics,
@@ -94,7 +94,7 @@ pub(crate) struct Progress {
     pub cursor: FeedCursor,
     pub as_of: Time,
     /// The first day that the nightly work has not started on.
-    pub next_night: Day,
+    pub next_nightly_day: Day,
     /// The backfill, rebuild or nightly work that is under way.
     pub walk: Option<Walk>,
 }
@@ -114,7 +114,7 @@ impl Progress {
     pub fn mutation(&self) -> Mutation {
         let mut value = vec![VERSION];
         // Release 0.6.0 reads two more times, of which 0 means none.
-        for number in [self.stamp.cast_unsigned(), self.as_of.0, self.next_night.0.into(), 0, 0] {
+        for number in [self.stamp.cast_unsigned(), self.as_of.0, self.next_nightly_day.0.into(), 0, 0] {
             put_integer(&mut value, number);
         }
         put_bytes(&mut value, &self.cursor.to_bytes());
@@ -131,6 +131,6 @@ impl Progress {
         let cursor =
             FeedCursor::from_bytes(row.bytes()?).map_err(|_| DecodeError("the cursor is damaged"))?;
         let walk = Some(row.bytes()?).filter(|walk| !walk.is_empty()).map(Walk::decode).transpose()?;
-        Ok(Self { stamp, cursor, as_of, next_night, walk })
+        Ok(Self { stamp, cursor, as_of, next_nightly_day: next_night, walk })
     }
 }

@@ -4,7 +4,7 @@ use holdfast_base::types::Seq;
 use holdfast_domain::session::event::Event;
 use holdfast_shard_api::background::{Scan, SourceError};
 
-use crate::aggregate::{Breakdown, CenterVersions, Names, Tracked, tracker};
+use crate::aggregate::{Breakdown, CenterVersions, Prescan, Tracked, new_tracker};
 
 /// The figures of the selected events, and the last of them. `None` unless they start with `Created`.
 pub async fn breakdown(
@@ -20,7 +20,7 @@ pub(crate) async fn track(
     is_selected: impl Fn(&Event) -> bool,
     versions: CenterVersions<'_>,
 ) -> Result<Option<(Tracked, Seq)>, SourceError> {
-    let mut names = Names::default();
+    let mut names = Prescan::default();
     let mut last = Seq(0);
     let collect = |event: &Event| {
         if is_selected(event) {
@@ -29,7 +29,7 @@ pub(crate) async fn track(
         }
     };
     scan.for_each(collect).await?;
-    let Some(mut tracker) = tracker(scan.state.id(), &names, versions) else { return Ok(None) };
+    let Some(mut tracker) = new_tracker(scan.state.id(), &names, versions) else { return Ok(None) };
     let apply = |event: &Event| {
         if is_selected(event) {
             tracker.apply(event);

@@ -24,7 +24,9 @@ type Statistics = (StoredSummary, Vec<(Quarter, Bytes)>);
 
 /// The statistics of an erased journal; `None` if it has none.
 pub async fn export(rows: &dyn Rows, journal: &JournalId) -> Result<Option<Bytes>, SourceError> {
-    let Some(summary) = read_summary(rows, journal).await? else { return stored(rows, journal).await };
+    let Some(summary) = read_summary(rows, journal).await? else {
+        return read_transfer_row(rows, journal).await;
+    };
     let mut value = vec![VERSION];
     put_bytes(&mut value, &summary.encode());
     for quarter in summary.interval_hashes.keys() {
@@ -50,11 +52,11 @@ pub(crate) async fn read_imported(
     rows: &dyn Rows,
     journal: &JournalId,
 ) -> Result<Option<Statistics>, SourceError> {
-    let decoded = stored(rows, journal).await?.map(|value| decode(&value)).transpose();
+    let decoded = read_transfer_row(rows, journal).await?.map(|value| decode(&value)).transpose();
     decoded.map_err(|error| SourceError::Unreadable(error.to_string()))
 }
 
-async fn stored(rows: &dyn Rows, journal: &JournalId) -> Result<Option<Bytes>, SourceError> {
+async fn read_transfer_row(rows: &dyn Rows, journal: &JournalId) -> Result<Option<Bytes>, SourceError> {
     let row =
         Range { partition: partition(journal), from: Bytes::new(), to: None }.read_all(rows).await?.pop();
     Ok(row.map(|row| row.value))
@@ -67,10 +69,10 @@ fn decode(value: &[u8]) -> Result<Statistics, DecodeError> {
     let mut reader = Reader::versioned(value, VERSION)?;
     let mut summary = StoredSummary { state: ChangeState::Erased, ..StoredSummary::decode(reader.bytes()?)? };
     let mut intervals = Vec::new();
-    for (quarter, known) in &mut summary.interval_hashes {
+    for (quarter, hash) in &mut summary.interval_hashes {
         let row = reader.bytes()?;
         IntervalRow::decode(row)?;
-        *known = interval_hash(row);
+        *hash = interval_hash(row);
         intervals.push((*quarter, Bytes::copy_from_slice(row)));
     }
     Ok((summary, intervals))

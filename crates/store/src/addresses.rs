@@ -14,13 +14,13 @@ use crate::reading;
 use crate::rows::{Batch, Mutation, ReadError, Rows, SwapOutcome, Table, WriteError};
 
 const VERSION: u8 = 1;
-const FLAGS: Bytes = Bytes::from_static(b"flags");
-const LATEST: Bytes = Bytes::from_static(b"latest");
-const PARENT: Bytes = Bytes::from_static(b"parent");
+const FLAGS_KEY: Bytes = Bytes::from_static(b"flags");
+const LATEST_KEY: Bytes = Bytes::from_static(b"latest");
+const PARENT_KEY: Bytes = Bytes::from_static(b"parent");
 /// Message ids that clients choose contain no spaces, so they never collide with derived ones.
 const DERIVED_ID_PREFIX: &str = "channel ";
 /// The maximum number of compare-and-set attempts when other nodes change the flags concurrently.
-const SWAP_TRIES_MAX: usize = 8;
+const CAS_ATTEMPTS_MAX: usize = 8;
 const SPAM_MARK_LIFETIME_MS: u64 = 90 * 86_400_000;
 
 /// Derives an event id from a provider's message id. The event either stores an inbound message or records
@@ -203,7 +203,7 @@ impl AddressBook {
         Mutation::Put {
             table: Table::ChannelAddresses,
             partition: self.parent_partition(channel, id),
-            clustering: PARENT,
+            clustering: PARENT_KEY,
             value: Bytes::copy_from_slice(&session.0),
             timestamp: i64::MAX / 2 - now.0.cast_signed(),
         }
@@ -211,7 +211,7 @@ impl AddressBook {
 
     /// The conversation that was stored for a message id.
     pub async fn parent(&self, channel: &str, id: &str) -> Result<Option<SessionId>, AddressError> {
-        let value = self.only_value(self.parent_partition(channel, id)).await?;
+        let value = self.read_first_value(self.parent_partition(channel, id)).await?;
         Ok(value.and_then(|value| <[u8; 16]>::try_from(&value[..]).ok()).map(SessionId))
     }
 
@@ -221,7 +221,7 @@ impl AddressBook {
         )
     }
 
-    async fn only_value(&self, partition: Bytes) -> Result<Option<Bytes>, ReadError> {
+    async fn read_first_value(&self, partition: Bytes) -> Result<Option<Bytes>, ReadError> {
         let stored =
             reading::partition(&*self.rows, Table::ChannelAddresses, partition, Bytes::new()).await?;
         Ok(stored.first().map(|row| row.value.clone()))
@@ -275,7 +275,7 @@ impl AddressBook {
         let put = |rows: &&AddressRows| Mutation::Put {
             table: Table::ChannelAddresses,
             partition: rows.thread_partition.clone(),
-            clustering: LATEST,
+            clustering: LATEST_KEY,
             value: encode(&latest),
             timestamp: i64::from(latest.position) + 1,
         };
@@ -293,13 +293,13 @@ impl AddressBook {
         rows: &mut AddressRows,
         change: impl Fn(&mut StoredFlags) + Send,
     ) -> Result<(), AddressError> {
-        for _ in 0..SWAP_TRIES_MAX {
+        for _ in 0..CAS_ATTEMPTS_MAX {
             let mut flags = rows.flags.clone();
             change(&mut flags);
             if flags == rows.flags {
                 return Ok(());
             }
-            let key = (rows.partition.clone(), FLAGS);
+            let key = (rows.partition.clone(), FLAGS_KEY);
             let value = encode(&flags);
             let expected = rows.stored_flags.clone();
             match self.rows.compare_and_set(Table::ChannelAddresses, key, expected, value.clone()).await? {
@@ -349,11 +349,11 @@ impl AddressBook {
         let table = Table::ChannelAddresses;
         let stored = reading::partition(&*self.rows, table, partition.clone(), Bytes::new()).await?;
         let value = |key: Bytes| stored.iter().find(|row| row.clustering == key).map(|row| row.value.clone());
-        let stored_flags = value(FLAGS);
+        let stored_flags = value(FLAGS_KEY);
         let latest = if self.topic.is_some() {
-            self.only_value(thread_partition.clone()).await?
+            self.read_first_value(thread_partition.clone()).await?
         } else {
-            value(LATEST)
+            value(LATEST_KEY)
         };
         Ok(AddressRows {
             address,
@@ -376,10 +376,10 @@ impl AddressBook {
 /// a verified address marked. An address that strangers share is never marked.
 fn spam_senders(thread: &str) -> impl Iterator<Item = ChannelAddress> + use<> {
     let (email, is_verified) = ChannelAddress::split_email(thread);
-    let own = ChannelAddress::new(ChannelKind::Email, &ChannelAddress::email_thread(email, is_verified))
+    let sender = ChannelAddress::new(ChannelKind::Email, &ChannelAddress::email_thread(email, is_verified))
         .filter(|_| ChannelAddress::shared_sender(thread).is_none());
-    let unverified = own.as_ref().filter(|_| is_verified).and_then(ChannelAddress::other_thread);
-    own.into_iter().chain(unverified)
+    let unverified = sender.as_ref().filter(|_| is_verified).and_then(ChannelAddress::other_thread);
+    sender.into_iter().chain(unverified)
 }
 
 fn encode(value: &impl Row<Store>) -> Bytes {

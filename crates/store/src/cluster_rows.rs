@@ -15,7 +15,7 @@ pub const ROW_KEY: (&[u8], &[u8]) = (b"cluster", b"");
 
 /// The cluster's constants and its current generation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cluster {
+pub struct ClusterRow {
     pub generation: u32,
     /// All generations below this one are fenced. The newest generation may be used only once this field
     /// equals `generation` (trace F8).
@@ -29,7 +29,7 @@ pub struct Cluster {
     pub replication: Option<String>,
 }
 
-impl Cluster {
+impl ClusterRow {
     /// Whether the newest generation has been taken, but its predecessors may not be fenced yet.
     #[must_use]
     pub fn is_fencing_pending(&self) -> bool {
@@ -59,22 +59,22 @@ impl Cluster {
     /// # Errors
     /// The value is damaged or has a newer version.
     pub fn read(value: &[u8]) -> Result<Self, Unreadable> {
-        let mut read =
+        let mut row =
             Self { generation: 0, fenced_below: 0, shard_count: 0, secret: [0; 32], replication: None };
         decode_fields("cluster row", VERSION, value, 0..4, |key, from| {
             match key {
-                0 => read.generation = from.u32()?,
-                1 => read.fenced_below = from.u32()?,
-                2 => read.shard_count = from.u16()?,
+                0 => row.generation = from.u32()?,
+                1 => row.fenced_below = from.u32()?,
+                2 => row.shard_count = from.u16()?,
                 3 => {
                     let bytes = from.bytes()?.try_into();
-                    read.secret = bytes.map_err(|_| Error::message("the secret is not 32 bytes"))?;
+                    row.secret = bytes.map_err(|_| Error::message("the secret is not 32 bytes"))?;
                 }
-                4 => read.replication = Some(from.str()?.to_owned()),
+                4 => row.replication = Some(from.str()?.to_owned()),
                 _ => return Ok(false),
             }
             Ok(true)
         })?;
-        Ok(read)
+        Ok(row)
     }
 }

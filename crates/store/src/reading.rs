@@ -50,7 +50,7 @@ impl ActiveRows {
 
 /// One page of a shard's wake-up list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Due {
+pub struct WakeupPage {
     pub due: Vec<(Time, JournalId)>,
     pub next_due_at: Option<Time>,
     pub next_key: Bytes,
@@ -72,10 +72,10 @@ pub enum EndProof {
 /// # Errors
 /// The store does not respond.
 pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(JournalRows, Option<EndProof>), ReadError> {
-    let mut read = heads(rows, id).await?;
-    segments(rows, id, &mut read).await?;
+    let mut journal = heads(rows, id).await?;
+    segments(rows, id, &mut journal).await?;
     let proof = end_proof(rows, id).await?;
-    Ok((read, proof))
+    Ok((journal, proof))
 }
 
 /// Like [`open`], but takes only one round trip if the journal is archived or erased. Otherwise it costs one
@@ -85,12 +85,12 @@ pub async fn open_archived(
     rows: &dyn Rows,
     id: &JournalId,
 ) -> Result<(JournalRows, Option<EndProof>), ReadError> {
-    let (mut read, mut found) = try_join(heads(rows, id), end_proof(rows, id)).await?;
+    let (mut journal, mut found) = try_join(heads(rows, id), end_proof(rows, id)).await?;
     if found.is_none() {
-        segments(rows, id, &mut read).await?;
+        segments(rows, id, &mut journal).await?;
         found = end_proof(rows, id).await?;
     }
-    Ok((read, found))
+    Ok((journal, found))
 }
 
 /// Reads the journal's erasure marker, or else part 0 of its record. `None` is conclusive only if the journal
@@ -124,26 +124,27 @@ pub async fn end_proof(rows: &dyn Rows, id: &JournalId) -> Result<Option<EndProo
 /// # Errors
 /// The store does not respond.
 pub async fn heads(rows: &dyn Rows, id: &JournalId) -> Result<JournalRows, ReadError> {
-    let mut read = JournalRows::default();
+    let mut journal = JournalRows::default();
     for row in partition_with_damaged(rows, Table::Heads, keys::journal(id).into(), Bytes::new()).await? {
         if row.clustering.is_empty() {
-            read.checkpoint = read.ok_or_record_damage(Checkpoint::read(&row.value));
+            journal.checkpoint = journal.ok_or_record_damage(Checkpoint::read(&row.value));
         } else {
             let epoch = keys::parse_number(&row.clustering);
-            if let Some(epoch_start) = read.ok_or_record_damage(EpochStart::read(&row.value)) {
-                read.epoch_starts.insert(Epoch(epoch), epoch_start);
+            if let Some(epoch_start) = journal.ok_or_record_damage(EpochStart::read(&row.value)) {
+                journal.epoch_starts.insert(Epoch(epoch), epoch_start);
             }
         }
     }
-    Ok(read)
+    Ok(journal)
 }
 
-/// Reads all events after the checkpoint into `read`.
+/// Reads all events after the checkpoint into `journal`.
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut JournalRows) -> Result<(), ReadError> {
-    let (base, chain) = read.checkpoint.as_ref().map_or((Seq(0), Vec::new()), |c| (c.seq, c.chain.clone()));
+pub async fn segments(rows: &dyn Rows, id: &JournalId, journal: &mut JournalRows) -> Result<(), ReadError> {
+    let (base, chain) =
+        journal.checkpoint.as_ref().map_or((Seq(0), Vec::new()), |c| (c.seq, c.chain.clone()));
     let mut segment = keys::segment(base.next());
     // Within the checkpoint's segment, skip the rows that sort before it. Later segments are read in full.
     let mut from = match epoch_of(&chain, base) {
@@ -155,10 +156,10 @@ pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut JournalRows) -
         for row in
             partition_with_damaged(rows, Table::Journal, keys::segment_partition(id, segment), from).await?
         {
-            let Some(at) = read.ok_or_record_damage(keys::parse_event(&row.clustering)) else { continue };
+            let Some(at) = journal.ok_or_record_damage(keys::parse_event(&row.clustering)) else { continue };
             has_next_segment |= at.1.0 % keys::EVENTS_PER_SEGMENT == keys::EVENTS_PER_SEGMENT - 1;
-            if let Some(stored) = read.ok_or_record_damage(StoredEvent::read(row.value)) {
-                read.rows.insert(at, stored);
+            if let Some(stored) = journal.ok_or_record_damage(StoredEvent::read(row.value)) {
+                journal.rows.insert(at, stored);
             }
         }
         if !has_next_segment {
@@ -174,16 +175,20 @@ pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut JournalRows) -
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn active(rows: &dyn Rows, shard: u16) -> Result<ActiveRows, ReadError> {
+pub async fn active_list(rows: &dyn Rows, shard: u16) -> Result<ActiveRows, ReadError> {
     let mark = mark(rows, Table::ActiveSessions, shard).await?;
-    active_from(rows, shard, mark).await
+    active_list_from(rows, shard, mark).await
 }
 
 /// Reads the active list from a mark that is already known.
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn active_from(rows: &dyn Rows, shard: u16, from: Option<Bytes>) -> Result<ActiveRows, ReadError> {
+pub async fn active_list_from(
+    rows: &dyn Rows,
+    shard: u16,
+    from: Option<Bytes>,
+) -> Result<ActiveRows, ReadError> {
     let mark = from.as_deref().map(keys::parse_position).transpose().map_err(unreadable)?.unwrap_or_default();
     let from = from.unwrap_or(KEY_AFTER_MARK);
     let mut active = ActiveRows { mark, ..ActiveRows::default() };
@@ -219,7 +224,12 @@ pub async fn mark(rows: &dyn Rows, table: Table, shard: u16) -> Result<Option<By
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn due_wakeups(rows: &dyn Rows, shard: u16, from: Bytes, now: Time) -> Result<Due, ReadError> {
+pub async fn due_wakeups(
+    rows: &dyn Rows,
+    shard: u16,
+    from: Bytes,
+    now: Time,
+) -> Result<WakeupPage, ReadError> {
     let slice = Slice {
         table: Table::Wakeups,
         partition: keys::shard(shard),
@@ -230,7 +240,7 @@ pub async fn due_wakeups(rows: &dyn Rows, shard: u16, from: Bytes, now: Time) ->
         reverse: false,
     };
     let page = read_past_damage(|slice| rows.read(slice), slice).await?;
-    let mut found = Due { due: Vec::new(), next_due_at: None, next_key: from };
+    let mut found = WakeupPage { due: Vec::new(), next_due_at: None, next_key: from };
     for row in &page.rows {
         let Ok((at, id)) = keys::parse_wakeup(&row.clustering) else { continue };
         if at > now {

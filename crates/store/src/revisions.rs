@@ -87,7 +87,7 @@ impl Revisions {
             self.announce_late(topic).await;
         }
         let found = self.read_revisions().await.ok();
-        let (now, mut state) = (self.clock(), self.state.lock());
+        let (now, mut state) = (self.monotonic_now(), self.state.lock());
         state.last_poll_at = found.is_some().then_some(now);
         state.first_poll_at = state.first_poll_at.or(state.last_poll_at);
         for (topic, revision) in found.unwrap_or_default() {
@@ -100,7 +100,7 @@ impl Revisions {
     /// The buckets of [`REVOCATIONS_PARTITION`] for which a change was announced but may not be stored yet. Returns
     /// `None` if this node cannot tell which buckets are changing.
     pub fn changing_buckets(&self) -> Option<Vec<u8>> {
-        let (now, state) = (self.clock(), self.state.lock());
+        let (now, state) = (self.monotonic_now(), self.state.lock());
         let is_recent = |at: &Duration| now < *at + CHANGE_DELAY_MAX;
         state.last_poll_at.and(state.first_poll_at).filter(|at| !is_recent(at))?;
         if state.changed_at.get(&topic(Table::Config, &REVOCATIONS_PARTITION)?).is_some_and(is_recent) {
@@ -110,7 +110,7 @@ impl Revisions {
         Some(changing.filter_map(|(topic, _)| topic.checked_sub(FIRST_BUCKET_TOPIC)).collect())
     }
 
-    fn clock(&self) -> Duration {
+    fn monotonic_now(&self) -> Duration {
         Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
@@ -145,7 +145,7 @@ impl Revisions {
     /// Whether a read that began at `loaded_at` has seen every change of these topics. With `is_deferred`,
     /// the read still counts as current while further changes are expected.
     fn is_current(&self, topics: &[Topic], loaded_at: Duration, is_deferred: bool) -> bool {
-        let (now, state) = (self.clock(), self.state.lock());
+        let (now, state) = (self.monotonic_now(), self.state.lock());
         let changed_at = topics.iter().filter_map(|topic| state.changed_at.get(topic).copied()).max();
         let settles_at = changed_at.max(state.first_poll_at).map(|at| at + CHANGE_DELAY_MAX);
         state.last_poll_at.is_some_and(|at| now < at + POLL_VALID_FOR)
@@ -173,10 +173,10 @@ impl RowsLayer for Revisions {
         let topic = bucket.and_then(|bucket| bucket.checked_add(FIRST_BUCKET_TOPIC)).unwrap_or(topic);
         let this = self.clone();
         Box::pin(async move {
-            let began = this.clock();
+            let began = this.monotonic_now();
             this.announce(topic).await?;
             let result = this.rows.compare_and_set(table, key, expected, value).await;
-            let ended = this.clock();
+            let ended = this.monotonic_now();
             this.state.lock().changed_at.insert(topic, ended);
             if ended >= began + CHANGE_DELAY_MAX / 2 {
                 this.announce_late(topic).await;
@@ -199,7 +199,7 @@ impl Watch {
     /// Runs `load` if the partitions may have changed since it last succeeded, and otherwise returns `None`.
     pub async fn refresh<T, E>(&self, load: impl Future<Output = Result<T, E>>) -> Result<Option<T>, E> {
         let Some((revisions, topics)) = &self.source else { return load.await.map(Some) };
-        let (began, loaded_at) = (revisions.clock(), *self.loaded_at.lock());
+        let (began, loaded_at) = (revisions.monotonic_now(), *self.loaded_at.lock());
         if loaded_at.is_some_and(|at| revisions.is_current(topics, at, self.is_deferred)) {
             return Ok(None);
         }

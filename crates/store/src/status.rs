@@ -151,17 +151,17 @@ impl KeyRing {
         self.keys.iter().filter_map(|key| key.retires_at).max()
     }
 
-    /// Adds a key. All earlier ones retire within `overlap` milliseconds.
-    pub fn rotate(&mut self, secret: [u8; 32], now: Time, overlap: u64) {
+    /// Adds a key. All earlier ones retire within `overlap_ms` milliseconds.
+    pub fn rotate(&mut self, secret: [u8; 32], now: Time, overlap_ms: u64) {
         if self.keys.is_empty() {
             self.keys.push(SigningKey::default());
         }
         self.keys.retain(|key| key.retires_at.is_none_or(|at| now < at.plus(RETIRED_KEY_RETENTION_MS)));
-        let end = now.plus(overlap);
+        let end = now.plus(overlap_ms);
         for key in &mut self.keys {
             key.retires_at = Some(key.retires_at.map_or(end, |at| at.min(end)));
         }
-        push_bounded(&mut self.keys, SigningKey::new(secret, now.plus(PROPAGATION_MS.min(overlap / 2))));
+        push_bounded(&mut self.keys, SigningKey::new(secret, now.plus(PROPAGATION_MS.min(overlap_ms / 2))));
     }
 }
 
@@ -201,12 +201,12 @@ impl StoreStatus {
             if has_log { (RestorePhase::Replaying, self.replay_from) } else { (RestorePhase::Held, lost.to) };
     }
 
-    /// Makes an id unique across restores, by appending the time of the last restore before `written`. Ids
+    /// Makes an id unique across restores, by appending the time of the last restore before `written_at`. Ids
     /// that contain a seq need this, because a restored journal reuses the seqs of its lost events, and
     /// receivers drop ids that they have already seen.
     #[must_use]
-    pub fn unique_id(&self, id: &str, written: Time) -> String {
-        let restore = self.lost_periods.iter().rfind(|lost| lost.to <= written);
+    pub fn unique_id(&self, id: &str, written_at: Time) -> String {
+        let restore = self.lost_periods.iter().rfind(|lost| lost.to <= written_at);
         restore.map_or_else(|| id.to_owned(), |lost| format!("{id}.{}", lost.to.0))
     }
 

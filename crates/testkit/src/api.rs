@@ -40,7 +40,7 @@ pub struct Api {
 impl Api {
     /// Uses the nodes in turn, and retries at the next one after a timeout, a lost connection, 429 or 5xx.
     pub fn new(nodes: Vec<SocketAddr>, key: &str) -> Self {
-        Self::of(Retry::AtNextNode(FailoverClient::new(nodes, Timeouts::DEFAULT)), key)
+        Self::with_retry(Retry::AtNextNode(FailoverClient::new(nodes, Timeouts::DEFAULT)), key)
     }
 
     /// [`Self::new`] for a cluster's public listeners, without a token.
@@ -55,15 +55,15 @@ impl Api {
 
     /// Reuses one connection, and never retries.
     pub fn direct(listener: SocketAddr, key: &str) -> Self {
-        Self::of(Retry::Never(Client::new(listener)), key)
+        Self::with_retry(Retry::Never(Client::new(listener)), key)
     }
 
     /// Reuses the connection of `client`, and retries only after the error `busy`.
     pub fn retrying_busy(client: Client, key: &str) -> Self {
-        Self::of(Retry::WhileBusy(client), key)
+        Self::with_retry(Retry::WhileBusy(client), key)
     }
 
-    fn of(retry: Retry, key: &str) -> Self {
+    fn with_retry(retry: Retry, key: &str) -> Self {
         Self { retry, key: key.to_owned(), errors: Arc::default() }
     }
 
@@ -84,7 +84,7 @@ impl Api {
         self.errors.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    fn note_retry(&self, request: &str, failure: &anyhow::Result<Response>) {
+    fn record_retry(&self, request: &str, failure: &anyhow::Result<Response>) {
         let error = match failure {
             Ok(Response { status, body }) => format!("{request}: {status} {body}"),
             Err(error) if is_timeout(error) => format!("{request}: no response"),
@@ -117,7 +117,7 @@ impl Api {
             Retry::AtNextNode(nodes) => nodes.send(
                 (method, path, content),
                 |status| status < 500 && status != 429,
-                |node, failure| self.note_retry(&format!("{method} {path} at {node}"), failure),
+                |node, failure| self.record_retry(&format!("{method} {path} at {node}"), failure),
             ),
         }
     }

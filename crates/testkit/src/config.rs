@@ -50,7 +50,7 @@ impl Config {
     pub fn account(&mut self, name: &str, nick: &str, roles: &[&str], keys: &str) -> &mut Self {
         let keys = format!(
             "nick = {nick:?}\n{}\npassword_hash = {:?}\n{keys}",
-            self.access(roles),
+            self.access_keys(roles),
             self.password_hash
         );
         self.table(&format!("agent.{name}"), &keys)
@@ -58,10 +58,10 @@ impl Config {
 
     /// Adds an API key.
     pub fn key(&mut self, name: &str, roles: &[&str], hash: &str) -> &mut Self {
-        self.table(&format!("key.{name}"), &format!("{}\nkey_sha256 = {hash:?}", self.access(roles)))
+        self.table(&format!("key.{name}"), &format!("{}\nkey_sha256 = {hash:?}", self.access_keys(roles)))
     }
 
-    fn access(&self, roles: &[&str]) -> String {
+    fn access_keys(&self, roles: &[&str]) -> String {
         format!("units = [{:?}]\nroles = {}", self.unit, json!(roles))
     }
 

@@ -88,12 +88,12 @@ impl Node {
         Self { listeners, command: serve, log, child: None, _ports: ports }
     }
 
-    /// Starts a node with an empty log, and calls `waiting` repeatedly until it is ready.
+    /// Starts a node with an empty log, and calls `on_poll` repeatedly until it is ready.
     pub fn start(
         serve: Command,
         log: PathBuf,
         timeout: Duration,
-        mut waiting: impl FnMut(),
+        mut on_poll: impl FnMut(),
     ) -> anyhow::Result<Self> {
         File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
         let mut node = Self::new(serve, log);
@@ -102,7 +102,7 @@ impl Node {
             if let Some(status) = node.exit_status()? {
                 bail!("the node exited ({status})");
             }
-            waiting();
+            on_poll();
             Ok(is_ready(node.listeners.ops).then_some(()))
         });
         ready.with_context(|| format!("the node did not start; its log ends:\n{}", node.log_tail()))?;

@@ -51,7 +51,7 @@ impl Process {
             Some((state, start_time)) if start_time == self.start_ticks => match state {
                 'T' | 't' => State::Paused,
                 // The process is a zombie. A zombie's sockets stay open until its last thread has exited.
-                'Z' | 'X' if threads(self.pid) <= 1 => State::Gone,
+                'Z' | 'X' if thread_count(self.pid) <= 1 => State::Gone,
                 _ => State::Running,
             },
             _ => State::Gone,
@@ -78,7 +78,7 @@ impl Process {
     }
 }
 
-fn threads(pid: u32) -> usize {
+fn thread_count(pid: u32) -> usize {
     std::fs::read_dir(format!("/proc/{pid}/task")).map_or(0, Iterator::count)
 }
 

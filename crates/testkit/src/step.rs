@@ -41,10 +41,10 @@ pub fn run(name: &str, command: &mut Command) -> anyhow::Result<Duration> {
     Ok(began.elapsed())
 }
 
-/// Like [`run`], with a timeout. After `limit`, kills the command and returns an error.
+/// Like [`run`], with a timeout. After `timeout`, kills the command and returns an error.
 #[expect(clippy::disallowed_methods, reason = "xtask measures real time, and never runs in a simulation")]
-pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow::Result<Duration> {
-    eprintln!("--- {name}, {} min at most", limit.as_secs() / 60);
+pub fn run_within(name: &str, command: &mut Command, timeout: Duration) -> anyhow::Result<Duration> {
+    eprintln!("--- {name}, {} min at most", timeout.as_secs() / 60);
     let began = Instant::now();
     let mut child = command.spawn().with_context(|| format!("{name}: cannot run {command:?}"))?;
     loop {
@@ -53,10 +53,10 @@ pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow:
             Some(status) => bail!("{name} failed ({status}): {command:?}"),
             None => {}
         }
-        if began.elapsed() > limit {
+        if began.elapsed() > timeout {
             child.kill()?;
             child.wait()?;
-            bail!("{name} timed out after {limit:?}: {command:?}");
+            bail!("{name} timed out after {timeout:?}: {command:?}");
         }
         std::thread::sleep(Duration::from_millis(50));
     }

@@ -39,21 +39,25 @@ impl Wait {
     /// The first value that `check` returns. An error ends the wait.
     pub fn until<T>(
         self,
-        what: &str,
+        description: &str,
         mut check: impl FnMut() -> anyhow::Result<Option<T>>,
     ) -> anyhow::Result<T> {
-        self.poll(what, || Ok(check()?.ok_or_else(|| anyhow!("not yet"))))
+        self.poll(description, || Ok(check()?.ok_or_else(|| anyhow!("not yet"))))
     }
 
     /// Calls `attempt` until it succeeds, and returns its value.
-    pub fn retry<T>(self, what: &str, mut attempt: impl FnMut() -> anyhow::Result<T>) -> anyhow::Result<T> {
-        self.poll(what, || Ok(attempt()))
+    pub fn retry<T>(
+        self,
+        description: &str,
+        mut attempt: impl FnMut() -> anyhow::Result<T>,
+    ) -> anyhow::Result<T> {
+        self.poll(description, || Ok(attempt()))
     }
 
     /// An outer error from `check` ends the wait. An inner error describes the condition that is not met yet.
     pub fn poll<T>(
         self,
-        what: &str,
+        description: &str,
         mut check: impl FnMut() -> anyhow::Result<anyhow::Result<T>>,
     ) -> anyhow::Result<T> {
         let began = now();
@@ -64,12 +68,17 @@ impl Wait {
                 Err(missing) => missing,
             };
             if began.elapsed() >= self.timeout {
-                return Err(missing.context(format!("timed out after {:?} waiting for {what}", self.timeout)));
+                return Err(
+                    missing.context(format!("timed out after {:?} waiting for {description}", self.timeout))
+                );
             }
             if printed.elapsed() > PROGRESS_INTERVAL {
                 printed = now();
                 let missing = format!("{missing:#}");
-                eprintln!("    {:.0} s: waiting for {what}: {missing:.200}", began.elapsed().as_secs_f64());
+                eprintln!(
+                    "    {:.0} s: waiting for {description}: {missing:.200}",
+                    began.elapsed().as_secs_f64()
+                );
             }
             pause(self.interval);
         }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use regex::Regex;
 
 use crate::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
-use crate::cues::{any_phrase_regex, asks_to_wait, padded};
+use crate::cues::{any_phrase_regex, asks_to_wait, padded_key};
 
 /// Apologies, admissions, requests for input, text menus, introductions and referrals to staff.
 const EVASIONS: &str = "sorry,apologies,apologize,afraid,unfortunately,oops,hmm,understand,understood,not sure,\
@@ -32,11 +32,11 @@ const FOLLOW_UP_QUESTIONS: &str = "anything else,what else,other questions,more 
     coś jeszcze,czymś jeszcze,başka bir,شيء آخر,还有其他,还有什么,他に";
 
 static ANY_EVASION: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(EVASIONS));
-static ANY_CHECK: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(FOLLOW_UP_QUESTIONS));
+static ANY_FOLLOW_UP: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(FOLLOW_UP_QUESTIONS));
 
 /// Whether a message asks for a particular value, such as "Which city?", unlike a fallback.
 pub fn is_prompt(text: &str) -> bool {
-    has_question_mark(text) && !ANY_EVASION.is_match(&padded(text))
+    has_question_mark(text) && !ANY_EVASION.is_match(&padded_key(text))
 }
 
 /// What a message does. A message of several sentences has the highest of their values.
@@ -54,8 +54,8 @@ pub enum BotReply {
 impl BotReply {
     /// `names` are those of the participants. `has_choices` says whether the message has buttons or a form.
     pub fn classify(text: &str, has_choices: bool, names: &[&str]) -> Self {
-        let key = padded(text);
-        if ANY_EVASION.is_match(&key) || has_choices && !ANY_CHECK.is_match(&key) {
+        let key = padded_key(text);
+        if ANY_EVASION.is_match(&key) || has_choices && !ANY_FOLLOW_UP.is_match(&key) {
             return Self::NonAnswer;
         }
         // The punctuation of a URL neither ends a sentence nor asks anything.
@@ -70,7 +70,7 @@ impl BotReply {
         // An introduction counts only beside a greeting, which may be a sentence of its own.
         let greeting = format!("hello {text}");
         if has_question_mark(text) {
-            if ANY_CHECK.is_match(&padded(text)) { Self::Filler } else { Self::NonAnswer }
+            if ANY_FOLLOW_UP.is_match(&padded_key(text)) { Self::Filler } else { Self::NonAnswer }
         } else if asks_to_wait(text) {
             Self::Promise
         } else if is_greeting(&greeting, names()) || is_goodbye_to(text, names()) {

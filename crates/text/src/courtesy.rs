@@ -91,7 +91,7 @@ static OPENINGS: LazyLock<Vocabulary> = LazyLock::new(|| {
     Vocabulary::in_order(vocabulary(GREETINGS).0.into_iter().chain(introductions.0))
 });
 
-static PHRASES: LazyLock<Vocabulary> = LazyLock::new(|| {
+static COURTESY_PHRASES: LazyLock<Vocabulary> = LazyLock::new(|| {
     let requests: BTreeSet<_> = entries(REQUEST_WORDS, true).collect();
     let courtesies = entries(COURTESIES, true).filter(|entry| !requests.contains(entry));
     Vocabulary::longest_first(
@@ -99,14 +99,14 @@ static PHRASES: LazyLock<Vocabulary> = LazyLock::new(|| {
     )
 });
 
-/// [`PHRASES`] plus the closing phrases and their fillers.
+/// [`COURTESY_PHRASES`] plus the closing phrases and their fillers.
 static GOODBYES: LazyLock<Vocabulary> = LazyLock::new(|| {
     let added = entries(CLOSINGS, true).chain(entries(CLOSING_FILLERS, false));
-    Vocabulary::longest_first(PHRASES.0.iter().cloned().chain(added))
+    Vocabulary::longest_first(COURTESY_PHRASES.0.iter().cloned().chain(added))
 });
 
-fn entries(list: &str, is_enough: bool) -> impl Iterator<Item = (String, bool)> {
-    list.split(',').map(search_key).filter(|key| !key.is_empty()).map(move |key| (key, is_enough))
+fn entries(list: &str, matches_alone: bool) -> impl Iterator<Item = (String, bool)> {
+    list.split(',').map(search_key).filter(|key| !key.is_empty()).map(move |key| (key, matches_alone))
 }
 
 /// Whether a text has a question mark, in any script.
@@ -119,7 +119,7 @@ pub fn has_question_mark(text: &str) -> bool {
 /// `false` when in doubt, so that a request is never mistaken for a courtesy.
 #[must_use]
 pub fn is_courtesy_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
-    consists_of(&PHRASES, text, names)
+    consists_of(&COURTESY_PHRASES, text, names)
 }
 
 /// Like [`is_courtesy_to`], but it may also say that nothing more is needed.

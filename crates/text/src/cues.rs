@@ -68,42 +68,42 @@ pub(super) fn any_phrase_regex(list: &str) -> Regex {
     Regex::new(&escaped.join("|")).expect("a valid pattern")
 }
 
-pub(super) fn padded(text: &str) -> String {
+pub(super) fn padded_key(text: &str) -> String {
     let mut key = search_key(text);
     key.insert(0, ' ');
     key + " "
 }
 
 pub(super) fn contains_any(text: &str, keys: &[String]) -> bool {
-    let text = padded(text);
+    let text = padded_key(text);
     keys.iter().any(|key| text.contains(key.as_str()))
 }
 
 /// Whether a customer's message seems to ask for something. Any long message does.
 #[must_use]
 pub fn is_request(text: &str) -> bool {
-    text.len() > SEARCHED_BYTES_MAX || ANY_REQUEST.is_match(&padded(text))
+    text.len() > SEARCHED_BYTES_MAX || ANY_REQUEST.is_match(&padded_key(text))
 }
 
 /// Whether an agent's message asks the customer to wait for the answer.
 #[must_use]
 pub fn asks_to_wait(text: &str) -> bool {
-    text.len() <= SEARCHED_BYTES_MAX && ANY_PROMISE.is_match(&padded(text))
+    text.len() <= SEARCHED_BYTES_MAX && ANY_PROMISE.is_match(&padded_key(text))
 }
 
 /// Whether an agent's message promises a later reply, as in "I'll get back to you."
 pub fn promises_later_reply(text: &str) -> bool {
-    ANY_LATER_REPLY.is_match(&padded(text))
+    ANY_LATER_REPLY.is_match(&padded_key(text))
 }
 
 /// Whether a flow's text says that staff will contact the customer, as in "We will call you."
 pub fn promises_contact(text: &str) -> bool {
-    !crate::courtesy::has_question_mark(text) && ANY_CONTACT_PROMISE.is_match(&padded(text))
+    !crate::courtesy::has_question_mark(text) && ANY_CONTACT_PROMISE.is_match(&padded_key(text))
 }
 
 /// Whether a customer's goodbye expresses satisfaction, unlike "OK", "Bye" or "No, thanks".
 pub fn is_thanks(text: &str) -> bool {
-    let key = padded(text);
+    let key = padded_key(text);
     (text.contains('👍') || ANY_THANKS.is_match(&key)) && !ANY_REFUSAL.is_match(&key)
 }
 

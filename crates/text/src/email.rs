@@ -58,7 +58,7 @@ pub fn find_address(text: &str) -> Option<String> {
 pub fn resembles_address(text: &str) -> bool {
     let has_domain = |word: &str| {
         let parts = word.trim_end_matches(|c: char| !c.is_alphanumeric()).rsplit_once('.');
-        parts.is_some_and(|(name, top)| name.ends_with(char::is_alphanumeric) && top.len() >= 2)
+        parts.is_some_and(|(name, tld)| name.ends_with(char::is_alphanumeric) && tld.len() >= 2)
     };
     text.contains(['@', '＠']) || text.split_whitespace().any(|word| word == "dot" || has_domain(word))
 }
@@ -129,11 +129,11 @@ fn domain_part(after: &str) -> &str {
 }
 
 fn is_domain(domain: &str) -> bool {
-    let Some((name, top)) = domain.rsplit_once('.') else { return false };
+    let Some((name, tld)) = domain.rsplit_once('.') else { return false };
     let is_label = |label: &str| !label.is_empty() && !label.starts_with('-') && !label.ends_with('-');
-    let is_top = top.starts_with("xn--") || (top.chars().count() > 1 && top.chars().all(char::is_alphabetic));
+    let is_tld = tld.starts_with("xn--") || (tld.chars().count() > 1 && tld.chars().all(char::is_alphabetic));
     // The next sentence, in `example.com.Thanks`.
-    let is_capitalized = top.starts_with(char::is_uppercase) && top.ends_with(char::is_lowercase);
+    let is_capitalized = tld.starts_with(char::is_uppercase) && tld.ends_with(char::is_lowercase);
     let is_sentence = is_capitalized && name.contains('.') && !name.contains(char::is_uppercase);
-    is_top && !is_sentence && domain.split('.').all(is_label)
+    is_tld && !is_sentence && domain.split('.').all(is_label)
 }

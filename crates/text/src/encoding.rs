@@ -41,8 +41,8 @@ mod tests {
 
     const CONTENT: &str = "title = \"Köln 👩‍🚀\"\n\n[x]\n";
 
-    fn utf16_bytes(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
-        text.encode_utf16().flat_map(bytes).collect()
+    fn utf16_bytes(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+        text.encode_utf16().flat_map(to_bytes).collect()
     }
 
     #[test]

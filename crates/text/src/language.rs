@@ -18,7 +18,7 @@ const DETECTOR_CODES: &str = "afr:af aka:ak amh:am ara:ar aze:az bel:be ben:bn b
 #[must_use]
 pub fn normalize_tag(typed: &str) -> Option<String> {
     let tag = typed.trim().to_ascii_lowercase().replace('_', "-");
-    let primary = primary(&tag);
+    let primary = primary_subtag(&tag);
     let is_valid = (2..=3).contains(&primary.len())
         && primary.bytes().all(|byte| byte.is_ascii_lowercase())
         && tag.len() <= 20
@@ -26,14 +26,14 @@ pub fn normalize_tag(typed: &str) -> Option<String> {
     is_valid.then_some(tag)
 }
 
-fn primary(tag: &str) -> &str {
+fn primary_subtag(tag: &str) -> &str {
     tag.split(['-', '_']).next().unwrap_or_default()
 }
 
 /// Whether two codes name the same language, in any region.
 #[must_use]
 pub fn is_same(a: &str, b: &str) -> bool {
-    primary(a).eq_ignore_ascii_case(primary(b))
+    primary_subtag(a).eq_ignore_ascii_case(primary_subtag(b))
 }
 
 /// Whether `language` is `wanted` or one of its variants: `fr-FR` matches `fr`, but not `fr-CA`.
@@ -53,8 +53,9 @@ pub fn detect(text: &str, is_expected: impl Fn(&str) -> bool) -> Option<&'static
     let is_prose = |word: &&str| !["@", "://", "www."].iter().any(|mark| word.contains(mark));
     let parts: Vec<&str> = text[..end].split(QUOTATION_MARKS).collect();
     // A single mark may mean inches.
-    let own = parts.iter().step_by(if parts.len() % 2 == 1 { 2 } else { 1 });
-    let sample = own.flat_map(|part| part.split_whitespace()).filter(is_prose).collect::<Vec<_>>().join(" ");
+    let unquoted = parts.iter().step_by(if parts.len() % 2 == 1 { 2 } else { 1 });
+    let sample =
+        unquoted.flat_map(|part| part.split_whitespace()).filter(is_prose).collect::<Vec<_>>().join(" ");
     sample.chars().filter(|c| c.is_alphabetic()).nth(DETECTION_LETTERS_MIN - 1)?;
     // An allowlist would force every other language into one of the listed ones.
     let found = whatlang::detect(&sample)?;

@@ -21,9 +21,9 @@ const LOOKALIKE_LETTERS: [(&str, &str, &str); 2] = [
 impl Lookalike {
     /// Describes a character, if it resembles another.
     #[must_use]
-    pub fn from_char(is: char) -> Option<Self> {
-        let found = |name, meant| Some(Self { character: is, description: name, replacement: meant });
-        match is {
+    pub fn from_char(character: char) -> Option<Self> {
+        let found = |name, replacement| Some(Self { character, description: name, replacement });
+        match character {
             '“' | '”' | '„' | '‟' | '«' | '»' | '″' | '＂' => {
                 found("a typographic quotation mark", Some('"'))
             }
@@ -36,10 +36,10 @@ impl Lookalike {
                 found("a nonstandard space", Some(' '))
             }
             '\u{ff01}'..='\u{ff5e}' => {
-                found("a wide character", char::from_u32(u32::from(is) - 0xff01 + u32::from('!')))
+                found("a wide character", char::from_u32(u32::from(character) - 0xff01 + u32::from('!')))
             }
-            _ if is_invisible(is) => found("an invisible character", None),
-            _ => letter(is),
+            _ if is_invisible(character) => found("an invisible character", None),
+            _ => lookalike_letter(character),
         }
     }
 
@@ -50,10 +50,11 @@ impl Lookalike {
     }
 }
 
-fn letter(is: char) -> Option<Lookalike> {
+fn lookalike_letter(character: char) -> Option<Lookalike> {
     LOOKALIKE_LETTERS.iter().find_map(|(name, foreign, latin)| {
-        let (_, meant) = foreign.chars().zip(latin.chars()).find(|(foreign, _)| *foreign == is)?;
-        Some(Lookalike { character: is, description: name, replacement: Some(meant) })
+        let (_, replacement) =
+            foreign.chars().zip(latin.chars()).find(|(foreign, _)| *foreign == character)?;
+        Some(Lookalike { character, description: name, replacement: Some(replacement) })
     })
 }
 
@@ -67,7 +68,7 @@ impl std::fmt::Display for Lookalike {
         write!(f, "(U+{:04X}) is {}: ", u32::from(self.character), self.description)?;
         match self.replacement {
             Some(' ') => f.write_str("write a plain space"),
-            Some(meant) => write!(f, "write {meant}"),
+            Some(replacement) => write!(f, "write {replacement}"),
             None => f.write_str("delete it"),
         }
     }

@@ -63,7 +63,7 @@ pub fn search_key(text: &str) -> String {
         let end = rest.bytes().position(|byte| IS_SEPARATOR[usize::from(byte)]).unwrap_or(rest.len());
         let part = &rest[..end];
         rest = rest.get(end + 1..).unwrap_or("");
-        let words = if part.is_ascii() { part } else { &MatchKey::of(part).words };
+        let words = if part.is_ascii() { part } else { &MatchKey::new(part).words };
         if !key.is_empty() && !words.is_empty() {
             key.push(' ');
         }
@@ -92,7 +92,7 @@ pub(super) fn is_whole_phrase(text: &str, at: usize, wanted: &str) -> bool {
     let is_boundary = |outer: Option<char>, inner: Option<char>| {
         outer.is_none_or(|c| c == ' ' || is_unspaced(c)) || inner.is_some_and(is_unspaced)
     };
-    let is_affix = |all: &str, part: Option<&str>| all.split(',').any(|affix| Some(affix) == part);
+    let is_affix = |affixes: &str, part: Option<&str>| affixes.split(',').any(|affix| Some(affix) == part);
     let before = &text[..at];
     let after = &text[at + wanted.len()..];
     // An affix has a few letters, so the search for it need not cross a long word.
@@ -125,9 +125,9 @@ pub fn match_choice(answer: &str, choices: &[&str]) -> Match {
     let mut found: Vec<usize> = (0..choices.len()).filter(|at| fold_name(choices[*at]) == literal).collect();
     if found.is_empty() {
         let answer = without_emoticon(answer);
-        let answer = MatchKey::of(answer);
-        let keys = choices.iter().map(|choice| MatchKey::of(choice)).collect();
-        found = closest(&answer, keys);
+        let answer = MatchKey::new(answer);
+        let keys = choices.iter().map(|choice| MatchKey::new(choice)).collect();
+        found = closest_choices(&answer, keys);
     }
     match found.as_slice() {
         [] => Match::None,
@@ -136,7 +136,7 @@ pub fn match_choice(answer: &str, choices: &[&str]) -> Match {
     }
 }
 
-fn closest(answer: &MatchKey, choices: Vec<MatchKey>) -> Vec<usize> {
+fn closest_choices(answer: &MatchKey, choices: Vec<MatchKey>) -> Vec<usize> {
     let named = |words: &str| -> Vec<usize> {
         let words = without_spaces(words);
         (0..choices.len()).filter(|at| choices[*at].is_named_by(&words, answer)).collect()
@@ -211,21 +211,21 @@ struct MatchKey {
 }
 
 impl MatchKey {
-    fn of(text: &str) -> Self {
+    fn new(text: &str) -> Self {
         let mut key = Self::default();
         let mut gap = String::new();
         for c in NFKD.normalize(text).chars().flat_map(char::to_lowercase) {
-            match class(c) {
-                Class::Ignored => {}
-                Class::Accent => key.spelling.push(c),
-                Class::Letter(letter) => {
+            match classify(c) {
+                CharClass::Ignored => {}
+                CharClass::Accent => key.spelling.push(c),
+                CharClass::Letter(letter) => {
                     key.push_gap(&gap, letter);
                     gap.clear();
                     key.spelling.push(letter);
                     push_base_letter(&mut key.words, letter);
                 }
-                Class::Other => {
-                    key.note_symbol(c, gap.is_empty());
+                CharClass::Other => {
+                    key.record_symbol(c, gap.is_empty());
                     gap.push(c);
                 }
             }
@@ -255,7 +255,7 @@ impl MatchKey {
         }
     }
 
-    fn note_symbol(&mut self, c: char, follows_letter: bool) {
+    fn record_symbol(&mut self, c: char, follows_letter: bool) {
         match (c, CATEGORY.get(c)) {
             // U+0338 is the stroke of a decomposed `≠`.
             ('+' | '<' | '>' | '≤' | '≥' | '¬' | '\u{338}', _) => self.signs.push(c),
@@ -288,7 +288,7 @@ impl MatchKey {
     }
 }
 
-enum Class {
+enum CharClass {
     /// Invisible or purely decorative.
     Ignored,
     /// A mark that people often omit. Vowel signs, tone marks and voicing marks of Asian scripts are letters.
@@ -299,21 +299,21 @@ enum Class {
     Other,
 }
 
-fn class(c: char) -> Class {
+fn classify(c: char) -> CharClass {
     match c {
-        'a'..='z' | '0'..='9' => Class::Letter(c),
-        '\0'..='\u{7f}' | '\u{338}' | 'ʼ' | '\u{200b}' => Class::Other,
+        'a'..='z' | '0'..='9' => CharClass::Letter(c),
+        '\0'..='\u{7f}' | '\u{338}' | 'ʼ' | '\u{200b}' => CharClass::Other,
         // The Arabic tatweel, variation selectors and the keycap.
-        '\u{640}' | '\u{fe00}'..='\u{fe0f}' | '\u{20e3}' => Class::Ignored,
-        'ς' => Class::Letter('σ'),
+        '\u{640}' | '\u{fe00}'..='\u{fe0f}' | '\u{20e3}' => CharClass::Ignored,
+        'ς' => CharClass::Letter('σ'),
         _ => match CATEGORY.get(c) {
-            GeneralCategory::Format => Class::Ignored,
-            GeneralCategory::DecimalNumber => Class::Letter(to_ascii_digit(c)),
-            GeneralCategory::NonspacingMark if is_accent(c) => Class::Accent,
+            GeneralCategory::Format => CharClass::Ignored,
+            GeneralCategory::DecimalNumber => CharClass::Letter(to_ascii_digit(c)),
+            GeneralCategory::NonspacingMark if is_accent(c) => CharClass::Accent,
             category if GeneralCategoryGroup::Mark.contains(category) || c.is_alphanumeric() => {
-                Class::Letter(c)
+                CharClass::Letter(c)
             }
-            _ => Class::Other,
+            _ => CharClass::Other,
         },
     }
 }
@@ -375,7 +375,7 @@ mod tests {
     proptest::proptest! {
         #[test]
         fn a_search_key_has_the_words_of_the_whole_text(text in r"([\x00-\x7f]|\pM|[äİẞΣ½\xa0\xad]|\PC){0,40}") {
-            proptest::prop_assert_eq!(search_key(&text), MatchKey::of(&text).words);
+            proptest::prop_assert_eq!(search_key(&text), MatchKey::new(&text).words);
         }
     }
 }

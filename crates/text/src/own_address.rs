@@ -43,7 +43,7 @@ static REJECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(REJE
 static MISTAKE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(MISTAKE_WORDS));
 static REPLACEMENT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(REPLACEMENTS));
 static DOUBT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(WRONG_ADDRESS_PHRASES));
-static CORRECTING: LazyLock<Vocabulary> = LazyLock::new(|| {
+static CORRECTION_VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(|| {
     let lists = [
         OWN_ADDRESSES,
         CORRECTIONS,
@@ -58,7 +58,7 @@ static CORRECTING: LazyLock<Vocabulary> = LazyLock::new(|| {
 });
 static OWN_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(OWN_ADDRESSES));
 static CORRECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(CORRECTIONS));
-static NEUTRAL: LazyLock<Vocabulary> =
+static NEUTRAL_VOCABULARY: LazyLock<Vocabulary> =
     LazyLock::new(|| vocabulary(&[OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES].join(",")));
 
 /// The only address in a message, and the text on both sides of it.
@@ -109,7 +109,7 @@ impl<'a> Mention<'a> {
         let mistake = last(&MISTAKE_KEYS);
         let replacement = last(&REPLACEMENT_KEYS);
         let is_rejected = sides.iter().any(|side| contains_any(side, &REJECTION_KEYS));
-        sides.iter().all(|side| consists_of(&CORRECTING, side, []))
+        sides.iter().all(|side| consists_of(&CORRECTION_VOCABULARY, side, []))
             && !contains_any(self.after, &MISTAKE_KEYS)
             && (replacement > mistake || is_rejected && mistake.is_none())
     }
@@ -152,7 +152,7 @@ impl Correction {
 }
 
 fn is_neutral(text: &str) -> bool {
-    consists_of(&NEUTRAL, text, [])
+    consists_of(&NEUTRAL_VOCABULARY, text, [])
 }
 
 fn is_similar(one: &str, other: &str) -> bool {

@@ -61,30 +61,31 @@ pub fn national_forms(number: &str) -> Vec<String> {
 /// Reading the result again does not change it.
 #[must_use]
 pub fn most_likely_e164(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
-    let (mut number, guess) = read_once(typed, region)?;
+    let (mut number, guess) = parse_once(typed, region)?;
     if number == typed {
         return Some((number, guess));
     }
     // Each pass of libphonenumber can remove another trunk prefix or carrier code.
     for _ in 0..REPARSES_MAX {
-        let again = e164_or_alternative(&number, region)?;
-        if again == number {
+        let reparsed = e164_or_alternative(&number, region)?;
+        if reparsed == number {
             return Some((number, guess));
         }
-        number = again;
+        number = reparsed;
     }
     None
 }
 
-fn read_once(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
+fn parse_once(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
     let typed = number::digits(typed).unwrap_or_else(|| typed.to_owned());
     if region.is_none()
         && let Some(rest) = typed.strip_prefix("00")
     {
-        return with_plus(rest).filter(|number| is_in_use(number)).map(|number| (number, None));
+        return as_international(rest).filter(|number| is_in_use(number)).map(|number| (number, None));
     }
     let as_typed = e164_or_alternative(&typed, region);
-    let other = region.and_then(|_| with_plus(&typed)).filter(|other| Some(other) != as_typed.as_ref());
+    let other =
+        region.and_then(|_| as_international(&typed)).filter(|other| Some(other) != as_typed.as_ref());
     let Some(other) = other else { return as_typed.map(|number| (number, None)) };
     let digits = &other[1..];
     let is_other_in_use = is_in_use(&other);
@@ -110,7 +111,7 @@ fn read_once(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>
 pub fn possible_numbers(typed: &str, region: Option<&str>) -> Vec<String> {
     let likely = most_likely_e164(typed, region).map(|(number, _)| number);
     let mut all = Vec::new();
-    for number in [likely, e164(typed, region), with_plus(typed)].into_iter().flatten() {
+    for number in [likely, e164(typed, region), as_international(typed)].into_iter().flatten() {
         if !all.contains(&number) {
             all.push(number);
         }
@@ -165,7 +166,7 @@ fn e164_or_alternative(typed: &str, region: Option<&str>) -> Option<String> {
     })
 }
 
-fn with_plus(typed: &str) -> Option<String> {
+fn as_international(typed: &str) -> Option<String> {
     if typed.starts_with('0') || typed.contains('+') {
         None
     } else {

@@ -7,7 +7,7 @@ use crate::tokens::salutation::{SIGN_OFFS, is_name_part, opens_salutation};
 
 /// Lines of a sign-off with the name, company and contact details below it.
 const SIGN_OFF_LINES_MAX: usize = 10;
-const LINE_BYTES: usize = 100;
+const LINE_BYTES_MAX: usize = 100;
 
 static SIGN_OFF_KEYS: LazyLock<Vocabulary> = LazyLock::new(|| vocabulary(SIGN_OFFS));
 
@@ -56,5 +56,8 @@ fn is_sign_off(line: &str) -> bool {
 fn is_signature_line(line: &str) -> bool {
     let words = || line.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphabetic()));
     let shouted = words().filter(|word| word.len() > 2 && word.chars().all(char::is_uppercase));
-    line.len() <= LINE_BYTES && !has_question_mark(line) && words().all(is_name_part) && shouted.count() < 2
+    line.len() <= LINE_BYTES_MAX
+        && !has_question_mark(line)
+        && words().all(is_name_part)
+        && shouted.count() < 2
 }

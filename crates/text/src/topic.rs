@@ -69,7 +69,7 @@ fn filter_bits(chars: impl Iterator<Item = char>) -> u128 {
     (1_u128 << (hash % 127)) | (1_u128 << (hash / 127 % 127))
 }
 
-fn stem(word: &str) -> u128 {
+fn stem_bits(word: &str) -> u128 {
     filter_bits(word.trim_end_matches('s').chars().take(STEM_CHARS))
 }
 
@@ -80,19 +80,19 @@ pub fn bloom_filter(text: &str) -> u128 {
 
 /// The results of [`bloom_filter`] and [`is_field_value`], from one pass over the text.
 pub fn analyze(text: &str) -> (u128, bool) {
-    let (mut stems, mut endings, mut all) = (0, 0, 0);
+    let (mut stems, mut endings, mut word_count) = (0, 0, 0);
     for word in words(&key_without_emails(text)) {
         if has_digit(word) {
             endings |= filter_bits(word.chars().rev().take(NUMBER_SUFFIX_CHARS));
         } else if !FILLER_KEYS.contains(word) {
-            stems |= stem(word);
-            all += 1;
+            stems |= stem_bits(word);
+            word_count += 1;
         }
     }
     let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
     let mut others = text.split_whitespace().filter(|word| !is_name(word));
-    let is_detail = all <= 1
-        || all <= NAME_WORDS_MAX
+    let is_detail = word_count <= 1
+        || word_count <= NAME_WORDS_MAX
             && others.all(|word| significant_words(&key_without_emails(word)).next().is_none());
     let topic = if stems == 0 { 0 } else { stems | endings };
     (if text.len() > TEXT_BYTES_MAX { UNKNOWN_TOPIC } else { topic }, is_detail)
@@ -106,7 +106,7 @@ pub const fn restates(later: u128, earlier: u128) -> bool {
 
 /// Whether a reply states a figure or a link, or has a significant word of the `request`.
 pub fn is_relevant_reply(reply: &str, request: u128) -> bool {
-    let is_shared = |word: &str| stem(word) & !request == 0;
+    let is_shared = |word: &str| stem_bits(word) & !request == 0;
     reply.len() > TEXT_BYTES_MAX
         || reply.contains("://")
         || has_digit(reply)

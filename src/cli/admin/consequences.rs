@@ -82,7 +82,7 @@ pub fn confirm_discard(error: anyhow::Error) -> anyhow::Result<()> {
 
 /// Lists each version's number and author, oldest first. `versions` must be sorted newest first.
 fn list_versions(versions: &[Version]) -> String {
-    let names = versions.iter().rev().map(|made| format!("{} by {}", made.version, made.author));
+    let names = versions.iter().rev().map(|version| format!("{} by {}", version.version, version.author));
     names.collect::<Vec<_>>().join(", ")
 }
 

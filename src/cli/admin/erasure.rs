@@ -18,11 +18,11 @@ use crate::exit::Exit;
 
 /// The most bytes of an export, and of a certificate or key.
 const EXPORT_BYTES_MAX: u64 = 1 << 30;
-const CERTIFICATE_BYTES: u64 = 1 << 20;
+const CERTIFICATE_BYTES_MAX: u64 = 1 << 20;
 const CONCURRENT_REPLAYS: usize = 100;
 /// The interval of polling a request, and the polls without progress after which the command stops waiting.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
-const POLLS_MAX: u32 = 1_200;
+const STALLED_POLLS_MAX: u32 = 1_200;
 
 const EXPORT_HELP: &str = "\
 Run it after every erasure or hold, or at least daily, and keep the file apart from your backups. It contains
@@ -135,12 +135,12 @@ async fn replay(file: &Path, node: &Remote) -> anyhow::Result<Exit> {
     let mut added = 0;
     let mut finished = Vec::new();
     for hold in holds {
-        added += usize::from(send(&node, hold).await? == Restored::Added);
+        added += usize::from(replay_record(&node, hold).await? == Restored::Added);
         bar.inc(1);
     }
     for window in requests.chunks(CONCURRENT_REPLAYS) {
         for request in window {
-            send(&node, request).await?;
+            replay_record(&node, request).await?;
         }
         for erasure in window.iter().filter_map(|record| record.erasure.as_ref()) {
             finished.push(wait_for(&node, &erasure.request.id).await?);
@@ -162,7 +162,7 @@ async fn replay(file: &Path, node: &Remote) -> anyhow::Result<Exit> {
     Ok(if count(ErasureStatus::Running) == 0 { Exit::Success } else { Exit::Failed })
 }
 
-async fn send(node: &NodeClient, record: &PrivacyRecord) -> anyhow::Result<Restored> {
+async fn replay_record(node: &NodeClient, record: &PrivacyRecord) -> anyhow::Result<Restored> {
     let replayed = node.post::<Replayed>("/v1/admin/erasure-replay", record).await;
     Ok(replayed.context("the replay is incomplete; run it again")?.outcome)
 }
@@ -175,7 +175,7 @@ async fn wait_for(node: &NodeClient, id: &str) -> anyhow::Result<Erasure> {
     loop {
         let erasure: Erasure = node.get(&format!("/v1/admin/erasures/{id}"), &[]).await?;
         polls = if erasure.erased == erased { polls + 1 } else { 0 };
-        if erasure.status != ErasureStatus::Running || polls == POLLS_MAX {
+        if erasure.status != ErasureStatus::Running || polls == STALLED_POLLS_MAX {
             return Ok(erasure);
         }
         erased = erasure.erased;
@@ -184,8 +184,10 @@ async fn wait_for(node: &NodeClient, id: &str) -> anyhow::Result<Erasure> {
 }
 
 fn verify(file: &Path, key_file: &Path) -> anyhow::Result<Exit> {
-    match certificate::verify(&read_text(file, CERTIFICATE_BYTES)?, &read_text(key_file, CERTIFICATE_BYTES)?)
-    {
+    match certificate::verify(
+        &read_text(file, CERTIFICATE_BYTES_MAX)?,
+        &read_text(key_file, CERTIFICATE_BYTES_MAX)?,
+    ) {
         Ok(statement) => {
             println!("{}", serde_json::to_string_pretty(&statement)?);
             eprintln!("The signature is valid.");
@@ -199,12 +201,12 @@ fn verify(file: &Path, key_file: &Path) -> anyhow::Result<Exit> {
 }
 
 fn read_text(file: &Path, limit: u64) -> Result<String, UsageError> {
-    let wrong =
+    let usage_error =
         |problem: &dyn std::fmt::Display| UsageError(format!("cannot read {}: {problem}", file.display()));
     let mut bytes = Vec::new();
     let read = std::fs::File::open(file).and_then(|opened| opened.take(limit + 1).read_to_end(&mut bytes));
-    if read.map_err(|error| wrong(&error))? as u64 > limit {
-        return Err(wrong(&format!("it is larger than {} MiB", limit >> 20)));
+    if read.map_err(|error| usage_error(&error))? as u64 > limit {
+        return Err(usage_error(&format!("it is larger than {} MiB", limit >> 20)));
     }
-    holdfast_text::encoding::decode(&bytes).map_err(|error| wrong(&error))
+    holdfast_text::encoding::decode(&bytes).map_err(|error| usage_error(&error))
 }

@@ -128,11 +128,12 @@ struct Password {
 
 /// Runs the command.
 pub fn run(options: &Import) -> anyhow::Result<Exit> {
-    let file = read(&options.file).map_err(|why| UsageError(format!("{}: {why}", options.file.display())))?;
+    let file =
+        read(&options.file).map_err(|error| UsageError(format!("{}: {error}", options.file.display())))?;
     let node = NodeClient::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
     block_on(async {
         let preview = preview(&node, options, file).await?;
-        report(&preview);
+        print_preview(&preview);
         anyhow::ensure!(
             preview.errors.is_empty(),
             "nothing was imported: {}",
@@ -165,7 +166,7 @@ fn print_sanitized(text: &str) {
     eprintln!("{}", text.replace(char::is_control, " "));
 }
 
-fn report(preview: &Preview) {
+fn print_preview(preview: &Preview) {
     if let Some(sheet) = preview.sheet.as_ref().filter(|_| preview.sheets.len() > 1) {
         print_sanitized(&format!("sheet: {sheet} (of {}; see --sheet)", preview.sheets.join(", ")));
     }

@@ -10,12 +10,12 @@ use crate::cli::remote::ErrorResponse;
 /// The pauses before retries, in milliseconds. Together they outlast a restart of the node.
 const RETRY_DELAYS_MS: [u64; 9] = [200, 500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000];
 
-pub(super) fn code(error: &anyhow::Error) -> &str {
+pub(super) fn error_code(error: &anyhow::Error) -> &str {
     error.downcast_ref::<ErrorResponse>().map_or("", |response| &response.code)
 }
 
 pub(in crate::cli) fn is_temporary(error: &anyhow::Error) -> bool {
-    match (error.downcast_ref::<ErrorResponse>(), code(error)) {
+    match (error.downcast_ref::<ErrorResponse>(), error_code(error)) {
         (None, _) => error.is::<reqwest::Error>(),
         (_, "store_full" | "no_file_store") => false,
         (_, "backfill_running") => true,
@@ -34,14 +34,14 @@ pub(in crate::cli) async fn with_retries<T, F: Future<Output = anyhow::Result<T>
 
 /// Retries once after each of the pauses, which are in milliseconds.
 pub(in crate::cli) async fn retry<T, F: Future<Output = anyhow::Result<T>>>(
-    pauses: &[u64],
+    delays_ms: &[u64],
     is_retried: impl Fn(&anyhow::Error) -> bool,
     request: impl Fn() -> F,
 ) -> anyhow::Result<T> {
-    for &pause in pauses {
+    for &delay_ms in delays_ms {
         match request().await {
             Err(error) if is_retried(&error) => {
-                SystemRuntime::start().sleep(Duration::from_millis(pause)).await
+                SystemRuntime::start().sleep(Duration::from_millis(delay_ms)).await
             }
             result => return result,
         }

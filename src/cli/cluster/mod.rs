@@ -33,7 +33,7 @@ pub enum Cluster {
     /// Remove a node that is permanently stopped.
     Remove(NodeOptions),
     /// Allow a new bootstrap after all Raft directories were lost. Connects to the store, not to a node.
-    #[command(after_help = REFOUND)]
+    #[command(after_help = REFOUND_HELP)]
     Refound {
         /// The lost cluster's generation number. The number is in the logs of the waiting nodes
         #[arg(value_name = "GENERATION")]
@@ -44,7 +44,7 @@ pub enum Cluster {
     },
 }
 
-const REFOUND: &str = "\
+const REFOUND_HELP: &str = "\
 Nodes with cluster.found = \"once\" bootstrap a cluster only once. If that cluster is lost, they wait for it
 indefinitely. This command allows another bootstrap. All conversations are recovered from the store. If a node
 of the old cluster still has its Raft directory, start that node instead of running this command.
@@ -95,9 +95,9 @@ pub struct Drain {
 pub fn run(command: &Cluster) -> anyhow::Result<Exit> {
     match command {
         Cluster::Status(options) => status(options),
-        Cluster::Promote(whom) => act("promote", whom, "is a Raft voter"),
-        Cluster::Undrain(whom) => act("undrain", whom, "accepts shards again"),
-        Cluster::Remove(whom) => act("remove", whom, "is no longer a member"),
+        Cluster::Promote(target) => change_node("promote", target, "is a Raft voter"),
+        Cluster::Undrain(target) => change_node("undrain", target, "accepts shards again"),
+        Cluster::Remove(target) => change_node("remove", target, "is no longer a member"),
         Cluster::Drain(options) => drain(options),
         Cluster::Refound { lost, at } => block_on(schema::abandon_generation(at.settings()?, *lost)),
     }
@@ -112,7 +112,7 @@ fn status(options: &Status) -> anyhow::Result<Exit> {
         eprintln!("{summary}");
     }
     let mut status = status?;
-    let report = read(&status.to_string())?;
+    let report = parse_report(&status.to_string())?;
     if let (Some(Ok(firing)), Some(fields)) = (firing, status.as_object_mut()) {
         fields.insert("alerts".to_owned(), firing.into());
     }
@@ -124,7 +124,7 @@ fn status(options: &Status) -> anyhow::Result<Exit> {
     Ok(if is_serving(&report) { Exit::Success } else { Exit::Failed })
 }
 
-fn read(text: &str) -> anyhow::Result<Report> {
+fn parse_report(text: &str) -> anyhow::Result<Report> {
     serde_json::from_str(text).context("cannot parse the node's response; does it run a different release?")
 }
 
@@ -135,10 +135,10 @@ fn is_serving(report: &Report) -> bool {
         && report.store.as_ref().is_none_or(|store| store.error.is_none())
 }
 
-fn act(action: &str, whom: &NodeOptions, result: &str) -> anyhow::Result<Exit> {
-    let node = NodeClient::from_options(&whom.node)?;
-    let changed = block_on(node.change_node(action, &whom.name))?;
-    println!("{} {result}{}", whom.name, if changed { "" } else { " (unchanged)" });
+fn change_node(action: &str, target: &NodeOptions, result: &str) -> anyhow::Result<Exit> {
+    let node = NodeClient::from_options(&target.node)?;
+    let changed = block_on(node.change_node(action, &target.name))?;
+    println!("{} {result}{}", target.name, if changed { "" } else { " (unchanged)" });
     Ok(Exit::Success)
 }
 
@@ -169,7 +169,7 @@ async fn wait_until_drained(node: &NodeClient, name: &str) -> anyhow::Result<()>
     let mut last_printed = usize::MAX;
     loop {
         ticks.tick().await;
-        let report = read(&node.cluster_report().await?)?;
+        let report = parse_report(&node.cluster_report().await?)?;
         let found = report.nodes.iter().find(|found| found.name == name);
         let left = found.with_context(|| format!("{name} is no longer a member"))?.shards;
         if left == 0 {

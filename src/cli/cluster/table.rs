@@ -9,9 +9,9 @@ const SHOWN_TAKEOVERS_MAX: usize = 8;
 
 /// Formats the whole report. The text ends with a line break.
 pub(super) fn render(report: &Report) -> String {
-    let mut text = head(report);
+    let mut text = render_header(report);
     text.push('\n');
-    let rows: Vec<[String; 12]> = report.nodes.iter().map(|node| row(report, node)).collect();
+    let rows: Vec<[String; 12]> = report.nodes.iter().map(|node| node_row(report, node)).collect();
     let titles = [
         "NODE",
         "STATE",
@@ -28,7 +28,7 @@ pub(super) fn render(report: &Report) -> String {
     ];
     text.push_str(&align_columns(titles, &rows));
     text.push('\n');
-    text.push_str(&shards(report));
+    text.push_str(&render_shards(report));
     if !report.takeovers.is_empty() {
         let _ = writeln!(
             text,
@@ -36,12 +36,12 @@ pub(super) fn render(report: &Report) -> String {
             report.node
         );
         let newest = report.takeovers.iter().rev().take(SHOWN_TAKEOVERS_MAX);
-        newest.for_each(|takeover| text.push_str(&line(report.at, takeover)));
+        newest.for_each(|takeover| text.push_str(&render_takeover(report.at, takeover)));
     }
     text
 }
 
-fn head(report: &Report) -> String {
+fn render_header(report: &Report) -> String {
     let raft = &report.raft;
     let leader = raft.leader.as_deref().unwrap_or("NONE");
     let behind = raft.last_log.saturating_sub(raft.applied);
@@ -73,7 +73,7 @@ fn head(report: &Report) -> String {
     text
 }
 
-fn row(report: &Report, node: &Node) -> [String; 12] {
+fn node_row(report: &Report, node: &Node) -> [String; 12] {
     let role = match (node.votes, node.learns) {
         (true, _) if node.leads => "leader",
         (true, _) => "voter",
@@ -81,7 +81,7 @@ fn row(report: &Report, node: &Node) -> [String; 12] {
         (false, false) => "-",
     };
     let state = match &node.ended {
-        Some(why) => format!("{} ({})", node.state, spaced(why)),
+        Some(reason) => format!("{} ({})", node.state, spaced(reason)),
         None if node.health.is_some_and(|health| health.slow) => format!("{} (slow)", node.state),
         None => node.state.clone(),
     };
@@ -136,7 +136,7 @@ fn align_columns<const N: usize>(titles: [&str; N], rows: &[[String; N]]) -> Str
     text
 }
 
-fn shards(report: &Report) -> String {
+fn render_shards(report: &Report) -> String {
     let orphans = report.shards.iter().filter(|shard| shard.owner.is_none()).count();
     let owners: BTreeSet<_> = report.shards.iter().filter_map(|shard| shard.owner.as_ref()).collect();
     let mut text = format!("{} shards on {} nodes", report.shards.len(), owners.len());
@@ -146,15 +146,15 @@ fn shards(report: &Report) -> String {
     // An epoch is written `generation.counter`.
     let counter = |epoch: &str| epoch.split('.').nth(1).and_then(|text| text.parse::<u64>().ok());
     let epochs: Vec<u64> = report.shards.iter().filter_map(|shard| counter(&shard.epoch)).collect();
-    if let (Some(least), Some(most)) = (epochs.iter().min(), epochs.iter().max()) {
+    if let (Some(min), Some(max)) = (epochs.iter().min(), epochs.iter().max()) {
         let generation = report.generation;
-        let _ = write!(text, "; epochs {generation}.{least} to {generation}.{most}");
+        let _ = write!(text, "; epochs {generation}.{min} to {generation}.{max}");
     }
     text.push('\n');
     text
 }
 
-fn line(now: u64, takeover: &Takeover) -> String {
+fn render_takeover(now: u64, takeover: &Takeover) -> String {
     let mut text = format!("{:>9}  {}\n", ago(now, takeover.at), describe(takeover));
     let phases: Vec<String> =
         takeover.phases.iter().map(|phase| format!("{} {} ms", phase.phase, phase.ms)).collect();
@@ -169,11 +169,11 @@ fn describe(takeover: &Takeover) -> String {
     if takeover.what == "hand_over" {
         return format!("{node} handed over {gained} shards to this node, with {sessions} sessions");
     }
-    let why = takeover.why.as_deref().map_or_else(|| "-".to_owned(), spaced);
+    let reason = takeover.why.as_deref().map_or_else(|| "-".to_owned(), spaced);
     match shards {
-        0 => format!("{node} was evicted ({why}); it had no shards"),
+        0 => format!("{node} was evicted ({reason}); it had no shards"),
         _ => format!(
-            "{node} was evicted ({why}): this node took over {gained} of its {shards} shards, with \
+            "{node} was evicted ({reason}): this node took over {gained} of its {shards} shards, with \
              {sessions} sessions"
         ),
     }

@@ -99,8 +99,8 @@ fn problems_are_highlighted_and_fail_the_status() {
 #[test]
 fn a_report_round_trips_through_json() {
     let text = serde_json::to_string(&report()).expect("JSON");
-    assert_eq!(read(&text).expect("read"), report());
-    assert!(read("{}").is_err());
+    assert_eq!(parse_report(&text).expect("read"), report());
+    assert!(parse_report("{}").is_err());
 }
 
 #[test]

@@ -6,7 +6,7 @@ use holdfast_metrics::table::BACKFILL_REACHED;
 use holdfast_store::contacts::{Backfill, keys, rows};
 use holdfast_store::rows::Table;
 
-use super::machine::PAGE;
+use super::machine::RUNBOOK_PAGE;
 
 /// Reads the stored progress.
 pub(super) async fn check_cassandra(reader: RowReader<'_>) -> Option<Finding> {
@@ -32,7 +32,7 @@ fn in_progress(reached_seconds: i64) -> Option<Finding> {
 }
 
 fn finding(message: String) -> Finding {
-    Finding::ok("backfill", message).on_page(PAGE)
+    Finding::ok("backfill", message).with_runbook_page(RUNBOOK_PAGE)
 }
 
 #[cfg(test)]

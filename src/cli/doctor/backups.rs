@@ -10,29 +10,29 @@ use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::Table;
 use holdfast_store::status::{self, StoreStatus};
 
-use crate::settings::{ExportAt, Settings};
+use crate::settings::{Settings, StorageLocation};
 use crate::startup::restore::{check_writable, existing_location};
 
-pub(super) const PAGE: &str = "docs/runbook/backup.md";
+pub(super) const RUNBOOK_PAGE: &str = "docs/runbook/backup.md";
 const LIST_TIMEOUT: Duration = Duration::from_secs(5);
-const HOUR: u64 = 3_600_000;
+const HOUR_MS: u64 = 3_600_000;
 /// The defaults of the alerts, in hours.
 const BACKUP_AGE_HOURS_MAX: u64 = 48;
-const REPAIR_AGE: u64 = 8 * 24;
+const REPAIR_AGE_HOURS_MAX: u64 = 8 * 24;
 
-pub(super) async fn decision_log(settings: &Settings, test_write: bool) -> Finding {
+pub(super) async fn check_decision_log(settings: &Settings, test_write: bool) -> Finding {
     // Elsewhere than beside a node's data, such as in a job, the directories say nothing about the nodes.
     let has_data = ["store.redb", "raft"].iter().any(|name| settings.store.directory.join(name).exists());
-    if let ExportAt::Directory(directory) = settings.decision_log_location()
+    if let StorageLocation::Directory(directory) = settings.decision_log_location()
         && let (true, Err(error)) = (has_data, check_writable(&directory))
     {
-        return Finding::refuse("decision_log", format!("{error:#}")).on_page(PAGE);
+        return Finding::refuse("decision_log", format!("{error:#}")).with_runbook_page(RUNBOOK_PAGE);
     }
     let finding = match check_log(settings, test_write).await {
         Ok(()) => Finding::ok("decision_log", "it is outside the store and has entries"),
         Err(problem) => Finding::warn("decision_log", problem),
     };
-    finding.on_page(PAGE)
+    finding.with_runbook_page(RUNBOOK_PAGE)
 }
 
 async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> {
@@ -40,7 +40,7 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
     let resolved =
         |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();
     let at = settings.decision_log_location();
-    if matches!(&at, ExportAt::Directory(path) if resolved(path).starts_with(resolved(&settings.store.directory)))
+    if matches!(&at, StorageLocation::Directory(path) if resolved(path).starts_with(resolved(&settings.store.directory)))
     {
         return Err("it is inside store.directory, which a restore replaces".into());
     }
@@ -66,13 +66,13 @@ pub(super) async fn check_cassandra(reader: RowReader<'_>) -> Vec<Finding> {
     let Some(status) = read_status(reader).await else { return Vec::new() };
     let now = SystemRuntime::start().now();
     let mut findings = vec![
-        age("backup_age", "backup", status.backed_up_at, now, BACKUP_AGE_HOURS_MAX),
-        age("repair_age", "repair", status.repaired_at, now, REPAIR_AGE),
+        check_age("backup_age", "backup", status.backed_up_at, now, BACKUP_AGE_HOURS_MAX),
+        check_age("repair_age", "repair", status.repaired_at, now, REPAIR_AGE_HOURS_MAX),
     ];
     if status.is_held() {
         findings.push(Finding::warn("restore", "deliveries and retention wait for `holdfast store release`"));
     }
-    findings.into_iter().map(|finding| finding.on_page(PAGE)).collect()
+    findings.into_iter().map(|finding| finding.with_runbook_page(RUNBOOK_PAGE)).collect()
 }
 
 async fn read_status(reader: RowReader<'_>) -> Option<StoreStatus> {
@@ -82,8 +82,8 @@ async fn read_status(reader: RowReader<'_>) -> Option<StoreStatus> {
     }
 }
 
-fn age(code: &'static str, task: &str, at: Option<Time>, now: Time, max_hours: u64) -> Finding {
-    let Some(hours) = at.map(|at| now.since(at) / HOUR) else {
+fn check_age(code: &'static str, task: &str, at: Option<Time>, now: Time, max_hours: u64) -> Finding {
+    let Some(hours) = at.map(|at| now.since(at) / HOUR_MS) else {
         return Finding::warn(
             code,
             format!("no {task} is recorded; run `holdfast store record {task}` after each"),

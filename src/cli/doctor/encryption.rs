@@ -14,7 +14,7 @@ use super::machine;
 use crate::encryption::{KeyError, KeySource, StoreKeys, key_row_file, open, unlock};
 use crate::settings::Settings;
 
-const PAGE: &str = "docs/runbook/encryption.md";
+const RUNBOOK_PAGE: &str = "docs/runbook/encryption.md";
 const CODE: &str = "encryption_keys";
 
 /// The findings, and the cipher for the other checks. Those report a store that cannot be read.
@@ -27,7 +27,7 @@ pub(super) async fn check_cassandra(
     let (Ok(cluster), Ok(key_row)) = (cluster, key_row) else { return (Vec::new(), None) };
     let keys = unlock(&settings.encryption, cluster, key_row).await;
     let cipher = keys.as_ref().ok().and_then(Option::as_ref).map(StoreKeys::cipher);
-    (findings(settings, keys.map(copies)), cipher)
+    (findings(settings, keys.map(key_count)), cipher)
 }
 
 /// `metrics` are those of the running node, if there is one.
@@ -36,7 +36,7 @@ pub(super) async fn check_embedded(settings: &Settings, metrics: &str) -> Vec<Fi
     let found = if machine::running_node(directory).is_some() {
         test_key_on_copy(settings, metrics).await
     } else if !directory.join("store.redb").exists() {
-        unlock(&settings.encryption, None, None).await.map(copies)
+        unlock(&settings.encryption, None, None).await.map(key_count)
     } else if !settings.encryption.is_enabled() {
         Ok(0)
     } else {
@@ -44,7 +44,7 @@ pub(super) async fn check_embedded(settings: &Settings, metrics: &str) -> Vec<Fi
             Ok(store) => {
                 let opened = open(&settings.encryption, store.clone()).await;
                 store.close();
-                opened.map(|opened| copies(opened.keys))
+                opened.map(|opened| key_count(opened.keys))
             }
             Err(error) => Err(KeyError::Store(error.to_string())),
         }
@@ -55,7 +55,7 @@ pub(super) async fn check_embedded(settings: &Settings, metrics: &str) -> Vec<Fi
 /// The node has locked the store, so the key is tested against the node's copy of the key row.
 async fn test_key_on_copy(settings: &Settings, metrics: &str) -> Result<usize, KeyError> {
     let missing = match key_row_file::read(&settings.store.directory) {
-        Ok(row) => return unlock(&settings.encryption, None, Some(row)).await.map(copies),
+        Ok(row) => return unlock(&settings.encryption, None, Some(row)).await.map(key_count),
         Err(error) => error,
     };
     let reported: Option<usize> =
@@ -79,12 +79,12 @@ async fn test_key_on_copy(settings: &Settings, metrics: &str) -> Result<usize, K
     }
 }
 
-fn copies(keys: Option<StoreKeys>) -> usize {
+fn key_count(keys: Option<StoreKeys>) -> usize {
     keys.map_or(0, |keys| keys.row.copies.len())
 }
 
-fn findings(settings: &Settings, copies: Result<usize, KeyError>) -> Vec<Finding> {
-    let keys = match copies {
+fn findings(settings: &Settings, key_count: Result<usize, KeyError>) -> Vec<Finding> {
+    let keys = match key_count {
         Ok(0) if !settings.encryption.is_enabled() => return Vec::new(),
         Ok(0) => Finding::ok(CODE, "the first start creates an encrypted store"),
         Ok(1) => Finding::warn(
@@ -98,5 +98,5 @@ fn findings(settings: &Settings, copies: Result<usize, KeyError>) -> Vec<Finding
             Finding::refuse(CODE, error.to_string())
         }
     };
-    vec![keys.on_page(PAGE)]
+    vec![keys.with_runbook_page(RUNBOOK_PAGE)]
 }

@@ -13,8 +13,8 @@ pub(super) async fn check_cassandra(session: &Session, facts: &Facts, has_login:
     let datacenter = &facts.config.datacenter;
     let servers = (facts.local_servers().count(), facts.servers.len());
     let auth = keyspaces.get("system_auth").filter(|_| has_login);
-    let auth = auth.map(|replication| system_auth(replication, datacenter, servers));
-    auth.into_iter().chain([others(&keyspaces, &facts.config.keyspace)]).collect()
+    let auth = auth.map(|replication| check_system_auth(replication, datacenter, servers));
+    auth.into_iter().chain([check_other_keyspaces(&keyspaces, &facts.config.keyspace)]).collect()
 }
 
 async fn read(session: &Session) -> Option<ReplicationByKeyspace> {
@@ -23,7 +23,7 @@ async fn read(session: &Session) -> Option<ReplicationByKeyspace> {
     result.rows::<(String, BTreeMap<String, String>)>().ok()?.collect::<Result<_, _>>().ok()
 }
 
-fn system_auth(
+fn check_system_auth(
     replication: &BTreeMap<String, String>,
     datacenter: &str,
     (local, all): (usize, usize),
@@ -42,7 +42,7 @@ fn system_auth(
     Finding::warn("system_auth", message)
 }
 
-fn others(keyspaces: &ReplicationByKeyspace, own: &str) -> Finding {
+fn check_other_keyspaces(keyspaces: &ReplicationByKeyspace, own: &str) -> Finding {
     const BUILT_IN: [&str; 5] =
         ["system", "system_auth", "system_distributed", "system_schema", "system_traces"];
     let names = keyspaces.keys().map(String::as_str);
@@ -57,7 +57,7 @@ fn others(keyspaces: &ReplicationByKeyspace, own: &str) -> Finding {
             format!("a restore with Medusa would also roll back {names}; {advice}"),
         )
     };
-    finding.on_page("docs/runbook/backup.md")
+    finding.with_runbook_page("docs/runbook/backup.md")
 }
 
 #[cfg(test)]
@@ -77,7 +77,7 @@ mod tests {
             ("dc1", "3", (5, 10), Ok),
             ("dc2", "3", (3, 6), Warn),
         ] {
-            let finding = system_auth(&[(key.into(), factor.into())].into(), "dc1", servers);
+            let finding = check_system_auth(&[(key.into(), factor.into())].into(), "dc1", servers);
             assert_eq!(finding.severity, expected, "{key} = {factor} on {servers:?}");
         }
     }

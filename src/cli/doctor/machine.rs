@@ -16,25 +16,25 @@ use crate::settings::{ByteSize, FilesLocation, Settings, StoreKind};
 pub(super) const CHECK_CODES: [&str; 8] =
     ["directory", "space", "process", "ports", "certificates", "secrets", "open_files", "files"];
 
-pub(super) const PAGE: &str = "docs/runbook/node.md";
+pub(super) const RUNBOOK_PAGE: &str = "docs/runbook/node.md";
 
 /// Runs the checks that need no store.
 pub(super) fn inspect(settings: &Settings) -> Vec<Finding> {
     let running = running_node(&settings.store.directory);
     let findings = [
-        directory(settings),
-        space(settings),
-        process(settings, running.as_ref()),
-        ports(settings, running.is_some()),
-        certificates(settings),
-        secrets(settings),
+        check_directory(settings),
+        check_space(settings),
+        check_process(settings, running.as_ref()),
+        check_ports(settings, running.is_some()),
+        check_certificates(settings),
+        check_secrets(settings),
         check_open_file_limit(settings),
         check_file_store(settings),
     ];
-    findings.into_iter().map(|finding| finding.on_page(PAGE)).collect()
+    findings.into_iter().map(|finding| finding.with_runbook_page(RUNBOOK_PAGE)).collect()
 }
 
-fn directory(settings: &Settings) -> Finding {
+fn check_directory(settings: &Settings) -> Finding {
     let directory = &settings.store.directory;
     let shown = directory.display();
     let Ok(found) = std::fs::metadata(directory) else {
@@ -62,15 +62,16 @@ fn directory(settings: &Settings) -> Finding {
     }
 }
 
-fn space(settings: &Settings) -> Finding {
+fn check_space(settings: &Settings) -> Finding {
     let reserve = settings.store.reserve;
     if settings.store.kind != StoreKind::Embedded {
         return Finding::ok("space", "no conversations are stored on this machine");
     }
     // A directory that does not exist yet will be on the file system of its nearest ancestor.
-    let place = settings.store.directory.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
-    let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
-    let Ok(found) = rustix::fs::statvfs(place) else {
+    let ancestor =
+        settings.store.directory.ancestors().find(|ancestor| ancestor.exists()).unwrap_or(Path::new("."));
+    let ancestor = if ancestor.as_os_str().is_empty() { Path::new(".") } else { ancestor };
+    let Ok(found) = rustix::fs::statvfs(ancestor) else {
         return Finding::warn("space", "cannot read the free space");
     };
     let free = found.f_bavail.saturating_mul(found.f_frsize);
@@ -87,15 +88,15 @@ fn space(settings: &Settings) -> Finding {
 /// Returns the addresses of the node that is running in this data directory, or `None` if no node is running
 /// there.
 pub(super) fn running_node(directory: &Path) -> Option<Addresses> {
-    addresses::read(directory).filter(|found| alive(found.pid))
+    addresses::read(directory).filter(|found| is_alive(found.pid))
 }
 
-fn alive(pid: u32) -> bool {
+fn is_alive(pid: u32) -> bool {
     let pid = i32::try_from(pid).ok().and_then(rustix::process::Pid::from_raw);
     pid.is_some_and(|pid| rustix::process::test_kill_process(pid).is_ok())
 }
 
-fn process(settings: &Settings, running: Option<&Addresses>) -> Finding {
+fn check_process(settings: &Settings, running: Option<&Addresses>) -> Finding {
     match (running, addresses::read(&settings.store.directory)) {
         (Some(found), _) => {
             Finding::ok("process", format!("a node is running here as process {}: {}", found.pid, found.ops))
@@ -111,7 +112,7 @@ fn process(settings: &Settings, running: Option<&Addresses>) -> Finding {
     }
 }
 
-fn ports(settings: &Settings, running: bool) -> Finding {
+fn check_ports(settings: &Settings, running: bool) -> Finding {
     if running {
         return Finding::ok("ports", "in use by the running node");
     }
@@ -138,10 +139,10 @@ fn check_file_store(settings: &Settings) -> Finding {
         FilesLocation::Directory(path) => {
             let shown = path.display();
             // A missing directory will be created under its nearest existing ancestor.
-            let place = path.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
-            let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
-            let writable = rustix::fs::access(place, rustix::fs::Access::WRITE_OK).is_ok();
-            if !writable || !place.is_dir() {
+            let ancestor = path.ancestors().find(|ancestor| ancestor.exists()).unwrap_or(Path::new("."));
+            let ancestor = if ancestor.as_os_str().is_empty() { Path::new(".") } else { ancestor };
+            let writable = rustix::fs::access(ancestor, rustix::fs::Access::WRITE_OK).is_ok();
+            if !writable || !ancestor.is_dir() {
                 return Finding::refuse("files", format!("cannot write files to {shown}"));
             }
             if settings.store.kind == StoreKind::Cassandra {
@@ -155,8 +156,8 @@ fn check_file_store(settings: &Settings) -> Finding {
     }
 }
 
-fn certificates(settings: &Settings) -> Finding {
-    let mut wrong = Vec::new();
+fn check_certificates(settings: &Settings) -> Finding {
+    let mut errors = Vec::new();
     let mut good = 0;
     for (name, listener) in settings.listen.all() {
         let (Some(certificate), Some(key)) = (&listener.tls_certificate, &listener.tls_key) else { continue };
@@ -166,16 +167,16 @@ fn certificates(settings: &Settings) -> Finding {
         };
         match opened {
             Ok(()) => good += 1,
-            Err(error) => wrong.push(format!("{name}: {error}")),
+            Err(error) => errors.push(format!("{name}: {error}")),
         }
     }
-    if wrong.is_empty() {
+    if errors.is_empty() {
         return Finding::ok("certificates", format!("{good} of 4 listeners have TLS"));
     }
-    Finding::refuse("certificates", wrong.join(", "))
+    Finding::refuse("certificates", errors.join(", "))
 }
 
-fn secrets(settings: &Settings) -> Finding {
+fn check_secrets(settings: &Settings) -> Finding {
     let cassandra = &settings.store.cassandra;
     let key = &settings.encryption.key_file;
     let token = settings.encryption.vault.clone().map(|vault| vault.token_file);

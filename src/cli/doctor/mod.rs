@@ -65,12 +65,12 @@ pub struct Doctor {
 }
 
 /// Runs the checks and prints the findings.
-pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
-    let mut flags = asked.at.flags();
-    for (key, value) in [("store.directory", &asked.data), ("store.kind", &asked.store)] {
+pub fn run(options: &Doctor) -> anyhow::Result<Exit> {
+    let mut flags = options.at.flags();
+    for (key, value) in [("store.directory", &options.data), ("store.kind", &options.store)] {
         flags.extend(value.clone().map(|value| (key, value)));
     }
-    let config: Option<PathBuf> = asked.at.config.clone();
+    let config: Option<PathBuf> = options.at.config.clone();
     let settings = load(&Sources::with_process_env(config, flags))
         .map_err(|findings| UsageError(format!("invalid configuration\n{findings}")))?;
     let mut findings = machine::inspect(&settings);
@@ -85,7 +85,7 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
         }
     }
     if settings.node.role == Role::Node {
-        let log = block_on(async { Ok(backups::decision_log(&settings, asked.test_write).await) })?;
+        let log = block_on(async { Ok(backups::check_decision_log(&settings, options.test_write).await) })?;
         let may_start = worst_severity(&findings) != Severity::Refuse && log.severity != Severity::Refuse;
         if may_start && settings.store.kind == StoreKind::Embedded {
             findings.extend(block_on(async { Ok(startup::check_embedded(&settings).await) })?);
@@ -94,7 +94,7 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
             findings.push(log);
         }
     }
-    print!("{}", if asked.json { json(&findings) } else { text(&findings) });
+    print!("{}", if options.json { render_json(&findings) } else { render_text(&findings) });
     Ok(if worst_severity(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Success })
 }
 
@@ -126,8 +126,7 @@ async fn check_cassandra(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     let reader = RowReader { cipher: cipher.as_ref(), ..reader };
     match preflight::check(&session, &SystemRuntime::start(), cluster_config(settings), reader.cipher).await {
         Ok((facts, found)) => {
-            let sized =
-                preflight::checks::thresholds(&facts, check_configuration_size(reader).await.unwrap_or(0));
+            let sized = preflight::checks::thresholds(&facts, configuration_size(reader).await.unwrap_or(0));
             findings
                 .extend(found.into_iter().map(|it| if it.code == sized.code { sized.clone() } else { it }));
             findings.push(placement(settings).check(&session, &facts));
@@ -139,12 +138,12 @@ async fn check_cassandra(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     findings.extend(backfill::check_cassandra(reader).await);
     findings.extend(backups::check_cassandra(reader).await);
     if worst_severity(&findings) != Severity::Refuse {
-        findings.extend(startup::of_cassandra(settings).await);
+        findings.extend(startup::check_cassandra(settings).await);
     }
     Ok(findings)
 }
 
-fn text(findings: &[Finding]) -> String {
+fn render_text(findings: &[Finding]) -> String {
     let mut lines: Vec<String> = findings.iter().map(ToString::to_string).collect();
     let count = |severity| findings.iter().filter(|finding| finding.severity == severity).count();
     let warned = count(Severity::Warn);
@@ -157,7 +156,7 @@ fn text(findings: &[Finding]) -> String {
     lines.join("\n") + "\n"
 }
 
-fn json(findings: &[Finding]) -> String {
+fn render_json(findings: &[Finding]) -> String {
     let each = findings.iter().map(|finding| {
         json!({
             "code": finding.code,
@@ -170,7 +169,7 @@ fn json(findings: &[Finding]) -> String {
 }
 
 /// The bytes of the newest version; `None` if there is none or it cannot be read.
-async fn check_configuration_size(reader: RowReader<'_>) -> Option<usize> {
+async fn configuration_size(reader: RowReader<'_>) -> Option<usize> {
     let query = format!(
         "SELECT version FROM {}.config WHERE kind = ? ORDER BY version DESC LIMIT 1",
         reader.keyspace

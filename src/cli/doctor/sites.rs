@@ -3,18 +3,18 @@
 use holdfast_cassandra::preflight::Finding;
 use holdfast_metrics::table::{ROUND_TRIP_LIMIT, ZONE_ROUND_TRIP, ZONE_VOTERS};
 
-const PAGE: &str = "docs/runbook/sites.md";
+const RUNBOOK_PAGE: &str = "docs/runbook/sites.md";
 
 /// There are no findings if the nodes have no zones.
 pub(super) fn check_metrics(metrics: &str) -> Vec<Finding> {
-    let limit: Option<u64> =
+    let limit_micros: Option<u64> =
         metrics.lines().find_map(|line| line.strip_prefix(ROUND_TRIP_LIMIT.name)?.trim().parse().ok());
-    let limit = limit.unwrap_or(0);
+    let limit_micros = limit_micros.unwrap_or(0);
     let findings = [
-        voters(&by_zone(metrics, ZONE_VOTERS.name), limit > 0),
-        round_trip(&by_zone(metrics, ZONE_ROUND_TRIP.name), limit),
+        check_voters(&by_zone(metrics, ZONE_VOTERS.name), limit_micros > 0),
+        check_round_trip(&by_zone(metrics, ZONE_ROUND_TRIP.name), limit_micros),
     ];
-    findings.into_iter().flatten().map(|finding| finding.on_page(PAGE)).collect()
+    findings.into_iter().flatten().map(|finding| finding.with_runbook_page(RUNBOOK_PAGE)).collect()
 }
 
 fn by_zone<'a>(metrics: &'a str, name: &str) -> Vec<(u64, &'a str)> {
@@ -25,13 +25,13 @@ fn by_zone<'a>(metrics: &'a str, name: &str) -> Vec<(u64, &'a str)> {
     samples.collect()
 }
 
-fn voters(zones: &[(u64, &str)], has_sites: bool) -> Option<Finding> {
-    let (most, zone) = *zones.iter().max()?;
+fn check_voters(zones: &[(u64, &str)], has_sites: bool) -> Option<Finding> {
+    let (max_voters, zone) = *zones.iter().max()?;
     let total: u64 = zones.iter().map(|(count, _)| count).sum();
-    if 2 * most < total {
+    if 2 * max_voters < total {
         return Some(Finding::ok("voters", "a Raft quorum survives the loss of any one zone"));
     }
-    let message = format!("zone {zone} has {most} of {total} voters, so its loss stops failover");
+    let message = format!("zone {zone} has {max_voters} of {total} voters, so its loss stops failover");
     // A cluster in one zone is not meant to survive its loss.
     Some(if has_sites || zones.len() > 1 {
         Finding::warn("voters", message)
@@ -40,12 +40,12 @@ fn voters(zones: &[(u64, &str)], has_sites: bool) -> Option<Finding> {
     })
 }
 
-fn round_trip(zones: &[(u64, &str)], limit: u64) -> Option<Finding> {
+fn check_round_trip(zones: &[(u64, &str)], limit_micros: u64) -> Option<Finding> {
     let (longest, zone) = *zones.iter().max()?;
     let measured = longest.div_ceil(1_000);
-    let configured = limit / 1_000;
+    let configured = limit_micros / 1_000;
     let message = format!("{measured} ms to site {zone}; cluster.round_trip is {configured} ms");
-    Some(if longest > limit {
+    Some(if longest > limit_micros {
         Finding::warn("round_trip", message)
     } else {
         Finding::ok("round_trip", message)
@@ -70,7 +70,7 @@ mod tests {
     #[test]
     fn a_crowded_or_distant_site_is_named() {
         assert!(check_metrics("").is_empty());
-        assert!(voters(&[(2, "a"), (1, "b")], false).unwrap().to_string().contains("warn"));
+        assert!(check_voters(&[(2, "a"), (1, "b")], false).unwrap().to_string().contains("warn"));
         assert!(!report(&[1, 1, 1], 20_000).contains("warn"));
         assert!(report(&[1, 2, 0], 20_000).contains("warn   voters: zone b has 2 of 3 voters"));
         assert!(report(&[1, 1, 1], 20_001).contains("warn   round_trip: 21 ms to site b"));

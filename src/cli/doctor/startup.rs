@@ -18,7 +18,7 @@ use crate::startup::{unprepared, upgrade};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
 
-pub(super) async fn of_cassandra(settings: &Settings) -> Vec<Finding> {
+pub(super) async fn check_cassandra(settings: &Settings) -> Vec<Finding> {
     // `doctor` is often given only Cassandra's address, and then knows nothing of the nodes' log.
     let knows_log =
         settings.decision_log.location().is_some() || matches!(existing_location(settings), Ok(Some(_)));
@@ -40,13 +40,15 @@ pub(super) async fn check_embedded(settings: &Settings) -> Vec<Finding> {
 async fn findings(settings: &Settings, rows: &dyn Rows, knows_log: bool) -> Vec<Finding> {
     let mut findings = Vec::new();
     if knows_log && let Ok(Some(found)) = unprepared::check(settings, &*SystemRuntime::start(), rows).await {
-        findings.push(Finding::refuse("decision_log", found.to_string()).on_page(backups::PAGE));
+        findings.push(
+            Finding::refuse("decision_log", found.to_string()).with_runbook_page(backups::RUNBOOK_PAGE),
+        );
     }
     if let Ok(Some(found)) = Upgrade::find(rows).await
         && upgrade::needs_manual_upgrade(&found, settings.store.kind)
     {
         let steps = upgrade::upgrade_instructions(found.store_level, settings.store.kind);
-        findings.push(Finding::refuse("storage_level", steps).on_page("docs/runbook/upgrade.md"));
+        findings.push(Finding::refuse("storage_level", steps).with_runbook_page("docs/runbook/upgrade.md"));
     }
     findings
 }

@@ -15,7 +15,7 @@ fn settings(directory: &std::path::Path) -> Settings {
     settings
 }
 
-fn found(settings: &Settings, code: &str) -> Finding {
+fn finding(settings: &Settings, code: &str) -> Finding {
     let findings = machine::inspect(settings);
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), machine::CHECK_CODES);
     findings.into_iter().find(|finding| finding.code == code).expect("every code must be reported")
@@ -38,15 +38,15 @@ fn the_data_directory_is_checked() {
     let settings = settings(directory.path());
     let data = settings.store.directory.clone();
     std::fs::write(&data, "").expect("cannot write the file");
-    assert_eq!(found(&settings, "directory").severity, Severity::Refuse);
+    assert_eq!(finding(&settings, "directory").severity, Severity::Refuse);
     std::fs::remove_file(&data).expect("cannot remove the file");
     std::fs::create_dir(&data).expect("cannot create the directory");
     std::fs::set_permissions(&data, std::fs::Permissions::from_mode(0o755)).expect("chmod failed");
-    assert_eq!(found(&settings, "directory").severity, Severity::Warn);
+    assert_eq!(finding(&settings, "directory").severity, Severity::Warn);
     std::fs::set_permissions(&data, std::fs::Permissions::from_mode(0o700)).expect("chmod failed");
-    assert_eq!(found(&settings, "directory").severity, Severity::Ok);
+    assert_eq!(finding(&settings, "directory").severity, Severity::Ok);
     std::fs::write(data.join("store.redb"), "").expect("cannot write the file");
-    let half = found(&settings, "directory");
+    let half = finding(&settings, "directory");
     assert!(half.severity == Severity::Refuse && half.message.contains("restore both"), "{half}");
 }
 
@@ -56,7 +56,7 @@ fn a_port_in_use_is_reported() {
     let mut settings = settings(directory.path());
     let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("cannot bind a port");
     settings.listen.staff.address = taken.local_addr().expect("an address");
-    let finding = found(&settings, "ports");
+    let finding = finding(&settings, "ports");
     assert!(finding.severity == Severity::Refuse && finding.message.contains("staff"), "{finding}");
 }
 
@@ -66,12 +66,12 @@ fn a_low_file_limit_and_readable_secrets_are_reported() {
     let directory = tempfile::tempdir().expect("a directory");
     let mut settings = settings(directory.path());
     settings.listen.public.connections = usize::MAX;
-    assert_eq!(found(&settings, "open_files").severity, Severity::Warn);
+    assert_eq!(finding(&settings, "open_files").severity, Severity::Warn);
     let file = directory.path().join("password");
     std::fs::write(&file, "x").expect("cannot write the file");
     std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o644)).expect("chmod failed");
     settings.store.cassandra.password_file = Some(file);
-    let finding = found(&settings, "secrets");
+    let finding = finding(&settings, "secrets");
     assert!(finding.severity == Severity::Warn && finding.message.contains("password"), "{finding}");
 }
 
@@ -79,14 +79,14 @@ fn a_low_file_limit_and_readable_secrets_are_reported() {
 fn findings_can_be_printed_as_text_or_json() {
     let findings = [Finding::ok("ttl", "a"), Finding::refuse("shards", "b"), Finding::warn("hints", "c")];
     assert_eq!(
-        text(&findings),
+        render_text(&findings),
         "ok     ttl: a\nrefuse shards: b (docs/runbook/cassandra.md#shards)\nwarn   hints: c \
          (docs/runbook/cassandra.md#hints)\na node would not start; errors: 1, warnings: 1\n"
     );
-    let read: serde_json::Value = serde_json::from_str(&json(&findings)).expect("JSON");
+    let read: serde_json::Value = serde_json::from_str(&render_json(&findings)).expect("JSON");
     assert_eq!(read[1]["severity"], "refuse");
     assert_eq!(read[2]["runbook"], "docs/runbook/cassandra.md#hints");
-    assert!(text(&findings[..1]).ends_with("all checks passed\n"));
+    assert!(render_text(&findings[..1]).ends_with("all checks passed\n"));
 }
 
 #[test]

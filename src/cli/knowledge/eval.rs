@@ -22,14 +22,14 @@ use holdfast_knowledge::vectors::{self, Vectors};
 use holdfast_runtime::SystemRuntime;
 use serde::Serialize;
 
-use super::{ARTICLES_FILE, add, export, print_problems, read_bounded, wrong};
+use super::{ARTICLES_FILE, add_path, export, print_problems, read_bounded, usage_error};
 use crate::cli::{Remote, UsageError};
 use crate::exit::Exit;
 
 /// The deadline of each request to a model, in milliseconds. An evaluation measures results, not speed.
 const MODEL_TIMEOUT_MS: u64 = 300_000;
-const EMBEDDINGS: &str = "embeddings";
-const CHAT: &str = "chat";
+const EMBEDDINGS_MODEL: &str = "embeddings";
+const CHAT_MODEL: &str = "chat";
 
 /// Options of `knowledge eval`.
 #[derive(Debug, Args)]
@@ -48,7 +48,7 @@ pub struct Eval {
     #[arg(long, value_name = "PATH")]
     articles: Vec<PathBuf>,
     /// Exit with 1 if a right article is among the first three less often than this
-    #[arg(long, value_name = "PERCENT", value_parser = percent)]
+    #[arg(long, value_name = "PERCENT", value_parser = parse_percent)]
     min_top3: Option<f64>,
     /// Search only this unit's articles [default: all units]
     #[arg(long, value_name = "NAME")]
@@ -90,7 +90,7 @@ struct Evaluation {
     email: EmailReport,
 }
 
-fn percent(text: &str) -> Result<f64, &'static str> {
+fn parse_percent(text: &str) -> Result<f64, &'static str> {
     let number = text.trim_end_matches('%').parse::<f64>().ok();
     number.filter(|it| *it == 0.0 || (1.0..=100.0).contains(it)).ok_or("expected a percentage such as 80")
 }
@@ -98,7 +98,7 @@ fn percent(text: &str) -> Result<f64, &'static str> {
 pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
     let name = options.questions.display().to_string();
     let bytes = read_bounded(&options.questions).map_err(|error| UsageError(format!("{name}: {error}")))?;
-    let (questions, warnings) = eval::read_questions(&name, &bytes).map_err(wrong)?;
+    let (questions, warnings) = eval::read_questions(&name, &bytes).map_err(usage_error)?;
     print_problems(&[], &warnings);
     let catalog = Arc::new(options.catalog().await?);
     let unknown: Vec<_> =
@@ -149,15 +149,15 @@ async fn embed(embedder: &Embedder, catalog: &Catalog) -> anyhow::Result<Vectors
 impl Eval {
     async fn catalog(&self) -> anyhow::Result<Catalog> {
         let mut importer = Importer::default();
-        self.articles.iter().for_each(|path| add(&mut importer, path));
+        self.articles.iter().for_each(|path| add_path(&mut importer, path));
         if self.articles.is_empty() {
             let lines = export(&self.node, None).await?;
             anyhow::ensure!(!lines.is_empty(), "the node has no articles; import some, or use --articles");
             importer.add(ARTICLES_FILE, || Ok(lines));
         }
-        let (imported, warnings) = importer.finish(false).map_err(wrong)?;
+        let (imported, warnings) = importer.finish(false).map_err(usage_error)?;
         print_problems(&imported.skipped, &warnings);
-        Ok(Catalog::default().next_version(imported.articles, |_| false).map_err(wrong)?)
+        Ok(Catalog::default().next_version(imported.articles, |_| false).map_err(usage_error)?)
     }
 
     fn center(&self) -> Center {
@@ -172,12 +172,12 @@ impl Eval {
             Some((name.to_owned(), model))
         };
         let models = [
-            model(EMBEDDINGS, &self.embeddings_url, &self.embeddings_model, "HOLDFAST_EMBEDDINGS_KEY"),
-            model(CHAT, &self.chat_url, &self.chat_model, "HOLDFAST_CHAT_KEY"),
+            model(EMBEDDINGS_MODEL, &self.embeddings_url, &self.embeddings_model, "HOLDFAST_EMBEDDINGS_KEY"),
+            model(CHAT_MODEL, &self.chat_url, &self.chat_model, "HOLDFAST_CHAT_KEY"),
         ];
         let default = KnowledgeSettings::default();
         let settings = KnowledgeSettings {
-            embeddings: self.embeddings_url.as_ref().map(|_| EMBEDDINGS.to_owned()),
+            embeddings: self.embeddings_url.as_ref().map(|_| EMBEDDINGS_MODEL.to_owned()),
             keyword_threshold: self.threshold.unwrap_or(default.keyword_threshold),
             hybrid_threshold: self.threshold.unwrap_or(default.hybrid_threshold),
             query_prefix: self.query_prefix.clone().unwrap_or_default(),
@@ -192,7 +192,8 @@ impl Eval {
     }
 
     async fn measure(&self, library: &Library, questions: Vec<Question>) -> anyhow::Result<Evaluation> {
-        let chat = library.outbound.model_client(&library.center, Some(&CHAT.to_owned()), Feature::Answer);
+        let chat =
+            library.outbound.model_client(&library.center, Some(&CHAT_MODEL.to_owned()), Feature::Answer);
         let masks = ModelMasks::for_service(&library.center, &Service::default());
         let mut trials = Vec::new();
         let mut threshold = 0;

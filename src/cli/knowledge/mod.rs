@@ -100,7 +100,7 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
     }
 }
 
-fn wrong(error: impl ToString) -> UsageError {
+fn usage_error(error: impl ToString) -> UsageError {
     UsageError(error.to_string())
 }
 
@@ -119,8 +119,9 @@ async fn export(node: &Remote, version: Option<u64>) -> anyhow::Result<Vec<u8>> 
 
 /// Converts the files here, because a folder of web pages can be far larger than its articles.
 async fn import(options: &Import) -> anyhow::Result<Exit> {
-    let mut importer = Importer::new(options.base_url.as_deref(), options.unit.clone()).map_err(wrong)?;
-    options.paths.iter().for_each(|path| add(&mut importer, path));
+    let mut importer =
+        Importer::new(options.base_url.as_deref(), options.unit.clone()).map_err(usage_error)?;
+    options.paths.iter().for_each(|path| add_path(&mut importer, path));
     let prune_limit = importer.prune_limit().filter(|_| options.prune);
     let (imported, warnings) = importer
         .finish(options.prune)
@@ -180,7 +181,7 @@ fn read_bounded(path: &Path) -> std::io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn add(importer: &mut Importer, path: &Path) {
+fn add_path(importer: &mut Importer, path: &Path) {
     let resolved = path.canonicalize().unwrap_or_default();
     let folder = if resolved.is_dir() { Some(resolved.as_path()) } else { resolved.parent() };
     importer.set_folder(&folder.and_then(Path::file_name).unwrap_or_default().to_string_lossy());

@@ -84,12 +84,12 @@ pub(super) async fn run(options: &Options) -> anyhow::Result<Exit> {
 /// Writes beside the file and renames, so that an incomplete export never has the file's name.
 async fn save_atomically(response: reqwest::Response, path: &Path) -> anyhow::Result<()> {
     let partial = path.with_added_extension("partial");
-    let cannot = || format!("cannot write {}", path.display());
-    let mut file = File::create(&partial).with_context(cannot)?;
+    let context = || format!("cannot write {}", path.display());
+    let mut file = File::create(&partial).with_context(context)?;
     let saved = async {
         copy(response, &mut file).await?;
-        file.sync_all().with_context(cannot)?;
-        std::fs::rename(&partial, path).with_context(cannot)
+        file.sync_all().with_context(context)?;
+        std::fs::rename(&partial, path).with_context(context)
     };
     let saved = saved.await;
     if saved.is_err() {

@@ -15,8 +15,8 @@ use crate::cli::{Remote, UsageError};
 use crate::exit::Exit;
 use crate::ops::statistics::{CheckPage, DateRange, JobProgress, Rebuild, Status};
 
-const STATUS: &str = "/statistics/status";
-const CHECK: &str = "/statistics/check";
+const STATUS_PATH: &str = "/statistics/status";
+const CHECK_PATH: &str = "/statistics/check";
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const RETRY_DELAYS_MS: [u64; 5] = [2_000; 5];
@@ -58,7 +58,7 @@ impl Options {
 }
 
 pub(super) async fn status(remote: &Remote) -> anyhow::Result<Exit> {
-    let status: Status = NodeClient::from_options(remote)?.get(STATUS, &[]).await?;
+    let status: Status = NodeClient::from_options(remote)?.get(STATUS_PATH, &[]).await?;
     match &status.as_of {
         Some(as_of) => println!("Statistics are current as of {as_of}."),
         None => println!("The maintenance task has not completed its first pass yet."),
@@ -77,9 +77,9 @@ pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
     let (DateRange { from, to }, node) = (options.range()?, NodeClient::from_options(&options.node)?);
     let bar = progress_bar(None, "journals");
     let mut printed = BTreeSet::new();
-    let mut page: CheckPage = node.get(CHECK, &[("from", &from), ("to", &to)]).await?;
+    let mut page: CheckPage = node.get(CHECK_PATH, &[("from", &from), ("to", &to)]).await?;
     loop {
-        show(&bar, &page.progress);
+        show_progress(&bar, &page.progress);
         for difference in page.differences.into_iter().filter(|difference| printed.insert(difference.clone()))
         {
             bar.suspend(|| println!("{difference}"));
@@ -87,7 +87,7 @@ pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
         anyhow::ensure!(printed.len() < DIFFERENCES_MAX, "stopped after {} differences", printed.len());
         let Some(cursor) = page.cursor else { break };
         let query = [("from", from.as_str()), ("to", to.as_str()), ("cursor", cursor.as_str())];
-        page = retry(&RETRY_DELAYS_MS, |_| true, || node.get(CHECK, &query)).await?;
+        page = retry(&RETRY_DELAYS_MS, |_| true, || node.get(CHECK_PATH, &query)).await?;
     }
     drop(bar);
     eprintln!("Journals checked: {}. Differences: {}.", page.progress.journals, printed.len());
@@ -101,14 +101,14 @@ pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
     let bar = progress_bar(None, "journals");
     let runtime = SystemRuntime::start();
     loop {
-        let status: Status = retry(&RETRY_DELAYS_MS, |_| true, || node.get(STATUS, &[])).await.context(
+        let status: Status = retry(&RETRY_DELAYS_MS, |_| true, || node.get(STATUS_PATH, &[])).await.context(
             "the rebuild continues, but its progress is unknown; run `holdfast statistics status`",
         )?;
         let Some(rebuild) = status.rebuilds.into_iter().find(|rebuild| rebuild.id == requested.id) else {
             break;
         };
         let waiting = JobProgress { journals: 0, activity: "waiting for the maintenance task".to_owned() };
-        show(&bar, &rebuild.progress.unwrap_or(waiting));
+        show_progress(&bar, &rebuild.progress.unwrap_or(waiting));
         runtime.sleep(POLL_INTERVAL).await;
     }
     drop(bar);
@@ -116,7 +116,7 @@ pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
     Ok(Exit::Success)
 }
 
-fn show(bar: &ProgressBar, progress: &JobProgress) {
+fn show_progress(bar: &ProgressBar, progress: &JobProgress) {
     bar.set_position(progress.journals);
     bar.set_message(format!("journals; {}", progress.activity));
 }

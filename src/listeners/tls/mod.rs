@@ -44,15 +44,15 @@ pub struct Tls {
     certificate: PathBuf,
     key: PathBuf,
     config: ArcSwap<ServerConfig>,
-    seen: Mutex<ModifiedTimes>,
+    modified_at: Mutex<ModifiedTimes>,
 }
 
 impl Tls {
     /// Loads the certificate and the key.
     pub fn open(listener: &'static str, certificate: &Path, key: &Path) -> Result<Self, TlsError> {
-        let seen = Mutex::new(changed(certificate, key));
+        let seen = Mutex::new(modified_times(certificate, key));
         let config = ArcSwap::from(read(listener, certificate, key)?);
-        Ok(Self { listener, certificate: certificate.into(), key: key.into(), config, seen })
+        Ok(Self { listener, certificate: certificate.into(), key: key.into(), config, modified_at: seen })
     }
 
     /// An acceptor with the current certificate.
@@ -63,17 +63,17 @@ impl Tls {
 
 impl ReloadableTls for Tls {
     fn reload(&self) -> Result<bool, TlsError> {
-        let now = changed(&self.certificate, &self.key);
-        if *self.seen.lock() == now {
+        let now = modified_times(&self.certificate, &self.key);
+        if *self.modified_at.lock() == now {
             return Ok(false);
         }
         self.config.store(read(self.listener, &self.certificate, &self.key)?);
-        *self.seen.lock() = now;
+        *self.modified_at.lock() = now;
         Ok(true)
     }
 }
 
-fn changed(certificate: &Path, key: &Path) -> ModifiedTimes {
+fn modified_times(certificate: &Path, key: &Path) -> ModifiedTimes {
     (changed_at(certificate), changed_at(key))
 }
 
@@ -82,14 +82,14 @@ fn changed_at(path: &Path) -> Option<SystemTime> {
 }
 
 fn read(listener: &'static str, certificate: &Path, key: &Path) -> Result<Arc<ServerConfig>, TlsError> {
-    let (chain, private) = pair(certificate, key)?;
-    let ends = earliest_expiry(&chain);
+    let (chain, private) = read_key_pair(certificate, key)?;
+    let expires_at = earliest_expiry(&chain);
     let builder = ServerConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into());
     let mut config = builder
         .with_safe_default_protocol_versions()?
         .with_no_client_auth()
         .with_single_cert(chain, private)?;
-    report_expiry(listener, ends);
+    report_expiry(listener, expires_at);
     config.alpn_protocols = vec![b"http/1.1".to_vec()];
     Ok(Arc::new(config))
 }
@@ -100,27 +100,27 @@ fn earliest_expiry(chain: &[CertificateDer<'_>]) -> Option<i64> {
     read.map(|(_, one)| one.validity().not_after.timestamp()).min()
 }
 
-fn report_expiry(listener: &'static str, ends: Option<i64>) {
-    if let Some(ends) = ends {
-        holdfast_metrics::listeners().certificate_expiry.with_label_values(&[listener]).set(ends);
+fn report_expiry(listener: &'static str, expires_at: Option<i64>) {
+    if let Some(expires_at) = expires_at {
+        holdfast_metrics::listeners().certificate_expiry.with_label_values(&[listener]).set(expires_at);
     }
 }
 
-fn problem(file: &Path, problem: &dyn std::fmt::Display) -> TlsError {
+fn file_error(file: &Path, problem: &dyn std::fmt::Display) -> TlsError {
     TlsError::File { file: file.into(), problem: problem.to_string() }
 }
 
 fn certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, TlsError> {
     let all: Vec<CertificateDer<'static>> = CertificateDer::pem_file_iter(file)
         .and_then(Iterator::collect)
-        .map_err(|error| problem(file, &error))?;
-    if all.is_empty() { Err(problem(file, &"contains no certificate")) } else { Ok(all) }
+        .map_err(|error| file_error(file, &error))?;
+    if all.is_empty() { Err(file_error(file, &"contains no certificate")) } else { Ok(all) }
 }
 
-type Pair = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
+type ChainAndKey = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
 
-fn pair(certificate: &Path, key: &Path) -> Result<Pair, TlsError> {
+fn read_key_pair(certificate: &Path, key: &Path) -> Result<ChainAndKey, TlsError> {
     let chain = certificates(certificate)?;
-    let private = PrivateKeyDer::from_pem_file(key).map_err(|error| problem(key, &error))?;
+    let private = PrivateKeyDer::from_pem_file(key).map_err(|error| file_error(key, &error))?;
     Ok((chain, private))
 }

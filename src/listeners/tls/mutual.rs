@@ -11,7 +11,8 @@ use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 
 use super::{
-    ReloadableTls, TlsError, certificates, changed_at, earliest_expiry, pair, problem, report_expiry,
+    ReloadableTls, TlsError, certificates, changed_at, earliest_expiry, file_error, read_key_pair,
+    report_expiry,
 };
 use crate::settings::PeerTls;
 
@@ -22,7 +23,7 @@ type ModifiedTimes = [Option<SystemTime>; 3];
 #[derive(Debug)]
 pub struct MutualTls {
     files: PeerTls,
-    seen: Mutex<ModifiedTimes>,
+    modified_at: Mutex<ModifiedTimes>,
     inbound: Mutex<Arc<ServerConfig>>,
     outbound: Arc<DialerTls>,
     /// The peer listener's port; `None` until the port is open. Each reload gives the port the new inbound
@@ -33,12 +34,12 @@ pub struct MutualTls {
 impl MutualTls {
     /// Loads the files.
     pub fn open(files: PeerTls) -> Result<Self, TlsError> {
-        let seen = Mutex::new(changed(&files));
-        let (inward, outward) = read(&files)?;
+        let seen = Mutex::new(modified_times(&files));
+        let (inbound, outbound) = read(&files)?;
         let name = files.expected_name.clone().map(ServerName::try_from).transpose();
         let name = name.map_err(|error| TlsError::InvalidName(error.to_string()))?;
-        let outward = DialerTls::new(outward, name);
-        Ok(Self { files, seen, inbound: Mutex::new(inward), outbound: outward, port: Mutex::default() })
+        let outbound = DialerTls::new(outbound, name);
+        Ok(Self { files, modified_at: seen, inbound: Mutex::new(inbound), outbound, port: Mutex::default() })
     }
 
     /// The current configuration for inbound connections.
@@ -60,22 +61,22 @@ impl MutualTls {
 
 impl ReloadableTls for MutualTls {
     fn reload(&self) -> Result<bool, TlsError> {
-        let now = changed(&self.files);
-        if *self.seen.lock() == now {
+        let now = modified_times(&self.files);
+        if *self.modified_at.lock() == now {
             return Ok(false);
         }
-        let (inward, outward) = read(&self.files)?;
-        *self.inbound.lock() = inward.clone();
-        self.outbound.replace(outward);
+        let (inbound, outbound) = read(&self.files)?;
+        *self.inbound.lock() = inbound.clone();
+        self.outbound.replace(outbound);
         if let Some(port) = &*self.port.lock() {
-            port.replace_tls(inward);
+            port.replace_tls(inbound);
         }
-        *self.seen.lock() = now;
+        *self.modified_at.lock() = now;
         Ok(true)
     }
 }
 
-fn changed(files: &PeerTls) -> ModifiedTimes {
+fn modified_times(files: &PeerTls) -> ModifiedTimes {
     [&files.certificate, &files.key, &files.ca].map(|file| changed_at(file))
 }
 
@@ -83,19 +84,19 @@ fn read(files: &PeerTls) -> Result<(Arc<ServerConfig>, Arc<ClientConfig>), TlsEr
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
     let mut roots = RootCertStore::empty();
     for authority in certificates(&files.ca)? {
-        roots.add(authority).map_err(|error| problem(&files.ca, &error))?;
+        roots.add(authority).map_err(|error| file_error(&files.ca, &error))?;
     }
     let roots = Arc::new(roots);
-    let (chain, key) = pair(&files.certificate, &files.key)?;
+    let (chain, key) = read_key_pair(&files.certificate, &files.key)?;
     let verifier = WebPkiClientVerifier::builder_with_provider(roots.clone(), provider.clone());
-    let verifier = verifier.build().map_err(|error| problem(&files.ca, &error))?;
-    let inward =
+    let verifier = verifier.build().map_err(|error| file_error(&files.ca, &error))?;
+    let inbound =
         ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions()?;
-    let inward =
-        inward.with_client_cert_verifier(verifier).with_single_cert(chain.clone(), key.clone_key())?;
-    let outward = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
-    let ends = earliest_expiry(&chain);
-    let outward = outward.with_root_certificates(roots).with_client_auth_cert(chain, key)?;
-    report_expiry("peer", ends);
-    Ok((Arc::new(inward), Arc::new(outward)))
+    let inbound =
+        inbound.with_client_cert_verifier(verifier).with_single_cert(chain.clone(), key.clone_key())?;
+    let outbound = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+    let expires_at = earliest_expiry(&chain);
+    let outbound = outbound.with_root_certificates(roots).with_client_auth_cert(chain, key)?;
+    report_expiry("peer", expires_at);
+    Ok((Arc::new(inbound), Arc::new(outbound)))
 }

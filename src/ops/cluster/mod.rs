@@ -33,7 +33,7 @@ pub trait ClusterAdmin: Send + Sync + 'static {
     }
 
     /// Performs an operation on a node, and returns whether the cluster changed.
-    fn change_node(&self, act: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>>;
+    fn change_node(&self, operation: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>>;
 }
 
 /// An operation on a node.
@@ -101,49 +101,51 @@ struct OperationResponse {
 pub(super) fn routes() -> Router<Ops> {
     let all = [NodeOperation::Promote, NodeOperation::Drain, NodeOperation::Undrain, NodeOperation::Remove];
     let router = page::routes().route("/cluster.json", get(status));
-    all.into_iter().fold(router, |router, what| {
-        let handler = move |ops, trail, headers, body| act(what, ops, trail, headers, body);
-        router.route(&format!("/cluster/{}", what.name()), post(handler))
+    all.into_iter().fold(router, |router, operation| {
+        let handler = move |ops, trail, headers, body| act(operation, ops, trail, headers, body);
+        router.route(&format!("/cluster/{}", operation.name()), post(handler))
     })
 }
 
 async fn status(State(ops): State<Ops>, uri: Uri, headers: HeaderMap) -> Result<Json<Report>, Problem> {
-    let (inside, _) = require_admin(&ops, &headers, "look at the cluster")?;
-    let cluster = cluster_admin(inside)?;
+    let (backend, _) = require_admin(&ops, &headers, "look at the cluster")?;
+    let cluster = cluster_admin(backend)?;
     let probes = uri.query().is_some_and(|query| query.split('&').any(|pair| pair == "probe=true"));
     Ok(Json(if probes { cluster.probe().await } else { cluster.report() }))
 }
 
 async fn act(
-    what: NodeOperation,
+    operation: NodeOperation,
     State(ops): State<Ops>,
     trail: AuditTrail,
     headers: HeaderMap,
     body: String,
 ) -> Result<Json<OperationResponse>, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, what.audit_action())?;
-    let cluster = cluster_admin(inside)?;
-    let whom: OperationRequest = serde_json::from_str(&body).map_err(|error| {
+    let (backend, caller) = require_admin(&ops, &headers, operation.audit_action())?;
+    let cluster = cluster_admin(backend)?;
+    let request: OperationRequest = serde_json::from_str(&body).map_err(|error| {
         let detail = format!("the body must name a node, such as {{\"node\":\"n1\"}}: {error}");
         Problem::new(StatusCode::BAD_REQUEST, "malformed", detail)
     })?;
-    let done = cluster.change_node(what, &whom.node).await;
+    let done = cluster.change_node(operation, &request.node).await;
     let outcome = match &done {
         Ok(_) => "done",
         Err(OperationError::UnknownOutcome(_)) => "unknown",
         Err(_) => "refused",
     };
-    audit(&person.name, what.audit_action(), &whom.node, outcome);
+    audit(&caller.name, operation.audit_action(), &request.node, outcome);
     let done = done.map_err(|error| problem(&error));
-    let event =
-        trail.event(&person, "cluster_change").object(format!("node:{}", whom.node)).detail(what.name());
+    let event = trail
+        .event(&caller, "cluster_change")
+        .object(format!("node:{}", request.node))
+        .detail(operation.name());
     trail.record(Class::Change, &event, trail::outcome(&done));
     let changed = done?;
-    Ok(Json(OperationResponse { node: whom.node, outcome: if changed { "done" } else { "unchanged" } }))
+    Ok(Json(OperationResponse { node: request.node, outcome: if changed { "done" } else { "unchanged" } }))
 }
 
-fn cluster_admin(inside: &AdminBackend) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
-    inside.cluster.as_ref().ok_or_else(|| {
+fn cluster_admin(backend: &AdminBackend) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
+    backend.cluster.as_ref().ok_or_else(|| {
         Problem::new(
             StatusCode::CONFLICT,
             "no_cluster",

@@ -24,12 +24,13 @@ const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; st
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
 pub(super) fn routes() -> Router<Ops> {
-    let route =
-        |router: Router<Ops>, file: Asset| router.route(file.0, get(move || async move { answer(file) }));
+    let route = |router: Router<Ops>, file: Asset| {
+        router.route(file.0, get(move || async move { asset_response(file) }))
+    };
     FILES.into_iter().fold(Router::new(), route)
 }
 
-fn answer((_, kind, text): Asset) -> Response {
+fn asset_response((_, kind, text): Asset) -> Response {
     let mut response = text.into_response();
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(kind));

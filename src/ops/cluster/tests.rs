@@ -34,10 +34,10 @@ impl ClusterAdmin for RecordingAdmin {
         }
     }
 
-    fn change_node(&self, act: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>> {
-        self.0.lock().push((act, node.to_owned()));
+    fn change_node(&self, operation: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>> {
+        self.0.lock().push((operation, node.to_owned()));
         let done = match node {
-            "n1" => Ok(act == NodeOperation::Drain),
+            "n1" => Ok(operation == NodeOperation::Drain),
             "n2" => Err(OperationError::WrongState("it is up".into())),
             "n3" => Err(OperationError::UnknownOutcome("no answer".into())),
             _ => Err(OperationError::NoSuchNode),
@@ -56,7 +56,7 @@ impl Authenticator for TestTokens {
     }
 }
 
-async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
+async fn ops_router(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     let runtime = SystemRuntime::start();
     let ops = Ops::new(Lifecycle::default(), runtime.clone());
     ops.enable_admin_routes(AdminBackend {
@@ -79,7 +79,7 @@ async fn unused_router() -> Arc<dyn StaffRouter> {
         .router
 }
 
-async fn ask(
+async fn send_request(
     router: &Router,
     (method, path): (&str, &str),
     bearer: &str,
@@ -105,17 +105,25 @@ const ROUTES: [(&str, &str); 5] = [
 #[tokio::test]
 async fn only_an_admin_can_read_or_change_the_cluster() {
     let recorder = Arc::<RecordingAdmin>::default();
-    let router = ops(Some(recorder.clone())).await;
+    let router = ops_router(Some(recorder.clone())).await;
     for route in ROUTES {
         let body = r#"{"node":"n1"}"#;
-        assert_eq!(ask(&router, route, "nobody", body).await.0, StatusCode::UNAUTHORIZED, "{route:?}");
-        assert_eq!(ask(&router, route, "ann", body).await.0, StatusCode::FORBIDDEN, "{route:?}");
+        assert_eq!(
+            send_request(&router, route, "nobody", body).await.0,
+            StatusCode::UNAUTHORIZED,
+            "{route:?}"
+        );
+        assert_eq!(send_request(&router, route, "ann", body).await.0, StatusCode::FORBIDDEN, "{route:?}");
     }
     assert!(recorder.0.lock().is_empty(), "a rejected request must not reach the cluster");
     for route in ROUTES {
-        assert_eq!(ask(&router, route, "admin", r#"{"node":"n1"}"#).await.0, StatusCode::OK, "{route:?}");
+        assert_eq!(
+            send_request(&router, route, "admin", r#"{"node":"n1"}"#).await.0,
+            StatusCode::OK,
+            "{route:?}"
+        );
     }
-    let done: Vec<NodeOperation> = recorder.0.lock().iter().map(|(act, _)| *act).collect();
+    let done: Vec<NodeOperation> = recorder.0.lock().iter().map(|(operation, _)| *operation).collect();
     assert_eq!(
         done,
         [NodeOperation::Promote, NodeOperation::Drain, NodeOperation::Undrain, NodeOperation::Remove]
@@ -124,7 +132,7 @@ async fn only_an_admin_can_read_or_change_the_cluster() {
 
 #[tokio::test]
 async fn each_outcome_of_an_operation_has_its_status_and_code() {
-    let router = ops(Some(Arc::<RecordingAdmin>::default())).await;
+    let router = ops_router(Some(Arc::<RecordingAdmin>::default())).await;
     let drain = ("POST", "/cluster/drain");
     for (body, status, code) in [
         (r#"{"node":"n1"}"#, StatusCode::OK, r#""outcome":"done""#),
@@ -134,18 +142,18 @@ async fn each_outcome_of_an_operation_has_its_status_and_code() {
         (r#"{"name":"n1"}"#, StatusCode::BAD_REQUEST, "malformed"),
         ("", StatusCode::BAD_REQUEST, "malformed"),
     ] {
-        let (found, text) = ask(&router, drain, "admin", body).await;
+        let (found, text) = send_request(&router, drain, "admin", body).await;
         assert!(found == status && text.contains(code), "{body}: {found} {text}");
     }
-    let (_, text) = ask(&router, ("POST", "/cluster/undrain"), "admin", r#"{"node":"n1"}"#).await;
+    let (_, text) = send_request(&router, ("POST", "/cluster/undrain"), "admin", r#"{"node":"n1"}"#).await;
     assert!(text.contains(r#""outcome":"unchanged""#), "{text}");
 }
 
 #[tokio::test]
 async fn a_single_node_rejects_the_cluster_routes() {
-    let router = ops(None).await;
+    let router = ops_router(None).await;
     for route in ROUTES {
-        let (status, text) = ask(&router, route, "admin", r#"{"node":"n1"}"#).await;
+        let (status, text) = send_request(&router, route, "admin", r#"{"node":"n1"}"#).await;
         assert_eq!(status, StatusCode::CONFLICT, "{route:?}");
         assert!(text.contains("no_cluster") && text.contains("embedded"), "{text}");
     }
@@ -153,8 +161,8 @@ async fn a_single_node_rejects_the_cluster_routes() {
 
 #[tokio::test]
 async fn the_page_has_its_assets_and_no_inline_code() {
-    let router = ops(None).await;
-    let (status, page) = ask(&router, ("GET", "/cluster"), "", "").await;
+    let router = ops_router(None).await;
+    let (status, page) = send_request(&router, ("GET", "/cluster"), "", "").await;
     assert_eq!(status, StatusCode::OK);
     assert!(!page.contains("<style") && !page.contains(" style=") && !page.contains(" onclick="), "{page}");
     let named = ["src=\"", "href=\""].into_iter().flat_map(|mark| page.split(mark).skip(1));
@@ -163,7 +171,11 @@ async fn the_page_has_its_assets_and_no_inline_code() {
     let mut count = 0;
     for file in files {
         count += 1;
-        assert_eq!(ask(&router, ("GET", &format!("/{file}")), "", "").await.0, StatusCode::OK, "{file}");
+        assert_eq!(
+            send_request(&router, ("GET", &format!("/{file}")), "", "").await.0,
+            StatusCode::OK,
+            "{file}"
+        );
     }
     assert!(count >= 3, "{named:?}");
 }

@@ -14,7 +14,7 @@ static SHIFT_EXPIRES_AT: AtomicU64 = AtomicU64::new(0);
 /// The runtime of a node. A drill can shift its clock only if `drills` (`node.drills`) is true.
 #[must_use]
 pub fn runtime(drills: bool) -> Arc<dyn Runtime> {
-    if drills { SystemRuntime::with_clock(read) } else { SystemRuntime::start() }
+    if drills { SystemRuntime::with_clock(shifted_now) } else { SystemRuntime::start() }
 }
 
 /// Shifts the clock for `duration`, replacing any earlier shift.
@@ -24,7 +24,7 @@ pub(super) fn shift(ahead_ms: i64, duration: Duration) {
     SHIFT_EXPIRES_AT.store(system_clock().0.saturating_add(duration), Ordering::Relaxed);
 }
 
-fn read() -> Time {
+fn shifted_now() -> Time {
     let now = system_clock();
     if now.0 < SHIFT_EXPIRES_AT.load(Ordering::Relaxed) {
         now.shifted(CLOCK_SHIFT_MS.load(Ordering::Relaxed))

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use holdfast_base::limits::{
-    DRILL_ACTION_DELAY_MS, DRILL_CLOCK_SHIFT_MAX_MS, DRILL_STORE_DELAY_MAX_MS, DRILL_UNDRAIN_TRIES,
+    DRILL_ACTION_DELAY_MS, DRILL_CLOCK_SHIFT_MAX_MS, DRILL_STORE_DELAY_MAX_MS, DRILL_UNDRAIN_ATTEMPTS,
 };
 use nix::sys::signal::Signal;
 use nix::unistd::Pid;
@@ -67,7 +67,7 @@ impl Fault {
 /// Injects a fault for `duration`. Returns once it is in effect or certain to take effect.
 pub(super) async fn inject(
     ops: &Ops,
-    inside: &AdminBackend,
+    backend: &AdminBackend,
     fault: &Fault,
     duration: Duration,
 ) -> Result<(), Problem> {
@@ -84,7 +84,7 @@ pub(super) async fn inject(
             began.map_err(|reason| conflict("no_freezing", reason))?;
         }
         Fault::StuckWorkers => halt::block_workers(runtime, duration),
-        Fault::CutPeers | Fault::SlowDisk { .. } if inside.cluster.is_none() => {
+        Fault::CutPeers | Fault::SlowDisk { .. } if backend.cluster.is_none() => {
             return Err(conflict("no_cluster", "this node has no peers".to_owned()));
         }
         Fault::CutPeers => holdfast_cluster::link::isolate_for(duration),
@@ -101,7 +101,7 @@ pub(super) async fn inject(
         }
         Fault::SilentStore => store::inject(runtime.as_ref(), StoreFault::Unresponsive, duration),
         Fault::FullStore => store::inject(runtime.as_ref(), StoreFault::Full, duration),
-        Fault::Drain => drain_temporarily(ops, inside, duration).await?,
+        Fault::Drain => drain_temporarily(ops, backend, duration).await?,
         Fault::Kill => signal_after_response(ops, Signal::SIGKILL),
         Fault::Stop => signal_after_response(ops, Signal::SIGTERM),
     }
@@ -124,8 +124,8 @@ fn unix_seconds(ops: &Ops, from_now: Duration) -> i64 {
 }
 
 /// Drains this node and schedules the undrain, so that it recovers even if the drill has gone.
-async fn drain_temporarily(ops: &Ops, inside: &AdminBackend, duration: Duration) -> Result<(), Problem> {
-    let Some(admin) = inside.cluster.clone() else {
+async fn drain_temporarily(ops: &Ops, backend: &AdminBackend, duration: Duration) -> Result<(), Problem> {
+    let Some(admin) = backend.cluster.clone() else {
         return Err(conflict("no_cluster", "no other node could take over its shards".to_owned()));
     };
     let node = admin.report().node;
@@ -136,7 +136,7 @@ async fn drain_temporarily(ops: &Ops, inside: &AdminBackend, duration: Duration)
     let runtime = ops.runtime.clone();
     ops.runtime.spawn(Box::pin(async move {
         runtime.sleep(duration).await;
-        for _ in 0..DRILL_UNDRAIN_TRIES {
+        for _ in 0..DRILL_UNDRAIN_ATTEMPTS {
             match admin.change_node(NodeOperation::Undrain, &node).await {
                 Ok(_) | Err(OperationError::NoSuchNode) => return,
                 Err(_) => runtime.sleep(Duration::from_millis(DRILL_ACTION_DELAY_MS)).await,

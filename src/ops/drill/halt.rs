@@ -24,13 +24,13 @@ const ATTACH_PAUSE: Duration = Duration::from_millis(20);
 
 /// Starts the helper. Returns `Ok` once the helper has attached and is about to freeze this process. The
 /// error says why the helper failed.
-pub(super) async fn start_freeze(runtime: &Arc<dyn Runtime>, within: Duration) -> Result<(), String> {
+pub(super) async fn start_freeze(runtime: &Arc<dyn Runtime>, duration: Duration) -> Result<(), String> {
     let (sender, receiver) = oneshot::channel();
     runtime.spawn_blocking(Box::new(move || {
-        let mut helper = match spawn_helper(within) {
+        let mut helper = match spawn_helper(duration) {
             Ok(helper) => helper,
             // Ignore a failed send, because the caller may have been canceled.
-            Err(why) => return drop(sender.send(Err(why))),
+            Err(reason) => return drop(sender.send(Err(reason))),
         };
         let _ = sender.send(Ok(()));
         let _ = helper.wait();
@@ -41,15 +41,15 @@ pub(super) async fn start_freeze(runtime: &Arc<dyn Runtime>, within: Duration) -
 /// When the repeated freezes end, in monotonic nanoseconds.
 static STUTTER_ENDS_AT_NANOS: AtomicU64 = AtomicU64::new(0);
 
-/// Freezes this process for `stall` and lets it run for `run`, until `within` has passed. Returns as [`start_freeze`]
+/// Freezes this process for `stall` and lets it run for `run`, until `duration` has passed. Returns as [`start_freeze`]
 /// does for the first freeze.
 pub(super) async fn stutter(
     runtime: &Arc<dyn Runtime>,
     stall: Duration,
     run: Duration,
-    within: Duration,
+    duration: Duration,
 ) -> Result<(), String> {
-    let ends = Duration::from_nanos(runtime.monotonic_nanos()) + within;
+    let ends = Duration::from_nanos(runtime.monotonic_nanos()) + duration;
     STUTTER_ENDS_AT_NANOS.store(u64::try_from(ends.as_nanos()).unwrap_or(u64::MAX), Ordering::Release);
     start_freeze(runtime, stall).await?;
     let task = runtime.clone();
@@ -72,11 +72,11 @@ pub(super) fn end_stutter() {
     STUTTER_ENDS_AT_NANOS.store(0, Ordering::Release);
 }
 
-/// Blocks every worker thread for the duration `within`, as a deadlock would.
+/// Blocks every worker thread for the duration `duration`, as a deadlock would.
 #[expect(clippy::disallowed_methods, reason = "blocking the threads is the fault")]
-pub(super) fn block_workers(runtime: &Arc<dyn Runtime>, within: Duration) {
+pub(super) fn block_workers(runtime: &Arc<dyn Runtime>, duration: Duration) {
     let soon = Duration::from_millis(DRILL_ACTION_DELAY_MS);
-    let ends = Instant::now() + soon + within;
+    let ends = Instant::now() + soon + duration;
     let task = runtime.clone();
     runtime.spawn(Box::pin(async move {
         task.sleep(soon).await;
@@ -90,9 +90,9 @@ pub(super) fn block_workers(runtime: &Arc<dyn Runtime>, within: Duration) {
 }
 
 /// Spawns the helper, and waits until it has attached.
-fn spawn_helper(within: Duration) -> Result<Child, String> {
+fn spawn_helper(duration: Duration) -> Result<Child, String> {
     let mut helper = Command::new("/proc/self/exe")
-        .args(["hold", &std::process::id().to_string(), &within.as_millis().to_string()])
+        .args(["hold", &std::process::id().to_string(), &duration.as_millis().to_string()])
         .env_clear()
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
@@ -113,15 +113,15 @@ fn spawn_helper(within: Duration) -> Result<Child, String> {
     Err(format!("the system does not allow another process to freeze this one: {}", line.trim()))
 }
 
-/// The helper's main function: stops every thread of `node` for the duration `within`. The threads resume
+/// The helper's main function: stops every thread of `node` for the duration `duration`. The threads resume
 /// when the helper exits.
 ///
 /// # Errors
 /// The system does not allow tracing the node.
 #[expect(clippy::disallowed_methods, reason = "the helper is a separate process that only waits")]
-pub fn freeze_threads(node: i32, within: Duration) -> Result<(), Errno> {
+pub fn freeze_threads(node: i32, duration: Duration) -> Result<(), Errno> {
     let node = Pid::from_raw(node);
-    let mut held = BTreeSet::new();
+    let mut frozen = BTreeSet::new();
     let mut tries = 0..ATTACH_RETRIES;
     while let Err(error) = ptrace::seize(node, ptrace::Options::empty()) {
         if error != Errno::EPERM || tries.next().is_none() {
@@ -135,18 +135,18 @@ pub fn freeze_threads(node: i32, within: Duration) -> Result<(), Errno> {
     std::thread::sleep(Duration::from_millis(DRILL_ACTION_DELAY_MS));
     let began = Instant::now();
     ptrace::interrupt(node)?;
-    held.insert(node.as_raw());
+    frozen.insert(node.as_raw());
     // Repeat until no new thread appears, because a thread that is still running may spawn more threads.
-    while freeze_new_threads(node, &mut held) {}
-    std::thread::sleep(within.saturating_sub(began.elapsed()));
+    while freeze_new_threads(node, &mut frozen) {}
+    std::thread::sleep(duration.saturating_sub(began.elapsed()));
     Ok(())
 }
 
-/// Stops the threads that are not in `held` yet, and returns whether there were any.
-fn freeze_new_threads(node: Pid, held: &mut BTreeSet<i32>) -> bool {
+/// Stops the threads that are not in `frozen` yet, and returns whether there were any.
+fn freeze_new_threads(node: Pid, frozen: &mut BTreeSet<i32>) -> bool {
     let threads = std::fs::read_dir(format!("/proc/{node}/task")).into_iter().flatten().flatten();
     let threads = threads.filter_map(|entry| entry.file_name().to_str()?.parse::<i32>().ok());
-    let new: Vec<i32> = threads.filter(|thread| held.insert(*thread)).collect();
+    let new: Vec<i32> = threads.filter(|thread| frozen.insert(*thread)).collect();
     for thread in new.iter().copied().map(Pid::from_raw) {
         // The thread may have exited meanwhile.
         let _ = ptrace::seize(thread, ptrace::Options::empty()).and_then(|()| ptrace::interrupt(thread));

@@ -100,10 +100,10 @@ pub(super) fn routes() -> Router<Ops> {
 }
 
 async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<DrillStatus>, Problem> {
-    let (inside, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let (backend, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let (drill, by) =
-        ops.drill.holder(ops.runtime.monotonic_nanos()).map(|holder| (holder.drill, holder.by)).unzip();
-    Ok(Json(DrillStatus { allowed: inside.drills_enabled, drill, by, restarted_by: detect_supervisor() }))
+        ops.drill_lock.holder(ops.runtime.monotonic_nanos()).map(|holder| (holder.drill, holder.by)).unzip();
+    Ok(Json(DrillStatus { allowed: backend.drills_enabled, drill, by, restarted_by: detect_supervisor() }))
 }
 
 /// Detects a process supervisor by the environment variable that the supervisor sets.
@@ -118,23 +118,28 @@ async fn inject_fault(
     headers: HeaderMap,
     body: String,
 ) -> Result<StatusCode, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let (backend, caller) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let request: DrillRequest = serde_json::from_str(&body)
         .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_request", error.to_string()))?;
-    let done = match validate_and_lock(&ops, inside.drills_enabled, &request, &person) {
+    let done = match validate_and_lock(&ops, backend.drills_enabled, &request, &caller) {
         Some(rejection) => Err(rejection),
-        None => fault::inject(&ops, inside, &request.fault, Duration::from_millis(request.for_ms)).await,
+        None => fault::inject(&ops, backend, &request.fault, Duration::from_millis(request.for_ms)).await,
     };
     let outcome = if done.is_ok() { "done" } else { "refused" };
     let fault = format!("{:?} for {} ms", request.fault, request.for_ms);
-    audit(&person.name, AUDIT_ACTION, &fault, outcome);
-    trail.record(Class::Change, &trail.event(&person, "drill").detail(fault), trail::outcome(&done));
+    audit(&caller.name, AUDIT_ACTION, &fault, outcome);
+    trail.record(Class::Change, &trail.event(&caller, "drill").detail(fault), trail::outcome(&done));
     done.map(|()| StatusCode::NO_CONTENT)
 }
 
 /// Validates a request and acquires the lock. Returns the error if either step fails.
-fn validate_and_lock(ops: &Ops, drills: bool, request: &DrillRequest, person: &Caller) -> Option<Problem> {
-    if !drills {
+fn validate_and_lock(
+    ops: &Ops,
+    drills_enabled: bool,
+    request: &DrillRequest,
+    caller: &Caller,
+) -> Option<Problem> {
+    if !drills_enabled {
         let detail = "drills are disabled on this node: node.drills is false";
         return Some(Problem::new(StatusCode::FORBIDDEN, "no_drills", detail));
     }
@@ -148,8 +153,8 @@ fn validate_and_lock(ops: &Ops, drills: bool, request: &DrillRequest, person: &C
     }
     let now = ops.runtime.monotonic_nanos();
     let until = now.saturating_add(request.for_ms.saturating_mul(1_000_000));
-    let new = LockHolder { drill: request.drill.clone(), by: person.name.clone(), expires_at_nanos: until };
-    let other = ops.drill.acquire(now, new).err()?;
+    let new = LockHolder { drill: request.drill.clone(), by: caller.name.clone(), expires_at_nanos: until };
+    let other = ops.drill_lock.acquire(now, new).err()?;
     let detail = format!("drill {} by {} is already running on this node", other.drill, other.by);
     Some(Problem::new(StatusCode::CONFLICT, "drilled", detail).with_retry_after(5))
 }
@@ -160,10 +165,10 @@ async fn clear_faults(
     trail: AuditTrail,
     headers: HeaderMap,
 ) -> Result<StatusCode, Problem> {
-    let (_, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let (_, caller) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     fault::clear_all(&ops);
-    ops.drill.release();
-    audit(&person.name, AUDIT_ACTION, "ended", "done");
-    trail.record(Class::Change, &trail.event(&person, "drill").detail("ended"), Outcome::Done);
+    ops.drill_lock.release();
+    audit(&caller.name, AUDIT_ACTION, "ended", "done");
+    trail.record(Class::Change, &trail.event(&caller, "drill").detail("ended"), Outcome::Done);
     Ok(StatusCode::NO_CONTENT)
 }

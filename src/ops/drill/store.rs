@@ -31,11 +31,11 @@ static FAULT_EXPIRES_AT_NANOS: AtomicU64 = AtomicU64::new(0);
 
 const TIMEOUT_MESSAGE: &str = "timeout: a drill is blocking the store";
 
-/// Activates a fault for the duration `within`.
-pub fn inject(runtime: &dyn Runtime, trouble: StoreFault, within: Duration) {
-    *FAULT.lock() = trouble;
-    let within = u64::try_from(within.as_nanos()).unwrap_or(u64::MAX);
-    FAULT_EXPIRES_AT_NANOS.store(runtime.monotonic_nanos().saturating_add(within), Ordering::Release);
+/// Activates a fault for the duration `duration`.
+pub fn inject(runtime: &dyn Runtime, fault: StoreFault, duration: Duration) {
+    *FAULT.lock() = fault;
+    let duration = u64::try_from(duration.as_nanos()).unwrap_or(u64::MAX);
+    FAULT_EXPIRES_AT_NANOS.store(runtime.monotonic_nanos().saturating_add(duration), Ordering::Release);
 }
 
 /// Clears the fault.
@@ -50,10 +50,14 @@ pub struct FaultyStore {
 }
 
 impl FaultyStore {
-    /// Wraps `rows` if `drills` (`node.drills`) is true. Otherwise, returns `rows` unchanged.
+    /// Wraps `rows` if `drills_enabled` (`node.drills`) is true. Otherwise, returns `rows` unchanged.
     #[must_use]
-    pub fn wrap_if_enabled(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, drills: bool) -> Arc<dyn Rows> {
-        if drills { Arc::new(Self { rows, runtime }) } else { rows }
+    pub fn wrap_if_enabled(
+        rows: Arc<dyn Rows>,
+        runtime: Arc<dyn Runtime>,
+        drills_enabled: bool,
+    ) -> Arc<dyn Rows> {
+        if drills_enabled { Arc::new(Self { rows, runtime }) } else { rows }
     }
 
     fn active_fault(&self) -> Option<StoreFault> {
@@ -120,12 +124,12 @@ impl RowsLayer for FaultyStore {
         self.forward(move |rows| read(rows, slice))
     }
 
-    fn on_check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.forward(move |rows| rows.check_fence(of))
+    fn on_check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        self.forward(move |rows| rows.check_fence(key))
     }
 
-    fn on_fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.forward(move |rows| rows.fence(of))
+    fn on_fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.forward(move |rows| rows.fence(key))
     }
 
     fn on_compare_and_set(

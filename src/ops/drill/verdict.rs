@@ -53,7 +53,7 @@ async fn record_drill_verdict(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<StatusCode, Problem> {
-    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let (backend, caller) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let invalid = |detail: String| Problem::new(StatusCode::BAD_REQUEST, "bad_request", detail);
     let DrillReport { scenario, result, pause_ms } =
         serde_json::from_slice(&body).map_err(|error| invalid(error.to_string()))?;
@@ -66,14 +66,14 @@ async fn record_drill_verdict(
     let record = |status: &mut StoreStatus| {
         status.drills.insert(scenario.clone(), verdict);
     };
-    let source = inside.router.journals();
+    let source = backend.router.journals();
     let (status, rows) = (source.status(), source.rows());
     let store =
         async { status.update(&*rows, now, record).await.map_err(|error| Problem::from(unavailable(error))) };
     let detail = format!("verdict of {scenario}: {result:?}");
     let stored = trail
-        .audited(trail.event(&person, AUDIT_ACTION).detail(detail.clone()), store, |()| detail.clone())
+        .audited(trail.event(&caller, AUDIT_ACTION).detail(detail.clone()), store, |()| detail.clone())
         .await;
-    audit(&person.name, AUDIT_ACTION, &detail, if stored.is_ok() { "done" } else { "refused" });
+    audit(&caller.name, AUDIT_ACTION, &detail, if stored.is_ok() { "done" } else { "refused" });
     stored.map(|()| StatusCode::NO_CONTENT)
 }

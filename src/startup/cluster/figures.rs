@@ -16,14 +16,14 @@ pub(super) fn record_cluster(
     links: &Arc<Links>,
     counters: &LinkCounters,
 ) {
-    let into = holdfast_metrics::cluster();
+    let metrics = holdfast_metrics::cluster();
     let status = cluster.status();
     record_links(links, counters);
-    into.term.set(whole(status.term));
-    into.is_leader.set(i64::from(status.is_leader));
-    into.is_voter.set(i64::from(status.is_voter));
+    metrics.term.set(to_i64(status.term));
+    metrics.is_leader.set(i64::from(status.is_leader));
+    metrics.is_voter.set(i64::from(status.is_voter));
     record_voters(&cluster.map().map, &status.voters);
-    into.applied_index.set(whole(status.applied_index));
+    metrics.applied_index.set(to_i64(status.applied_index));
     let outcomes = [
         ("answered", status.proposals_decided),
         ("refused", status.proposals_rejected),
@@ -32,15 +32,17 @@ pub(super) fn record_cluster(
         ("busy", status.proposals_busy),
     ];
     for (outcome, count) in outcomes {
-        into.proposals.with_label_values(&[outcome]).set(whole(count));
+        metrics.proposals.with_label_values(&[outcome]).set(to_i64(count));
     }
-    into.nodes_up.set(whole(cluster.map().map.in_state(State::Up).count() as u64));
+    metrics.nodes_up.set(to_i64(cluster.map().map.in_state(State::Up).count() as u64));
     let found = detector.stats();
-    into.heartbeat_gap_max_micros
-        .set(whole(u64::try_from(found.longest_gap.as_micros()).unwrap_or(u64::MAX)));
-    into.stall_max_micros.set(whole(u64::try_from(found.longest_stall.as_micros()).unwrap_or(u64::MAX)));
-    into.heartbeat_timeout_ms
-        .set(whole(u64::try_from(found.longest_timeout.as_millis()).unwrap_or(u64::MAX)));
+    metrics
+        .heartbeat_gap_max_micros
+        .set(to_i64(u64::try_from(found.longest_gap.as_micros()).unwrap_or(u64::MAX)));
+    metrics.stall_max_micros.set(to_i64(u64::try_from(found.longest_stall.as_micros()).unwrap_or(u64::MAX)));
+    metrics
+        .heartbeat_timeout_ms
+        .set(to_i64(u64::try_from(found.longest_timeout.as_millis()).unwrap_or(u64::MAX)));
 }
 
 /// Counts the voters that are up and down.
@@ -49,7 +51,7 @@ fn record_voters(map: &Map, voters: &[NodeName]) {
     let is_up = |name: &&NodeName| matches!(state(name), Some(State::Up | State::Draining));
     let up = voters.iter().filter(is_up).count();
     for (state, count) in [("up", up), ("down", voters.len() - up)] {
-        holdfast_metrics::cluster().voters.with_label_values(&[state]).set(whole(count as u64));
+        holdfast_metrics::cluster().voters.with_label_values(&[state]).set(to_i64(count as u64));
     }
 }
 
@@ -57,20 +59,20 @@ fn record_voters(map: &Map, voters: &[NodeName]) {
 pub(in crate::startup) fn record_links(links: &Links, counters: &LinkCounters) {
     record_handshakes(&counters.figures());
     let states = links.states();
-    for (state, name) in STATES {
+    for (state, name) in LINK_STATE_LABELS {
         let count = states.iter().filter(|(_, found)| *found == state).count();
-        holdfast_metrics::cluster().links.with_label_values(&[name]).set(whole(count as u64));
+        holdfast_metrics::cluster().links.with_label_values(&[name]).set(to_i64(count as u64));
     }
 }
 
 pub(super) fn record_edge_count(port: &Port) {
-    holdfast_metrics::cluster().connected_edges.set(whole(port.edge_count() as u64));
+    holdfast_metrics::cluster().connected_edges.set(to_i64(port.edge_count() as u64));
 }
 
 /// Copies an edge's view of the cluster.
 pub(in crate::startup) fn record_edge(edge_view: &Arc<EdgeView>) {
-    holdfast_metrics::cluster().heartbeating_nodes.set(whole(edge_view.live_node_count() as u64));
-    holdfast_metrics::process().config_version.set(whole(edge_view.center().version));
+    holdfast_metrics::cluster().heartbeating_nodes.set(to_i64(edge_view.live_node_count() as u64));
+    holdfast_metrics::process().config_version.set(to_i64(edge_view.center().version));
 }
 
 fn record_handshakes(found: &LinkFigures) {
@@ -86,11 +88,11 @@ fn record_handshakes(found: &LinkFigures) {
         ("failed_there", found.dials_failed),
     ];
     for (outcome, count) in outcomes {
-        holdfast_metrics::cluster().handshakes.with_label_values(&[outcome]).set(whole(count));
+        holdfast_metrics::cluster().handshakes.with_label_values(&[outcome]).set(to_i64(count));
     }
 }
 
-const STATES: [(LinkState, &str); 6] = [
+const LINK_STATE_LABELS: [(LinkState, &str); 6] = [
     (LinkState::Connected, "connected"),
     (LinkState::Resetting, "resetting"),
     (LinkState::PortClosed, "refused"),
@@ -100,9 +102,9 @@ const STATES: [(LinkState, &str); 6] = [
 ];
 
 pub(super) fn state_label(state: LinkState) -> &'static str {
-    STATES.iter().find(|(found, _)| *found == state).map_or("", |(_, name)| name)
+    LINK_STATE_LABELS.iter().find(|(found, _)| *found == state).map_or("", |(_, name)| name)
 }
 
-fn whole(number: u64) -> i64 {
+fn to_i64(number: u64) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }

@@ -22,7 +22,7 @@ use holdfast_cluster::{Cluster, Config, JoinError, OpenError};
 use holdfast_runtime::{Backoff, Runtime};
 use holdfast_shard::generation::{self, GenerationError};
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports, StartError, start_cluster_node};
-use holdfast_store::cluster_rows::Cluster as Row;
+use holdfast_store::cluster_rows::ClusterRow as Row;
 use holdfast_store::rows::Rows;
 
 use super::transport::{InboundPipes, RaftTransport};
@@ -73,12 +73,12 @@ impl Bootstrap<'_> {
     /// node to do so.
     pub async fn read_or_claim_row(&self) -> anyhow::Result<ClusterRowView> {
         loop {
-            if let Some(row) = self.row().await? {
+            if let Some(row) = self.read_row().await? {
                 return Ok(ClusterRowView { row, is_claimed_here: false });
             }
             if !self.may_bootstrap() {
-                self.wait_for("waiting for another node to bootstrap the cluster".to_owned());
-            } else if let Some(row) = self.begin_after(None).await? {
+                self.report_waiting("waiting for another node to bootstrap the cluster".to_owned());
+            } else if let Some(row) = self.claim_generation_after(None).await? {
                 return Ok(ClusterRowView { row, is_claimed_here: true });
             }
             self.pause().await;
@@ -89,22 +89,22 @@ impl Bootstrap<'_> {
     pub async fn join_or_bootstrap(
         &self,
         mut stored: ClusterRowView,
-        log: &RaftInputs<'_>,
+        raft: &RaftInputs<'_>,
     ) -> anyhow::Result<Cluster> {
-        let pipes = log.pipes;
+        let pipes = raft.pipes;
         loop {
-            let cluster = log.open().await.context("cannot start Raft")?;
+            let cluster = raft.open().await.context("cannot start Raft")?;
             let is_new = cluster.status().voters.is_empty();
             if is_new && !stored.is_claimed_here && self.settings.cluster.join.is_empty() {
-                stored = ClusterRowView { row: self.begin().await?, is_claimed_here: true };
+                stored = ClusterRowView { row: self.claim_generation().await?, is_claimed_here: true };
             }
-            let is_in = if is_new && stored.is_claimed_here {
+            let is_member = if is_new && stored.is_claimed_here {
                 self.bootstrap(&cluster, &mut stored).await?
             } else {
                 self.join(&cluster, &mut stored, pipes).await?
             };
-            if is_in {
-                pipes.serves(cluster.clone());
+            if is_member {
+                pipes.start_serving(cluster.clone());
                 return Ok(cluster);
             }
             pipes.stop_serving();
@@ -126,7 +126,7 @@ impl Bootstrap<'_> {
                 .await
             {
                 Err(error @ StartError::Config(_)) if retries < CONFIG_READ_RETRIES => {
-                    self.wait_for(error.to_string())
+                    self.report_waiting(error.to_string())
                 }
                 started => {
                     self.lifecycle.set_waiting_for(None);
@@ -141,7 +141,7 @@ impl Bootstrap<'_> {
     /// Initializes Raft and finishes the generation. Returns `false` if another node has superseded it.
     async fn bootstrap(&self, cluster: &Cluster, stored: &mut ClusterRowView) -> anyhow::Result<bool> {
         while let Err(error) = check_before_bootstrap(self.settings, &**self.runtime, &*self.rows).await {
-            self.wait_for(format!("{error:#}"));
+            self.report_waiting(format!("{error:#}"));
             self.runtime.sleep(Duration::from_millis(limits::STARTUP_BACKOFF_RANGE_MS.1)).await;
         }
         let generation = stored.row.generation;
@@ -152,11 +152,11 @@ impl Bootstrap<'_> {
                 Duration::from_millis(limits::BOOTSTRAP_TIMEOUT_MS),
             )
             .await?;
-        let is_in = self.confirm_generation(generation, stored).await?;
-        if is_in {
+        let is_member = self.confirm_generation(generation, stored).await?;
+        if is_member {
             tracing::info!(generation, "this node bootstrapped the cluster");
         }
-        Ok(is_in)
+        Ok(is_member)
     }
 
     /// Resumes membership or joins. Returns `false` if the node must start over with the updated `stored`.
@@ -171,25 +171,25 @@ impl Bootstrap<'_> {
         // If this node is the only voter, its bootstrap may have been interrupted. It must admit no peers
         // until the generation is marked as finished.
         if !votes_alone {
-            pipes.serves(cluster.clone());
+            pipes.start_serving(cluster.clone());
         }
         // The map on disk is enough to start, unless the cluster may have been replaced after losing its
         // majority.
         let knows_map = votes_alone || !voters.is_empty() && !self.bootstraps_once();
-        let via = self.settings.cluster.join.0.iter().filter(|address| *address != self.peer_address);
-        let via: Vec<Peer> = via.map(|address| Peer { name: None, address: address.clone() }).collect();
+        let seeds = self.settings.cluster.join.0.iter().filter(|address| *address != self.peer_address);
+        let seeds: Vec<Peer> = seeds.map(|address| Peer { name: None, address: address.clone() }).collect();
         let mut changed = cluster.watch_applied();
         loop {
             let joined = tokio::select! {
                 biased;
                 _ = changed.wait_for(|_| cluster.map().map.is_bootstrapped()), if knows_map => Ok(()),
-                joined = cluster.join(&via, self.join_timeout(&stored.row)) => joined,
+                joined = cluster.join(&seeds, self.join_timeout(&stored.row)) => joined,
             };
             match joined {
                 Ok(()) => return self.confirm_generation(cluster.map().map.generation(), stored).await,
-                Err(JoinError::NobodyAnswered(why)) => {
-                    if let Some(is_in) = self.handle_join_timeout(cluster, stored, &why).await? {
-                        return Ok(is_in);
+                Err(JoinError::NobodyAnswered(reason)) => {
+                    if let Some(is_member) = self.handle_join_timeout(cluster, stored, &reason).await? {
+                        return Ok(is_member);
                     }
                 }
                 // A cluster admitted this node, but was replaced before the node received the Raft log.
@@ -205,7 +205,7 @@ impl Bootstrap<'_> {
         &self,
         cluster: &Cluster,
         stored: &mut ClusterRowView,
-        why: &str,
+        reason: &str,
     ) -> anyhow::Result<Option<bool>> {
         if self.preempt_stalled_bootstrap(stored).await? {
             return Ok(Some(false));
@@ -222,23 +222,23 @@ impl Bootstrap<'_> {
         if is_obsolete {
             return Ok(Some(false));
         }
-        self.wait_for(self.waiting_message(&stored.row, why));
+        self.report_waiting(self.waiting_message(&stored.row, reason));
         Ok(None)
     }
 
     /// Whether `generation` is current in the store. Also marks a newly bootstrapped generation as finished.
     async fn confirm_generation(&self, generation: u32, stored: &mut ClusterRowView) -> anyhow::Result<bool> {
-        let is_in = loop {
+        let is_member = loop {
             if let Some(is_current) =
                 self.pause_on_store_error(generation::is_active(&*self.rows, generation).await).await?
             {
                 break is_current;
             }
         };
-        if is_in {
+        if is_member {
             return Ok(true);
         }
-        let row = self.row().await?.unwrap_or_else(|| stored.row.clone());
+        let row = self.read_row().await?.unwrap_or_else(|| stored.row.clone());
         // This node's claim remains valid only while the row is unchanged.
         *stored = ClusterRowView { is_claimed_here: stored.is_claimed_here && row == stored.row, row };
         if self.bootstraps_once() {
@@ -256,9 +256,9 @@ impl Bootstrap<'_> {
 
     /// Claims the next generation if the latest is unfinished and did not change during the join attempt.
     async fn preempt_stalled_bootstrap(&self, stored: &mut ClusterRowView) -> anyhow::Result<bool> {
-        let Some(row) = self.row().await? else { return Ok(false) };
+        let Some(row) = self.read_row().await? else { return Ok(false) };
         let is_abandoned = self.may_bootstrap() && row.is_fencing_pending() && row == stored.row;
-        let taken = if is_abandoned { self.begin_after(Some(&row)).await? } else { None };
+        let taken = if is_abandoned { self.claim_generation_after(Some(&row)).await? } else { None };
         *stored = ClusterRowView { is_claimed_here: taken.is_some(), row: taken.unwrap_or(row) };
         Ok(stored.is_claimed_here)
     }
@@ -270,10 +270,10 @@ impl Bootstrap<'_> {
             * row.generation.saturating_sub(row.fenced_below).clamp(1, limits::JOIN_TIMEOUT_FACTOR_MAX)
     }
 
-    fn waiting_message(&self, row: &Row, why: &str) -> String {
+    fn waiting_message(&self, row: &Row, reason: &str) -> String {
         let generation = row.generation;
         if row.is_fencing_pending() {
-            return format!("waiting for the node that bootstraps generation {generation}: {why}");
+            return format!("waiting for the node that bootstraps generation {generation}: {reason}");
         }
         let lost = if self.bootstraps_once() {
             format!(
@@ -283,7 +283,7 @@ impl Bootstrap<'_> {
         } else {
             String::new()
         };
-        format!("waiting for its cluster, generation {generation}: {why}{lost}")
+        format!("waiting for its cluster, generation {generation}: {reason}{lost}")
     }
 
     fn bootstraps_once(&self) -> bool {
@@ -306,7 +306,7 @@ impl Bootstrap<'_> {
         drawn.try_into().expect("two u128 values make 32 bytes")
     }
 
-    async fn row(&self) -> anyhow::Result<Option<Row>> {
+    async fn read_row(&self) -> anyhow::Result<Option<Row>> {
         loop {
             if let Some(row) = self.pause_on_store_error(generation::read_cluster(&*self.rows).await).await? {
                 return Ok(row);
@@ -314,7 +314,7 @@ impl Bootstrap<'_> {
         }
     }
 
-    async fn begin(&self) -> anyhow::Result<Row> {
+    async fn claim_generation(&self) -> anyhow::Result<Row> {
         loop {
             let begun =
                 generation::begin(&*self.rows, limits::DEFAULT_SHARD_COUNT, self.random_secret()).await;
@@ -324,7 +324,7 @@ impl Bootstrap<'_> {
         }
     }
 
-    async fn begin_after(&self, seen: Option<&Row>) -> anyhow::Result<Option<Row>> {
+    async fn claim_generation_after(&self, seen: Option<&Row>) -> anyhow::Result<Option<Row>> {
         let begun =
             generation::begin_after(&*self.rows, seen, limits::DEFAULT_SHARD_COUNT, self.random_secret())
                 .await;
@@ -336,7 +336,7 @@ impl Bootstrap<'_> {
     async fn pause_on_store_error<T>(&self, result: Result<T, GenerationError>) -> anyhow::Result<Option<T>> {
         match result {
             Err(error @ GenerationError::Store(_)) => {
-                self.wait_for(error.to_string());
+                self.report_waiting(error.to_string());
                 self.pause().await;
                 Ok(None)
             }
@@ -344,11 +344,11 @@ impl Bootstrap<'_> {
         }
     }
 
-    fn wait_for(&self, what: String) {
-        if self.lifecycle.waiting_for().as_ref() != Some(&what) {
-            tracing::warn!(error = what, "the node has not joined its cluster yet");
+    fn report_waiting(&self, reason: String) {
+        if self.lifecycle.waiting_for().as_ref() != Some(&reason) {
+            tracing::warn!(error = reason, "the node has not joined its cluster yet");
         }
-        self.lifecycle.set_waiting_for(Some(what));
+        self.lifecycle.set_waiting_for(Some(reason));
     }
 
     async fn pause(&self) {

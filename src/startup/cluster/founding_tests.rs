@@ -18,7 +18,7 @@ use holdfast_testkit::ports::ReservedPort;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 
-use super::super::edge_process::tests::{Process, bind_with_retry, until};
+use super::super::edge_process::tests::{Process, bind_with_retry, wait_until};
 use super::super::initial::initialize;
 use super::*;
 use crate::cli::demo;
@@ -53,7 +53,7 @@ impl Node {
         Some((report.generation, up.map(|node| node.name.clone()).collect()))
     }
 
-    fn misses(&self, name: &str) -> bool {
+    fn lacks_owner(&self, name: &str) -> bool {
         self.generation_and_owners().is_some_and(|(_, up)| !up.iter().any(|other| other == name))
     }
 
@@ -65,18 +65,18 @@ impl Node {
         !report.raft.changing && report.nodes.iter().filter(|node| node.votes && !node.learns).count() == 3
     }
 
-    fn waits_for(&self, what: &str) -> bool {
-        self.lifecycle.waiting_for().is_some_and(|why| why.contains(what))
+    fn waits_for(&self, text: &str) -> bool {
+        self.lifecycle.waiting_for().is_some_and(|reason| reason.contains(text))
     }
 }
 
-fn seats() -> Vec<NodeSlot> {
-    let seat = |name| NodeSlot {
+fn node_slots() -> Vec<NodeSlot> {
+    let slot = |name| NodeSlot {
         name,
         port: ReservedPort::loopback(),
         folder: TempDir::new().expect("a temporary directory"),
     };
-    ["a", "b", "c"].map(seat).into()
+    ["a", "b", "c"].map(slot).into()
 }
 
 impl NodeSlot {
@@ -85,13 +85,13 @@ impl NodeSlot {
     }
 
     /// Starts a node without waiting for it to join.
-    async fn start(&self, rows: &Arc<dyn Rows>, all: &[Self], join_within: Duration) -> Process<Node> {
-        until("the directory is free", || self.is_unlocked()).await;
+    async fn start(&self, rows: &Arc<dyn Rows>, all: &[Self], join_timeout: Duration) -> Process<Node> {
+        wait_until("the directory is free", || self.is_unlocked()).await;
         let mut settings = Settings::default();
         settings.node.name = self.name.to_owned();
         settings.cluster.join.0 = all.iter().map(Self::address).collect();
         settings.cluster.found = BootstrapPolicy::Once;
-        settings.cluster.electorate = all.iter().map(|seat| seat.name.to_owned()).collect();
+        settings.cluster.electorate = all.iter().map(|slot| slot.name.to_owned()).collect();
         settings.store.directory = self.folder.path().to_owned();
         settings.decision_log.url = Some(self.folder.path().join("decisions").display().to_string());
         let address = self.port.address();
@@ -108,15 +108,7 @@ impl NodeSlot {
                 let settings = &settings;
                 let runtime = &at;
                 let lifecycle = &lifecycle;
-                let inputs = Inputs {
-                    settings,
-                    runtime,
-                    rows,
-                    lifecycle,
-                    peer,
-                    fence_checks,
-                    join_timeout: join_within,
-                };
+                let inputs = Inputs { settings, runtime, rows, lifecycle, peer, fence_checks, join_timeout };
                 let member = super::start(inputs).await;
                 if let Ok(member) = &member {
                     initialize(member.router.as_ref(), &*at, StoreKind::Cassandra, demo::InitialData::Demo)
@@ -137,7 +129,7 @@ impl NodeSlot {
     }
 
     async fn wipe(&self) {
-        until("the directory is free", || self.is_unlocked()).await;
+        wait_until("the directory is free", || self.is_unlocked()).await;
         std::fs::remove_dir_all(self.folder.path().join("raft")).expect("the Raft directory should exist");
     }
 }
@@ -146,10 +138,11 @@ impl NodeSlot {
 async fn start_from(
     first: usize,
     rows: &Arc<dyn Rows>,
-    seats: &[NodeSlot],
-    within: Duration,
+    slots: &[NodeSlot],
+    join_timeout: Duration,
 ) -> Vec<Process<Node>> {
-    futures_util::future::join_all(seats[first..].iter().map(|seat| seat.start(rows, seats, within))).await
+    futures_util::future::join_all(slots[first..].iter().map(|slot| slot.start(rows, slots, join_timeout)))
+        .await
 }
 
 /// Waits until all nodes are in the store's current generation, and returns it.
@@ -159,9 +152,9 @@ async fn wait_for_one_generation<'a>(
 ) -> u32 {
     let nodes: Vec<&Process<Node>> = nodes.into_iter().collect();
     let generation = || {
-        let (first, _) = nodes[0].what.generation_and_owners()?;
+        let (first, _) = nodes[0].inner.generation_and_owners()?;
         let is_there = |(seen, up): (u32, Vec<String>)| seen == first && up.len() == nodes.len();
-        nodes.iter().all(|node| node.what.generation_and_owners().is_some_and(is_there)).then_some(first)
+        nodes.iter().all(|node| node.inner.generation_and_owners().is_some_and(is_there)).then_some(first)
     };
     // Save the generation during the wait. A later read could return `None`, because a node on a busy machine
     // can miss heartbeats and be evicted.
@@ -170,14 +163,14 @@ async fn wait_for_one_generation<'a>(
         seen.set(generation());
         seen.get().is_some()
     };
-    until("all nodes are in one cluster", is_one).await;
+    wait_until("all nodes are in one cluster", is_one).await;
     let generation = seen.get().expect("the wait should have recorded a generation");
     assert_eq!(stored_generations(rows).await, (generation, generation));
     generation
 }
 
-async fn all_vote(nodes: &[Process<Node>]) {
-    until("all nodes are voters", || nodes.iter().all(|node| node.what.sees_three_voters())).await;
+async fn wait_for_all_voters(nodes: &[Process<Node>]) {
+    wait_until("all nodes are voters", || nodes.iter().all(|node| node.inner.sees_three_voters())).await;
 }
 
 /// The latest claimed generation and the latest finished one.
@@ -193,8 +186,8 @@ async fn stored_generations(rows: &Arc<dyn Rows>) -> (u32, u32) {
 async fn concurrent_starts_bootstrap_one_cluster() {
     for _ in 0..3 {
         let rows = store();
-        let seats = seats();
-        let nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+        let slots = node_slots();
+        let nodes = start_from(0, &rows, &slots, LONG_JOIN_TIMEOUT).await;
         assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
     }
 }
@@ -202,18 +195,18 @@ async fn concurrent_starts_bootstrap_one_cluster() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
     let rows = store();
-    let seats = seats();
+    let slots = node_slots();
     let partition = "decisions".into();
     let clustering = "logged".into();
     let value = Bytes::from_static(&[0; 8]);
     let marker = Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp: 1 };
     rows.write(Batch { mutations: vec![marker] }).await.unwrap();
-    let node = seats[0].start(&rows, &seats, LONG_JOIN_TIMEOUT).await;
-    until("the node waits", || node.what.waits_for("is missing or empty")).await;
+    let node = slots[0].start(&rows, &slots, LONG_JOIN_TIMEOUT).await;
+    wait_until("the node waits", || node.inner.waits_for("is missing or empty")).await;
     assert_eq!(stored_generations(&rows).await, (1, 0));
 
     let secret = generation::read_cluster(&*rows).await.unwrap().unwrap().secret;
-    let folder = seats[0].folder.path().join("decisions").join(LogLocation::store_folder(&secret));
+    let folder = slots[0].folder.path().join("decisions").join(LogLocation::store_folder(&secret));
     std::fs::create_dir_all(&folder).unwrap();
     std::fs::write(folder.join("new"), "").unwrap();
     assert_eq!(wait_for_one_generation([&node], &rows).await, 1);
@@ -222,12 +215,12 @@ async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
 #[tokio::test(flavor = "multi_thread")]
 async fn node_outside_the_electorate_waits_for_bootstrap() {
     let rows = store();
-    let seats = seats();
-    let seed_nodes = &seats[..2];
-    let mut nodes = vec![seats[2].start(&rows, seed_nodes, LONG_JOIN_TIMEOUT).await];
-    until("the node waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
-    for seat in seed_nodes {
-        nodes.push(seat.start(&rows, seed_nodes, LONG_JOIN_TIMEOUT).await);
+    let slots = node_slots();
+    let seed_nodes = &slots[..2];
+    let mut nodes = vec![slots[2].start(&rows, seed_nodes, LONG_JOIN_TIMEOUT).await];
+    wait_until("the node waits", || nodes[0].inner.waits_for("waiting for another node to bootstrap")).await;
+    for slot in seed_nodes {
+        nodes.push(slot.start(&rows, seed_nodes, LONG_JOIN_TIMEOUT).await);
     }
     assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
@@ -235,31 +228,32 @@ async fn node_outside_the_electorate_waits_for_bootstrap() {
 #[tokio::test(flavor = "multi_thread")]
 async fn wiped_node_rejoins_and_never_bootstraps() {
     let rows = store();
-    let seats = seats();
-    let mut nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+    let slots = node_slots();
+    let mut nodes = start_from(0, &rows, &slots, LONG_JOIN_TIMEOUT).await;
     // Wipe each node in turn, including the one that bootstrapped.
     for at in 0..3 {
         assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
-        all_vote(&nodes).await;
+        wait_for_all_voters(&nodes).await;
         nodes[at].kill();
-        seats[at].wipe().await;
+        slots[at].wipe().await;
         // Otherwise the test could mistake the old incarnation for the new one.
-        until("the killed node is evicted", || {
-            (0..3).all(|other| other == at || nodes[other].what.misses(seats[at].name))
+        wait_until("the killed node is evicted", || {
+            (0..3).all(|other| other == at || nodes[other].inner.lacks_owner(slots[at].name))
         })
         .await;
-        nodes[at] = seats[at].start(&rows, &seats, LONG_JOIN_TIMEOUT).await;
+        nodes[at] = slots[at].start(&rows, &slots, LONG_JOIN_TIMEOUT).await;
     }
     assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
-    all_vote(&nodes).await;
+    wait_for_all_voters(&nodes).await;
     nodes.iter_mut().for_each(Process::kill);
-    seats[2].wipe().await;
-    nodes[2] = seats[2].start(&rows, &seats, SHORT_JOIN_TIMEOUT).await;
-    until("the node suggests `refound`", || nodes[2].what.waits_for("holdfast cluster refound 1")).await;
-    assert!(nodes[2].what.waits_for(&seats[0].address()), "{:?}", nodes[2].what.lifecycle.waiting_for());
+    slots[2].wipe().await;
+    nodes[2] = slots[2].start(&rows, &slots, SHORT_JOIN_TIMEOUT).await;
+    wait_until("the node suggests `refound`", || nodes[2].inner.waits_for("holdfast cluster refound 1"))
+        .await;
+    assert!(nodes[2].inner.waits_for(&slots[0].address()), "{:?}", nodes[2].inner.lifecycle.waiting_for());
     assert_eq!(stored_generations(&rows).await, (1, 1));
     for at in 0..2 {
-        nodes[at] = seats[at].start(&rows, &seats, SHORT_JOIN_TIMEOUT).await;
+        nodes[at] = slots[at].start(&rows, &slots, SHORT_JOIN_TIMEOUT).await;
     }
     assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
@@ -267,18 +261,18 @@ async fn wiped_node_rejoins_and_never_bootstraps() {
 #[tokio::test(flavor = "multi_thread")]
 async fn wiped_nodes_bootstrap_again_after_refound() {
     let rows = store();
-    let seats = seats();
-    let mut nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+    let slots = node_slots();
+    let mut nodes = start_from(0, &rows, &slots, LONG_JOIN_TIMEOUT).await;
     assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
-    all_vote(&nodes).await;
+    wait_for_all_voters(&nodes).await;
     nodes.iter_mut().for_each(Process::kill);
     // One node keeps its directory, but has no majority.
-    for seat in &seats[1..] {
-        seat.wipe().await;
+    for slot in &slots[1..] {
+        slot.wipe().await;
     }
-    nodes = start_from(0, &rows, &seats, SHORT_JOIN_TIMEOUT).await;
-    until("all nodes suggest `refound`", || {
-        nodes.iter().all(|node| node.what.waits_for("holdfast cluster refound 1"))
+    nodes = start_from(0, &rows, &slots, SHORT_JOIN_TIMEOUT).await;
+    wait_until("all nodes suggest `refound`", || {
+        nodes.iter().all(|node| node.inner.waits_for("holdfast cluster refound 1"))
     })
     .await;
     generation::abandon(&*rows, 2).await.expect("the store should respond");
@@ -287,13 +281,13 @@ async fn wiped_nodes_bootstrap_again_after_refound() {
         generation::abandon(&*rows, 1).await.expect("the store should respond");
     }
     assert!(wait_for_one_generation(&nodes, &rows).await > 2);
-    let level = || Some(nodes[0].what.started.lock().as_ref()?.as_ref().ok()?.admin.report().level);
-    until("the new map has the store's level", || level() == Some(center::level::NEWEST)).await;
+    let level = || Some(nodes[0].inner.started.lock().as_ref()?.as_ref().ok()?.admin.report().level);
+    wait_until("the new map has the store's level", || level() == Some(center::level::NEWEST)).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
-    use holdfast_store::cluster_rows::{Cluster as Row, ROW_KEY};
+    use holdfast_store::cluster_rows::{ClusterRow as Row, ROW_KEY};
     let rows = store();
     let row = Row { generation: 3, fenced_below: 3, shard_count: 4, secret: [7; 32], replication: None };
     let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
@@ -309,14 +303,14 @@ async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_failed_configuration_read_at_startup_is_retried() {
     let rows = store();
-    let seats = seats();
-    let faulty = BlockingStore::up(&rows, usize::MAX, false);
+    let slots = node_slots();
+    let faulty = BlockingStore::new(&rows, usize::MAX, false);
     faulty.fails_config_reads.store(true, Ordering::SeqCst);
-    let node = seats[0].start(&faulty.rows(), &seats[..1], LONG_JOIN_TIMEOUT).await;
-    until("the node reports the error", || node.what.waits_for("injected timeout")).await;
+    let node = slots[0].start(&faulty.rows(), &slots[..1], LONG_JOIN_TIMEOUT).await;
+    wait_until("the node reports the error", || node.inner.waits_for("injected timeout")).await;
     faulty.fails_config_reads.store(false, Ordering::SeqCst);
     assert_eq!(wait_for_one_generation([&node], &rows).await, 1);
-    assert_eq!(node.what.lifecycle.waiting_for(), None);
+    assert_eq!(node.inner.lifecycle.waiting_for(), None);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -324,15 +318,15 @@ async fn node_that_crashes_during_bootstrap_is_replaced_and_rejoins() {
     // Crash after claiming the generation, or after initializing Raft but before finishing the generation.
     for (claim, is_done) in [(1, true), (2, false)] {
         let rows = store();
-        let seats = seats();
-        let held = BlockingStore::up(&rows, claim, is_done);
-        let mut founder = seats[0].start(&held.rows(), &seats, LONG_JOIN_TIMEOUT).await;
-        until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
+        let slots = node_slots();
+        let held = BlockingStore::new(&rows, claim, is_done);
+        let mut founder = slots[0].start(&held.rows(), &slots, LONG_JOIN_TIMEOUT).await;
+        wait_until("the bootstrap is paused", || held.is_blocked.load(Ordering::SeqCst)).await;
         founder.kill();
         assert_eq!(stored_generations(&rows).await, (1, 0));
-        let mut nodes = start_from(1, &rows, &seats, SHORT_JOIN_TIMEOUT).await;
+        let mut nodes = start_from(1, &rows, &slots, SHORT_JOIN_TIMEOUT).await;
         assert!(wait_for_one_generation(&nodes, &rows).await > 1);
-        nodes.push(seats[0].start(&rows, &seats, LONG_JOIN_TIMEOUT).await);
+        nodes.push(slots[0].start(&rows, &slots, LONG_JOIN_TIMEOUT).await);
         assert!(wait_for_one_generation(&nodes, &rows).await > 1);
     }
 }
@@ -340,22 +334,22 @@ async fn node_that_crashes_during_bootstrap_is_replaced_and_rejoins() {
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_bootstrap_resumes_after_quick_restart() {
     let rows = store();
-    let seats = seats();
-    let held = BlockingStore::up(&rows, 2, false);
-    let mut founder = seats[0].start(&held.rows(), &seats, LONG_JOIN_TIMEOUT).await;
-    until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
+    let slots = node_slots();
+    let held = BlockingStore::new(&rows, 2, false);
+    let mut founder = slots[0].start(&held.rows(), &slots, LONG_JOIN_TIMEOUT).await;
+    wait_until("the bootstrap is paused", || held.is_blocked.load(Ordering::SeqCst)).await;
     founder.kill();
-    let nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+    let nodes = start_from(0, &rows, &slots, LONG_JOIN_TIMEOUT).await;
     assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_that_crashed_before_logging_its_generation_joins_its_successor() {
     let rows = store();
-    let seats = seats();
-    let config = Config::new("a", &seats[0].address());
+    let slots = node_slots();
+    let config = Config::new("a", &slots[0].address());
     let nobody = Network::default().transport("a");
-    let log = seats[0].folder.path().join("raft");
+    let log = slots[0].folder.path().join("raft");
     let founder = Cluster::open(&log, config, nobody).await.expect("an empty directory opens");
     founder
         .bootstrap(1, limits::DEFAULT_SHARD_COUNT, Duration::ZERO)
@@ -363,22 +357,22 @@ async fn node_that_crashed_before_logging_its_generation_joins_its_successor() {
         .expect_err("the bootstrap should time out");
     founder.stop().await;
     drop(founder);
-    let mut nodes = start_from(1, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+    let mut nodes = start_from(1, &rows, &slots, LONG_JOIN_TIMEOUT).await;
     assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
-    nodes.push(seats[0].start(&rows, &seats, SHORT_JOIN_TIMEOUT).await);
+    nodes.push(slots[0].start(&rows, &slots, SHORT_JOIN_TIMEOUT).await);
     assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn preempted_node_joins_the_faster_bootstrap() {
     let rows = store();
-    let seats = seats();
-    let held = BlockingStore::up(&rows, 2, false);
-    let founder = seats[0].start(&held.rows(), &seats, LONG_JOIN_TIMEOUT).await;
-    until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
-    let mut nodes = start_from(1, &rows, &seats, SHORT_JOIN_TIMEOUT).await;
+    let slots = node_slots();
+    let held = BlockingStore::new(&rows, 2, false);
+    let founder = slots[0].start(&held.rows(), &slots, LONG_JOIN_TIMEOUT).await;
+    wait_until("the bootstrap is paused", || held.is_blocked.load(Ordering::SeqCst)).await;
+    let mut nodes = start_from(1, &rows, &slots, SHORT_JOIN_TIMEOUT).await;
     assert!(wait_for_one_generation(&nodes, &rows).await > 1);
-    held.free.store(true, Ordering::SeqCst);
+    held.is_released.store(true, Ordering::SeqCst);
     nodes.push(founder);
     assert!(wait_for_one_generation(&nodes, &rows).await > 1);
 }
@@ -388,22 +382,22 @@ struct BlockingStore {
     rows: Arc<dyn Rows>,
     /// Which call blocks, and whether it is applied first.
     blocked_call: (usize, bool),
-    claims: AtomicUsize,
-    reached: Arc<AtomicBool>,
-    free: Arc<AtomicBool>,
+    cas_count: AtomicUsize,
+    is_blocked: Arc<AtomicBool>,
+    is_released: Arc<AtomicBool>,
     fails_config_reads: AtomicBool,
 }
 
 impl BlockingStore {
-    fn up(rows: &Arc<dyn Rows>, claim: usize, is_done: bool) -> Arc<Self> {
+    fn new(rows: &Arc<dyn Rows>, claim: usize, is_done: bool) -> Arc<Self> {
         let rows = rows.clone();
         let at = (claim, is_done);
         Arc::new(Self {
             rows,
             blocked_call: at,
-            claims: AtomicUsize::new(0),
-            reached: Arc::default(),
-            free: Arc::default(),
+            cas_count: AtomicUsize::new(0),
+            is_blocked: Arc::default(),
+            is_released: Arc::default(),
             fails_config_reads: AtomicBool::new(false),
         })
     }
@@ -434,18 +428,18 @@ impl RowsLayer for BlockingStore {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
-        let is_held = self.claims.fetch_add(1, Ordering::SeqCst) + 1 == self.blocked_call.0;
+        let is_held = self.cas_count.fetch_add(1, Ordering::SeqCst) + 1 == self.blocked_call.0;
         let rows = self.rows.clone();
         let is_done = self.blocked_call.1;
-        let reached = self.reached.clone();
-        let free = self.free.clone();
+        let reached = self.is_blocked.clone();
+        let free = self.is_released.clone();
         Box::pin(async move {
             if is_held && is_done {
                 let _ = rows.compare_and_set(table, key.clone(), expected.clone(), value.clone()).await;
             }
             if is_held {
                 reached.store(true, Ordering::SeqCst);
-                until("the compare-and-set is unblocked", || free.load(Ordering::SeqCst)).await;
+                wait_until("the compare-and-set is unblocked", || free.load(Ordering::SeqCst)).await;
             }
             rows.compare_and_set(table, key, expected, value).await
         })

@@ -25,7 +25,7 @@ impl LevelRaiser {
             runtime,
             cluster,
             is_proposing: AtomicBool::new(false),
-            store_level: AtomicU32::new(FIRST),
+            store_level: AtomicU32::new(INITIAL_LEVEL),
         })
     }
 
@@ -35,14 +35,14 @@ impl LevelRaiser {
         self.on_map_change(&self.cluster.map().map);
     }
 
-    fn due(&self, map: &Map) -> Option<u32> {
+    fn due_level(&self, map: &Map) -> Option<u32> {
         target_level(map, self.store_level.load(Ordering::Acquire))
     }
 
     /// Called on every map change. Becoming leader also counts as a map change, because a new leader appends
     /// a log entry.
     pub(super) fn on_map_change(self: &Arc<Self>, map: &Map) {
-        if self.due(map).is_some()
+        if self.due_level(map).is_some()
             && self.cluster.status().is_leader
             && !self.is_proposing.swap(true, Ordering::AcqRel)
         {
@@ -56,10 +56,11 @@ impl LevelRaiser {
 
     /// Retries the proposal while it is needed and this node is the leader.
     async fn raise(&self) {
-        let within = Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS);
-        while let Some(level) = self.due(&self.cluster.map().map).filter(|_| self.cluster.status().is_leader)
+        let timeout = Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS);
+        while let Some(level) =
+            self.due_level(&self.cluster.map().map).filter(|_| self.cluster.status().is_leader)
         {
-            match self.cluster.propose(Command::SetLevel { level }, within).await {
+            match self.cluster.propose(Command::SetLevel { level }, timeout).await {
                 Ok(_) => {
                     tracing::info!(map_level = level, "set the cluster's initial storage level")
                 }
@@ -73,13 +74,13 @@ impl LevelRaiser {
 }
 
 /// The minimum level of a map that has nodes.
-const FIRST: u32 = 1;
+const INITIAL_LEVEL: u32 = 1;
 
 /// The level to raise the map to: the store's level, capped at the highest level that all nodes support.
 /// Returns `None` if the map has already reached it.
 fn target_level(map: &Map, stored: u32) -> Option<u32> {
-    let all = map.nodes().values().map(|node| node.level).min()?;
-    Some(all.min(stored)).filter(|level| *level > map.feature_level())
+    let supported = map.nodes().values().map(|node| node.level).min()?;
+    Some(supported.min(stored)).filter(|level| *level > map.feature_level())
 }
 
 #[cfg(test)]

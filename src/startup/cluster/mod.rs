@@ -30,7 +30,7 @@ use holdfast_config::center;
 use holdfast_integrations::Outbound;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard::fence::CheckPace;
-use holdfast_shard::membership::Isolated;
+use holdfast_shard::membership::IsolationReceiver;
 use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports};
 use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown};
@@ -68,12 +68,12 @@ pub(super) struct Inputs<'a> {
 
 pub(super) struct Member {
     pub router: Arc<dyn StaffRouter>,
-    pub outside: Arc<Outbound>,
+    pub outbound: Arc<Outbound>,
     pub admin: Arc<dyn ops::ClusterAdmin>,
     pub stop: StopShards,
     pub relay: LinkedRelay,
     /// Whether this node is partitioned from the others.
-    pub isolated: Isolated,
+    pub isolated: IsolationReceiver,
 }
 
 struct PeerNetwork {
@@ -81,11 +81,11 @@ struct PeerNetwork {
     dialer: Dialer,
     links: Arc<Links>,
     port: Arc<Port>,
-    served: Arc<PeerHandler>,
-    served_edges: Arc<PeerHandler>,
+    node_handler: Arc<PeerHandler>,
+    edge_handler: Arc<PeerHandler>,
     pipes: Arc<InboundPipes>,
     detector: Arc<Detector>,
-    observed: Arc<watching::LinkObserver>,
+    link_observer: Arc<watching::LinkObserver>,
 }
 
 /// Bootstraps or joins the cluster, and starts the shards.
@@ -93,36 +93,42 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     let Inputs { settings, lifecycle, runtime, .. } = inputs;
     let PeerSocket { socket, tls } = inputs.peer;
     let socket = socket.context("the node has no peer port")?;
-    let here = socket.local_addr().context("cannot read the address of the peer port")?;
-    let address = settings.cluster.advertise.clone().unwrap_or_else(|| here.to_string());
+    let local_address = socket.local_addr().context("cannot read the address of the peer port")?;
+    let address = settings.cluster.advertise.clone().unwrap_or_else(|| local_address.to_string());
     let rows = inputs.rows.clone();
-    let within = inputs.join_timeout;
-    let founding =
-        Bootstrap { settings, peer_address: &address, lifecycle, runtime, rows, base_join_timeout: within };
-    let stored = founding.read_or_claim_row().await?;
+    let join_timeout = inputs.join_timeout;
+    let bootstrap = Bootstrap {
+        settings,
+        peer_address: &address,
+        lifecycle,
+        runtime,
+        rows,
+        base_join_timeout: join_timeout,
+    };
+    let stored = bootstrap.read_or_claim_row().await?;
     let secret = stored.row.secret;
-    let apart = RaftThread::start(&**inputs.runtime).context("cannot start the Raft thread")?;
-    let wires = wires(settings, apart, &secret, tls.as_deref())?;
-    wires.port.serve(socket);
-    runtime.spawn(Box::pin(wires.detector.watch_workers()));
+    let raft_thread = RaftThread::start(&**inputs.runtime).context("cannot start the Raft thread")?;
+    let network = build_network(settings, raft_thread, &secret, tls.as_deref())?;
+    network.port.serve(socket);
+    runtime.spawn(Box::pin(network.detector.watch_workers()));
     let directory: PathBuf = settings.store.directory.join("raft");
     let config = raft_config(settings, &address);
-    let transport = Arc::new(RaftTransport::new(wires.dialer.clone(), inputs.runtime.clone()));
-    let log = founding::RaftInputs { directory, config, transport, pipes: &wires.pipes };
-    let cluster = founding.join_or_bootstrap(stored, &log).await?;
+    let transport = Arc::new(RaftTransport::new(network.dialer.clone(), inputs.runtime.clone()));
+    let log = founding::RaftInputs { directory, config, transport, pipes: &network.pipes };
+    let cluster = bootstrap.join_or_bootstrap(stored, &log).await?;
     inputs.lifecycle.set_waiting_for(None);
 
     let edges = settings.cluster.pods.then(|| pods::start(inputs.runtime, &cluster, settings));
     let edges = edges.transpose()?;
     let takeover_log = TakeoverLog::new(inputs.runtime.clone());
     let has_sites = settings.site().is_some();
-    let watching = ClusterWatcher::new(inputs.runtime, &takeover_log, cluster.clone(), &wires, has_sites);
-    wires.observed.watched_by(watching.clone());
-    watching.start();
-    sites::start(inputs.runtime, &cluster, &wires.links, settings.round_trip());
-    export_metrics(&cluster, &wires, log.directory.clone());
-    let ownership_log = Arc::new(RaftOwnershipLog::new(cluster.clone(), wires.detector.clone()));
-    let peers = Arc::new(LinkedPeers::new(wires.links.clone(), settings.round_trip()));
+    let watcher = ClusterWatcher::new(inputs.runtime, &takeover_log, cluster.clone(), &network, has_sites);
+    network.link_observer.set_watcher(watcher.clone());
+    watcher.start();
+    sites::start(inputs.runtime, &cluster, &network.links, settings.round_trip());
+    export_metrics(&cluster, &network, log.directory.clone());
+    let ownership_log = Arc::new(RaftOwnershipLog::new(cluster.clone(), network.detector.clone()));
+    let peers = Arc::new(LinkedPeers::new(network.links.clone(), settings.round_trip()));
     let member = NodeIdentity {
         shards: limits::DEFAULT_SHARD_COUNT,
         cluster_secret: secret,
@@ -130,43 +136,48 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
         join_command: own_join_command(settings, current_address(settings.cluster.ip, address.clone())),
         fence_check_pace: inputs.fence_checks,
     };
-    let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::sign));
+    let outbound = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::sign));
     let local = settings.local_settings();
-    let ports = Ports { ownership_log, peers, takeover_log, outbound: outside.clone(), local };
-    let many = founding.start_shards(ports.clone(), member).await?;
+    let ports = Ports { ownership_log, peers, takeover_log, outbound: outbound.clone(), local };
+    let node = bootstrap.start_shards(ports.clone(), member).await?;
     let admin = Arc::new(RaftAdmin {
-        name: settings.cluster.name.clone(),
+        cluster_name: settings.cluster.name.clone(),
         keyspace: settings.store.cassandra.keyspace.clone(),
         cluster: cluster.clone(),
-        links: wires.links.clone(),
-        port: wires.port.clone(),
+        links: network.links.clone(),
+        port: network.port.clone(),
         takeover_log: ports.takeover_log,
-        health: many.health.clone(),
+        health: node.health.clone(),
         rows: inputs.rows.clone(),
         runtime: inputs.runtime.clone(),
     });
-    watching.levels.set_store_level(many.router.journals().center().level);
-    wires.served.start_serving(many.peer_server.clone(), None);
-    let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_integrations::push::vapid_public_key);
+    watcher.levels.set_store_level(node.router.journals().center().level);
+    network.node_handler.start_serving(node.peer_server.clone(), None);
+    let edge_feed = node.edge_feed.clone().with_vapid_key(holdfast_integrations::push::vapid_public_key);
     let edge_services = EdgeServices { edge_feed, heartbeats: edges };
-    wires.served_edges.start_serving(many.peer_server.for_edges(), Some(edge_services));
-    let router = many.router.clone();
-    let isolated = many.isolated.clone();
-    let links = wires.links.clone();
-    let served = wires.served.clone();
-    let relay = LinkedRelay { me: settings.node.name.clone(), links, served, cluster: cluster.clone() };
-    let stop: StopShards = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
-    Ok(Member { router, outside, admin, stop, relay, isolated })
+    network.edge_handler.start_serving(node.peer_server.for_edges(), Some(edge_services));
+    let router = node.router.clone();
+    let isolated = node.isolated.clone();
+    let links = network.links.clone();
+    let node_handler = network.node_handler.clone();
+    let relay = LinkedRelay {
+        node_name: settings.node.name.clone(),
+        links,
+        handler: node_handler,
+        cluster: cluster.clone(),
+    };
+    let stop: StopShards = Box::new(move |deadline| Box::pin(stop(node, network, cluster, deadline)));
+    Ok(Member { router, outbound, admin, stop, relay, isolated })
 }
 
-fn export_metrics(cluster: &Cluster, wires: &PeerNetwork, directory: PathBuf) {
+fn export_metrics(cluster: &Cluster, network: &PeerNetwork, directory: PathBuf) {
     // The metrics registry outlives the node. It gets a weak reference to the detector, so that the
     // detector's thread can stop.
     let counted = cluster.clone();
-    let detector = Arc::downgrade(&wires.detector);
-    let links = wires.links.clone();
-    let counters = wires.dialer.counters().clone();
-    let port = wires.port.clone();
+    let detector = Arc::downgrade(&network.detector);
+    let links = network.links.clone();
+    let counters = network.dialer.counters().clone();
+    let port = network.port.clone();
     holdfast_metrics::before_scrape(move || {
         let Some(detector) = detector.upgrade() else { return };
         figures::record_cluster(&counted, &detector, &links, &counters);
@@ -187,16 +198,16 @@ fn raft_config(settings: &Settings, address: &str) -> holdfast_cluster::Config {
     config
 }
 
-fn wires(
+fn build_network(
     settings: &Settings,
-    apart: Arc<RaftThread>,
-    stored: &[u8; 32],
+    raft_thread: Arc<RaftThread>,
+    store_secret: &[u8; 32],
     tls: Option<&MutualTls>,
 ) -> anyhow::Result<PeerNetwork> {
     // Without a configured secret, derive one that only nodes with access to the store know.
     let secret = match &settings.secret {
         Some(secret) => secret.expose_secret().as_bytes().to_vec(),
-        None => [b"holdfast peer".as_slice(), stored].concat(),
+        None => [b"holdfast peer".as_slice(), store_secret].concat(),
     };
     let cluster = &settings.cluster.name;
     let name = &settings.node.name;
@@ -210,22 +221,22 @@ fn wires(
     let detector =
         Arc::new(Detector::start(dialer.clone()).context("cannot start the failure detector thread")?);
     detector.set_round_trip(settings.round_trip().unwrap_or_default());
-    let served = Arc::<PeerHandler>::default();
-    let served_edges = Arc::<PeerHandler>::default();
-    let pipes = Arc::new(InboundPipes::new(apart));
-    let observed = Arc::<watching::LinkObserver>::default();
-    let tell = observed.clone();
-    let links = Links::new(dialer.clone(), Arc::new(move |peer, state| tell.changed(peer, state)));
-    let met = links.clone();
-    let meets = dialer.clone();
+    let node_handler = Arc::<PeerHandler>::default();
+    let edge_handler = Arc::<PeerHandler>::default();
+    let pipes = Arc::new(InboundPipes::new(raft_thread));
+    let link_observer = Arc::<watching::LinkObserver>::default();
+    let observer = link_observer.clone();
+    let links = Links::new(dialer.clone(), Arc::new(move |peer, state| observer.on_change(peer, state)));
+    let known_links = links.clone();
+    let known_dialer = dialer.clone();
     let services = Services {
-        call_handler: Some(served.clone()),
-        edge_handler: edges.is_some().then(|| served_edges.clone() as Arc<dyn Handler>),
-        tunnel_handler: edges.is_some().then(|| served.tunnel_handler()),
+        call_handler: Some(node_handler.clone()),
+        edge_handler: edges.is_some().then(|| edge_handler.clone() as Arc<dyn Handler>),
+        tunnel_handler: edges.is_some().then(|| node_handler.tunnel_handler()),
         pipe_handler: Some(pipes.clone()),
         on_connected: Some(Arc::new(move |peer, at| {
-            meets.record_address(&peer.name, at);
-            met.reconnect_now(&peer.name);
+            known_dialer.record_address(&peer.name, at);
+            known_links.reconnect_now(&peer.name);
         })),
         heartbeat_connections: Some(detector.connection_sender()),
     };
@@ -233,7 +244,17 @@ fn wires(
     if let Some(tls) = tls {
         tls.register_port(port.clone());
     }
-    Ok(PeerNetwork { identity, dialer, links, port, served, served_edges, pipes, detector, observed })
+    Ok(PeerNetwork {
+        identity,
+        dialer,
+        links,
+        port,
+        node_handler,
+        edge_handler,
+        pipes,
+        detector,
+        link_observer,
+    })
 }
 
 /// This incarnation's address, by IP if one is configured. Raft keeps the host name, so that nodes find each
@@ -257,14 +278,14 @@ fn own_join_command(settings: &Settings, peer: String) -> Join {
 }
 
 /// Hands over the shards and leadership, then disconnects.
-async fn stop(many: ClusterNode, wires: PeerNetwork, cluster: Cluster, deadline: Duration) {
-    many.stop(deadline).await;
+async fn stop(node: ClusterNode, network: PeerNetwork, cluster: Cluster, deadline: Duration) {
+    node.stop(deadline).await;
     watching::hand_over_leadership(&cluster).await;
-    wires.detector.stop();
-    wires.links.stop().await;
-    wires.port.stop().await;
+    network.detector.stop();
+    network.links.stop().await;
+    network.port.stop().await;
     cluster.stop().await;
-    wires.pipes.raft_thread().stop();
+    network.pipes.raft_thread().stop();
 }
 
 /// Implements [`OwnershipLog`] with Raft. A proposal that times out is reported as unknown.
@@ -293,7 +314,7 @@ impl OwnershipLog for RaftOwnershipLog {
         Box::pin(async move {
             let joins = matches!(command, Command::Join(_));
             match cluster.propose(command, Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS)).await {
-                Ok(answer) => Ok(answer),
+                Ok(outcome) => Ok(outcome),
                 // A rejected command leaves the map unchanged. A rejected join is an error, so that the node
                 // retries.
                 Err(ProposeError::Rejected(_)) if !joins => Ok(Outcome::Unchanged),

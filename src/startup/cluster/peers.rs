@@ -55,7 +55,7 @@ impl LinkedPeers {
     }
 }
 
-const fn number(method: Method) -> u16 {
+const fn method_number(method: Method) -> u16 {
     match method {
         Method::Call => 1,
         Method::Note => 2,
@@ -63,7 +63,7 @@ const fn number(method: Method) -> u16 {
     }
 }
 
-const fn method(number: u16) -> Option<Method> {
+const fn method_from_number(number: u16) -> Option<Method> {
     match number {
         1 => Some(Method::Call),
         2 => Some(Method::Note),
@@ -78,14 +78,16 @@ impl Peers for LinkedPeers {
         node: &str,
         method: Method,
         body: Bytes,
-        within: Duration,
+        timeout: Duration,
     ) -> BoxFuture<Result<Bytes, NoResponse>> {
         let links = self.links.clone();
         let node = node.to_owned();
-        Box::pin(async move { links.call(&node, number(method), body, within).await.map_err(|_| NoResponse) })
+        Box::pin(async move {
+            links.call(&node, method_number(method), body, timeout).await.map_err(|_| NoResponse)
+        })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+    fn open_stream(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         let opened = self.links.open_stream(node, EVENT_STREAM, open).map_err(|_| NoResponse)?;
         Ok(opened.into_stream().boxed())
     }
@@ -104,10 +106,10 @@ impl SearchPeers for LinkedPeers {
             .collect()
     }
 
-    fn call(&self, node: &str, request: Bytes, within: Duration) -> BoxFuture<Option<Bytes>> {
+    fn call(&self, node: &str, request: Bytes, timeout: Duration) -> BoxFuture<Option<Bytes>> {
         let links = self.links.clone();
         let node = node.to_owned();
-        Box::pin(async move { links.call(&node, SEARCH_CALL, request, within).await.ok() })
+        Box::pin(async move { links.call(&node, SEARCH_CALL, request, timeout).await.ok() })
     }
 }
 
@@ -126,20 +128,20 @@ impl IndexPeers for LinkedIndexes {
         self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
     }
 
-    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> BoxFuture<Option<Vec<u8>>> {
+    fn call(&self, node: &str, request: Vec<u8>, timeout: Duration) -> BoxFuture<Option<Vec<u8>>> {
         let links = self.links.clone();
         let node = node.to_owned();
         Box::pin(async move {
-            links.call(&node, INDEX_COPY_CALL, Bytes::from(request), within).await.ok().map(Vec::from)
+            links.call(&node, INDEX_COPY_CALL, Bytes::from(request), timeout).await.ok().map(Vec::from)
         })
     }
 }
 
 /// Relays CometD requests between nodes, and serves the file requests of edges.
 pub(in crate::startup) struct LinkedRelay {
-    pub(super) me: String,
+    pub(super) node_name: String,
     pub(super) links: Arc<Links>,
-    pub(super) served: Arc<PeerHandler>,
+    pub(super) handler: Arc<PeerHandler>,
     pub(super) cluster: Cluster,
 }
 
@@ -151,7 +153,7 @@ impl LinkedRelay {
     /// Enables inbound and outbound relaying.
     pub(in crate::startup) fn connect(self, api: &Arc<ApiState>) {
         // This cannot fail, because a node builds its API only once.
-        let _ = self.served.api.set(Arc::downgrade(api));
+        let _ = self.handler.api.set(Arc::downgrade(api));
         api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone(), None)));
         RouteState::get_or_init(api).comet_clients.set_relay(Box::new(self));
     }
@@ -159,7 +161,7 @@ impl LinkedRelay {
 
 impl Relay for LinkedRelay {
     fn node_name(&self) -> &str {
-        &self.me
+        &self.node_name
     }
 
     fn other_nodes(&self) -> Vec<String> {
@@ -209,15 +211,15 @@ pub(super) struct PeerHandler {
 
 impl PeerHandler {
     /// Starts serving. `for_edges` is set on the handler for edges.
-    pub(super) fn start_serving(&self, serve: PeerServer, for_edges: Option<EdgeServices>) {
+    pub(super) fn start_serving(&self, server: PeerServer, for_edges: Option<EdgeServices>) {
         // This cannot fail, because a node starts its shards only once.
-        let _ = self.shards.set((serve, for_edges));
+        let _ = self.shards.set((server, for_edges));
     }
 
     pub(super) fn tunnel_handler(self: &Arc<Self>) -> TunnelHandler {
-        let served = self.clone();
+        let handler = self.clone();
         Arc::new(move |opened| {
-            let api = served.api.get().and_then(Weak::upgrade);
+            let api = handler.api.get().and_then(Weak::upgrade);
             let routes = api.map(|api| (api.runtime.clone(), holdfast_api::router_for_edges(api)));
             Box::pin(async move {
                 if let Some((runtime, routes)) = routes {
@@ -227,16 +229,16 @@ impl PeerHandler {
         })
     }
 
-    async fn relayed(&self, request: Bytes, down: mpsc::Sender<Bytes>) {
+    async fn serve_relayed(&self, request: Bytes, sender: mpsc::Sender<Bytes>) {
         let Some(api) = self.api.get().and_then(Weak::upgrade) else { return };
-        if let Some(answer) = handle_relayed(&api, &request).await {
+        if let Some(response) = handle_relayed(&api, &request).await {
             // The caller may have disconnected.
-            let _ = down.send(answer).await;
+            let _ = sender.send(response).await;
         }
     }
 }
 
-fn refused() -> CallRejection {
+fn not_served() -> CallRejection {
     CallRejection { code: NOT_SERVED_CODE, body: Bytes::new() }
 }
 
@@ -248,22 +250,22 @@ impl Handler for PeerHandler {
         body: Bytes,
     ) -> future::BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(async move {
-            let (serve, for_edges) = self.shards.get().ok_or_else(refused)?;
+            let (server, for_edges) = self.shards.get().ok_or_else(not_served)?;
             if let (HEARTBEAT_CALL, Some(EdgeServices { heartbeats: edges, .. })) = (number, for_edges) {
                 edges.iter().for_each(|edges| edges.record_heartbeat(&from.name));
                 return Ok(Bytes::new());
             }
             if number == SEARCH_CALL {
                 // `api` is never set in the handler for edges, so their searches are rejected.
-                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
-                return api.indexes.serve_peer(&*api.runtime, &body).await.ok_or_else(refused);
+                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(not_served)?;
+                return api.indexes.serve_peer(&*api.runtime, &body).await.ok_or_else(not_served);
             }
             if number == INDEX_COPY_CALL {
-                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
-                return api.indexes.serve_copy(&body).await.ok_or_else(refused);
+                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(not_served)?;
+                return api.indexes.serve_copy(&body).await.ok_or_else(not_served);
             }
-            let method = method(number).ok_or_else(refused)?;
-            serve.call(&from.name, method, body).await.map_err(|NoResponse| refused())
+            let method = method_from_number(number).ok_or_else(not_served)?;
+            server.call(&from.name, method, body).await.map_err(|NoResponse| not_served())
         })
     }
 
@@ -275,16 +277,16 @@ impl Handler for PeerHandler {
         mut push: StreamSender,
     ) -> future::BoxFuture<'_, u16> {
         Box::pin(async move {
-            let (down, mut downs) = mpsc::channel(limits::OWNER_STREAM_QUEUE_CAPACITY);
+            let (sender, mut receiver) = mpsc::channel(limits::OWNER_STREAM_QUEUE_CAPACITY);
             let feed: future::BoxFuture<'_, ()> = match (self.shards.get(), number) {
-                (Some((serve, _)), EVENT_STREAM) => Box::pin(serve.serve_stream(&from.name, body, down)),
-                (Some((_, Some(edges))), EDGE_FEED_STREAM) => Box::pin(edges.edge_feed.serve(down)),
-                (Some(_), RELAY_STREAM) => Box::pin(self.relayed(body, down)),
+                (Some((server, _)), EVENT_STREAM) => Box::pin(server.serve_stream(&from.name, body, sender)),
+                (Some((_, Some(edges))), EDGE_FEED_STREAM) => Box::pin(edges.edge_feed.serve(sender)),
+                (Some(_), RELAY_STREAM) => Box::pin(self.serve_relayed(body, sender)),
                 _ => return NOT_SERVED_CODE,
             };
             let pump = async move {
                 let mut reads = true;
-                while reads && let Some(item) = downs.recv().await {
+                while reads && let Some(item) = receiver.recv().await {
                     reads = push.send(item).await.is_ok();
                 }
             };

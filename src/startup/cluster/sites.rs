@@ -15,7 +15,7 @@ use holdfast_runtime::Runtime;
 
 use super::peers::PING_CALL;
 
-const PROBE_EVERY: Duration = Duration::from_millis(500);
+const PROBE_INTERVAL: Duration = Duration::from_millis(500);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Only the fastest of this many probes counts, because a busy node does not indicate a slow link.
 const PROBES_PER_SAMPLE: usize = 10;
@@ -117,7 +117,7 @@ impl Prober {
     async fn measure_round_trips(&self) -> BTreeMap<String, Duration> {
         let mut fastest = BTreeMap::<String, Duration>::new();
         for _ in 0..PROBES_PER_SAMPLE {
-            self.runtime.sleep(PROBE_EVERY).await;
+            self.runtime.sleep(PROBE_INTERVAL).await;
             for (zone, time) in self.probe_all().await {
                 let known = fastest.entry(zone).or_insert(time);
                 *known = time.min(*known);

@@ -12,7 +12,7 @@ use tokio_util::task::AbortOnDropHandle;
 #[derive(Debug)]
 pub(super) struct RaftThread {
     handle: Handle,
-    over: CancellationToken,
+    shutdown: CancellationToken,
 }
 
 /// Shuts the runtime down on drop, without waiting for its tasks.
@@ -30,14 +30,14 @@ impl RaftThread {
         let threads =
             Builder::new_multi_thread().worker_threads(1).enable_all().thread_name("agreement").build()?;
         let handle = threads.handle().clone();
-        let over = CancellationToken::new();
+        let shutdown = CancellationToken::new();
         let owned = RuntimeGuard(Some(threads));
-        let ended = over.clone();
+        let ended = shutdown.clone();
         runtime.spawn(Box::pin(async move {
             ended.cancelled().await;
             drop(owned);
         }));
-        Ok(Arc::new(Self { handle, over }))
+        Ok(Arc::new(Self { handle, shutdown }))
     }
 
     /// Runs `work` on the thread and propagates its panic. Dropping the future aborts it.
@@ -52,6 +52,6 @@ impl RaftThread {
 
     /// Stops the thread and drops its remaining tasks.
     pub(super) fn stop(&self) {
-        self.over.cancel();
+        self.shutdown.cancel();
     }
 }

@@ -65,21 +65,21 @@ impl Pipe for RaftPipe {
 
 /// Passes inbound pipes to the Raft member, while one is set.
 pub(super) struct InboundPipes {
-    apart: Arc<RaftThread>,
+    raft_thread: Arc<RaftThread>,
     cluster: RwLock<Option<Cluster>>,
 }
 
 impl InboundPipes {
     /// Rejects pipes until a member is set. They are then served on the Raft thread.
-    pub(super) fn new(apart: Arc<RaftThread>) -> Self {
-        Self { apart, cluster: RwLock::default() }
+    pub(super) fn new(raft_thread: Arc<RaftThread>) -> Self {
+        Self { raft_thread, cluster: RwLock::default() }
     }
 
     pub(super) fn raft_thread(&self) -> &Arc<RaftThread> {
-        &self.apart
+        &self.raft_thread
     }
 
-    pub(super) fn serves(&self, cluster: Cluster) {
+    pub(super) fn start_serving(&self, cluster: Cluster) {
         *self.cluster.write() = Some(cluster);
     }
 
@@ -99,7 +99,7 @@ impl PipeHandler for InboundPipes {
                     cluster.serve(Some(NodeName::from(&*from.name)), Box::new(RaftPipe(pipe))).await;
                 }
             };
-            self.apart.run(serving).await;
+            self.raft_thread.run(serving).await;
         })
     }
 }

@@ -25,14 +25,14 @@ const ENCRYPTED_FROM_LEVEL: u32 = 7;
 pub(super) struct LinkObserver(OnceLock<Arc<ClusterWatcher>>);
 
 impl LinkObserver {
-    pub(super) fn watched_by(&self, watching: Arc<ClusterWatcher>) {
+    pub(super) fn set_watcher(&self, watcher: Arc<ClusterWatcher>) {
         // Called once per member.
-        let _ = self.0.set(watching);
+        let _ = self.0.set(watcher);
     }
 
-    pub(super) fn changed(&self, peer: &PeerId, state: LinkState) {
-        if let Some(watching) = self.0.get() {
-            watching.link(peer, state);
+    pub(super) fn on_change(&self, peer: &PeerId, state: LinkState) {
+        if let Some(watcher) = self.0.get() {
+            watcher.on_link_change(peer, state);
         }
     }
 }
@@ -56,7 +56,7 @@ impl ClusterWatcher {
         runtime: &Arc<dyn Runtime>,
         takeover_log: &Arc<TakeoverLog>,
         cluster: Cluster,
-        wires: &PeerNetwork,
+        network: &PeerNetwork,
         has_sites: bool,
     ) -> Arc<Self> {
         Arc::new(Self {
@@ -65,18 +65,18 @@ impl ClusterWatcher {
             levels: LevelRaiser::new(runtime.clone(), cluster.clone()),
             cluster,
             has_sites,
-            identity: wires.identity.clone(),
-            links: wires.links.clone(),
-            detector: wires.detector.clone(),
+            identity: network.identity.clone(),
+            links: network.links.clone(),
+            detector: network.detector.clone(),
             pending_evictions: Mutex::default(),
         })
     }
 
     pub(super) fn start(self: &Arc<Self>) {
         let map = self.clone();
-        let verdicts = self.clone();
+        let suspects = self.clone();
         self.runtime.spawn(Box::pin(async move { map.watch_map().await }));
-        self.runtime.spawn(Box::pin(async move { verdicts.watch_verdicts().await }));
+        self.runtime.spawn(Box::pin(async move { suspects.watch_suspects().await }));
     }
 
     async fn watch_map(self: Arc<Self>) {
@@ -114,7 +114,7 @@ impl ClusterWatcher {
         self.evict_suspects(&self.detector.suspects().borrow().clone());
     }
 
-    fn link(self: &Arc<Self>, peer: &PeerId, state: LinkState) {
+    fn on_link_change(self: &Arc<Self>, peer: &PeerId, state: LinkState) {
         self.detector.on_link_change(peer, state);
         // Between sites, a lost connection usually indicates a network fault, so only a closed port counts as
         // the loss of the leader.
@@ -134,10 +134,10 @@ impl ClusterWatcher {
         }
     }
 
-    async fn watch_verdicts(self: Arc<Self>) {
-        let mut verdicts = self.detector.suspects();
-        while verdicts.changed().await.is_ok() {
-            let found = verdicts.borrow_and_update().clone();
+    async fn watch_suspects(self: Arc<Self>) {
+        let mut suspects = self.detector.suspects();
+        while suspects.changed().await.is_ok() {
+            let found = suspects.borrow_and_update().clone();
             self.evict_suspects(&found);
         }
     }
@@ -152,25 +152,25 @@ impl ClusterWatcher {
     /// An evicted node proposes nothing, because after a pause it would suspect all its peers. Neither does a
     /// node without a majority: its proposals would be committed after the partition heals, when the
     /// suspicions are out of date.
-    fn evict_suspects(&self, verdicts: &Suspects) {
+    fn evict_suspects(&self, suspects: &Suspects) {
         let map = self.cluster.map().map.clone();
-        if !self.is_up(&map) || !has_quorum(&self.cluster, verdicts) {
+        if !self.is_up(&map) || !has_quorum(&self.cluster, suspects) {
             return;
         }
-        for (incarnation, (peer, why)) in verdicts.iter() {
+        for (incarnation, (peer, suspicion)) in suspects.iter() {
             let up = map.state(Incarnation(*incarnation)).is_some_and(State::can_own_shards);
             if up && self.pending_evictions.lock().insert(*incarnation) {
                 self.takeover_log.record_suspicion(Incarnation(*incarnation));
-                tracing::warn!(peer = %peer.name, incarnation = *incarnation, why = why.label(), "a node is to be deposed");
-                holdfast_metrics::cluster().evictions.with_label_values(&[why.label()]).inc();
-                if *why == Suspected::TimedOut && !self.has_sites {
+                tracing::warn!(peer = %peer.name, incarnation = *incarnation, why = suspicion.label(), "a node is to be deposed");
+                holdfast_metrics::cluster().evictions.with_label_values(&[suspicion.label()]).inc();
+                if *suspicion == Suspected::TimedOut && !self.has_sites {
                     self.elect_if_peer_leads(peer);
                 }
-                self.evict(Incarnation(*incarnation), *why);
+                self.evict(Incarnation(*incarnation), *suspicion);
             }
         }
         self.pending_evictions.lock().retain(|incarnation| {
-            let suspected = verdicts.contains_key(incarnation);
+            let suspected = suspects.contains_key(incarnation);
             // Record a false alarm only if the node is no longer suspected and has not been evicted.
             if !suspected && map.state(Incarnation(*incarnation)).is_some_and(State::can_own_shards) {
                 self.takeover_log.drop_suspicion(Incarnation(*incarnation));
@@ -179,28 +179,28 @@ impl ClusterWatcher {
         });
     }
 
-    fn evict(&self, incarnation: Incarnation, why: Suspected) {
-        let reason = match why {
+    fn evict(&self, incarnation: Incarnation, suspicion: Suspected) {
+        let reason = match suspicion {
             Suspected::PortClosed => Reason::PortRefuses,
             Suspected::Unreachable => Reason::Unreachable,
             Suspected::TimedOut | Suspected::NoHeartbeat => Reason::Silent,
         };
         let cluster = self.cluster.clone();
         let runtime = self.runtime.clone();
-        let mut verdicts = self.detector.suspects();
-        let yields =
-            self.has_sites && sites::yields_to(incarnation, Incarnation(self.identity.id().incarnation), why);
+        let mut suspects = self.detector.suspects();
+        let yields = self.has_sites
+            && sites::yields_to(incarnation, Incarnation(self.identity.id().incarnation), suspicion);
         self.runtime.spawn(Box::pin(async move {
             if yields {
                 sites::wait_unless_leader(&cluster, &*runtime).await;
             }
             let eviction = Command::Evict { incarnation, reason };
-            let within = Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS);
+            let timeout = Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS);
             // Retry while the suspicion lasts, because no proposal can succeed until there is a leader.
-            while is_suspected(&cluster, &verdicts.borrow_and_update(), incarnation)
+            while is_suspected(&cluster, &suspects.borrow_and_update(), incarnation)
                 && cluster.map().map.state(incarnation).is_some_and(State::can_own_shards)
             {
-                if let Err(error) = cluster.propose(eviction.clone(), within).await {
+                if let Err(error) = cluster.propose(eviction.clone(), timeout).await {
                     tracing::warn!(incarnation = incarnation.0, %error, "could not evict a node yet");
                     runtime.sleep(Duration::from_millis(limits::JOIN_RETRY_MS)).await;
                 }
@@ -209,13 +209,13 @@ impl ClusterWatcher {
     }
 }
 
-fn is_suspected(cluster: &Cluster, verdicts: &Suspects, incarnation: Incarnation) -> bool {
-    verdicts.contains_key(&incarnation.0) && has_quorum(cluster, verdicts)
+fn is_suspected(cluster: &Cluster, suspects: &Suspects, incarnation: Incarnation) -> bool {
+    suspects.contains_key(&incarnation.0) && has_quorum(cluster, suspects)
 }
 
 /// Whether the voters that this node does not suspect form a majority.
-pub(super) fn has_quorum(cluster: &Cluster, verdicts: &Suspects) -> bool {
-    let lost = verdicts.values().map(|(peer, _)| &*peer.name);
+pub(super) fn has_quorum(cluster: &Cluster, suspects: &Suspects) -> bool {
+    let lost = suspects.values().map(|(peer, _)| &*peer.name);
     is_majority(&cluster.status().voters, &lost.collect())
 }
 

@@ -21,18 +21,18 @@ pub(super) struct TunnelOpener {
     links: Arc<Links>,
     view: Arc<EdgeView>,
     runtime: Arc<dyn Runtime>,
-    turn: AtomicUsize,
+    next_index: AtomicUsize,
 }
 
 impl TunnelOpener {
     pub(super) fn new(links: Arc<Links>, view: Arc<EdgeView>, runtime: Arc<dyn Runtime>) -> Self {
-        Self { links, view, runtime, turn: AtomicUsize::new(0) }
+        Self { links, view, runtime, next_index: AtomicUsize::new(0) }
     }
 
     /// The nodes in round-robin order, those that accept clients first.
     fn nodes(&self) -> Vec<Arc<str>> {
         let mut nodes = self.links.states();
-        let first = self.turn.fetch_add(1, Ordering::Relaxed) % nodes.len().max(1);
+        let first = self.next_index.fetch_add(1, Ordering::Relaxed) % nodes.len().max(1);
         nodes.rotate_left(first);
         nodes.sort_by_key(|(node, state)| {
             (*state != LinkState::Connected, !self.view.accepts_clients(&node.name))

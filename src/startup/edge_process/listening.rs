@@ -38,16 +38,8 @@ impl FeedSubscriptions {
         links: Arc<Links>,
     ) -> Arc<Self> {
         let followed = Mutex::default();
-        let linked = watch::channel(0).0;
-        Arc::new(Self {
-            runtime,
-            lifecycle,
-            view,
-            dialer,
-            links,
-            followed_nodes: followed,
-            open_feeds: linked,
-        })
+        let open_feeds = watch::channel(0).0;
+        Arc::new(Self { runtime, lifecycle, view, dialer, links, followed_nodes: followed, open_feeds })
     }
 
     pub(super) fn start(self: &Arc<Self>, addresses: Vec<String>) {
@@ -59,21 +51,21 @@ impl FeedSubscriptions {
 
     /// Maintains a link to every active node.
     async fn follow_map(self: Arc<Self>) {
-        let mut charts = self.view.owner_changes();
-        while charts.changed().await.is_ok() {
-            charts.mark_unchanged();
+        let mut changes = self.view.owner_changes();
+        while changes.changed().await.is_ok() {
+            changes.mark_unchanged();
             let nodes = &self.view.owner_table().nodes;
             let peers: Vec<Peer> = nodes.iter().map(|(name, address)| Peer::new(name, 0, address)).collect();
             self.links.set_peers(&peers);
-            nodes.iter().for_each(|(name, _)| self.begin_to_follow(name));
+            nodes.iter().for_each(|(name, _)| self.ensure_following(name));
         }
     }
 
-    fn begin_to_follow(self: &Arc<Self>, node: &str) {
+    fn ensure_following(self: &Arc<Self>, node: &str) {
         if self.followed_nodes.lock().insert(node.to_owned()) {
-            let ears = self.clone();
+            let this = self.clone();
             let node = node.to_owned();
-            self.runtime.spawn(Box::pin(async move { ears.follow(&node).await }));
+            self.runtime.spawn(Box::pin(async move { this.follow(&node).await }));
         }
     }
 
@@ -85,8 +77,8 @@ impl FeedSubscriptions {
                     subscribe_to_feed(|stream, body| self.links.open_stream(node, stream, body))
             {
                 self.open_feeds.send_modify(|count| *count += 1);
-                let here = Box::pin(send_heartbeats(&self.links, node, &*self.runtime));
-                select(Box::pin(self.view.listen(node, feed)), here).await;
+                let heartbeats = Box::pin(send_heartbeats(&self.links, node, &*self.runtime));
+                select(Box::pin(self.view.listen(node, feed)), heartbeats).await;
                 self.open_feeds.send_modify(|count| *count -= 1);
             }
             {
@@ -104,25 +96,25 @@ impl FeedSubscriptions {
 
     /// Cycles through the seed addresses while no link has a feed.
     async fn follow_seeds(self: Arc<Self>, addresses: Vec<String>) {
-        let mut linked = self.open_feeds.subscribe();
+        let mut open_feeds = self.open_feeds.subscribe();
         for address in addresses.iter().cycle() {
             // Cannot fail, because `self` owns the sender.
-            let _ = linked.wait_for(|count| *count == 0).await;
+            let _ = open_feeds.wait_for(|count| *count == 0).await;
             match self.subscribe_to_seed(address).await {
                 Ok((node, feed)) => {
                     let listening = Box::pin(self.view.listen(&node, feed));
-                    let relieved = Box::pin(async { drop(linked.wait_for(|count| *count > 0).await) });
-                    if let Either::Right(((), listening)) = select(listening, relieved).await {
+                    let link_opened = Box::pin(async { drop(open_feeds.wait_for(|count| *count > 0).await) });
+                    if let Either::Right(((), listening)) = select(listening, link_opened).await {
                         // Keep the seed's feed briefly, so that clients are not disconnected before the new
                         // feed delivers its first update.
-                        let a_moment =
+                        let overlap =
                             self.runtime.sleep(Duration::from_millis(limits::EDGE_HEARTBEAT_TIMEOUT_MS));
-                        select(listening, a_moment).await;
+                        select(listening, overlap).await;
                     }
                 }
-                Err(why) => {
-                    self.lifecycle.set_waiting_for(Some(format!("waiting for the cluster: {address}: {why}")))
-                }
+                Err(error) => self
+                    .lifecycle
+                    .set_waiting_for(Some(format!("waiting for the cluster: {address}: {error}"))),
             }
             self.pause().await;
         }

@@ -69,12 +69,12 @@ async fn start(
     let signer = Signer::for_customers(&key).with_rotation(edge_view.status(), runtime.clone());
     let audit = Arc::new(audit);
     let client_rules = limits_and_proxies(settings);
-    let shared = ApiState::new(router, signer, runtime.clone(), audit, client_rules, None);
-    shared.file_relay.get_or_init(|| {
+    let api = ApiState::new(router, signer, runtime.clone(), audit, client_rules, None);
+    api.file_relay.get_or_init(|| {
         Box::new(files::TunnelOpener::new(links.clone(), edge_view.clone(), runtime.clone()))
     });
-    shared.watch_isolation(edge_view.isolated());
-    runtime.spawn(Box::pin(follow_token_key(shared.clone(), edge_view.clone())));
+    api.watch_isolation(edge_view.isolated());
+    runtime.spawn(Box::pin(follow_token_key(api.clone(), edge_view.clone())));
     let counted = edge_view.clone();
     let kept = links.clone();
     holdfast_metrics::before_scrape(move || {
@@ -82,20 +82,20 @@ async fn start(
         figures::record_edge(&counted);
     });
     Ok(BuiltBackend {
-        public_routes: holdfast_api::public_router(shared.clone()),
+        public_routes: holdfast_api::public_router(api.clone()),
         internal: None,
         readiness_check: Arc::new(move || check_ready(&edge_view)),
-        redirect_clients: redirect_clients(shared.clone()),
-        drain: Box::new(move || Box::pin(async move { shared.drain_sockets().await })),
+        redirect_clients: redirect_clients(api.clone()),
+        drain: Box::new(move || Box::pin(async move { api.drain_sockets().await })),
         close: Box::new(move || Box::pin(async move { links.stop().await })),
     })
 }
 
-async fn follow_token_key(shared: Arc<ApiState>, edge_view: Arc<EdgeView>) {
+async fn follow_token_key(api: Arc<ApiState>, edge_view: Arc<EdgeView>) {
     let mut key = edge_view.token_key();
     while key.changed().await.is_ok() {
         let known = *key.borrow_and_update();
-        known.iter().for_each(|key| shared.signer.set_customer_key(key));
+        known.iter().for_each(|key| api.signer.set_customer_key(key));
     }
 }
 

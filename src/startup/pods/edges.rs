@@ -16,7 +16,7 @@ pub(in crate::startup) struct EdgeHeartbeats {
 }
 
 impl EdgeHeartbeats {
-    pub(super) fn of(cluster: &str) -> Self {
+    pub(super) fn new(cluster: &str) -> Self {
         Self { pod_name_prefix: format!("{cluster}-edge-"), silent_ticks: Mutex::default() }
     }
 
@@ -57,7 +57,7 @@ mod tests {
 
     #[test]
     fn silent_edge_is_reported_until_forgotten() {
-        let edges = EdgeHeartbeats::of("blue");
+        let edges = EdgeHeartbeats::new("blue");
         let [one, other] = ["blue-edge-1", "blue-edge-2"].map(Arc::<str>::from);
         edges.record_heartbeat(&one);
         edges.record_heartbeat(&other);
@@ -74,7 +74,7 @@ mod tests {
 
     #[test]
     fn ignores_names_of_unrelated_pods() {
-        let edges = EdgeHeartbeats::of("blue");
+        let edges = EdgeHeartbeats::new("blue");
         for name in ["blue-edge-1", "blue-0", "cassandra-0", "blue-edge-../../x", "green-edge-1"] {
             edges.record_heartbeat(&name.into());
         }
@@ -83,7 +83,7 @@ mod tests {
 
     #[test]
     fn reports_nothing_when_all_edges_are_silent() {
-        let edges = EdgeHeartbeats::of("blue");
+        let edges = EdgeHeartbeats::new("blue");
         let [one, other] = ["blue-edge-1", "blue-edge-2"].map(Arc::<str>::from);
         assert!(edges.tick_and_find_silent().is_empty());
         edges.record_heartbeat(&one);

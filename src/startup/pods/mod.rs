@@ -23,9 +23,9 @@ use crate::settings::Settings;
 /// The `reason` and `message` of a pod condition.
 type ConditionReason = (&'static str, &'static str);
 
-const DEPOSED: ConditionReason =
+const EVICTED_REASON: ConditionReason =
     ("Deposed", "The other nodes receive no heartbeats from it and have taken over its conversations.");
-const SILENT: ConditionReason = ("Silent", "The nodes receive no heartbeats from this edge.");
+const SILENT_REASON: ConditionReason = ("Silent", "The nodes receive no heartbeats from this edge.");
 
 /// Starts reporting failed pods. Returns the tracker for edge heartbeats.
 pub(super) fn start(
@@ -40,7 +40,7 @@ pub(super) fn start(
         namespace: NamespaceClient::in_cluster().context("cluster.pods is set")?,
         site,
     });
-    let edges = Arc::new(EdgeHeartbeats::of(&release));
+    let edges = Arc::new(EdgeHeartbeats::new(&release));
     runtime.spawn(Box::pin(pods.clone().watch_nodes(runtime.clone(), cluster.clone())));
     runtime.spawn(Box::pin(pods.watch_edges(runtime.clone(), cluster.clone(), edges.clone())));
     Ok(edges)
@@ -80,7 +80,7 @@ impl PodClient {
             reported.retain(|incarnation| map.map.state(*incarnation).is_some());
             let mut is_done = true;
             for (node, incarnation) in due {
-                if self.remove_from_services(&node.0, DEPOSED, runtime.now().0).await {
+                if self.remove_from_services(&node.0, EVICTED_REASON, runtime.now().0).await {
                     reported.insert(incarnation);
                 } else {
                     is_done = false;
@@ -110,7 +110,7 @@ impl PodClient {
             let silent = edges.tick_and_find_silent();
             let mut is_done = true;
             for edge in silent.into_iter().filter(|_| self.is_responsible(&cluster)) {
-                if self.remove_from_services(&edge, SILENT, runtime.now().0).await {
+                if self.remove_from_services(&edge, SILENT_REASON, runtime.now().0).await {
                     edges.forget(&edge);
                 } else {
                     is_done = false;
@@ -125,8 +125,8 @@ impl PodClient {
     }
 
     /// Removes a pod from its Services, and returns whether that succeeded.
-    async fn remove_from_services(&self, pod: &str, why: ConditionReason, now: u64) -> bool {
-        let result = self.mark_not_ready(pod, why, now).await;
+    async fn remove_from_services(&self, pod: &str, reason: ConditionReason, now: u64) -> bool {
+        let result = self.mark_not_ready(pod, reason, now).await;
         let outcome = if result.is_ok() { "told" } else { "failed" };
         holdfast_metrics::cluster().pods_unready.with_label_values(&[outcome]).inc();
         if let Err(error) = &result {
@@ -153,9 +153,9 @@ impl PodClient {
             "reason": reason, "message": message,
         });
         let patch = json!({"status": {"conditions": [condition]}}).to_string();
-        let ask = self.namespace.request(Method::PATCH, &format!("pods/{pod}/status")).await?;
-        let ask = ask.header("content-type", "application/strategic-merge-patch+json").body(patch);
-        let status = ask.send().await?.status();
+        let request = self.namespace.request(Method::PATCH, &format!("pods/{pod}/status")).await?;
+        let request = request.header("content-type", "application/strategic-merge-patch+json").body(patch);
+        let status = request.send().await?.status();
         let is_done = status.is_success() || status == reqwest::StatusCode::NOT_FOUND;
         ensure!(is_done, "the Kubernetes API server returned {status}");
         Ok(())
@@ -237,13 +237,16 @@ mod tests {
         let namespace = NamespaceClient::with_server(&server, folder.path().into())
             .expect("the account files should be valid");
         let pods = PodClient { namespace, site: None };
-        pods.mark_not_ready("holdfast-1", DEPOSED, 1_000).await.expect("the pod is marked as not ready");
+        pods.mark_not_ready("holdfast-1", EVICTED_REASON, 1_000)
+            .await
+            .expect("the pod is marked as not ready");
         let (uri, headers, body) = requests.lock().pop().expect("a request was received");
         assert_eq!(uri, "/api/v1/namespaces/chat/pods/holdfast-1/status");
         assert_eq!(headers["authorization"], "Bearer secret");
         assert!(body.contains("\"lastTransitionTime\":\"1970-01-01T00:00:01Z\""), "{body}");
-        pods.mark_not_ready("gone", SILENT, 0).await.expect("a deleted pod counts as success");
-        let denied = pods.mark_not_ready("denied", SILENT, 0).await.expect_err("the request is denied");
+        pods.mark_not_ready("gone", SILENT_REASON, 0).await.expect("a deleted pod counts as success");
+        let denied =
+            pods.mark_not_ready("denied", SILENT_REASON, 0).await.expect_err("the request is denied");
         assert!(denied.to_string().contains("403"), "{denied}");
     }
 
@@ -278,10 +281,10 @@ mod tests {
         let namespace = NamespaceClient::with_server(&server, folder.path().into())
             .expect("the account files should be valid");
         let pods = PodClient { namespace, site: None };
-        pods.mark_not_ready("holdfast-1", DEPOSED, 0)
+        pods.mark_not_ready("holdfast-1", EVICTED_REASON, 0)
             .await
             .expect_err("the old CA should not verify the server");
         write("ca.crt", &new);
-        pods.mark_not_ready("holdfast-1", DEPOSED, 0).await.expect("the pod is marked as not ready");
+        pods.mark_not_ready("holdfast-1", EVICTED_REASON, 0).await.expect("the pod is marked as not ready");
     }
 }

@@ -8,7 +8,7 @@ use holdfast_store::rows::{FenceKey, FenceState, Rows, SwapOutcome, Table, Write
 use super::fixture::{Fixture, read_faults, swap_faults, within_request_timeout};
 use crate::proxy::{Action, Fault, Matcher};
 
-fn incarnation(fixture: &Fixture) -> FenceKey {
+fn fence_key(fixture: &Fixture) -> FenceKey {
     let key = fixture.unique_key("look");
     let generation = u32::try_from(xxhash_rust::xxh3::xxh3_64(&key) >> 33).expect("31 bits fit in u32");
     FenceKey { generation, number: 3 }
@@ -22,7 +22,7 @@ async fn failed_fence_check_is_not_clean() {
     let actions = answers.chain([Action::DropRequest, Action::DropResponse]).collect::<Vec<_>>();
     join_all(actions.iter().map(async |action| {
         for fenced in [false, true] {
-            let of = incarnation(&fixture);
+            let of = fence_key(&fixture);
             if fenced {
                 fixture.direct_store.fence(of).await.expect("the direct connection should store the fence");
             }
@@ -48,7 +48,7 @@ async fn retried_fence_check_sees_fence() {
     let Some(fixture) = Fixture::new().await else { return };
     let faults = read_faults().into_iter().chain([Fault::Unprepared]).map(Action::Fail).collect::<Vec<_>>();
     join_all(faults.iter().map(async |action| {
-        let of = incarnation(&fixture);
+        let of = fence_key(&fixture);
         fixture.direct_store.fence(of).await.expect("the direct connection should store the fence");
         let on = Matcher::statement("from fences").carrying(&fences::partition(of));
         let rules = fixture.proxies[0].once(on, action.clone());

@@ -55,20 +55,20 @@ impl Fixture {
         let prepared = keyspace::shared_keyspace(points.clone()).await;
         let servers = points.iter().map(|point| point.parse().expect("an address with a port"));
         let proxies = start_proxies(&servers.collect::<Vec<SocketAddr>>()).await;
-        let mut through = prepared.clone();
-        through.contact_points = proxies.iter().map(|proxy| proxy.address().to_string()).collect();
-        through.total_writes_max = write_requests;
+        let mut proxied = prepared.clone();
+        proxied.contact_points = proxies.iter().map(|proxy| proxy.address().to_string()).collect();
+        proxied.total_writes_max = write_requests;
         let open = |options| Cassandra::open(SystemRuntime::start(), options, no_check());
-        let store = open(through);
-        let truth = open(prepared);
+        let store = open(proxied);
+        let direct_store = open(prepared);
         store.wait_until_available().await;
-        truth.wait_until_available().await;
-        Some(Self { proxies, store, direct_store: truth, runtime: SystemRuntime::start() })
+        direct_store.wait_until_available().await;
+        Some(Self { proxies, store, direct_store, runtime: SystemRuntime::start() })
     }
 
-    /// A unique key. `about` identifies it in failure messages.
-    pub fn unique_key(&self, about: &str) -> Bytes {
-        format!("{about}/{:032x}", self.runtime.random()).into()
+    /// A unique key. `label` identifies it in failure messages.
+    pub fn unique_key(&self, label: &str) -> Bytes {
+        format!("{label}/{:032x}", self.runtime.random()).into()
     }
 
     /// Applies `action` to every matching request, on every server.
@@ -120,12 +120,12 @@ pub async fn write_once(store: &Cassandra, mutations: &[Mutation]) -> Result<(),
     within_request_timeout("a write", store.write(batch)).await
 }
 
-pub async fn within_request_timeout<T>(what: &str, answer: impl Future<Output = T>) -> T {
-    let answer = tokio::time::timeout(RESPONSE_TIMEOUT, answer).await;
-    answer.unwrap_or_else(|_| panic!("{what} got no response within {RESPONSE_TIMEOUT:?}"))
+pub async fn within_request_timeout<T>(description: &str, response: impl Future<Output = T>) -> T {
+    let response = tokio::time::timeout(RESPONSE_TIMEOUT, response).await;
+    response.unwrap_or_else(|_| panic!("{description} got no response within {RESPONSE_TIMEOUT:?}"))
 }
 
-pub async fn within_a_minute<T>(what: &str, answer: impl Future<Output = T>) -> T {
-    let answer = tokio::time::timeout(Duration::from_secs(60), answer).await;
-    answer.unwrap_or_else(|_| panic!("{what} took too long"))
+pub async fn within_a_minute<T>(description: &str, response: impl Future<Output = T>) -> T {
+    let response = tokio::time::timeout(Duration::from_secs(60), response).await;
+    response.unwrap_or_else(|_| panic!("{description} took too long"))
 }

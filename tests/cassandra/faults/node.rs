@@ -60,7 +60,7 @@ async fn messages_are_stored_once_under_every_fault() {
     let node = start(&options, &proxies).await;
     assert!(first.iter().any(|made| made.count() > 0), "the configuration write was not intercepted");
     let ordered = schedule_faults(&proxies);
-    let report = load::run(load(&node)).await.expect("the load run completes");
+    let report = load::run(load_options(&node)).await.expect("the load run completes");
     report.print();
     let made = |fault: &ScheduledFault| fault.hits.iter().map(Hits::count).sum::<usize>();
     let count = ordered.iter().filter(|fault| made(fault) > 0).count();
@@ -78,10 +78,10 @@ async fn create_keyspace(points: &[String]) -> Options {
     let session = connect::maintenance_session(&options).await.expect("Cassandra should be reachable");
     let drop = format!("DROP KEYSPACE IF EXISTS {}", options.keyspace);
     session.query_unpaged(drop, ()).await.expect("the keyspace should be dropped");
-    let copies = format!("{}:{}", options.datacenter, points.len().min(3));
-    let copies = Some(copies.parse().expect("the replication should be valid"));
+    let replication = format!("{}:{}", options.datacenter, points.len().min(3));
+    let replication = Some(replication.parse().expect("the replication should be valid"));
     let session = std::sync::Arc::new(session);
-    let config = MigrationConfig::new(&options.keyspace, copies, "a test");
+    let config = MigrationConfig::new(&options.keyspace, replication, "a test");
     Runner::new(&session, SystemRuntime::start(), config)
         .run(&mut |_| {})
         .await
@@ -104,11 +104,11 @@ async fn start(options: &Options, proxies: &[Proxy]) -> Node {
 fn schedule_faults(proxies: &[Proxy]) -> Vec<ScheduledFault> {
     let mut ordered = Vec::new();
     for statement in FREQUENT_STATEMENTS.into_iter().chain(RARE_STATEMENTS) {
-        for (place, action) in faults(statement).into_iter().enumerate() {
+        for (index, action) in faults(statement).into_iter().enumerate() {
             let rule = |proxy: &Proxy| {
                 proxy.add_rule(
                     Matcher::statement(statement),
-                    (place * SUCCESSES_BETWEEN_FAULTS, 1),
+                    (index * SUCCESSES_BETWEEN_FAULTS, 1),
                     action.clone(),
                 )
             };
@@ -133,7 +133,7 @@ fn faults(statement: &str) -> Vec<Action> {
     answers.chain(others).collect()
 }
 
-fn load(node: &Node) -> load::Options {
+fn load_options(node: &Node) -> load::Options {
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");
     let agent = |agent: &str| Credential { agent: agent.to_owned(), password: PASSWORD.to_owned() };
     load::Options {

@@ -29,26 +29,26 @@ fn slices(partition: &Bytes) -> [Slice; 4] {
     [of(None, false), of(None, true), of(Some(&END_KEY), false), of(Some(&END_KEY), true)]
 }
 
-async fn filled(fixture: &Fixture, about: &str) -> (Bytes, Matcher) {
-    let partition = fixture.unique_key(about);
+async fn filled_partition(fixture: &Fixture, label: &str) -> (Bytes, Matcher) {
+    let partition = fixture.unique_key(label);
     let rows = (0..ROW_COUNT).map(|row| put(Table::Journal, &partition, &row.to_be_bytes(), b"row"));
     assert_eq!(
         write_once(&fixture.direct_store, &rows.collect::<Vec<_>>()).await,
         Ok(()),
         "the direct connection should store the rows"
     );
-    let on = Matcher::statement("from journal").carrying(&partition);
-    (partition, on)
+    let matcher = Matcher::statement("from journal").carrying(&partition);
+    (partition, matcher)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rejected_read_is_an_error() {
     let Some(fixture) = Fixture::new().await else { return };
     join_all(read_faults().into_iter().map(async |fault| {
-        let (partition, on) = filled(&fixture, "refused").await;
+        let (partition, matcher) = filled_partition(&fixture, "refused").await;
         for action in [Action::Fail(fault), Action::ForwardThenFail(fault)] {
             for slice in slices(&partition).into_iter().filter(|slice| fails_quickly(fault, slice)) {
-                let rules = fixture.always(&on, &action);
+                let rules = fixture.always(&matcher, &action);
                 let result = within_a_minute("a rejected read", fixture.store.read(slice.clone())).await;
                 assert!(
                     result.is_err(),
@@ -76,9 +76,9 @@ fn fails_quickly(fault: Fault, slice: &Slice) -> bool {
 async fn read_without_response_is_an_error() {
     let Some(fixture) = Fixture::new().await else { return };
     join_all([Action::DropRequest, Action::DropResponse].iter().map(async |action| {
-        let (partition, on) = filled(&fixture, "silent").await;
+        let (partition, matcher) = filled_partition(&fixture, "silent").await;
         for slice in slices(&partition) {
-            let rules = fixture.always(&on, action);
+            let rules = fixture.always(&matcher, action);
             let result = within_request_timeout("a read", fixture.store.read(slice.clone())).await;
             assert!(result.is_err(), "{action:?}: {:?}", result.map(|page| page.rows.len()));
             rules.remove();
@@ -92,7 +92,7 @@ async fn read_without_response_is_an_error() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn failed_second_page_fails_the_read() {
     let Some(fixture) = Fixture::new().await else { return };
-    let (partition, on) = filled(&fixture, "pages").await;
+    let (partition, matcher) = filled_partition(&fixture, "pages").await;
     let faults = read_faults().into_iter().map(Action::Fail);
     for action in faults.chain([
         Action::DropRequest,
@@ -101,9 +101,9 @@ async fn failed_second_page_fails_the_read() {
         Action::Fail(Fault::Unprepared),
     ]) {
         for slice in slices(&partition) {
-            let pages = fixture.always(&on, &Action::CountOnly);
+            let pages = fixture.always(&matcher, &Action::CountOnly);
             let rules =
-                fixture.proxies.iter().map(|proxy| proxy.add_rule(on.clone(), (1, 1), action.clone()));
+                fixture.proxies.iter().map(|proxy| proxy.add_rule(matcher.clone(), (1, 1), action.clone()));
             let rules = rules.collect::<Vec<_>>();
             let result = within_a_minute("a read of several pages", fixture.store.read(slice.clone())).await;
             assert!(pages.hit_count() > 1, "the read should request more than one page");

@@ -29,12 +29,12 @@ async fn repeated_disconnects_lose_no_writes() {
         }
     }
     let keys = (0..WRITERS).map(|writer| fixture.unique_key(&format!("storm/{writer}"))).collect::<Vec<_>>();
-    let repeats =
+    let retries =
         within_a_minute("all writers", join_all(keys.iter().map(|key| write_with_retries(&fixture, key))))
             .await;
-    let repeats = repeats.into_iter().sum::<usize>();
+    let retries = retries.into_iter().sum::<usize>();
     cuts.iter().for_each(Hits::remove_rule);
-    assert!(repeats > 0, "the broken connections should cause retries");
+    assert!(retries > 0, "the broken connections should cause retries");
     for key in keys {
         let rows = fixture.rows(Table::Journal, &key).await;
         let expected = (0..ROWS).map(|row| Bytes::from(vec![row])).collect::<Vec<_>>();
@@ -45,15 +45,15 @@ async fn repeated_disconnects_lose_no_writes() {
 
 /// Writes rows sequentially, retrying each until it is stored. Returns the number of retries.
 async fn write_with_retries(fixture: &Fixture, partition: &Bytes) -> usize {
-    let mut repeats = 0;
+    let mut retries = 0;
     for row in 0..ROWS {
         let row = [put(Table::Journal, partition, &[row], b"row")];
         loop {
             match write_once(&fixture.store, &row).await {
                 Ok(()) => break,
-                Err(WriteError::Unknown(_) | WriteError::Rejected(_)) => repeats += 1,
+                Err(WriteError::Unknown(_) | WriteError::Rejected(_)) => retries += 1,
             }
         }
     }
-    repeats
+    retries
 }

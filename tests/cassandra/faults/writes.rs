@@ -26,20 +26,20 @@ const WRITE_KINDS: [WriteKind; 5] =
 
 /// A write, and the matcher for its requests.
 struct TestWrite {
-    way: WriteKind,
+    kind: WriteKind,
     table: Table,
     partition: Bytes,
     mutations: Vec<Mutation>,
-    on: Matcher,
+    matcher: Matcher,
 }
 
 impl TestWrite {
     /// Prepares a write to a new partition, and stores the rows that it needs.
-    async fn new(fixture: &Fixture, way: WriteKind, about: &str) -> Self {
-        let mut partition = fixture.unique_key(&format!("{about}/{way:?}"));
+    async fn new(fixture: &Fixture, kind: WriteKind, label: &str) -> Self {
+        let mut partition = fixture.unique_key(&format!("{label}/{kind:?}"));
         let mut table = Table::ActiveSessions;
         let before = [put(table, &partition, b"a", b"a"), put(table, &partition, b"b", b"b")];
-        let (mutations, text) = match way {
+        let (mutations, text) = match kind {
             WriteKind::Put => (vec![put(table, &partition, b"a", b"value")], "insert into active_sessions"),
             WriteKind::Rows => {
                 let rows = [b"a", b"b", b"c"].map(|key| put(table, &partition, key, b"value"));
@@ -52,45 +52,50 @@ impl TestWrite {
             ),
             WriteKind::Fence => {
                 let generation = xxhash_rust::xxh3::xxh3_64(&partition) >> 33;
-                let of = FenceKey { generation: u32::try_from(generation).expect("fits in u32"), number: 7 };
-                (table, partition) = (Table::Fences, fences::partition(of));
-                (fences::mutations(of), "insert into fences")
+                let fence_key =
+                    FenceKey { generation: u32::try_from(generation).expect("fits in u32"), number: 7 };
+                (table, partition) = (Table::Fences, fences::partition(fence_key));
+                (fences::mutations(fence_key), "insert into fences")
             }
         };
-        if matches!(way, WriteKind::Delete | WriteKind::DeletePartition) {
+        if matches!(kind, WriteKind::Delete | WriteKind::DeletePartition) {
             write_once(&fixture.direct_store, &before).await.expect("the direct write succeeds");
         }
-        let on = Matcher::statement(text).carrying(&partition);
-        Self { way, table, partition, mutations, on }
+        let matcher = Matcher::statement(text).carrying(&partition);
+        Self { kind, table, partition, mutations, matcher }
     }
 
     /// Whether the partition shows exactly this write's effect.
     async fn is_applied(&self, fixture: &Fixture) -> bool {
         let keys = fixture.rows(self.table, &self.partition).await.into_iter().map(|row| row.clustering);
         let keys = keys.collect::<Vec<_>>();
-        let (before, after): (&[&[u8]], &[&[u8]]) = match self.way {
+        let (before, after): (&[&[u8]], &[&[u8]]) = match self.kind {
             WriteKind::Put => (&[], &[b"a"]),
             WriteKind::Rows => (&[], &[b"a", b"b", b"c"]),
             WriteKind::Delete => (&[b"a", b"b"], &[b"b"]),
             WriteKind::DeletePartition => (&[b"a", b"b"], &[]),
             WriteKind::Fence => (&[], &[&[0, 0, 0, 0, 0, 0, 0, 7]]),
         };
-        assert!(keys == before || keys == after, "{:?} of {:?}: {keys:?}", self.way, self.partition);
+        assert!(keys == before || keys == after, "{:?} of {:?}: {keys:?}", self.kind, self.partition);
         keys == after
     }
 
     /// Writes while every server applies `action`, then retries without the fault.
-    async fn run_with_fault(self, fixture: &Fixture, action: Action, lands: bool) {
-        let way = self.way;
+    async fn run_with_fault(self, fixture: &Fixture, action: Action, is_stored: bool) {
+        let kind = self.kind;
         let what = format!("{action:?}");
-        let rules = fixture.always(&self.on, &action);
+        let rules = fixture.always(&self.matcher, &action);
         let result = write_once(&fixture.store, &self.mutations).await;
-        assert!(matches!(result, Err(WriteError::Unknown(_))), "{way:?} under {what}: {result:?}");
-        assert!(rules.hit_count() > 0, "{way:?} under {what}: the fault was not injected");
-        assert_eq!(self.is_applied(fixture).await, lands, "{way:?} under {what}: unexpected stored state");
+        assert!(matches!(result, Err(WriteError::Unknown(_))), "{kind:?} under {what}: {result:?}");
+        assert!(rules.hit_count() > 0, "{kind:?} under {what}: the fault was not injected");
+        assert_eq!(
+            self.is_applied(fixture).await,
+            is_stored,
+            "{kind:?} under {what}: unexpected stored state"
+        );
         rules.remove();
         fixture.write_until_stored(&self.mutations).await;
-        assert!(self.is_applied(fixture).await, "{way:?} after {what}: the retry must be stored");
+        assert!(self.is_applied(fixture).await, "{kind:?} after {what}: the retry must be stored");
     }
 }
 
@@ -99,10 +104,10 @@ async fn write_with_error_response_is_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
     for fault in write_faults() {
         let both = [(Action::Fail(fault), false), (Action::ForwardThenFail(fault), true)];
-        let tried = WRITE_KINDS.iter().flat_map(|way| both.iter().map(move |how| (way, how)));
-        join_all(tried.map(async |(way, (action, lands))| {
-            let written = TestWrite::new(&fixture, *way, &format!("{fault:?}")).await;
-            written.run_with_fault(&fixture, action.clone(), *lands).await;
+        let tried = WRITE_KINDS.iter().flat_map(|kind| both.iter().map(move |how| (kind, how)));
+        join_all(tried.map(async |(kind, (action, is_stored))| {
+            let written = TestWrite::new(&fixture, *kind, &format!("{fault:?}")).await;
+            written.run_with_fault(&fixture, action.clone(), *is_stored).await;
         }))
         .await;
     }
@@ -113,10 +118,10 @@ async fn write_without_response_is_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
     let late = Action::DelayResponse(Duration::from_secs(30));
     let silences = [(Action::DropRequest, false), (Action::DropResponse, true), (late, true)];
-    let tried = WRITE_KINDS.iter().flat_map(|way| silences.iter().map(move |how| (way, how)));
-    join_all(tried.map(async |(way, (action, lands))| {
-        let written = TestWrite::new(&fixture, *way, "silence").await;
-        written.run_with_fault(&fixture, action.clone(), *lands).await;
+    let tried = WRITE_KINDS.iter().flat_map(|kind| silences.iter().map(move |how| (kind, how)));
+    join_all(tried.map(async |(kind, (action, is_stored))| {
+        let written = TestWrite::new(&fixture, *kind, "silence").await;
+        written.run_with_fault(&fixture, action.clone(), *is_stored).await;
     }))
     .await;
 }
@@ -124,11 +129,11 @@ async fn write_without_response_is_unknown() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_on_broken_connection_is_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
-    for (action, lands) in [(Action::Cut, false), (Action::ForwardThenCut, true)] {
-        for way in WRITE_KINDS {
+    for (action, is_stored) in [(Action::Cut, false), (Action::ForwardThenCut, true)] {
+        for kind in WRITE_KINDS {
             // Run sequentially, because the writes share a connection.
-            let written = TestWrite::new(&fixture, way, "cut").await;
-            written.run_with_fault(&fixture, action.clone(), lands).await;
+            let written = TestWrite::new(&fixture, kind, "cut").await;
+            written.run_with_fault(&fixture, action.clone(), is_stored).await;
         }
     }
 }
@@ -137,18 +142,21 @@ async fn write_on_broken_connection_is_unknown() {
 async fn write_with_transient_fault_is_stored_or_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
     for fault in write_faults() {
-        join_all(WRITE_KINDS.iter().map(async |way| {
-            let written = TestWrite::new(&fixture, *way, &format!("once/{fault:?}")).await;
-            let _rules = fixture.proxies[0].once(written.on.clone(), Action::Fail(fault));
+        join_all(WRITE_KINDS.iter().map(async |kind| {
+            let written = TestWrite::new(&fixture, *kind, &format!("once/{fault:?}")).await;
+            let _rules = fixture.proxies[0].once(written.matcher.clone(), Action::Fail(fault));
             let result = write_once(&fixture.store, &written.mutations).await;
             let known = result.is_ok();
-            assert!(known || matches!(result, Err(WriteError::Unknown(_))), "{way:?}, {fault:?}: {result:?}");
+            assert!(
+                known || matches!(result, Err(WriteError::Unknown(_))),
+                "{kind:?}, {fault:?}: {result:?}"
+            );
             assert!(
                 !known || written.is_applied(&fixture).await,
-                "{way:?}, {fault:?}: a confirmed write must be stored"
+                "{kind:?}, {fault:?}: a confirmed write must be stored"
             );
             fixture.write_until_stored(&written.mutations).await;
-            assert!(written.is_applied(&fixture).await, "{way:?}, {fault:?}: the retry must be stored");
+            assert!(written.is_applied(&fixture).await, "{kind:?}, {fault:?}: the retry must be stored");
         }))
         .await;
     }
@@ -157,11 +165,11 @@ async fn write_with_transient_fault_is_stored_or_unknown() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unprepared_statement_is_prepared_again() {
     let Some(fixture) = Fixture::new().await else { return };
-    join_all(WRITE_KINDS.iter().map(async |way| {
-        let written = TestWrite::new(&fixture, *way, "forgotten").await;
-        let rules = fixture.once(&written.on, &Action::Fail(Fault::Unprepared));
-        assert_eq!(write_once(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
-        assert!(rules.hit_count() > 0 && written.is_applied(&fixture).await, "{way:?}");
+    join_all(WRITE_KINDS.iter().map(async |kind| {
+        let written = TestWrite::new(&fixture, *kind, "forgotten").await;
+        let rules = fixture.once(&written.matcher, &Action::Fail(Fault::Unprepared));
+        assert_eq!(write_once(&fixture.store, &written.mutations).await, Ok(()), "{kind:?}");
+        assert!(rules.hit_count() > 0 && written.is_applied(&fixture).await, "{kind:?}");
     }))
     .await;
 }
@@ -169,11 +177,11 @@ async fn unprepared_statement_is_prepared_again() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn slow_response_is_awaited() {
     let Some(fixture) = Fixture::new().await else { return };
-    join_all(WRITE_KINDS.iter().map(async |way| {
-        let written = TestWrite::new(&fixture, *way, "slow").await;
-        let rules = fixture.always(&written.on, &Action::DelayResponse(Duration::from_millis(300)));
-        assert_eq!(write_once(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
-        assert!(rules.hit_count() > 0 && written.is_applied(&fixture).await, "{way:?}");
+    join_all(WRITE_KINDS.iter().map(async |kind| {
+        let written = TestWrite::new(&fixture, *kind, "slow").await;
+        let rules = fixture.always(&written.matcher, &Action::DelayResponse(Duration::from_millis(300)));
+        assert_eq!(write_once(&fixture.store, &written.mutations).await, Ok(()), "{kind:?}");
+        assert!(rules.hit_count() > 0 && written.is_applied(&fixture).await, "{kind:?}");
     }))
     .await;
 }
@@ -186,8 +194,8 @@ async fn late_write_has_no_effect() {
     let table = Table::ActiveSessions;
     let partition = fixture.unique_key("late");
     let row = [put_at(table, &partition, b"a", (b"value", 1))];
-    let on = Matcher::statement("insert into active_sessions").carrying(&partition);
-    let rules = fixture.always(&on, &Action::DeliverLate(late.clone(), Some(Fault::WriteTimeout)));
+    let matcher = Matcher::statement("insert into active_sessions").carrying(&partition);
+    let rules = fixture.always(&matcher, &Action::DeliverLate(late.clone(), Some(Fault::WriteTimeout)));
     let result = write_once(&fixture.store, &row).await;
     assert!(matches!(result, Err(WriteError::Unknown(_))), "{result:?}");
     rules.remove();
@@ -210,7 +218,7 @@ async fn failing_row_does_not_starve_coalesced_writes() {
         .map(async |number| TestWrite::new(&fixture, WriteKind::Put, &format!("beside/{number}")).await);
     let written = join_all(written).await;
     let (bad, good) = written.split_first().expect("the list is not empty");
-    let rules = fixture.always(&bad.on, &Action::Fail(Fault::WriteFailure));
+    let rules = fixture.always(&bad.matcher, &Action::Fail(Fault::WriteFailure));
     let others = join_all(good.iter().map(|good| fixture.write_until_stored(&good.mutations)));
     let never = async { while write_once(&fixture.store, &bad.mutations).await.is_err() {} };
     // The first healthy write takes the only slot, so the failing one is queued with the rest.

@@ -18,17 +18,17 @@ pub fn statements(request: &Frame) -> Vec<Statement> {
     let found = match request.opcode {
         opcode::QUERY | opcode::PREPARE => long_string(&mut body).map(|text| vec![Statement::Text(text)]),
         opcode::EXECUTE => short_bytes(&mut body).map(|id| vec![Statement::Prepared(id)]),
-        opcode::BATCH => batch(&mut body),
+        opcode::BATCH => batch_statements(&mut body),
         _ => None,
     };
     found.unwrap_or_default()
 }
 
-pub fn prepared_id(answer: &Frame) -> Option<PreparedId> {
-    if answer.opcode != opcode::RESULT {
+pub fn prepared_id(response: &Frame) -> Option<PreparedId> {
+    if response.opcode != opcode::RESULT {
         return None;
     }
-    let mut body = after_extensions(answer)?;
+    let mut body = after_extensions(response)?;
     (body.try_get_i32().ok()? == 4).then(|| short_bytes(&mut body))?
 }
 
@@ -54,7 +54,7 @@ pub fn without_compression(supported: &Frame) -> Frame {
         let values = (0..values).filter_map(|_| string(&mut body)).collect::<Vec<_>>();
         let kept = if key == "COMPRESSION" { &[][..] } else { &values[..] };
         put_string(&mut out, &key);
-        out.extend(length(kept.len()));
+        out.extend(length_prefix(kept.len()));
         kept.iter().for_each(|value| put_string(&mut out, value));
     }
     Frame { body: out.into(), ..supported.clone() }
@@ -65,7 +65,7 @@ pub fn with_consistency_one(request: &Frame) -> Frame {
     let mut behind = request.body.clone();
     let found = match request.opcode {
         opcode::EXECUTE => short_bytes(&mut behind).is_some(),
-        opcode::BATCH => batch(&mut behind).is_some(),
+        opcode::BATCH => batch_statements(&mut behind).is_some(),
         _ => false,
     };
     if !found || behind.len() < 2 {
@@ -79,28 +79,28 @@ pub fn with_consistency_one(request: &Frame) -> Frame {
 
 /// Appends a length-prefixed string.
 pub fn put_string(out: &mut Vec<u8>, text: &str) {
-    out.extend(length(text.len()));
+    out.extend(length_prefix(text.len()));
     out.extend_from_slice(text.as_bytes());
 }
 
 /// Appends length-prefixed bytes.
 pub fn put_short_bytes(out: &mut Vec<u8>, bytes: &[u8]) {
-    out.extend(length(bytes.len()));
+    out.extend(length_prefix(bytes.len()));
     out.extend_from_slice(bytes);
 }
 
 /// Skips the tracing id, warnings and custom payload.
-fn after_extensions(answer: &Frame) -> Option<Bytes> {
-    let mut body = answer.body.clone();
-    if answer.flags & 0x02 != 0 {
+fn after_extensions(response: &Frame) -> Option<Bytes> {
+    let mut body = response.body.clone();
+    if response.flags & 0x02 != 0 {
         take(&mut body, 16)?;
     }
-    if answer.flags & 0x08 != 0 {
+    if response.flags & 0x08 != 0 {
         for _ in 0..body.try_get_u16().ok()? {
             string(&mut body)?;
         }
     }
-    if answer.flags & 0x04 != 0 {
+    if response.flags & 0x04 != 0 {
         for _ in 0..body.try_get_u16().ok()? {
             string(&mut body)?;
             skip_value(&mut body)?;
@@ -109,7 +109,7 @@ fn after_extensions(answer: &Frame) -> Option<Bytes> {
     Some(body)
 }
 
-fn batch(body: &mut Bytes) -> Option<Vec<Statement>> {
+fn batch_statements(body: &mut Bytes) -> Option<Vec<Statement>> {
     body.try_get_u8().ok()?;
     let mut parts = Vec::new();
     for _ in 0..body.try_get_u16().ok()? {
@@ -153,6 +153,6 @@ fn text(bytes: Bytes) -> Option<String> {
     String::from_utf8(bytes.into()).ok()
 }
 
-fn length(of: usize) -> [u8; 2] {
-    u16::try_from(of).expect("the length should fit in u16").to_be_bytes()
+fn length_prefix(len: usize) -> [u8; 2] {
+    u16::try_from(len).expect("the length should fit in u16").to_be_bytes()
 }

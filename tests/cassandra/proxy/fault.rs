@@ -38,21 +38,21 @@ impl Fault {
         body::put_string(&mut body, "injected by the proxy of the tests");
         match self {
             Self::ServerError | Self::Overloaded | Self::IsBootstrapping => {}
-            Self::Unavailable => quorum(&mut body, 2, 1),
-            Self::WriteTimeout => written(&mut body, &[], "SIMPLE"),
-            Self::BatchTimeout => written(&mut body, &[], "UNLOGGED_BATCH"),
-            Self::CasTimeout => written(&mut body, &[], "CAS"),
-            Self::WriteFailure => written(&mut body, &1_i32.to_be_bytes(), "SIMPLE"),
+            Self::Unavailable => put_quorum(&mut body, 2, 1),
+            Self::WriteTimeout => put_write_error(&mut body, &[], "SIMPLE"),
+            Self::BatchTimeout => put_write_error(&mut body, &[], "UNLOGGED_BATCH"),
+            Self::CasTimeout => put_write_error(&mut body, &[], "CAS"),
+            Self::WriteFailure => put_write_error(&mut body, &1_i32.to_be_bytes(), "SIMPLE"),
             Self::ReadTimeout => {
-                quorum(&mut body, 1, 2);
+                put_quorum(&mut body, 1, 2);
                 body.push(0);
             }
             Self::ReadFailure => {
-                quorum(&mut body, 1, 2);
+                put_quorum(&mut body, 1, 2);
                 body.extend(1_i32.to_be_bytes());
                 body.push(0);
             }
-            Self::Unprepared => body::put_short_bytes(&mut body, &id(request)),
+            Self::Unprepared => body::put_short_bytes(&mut body, &statement_id(request)),
         }
         Frame::response(request.stream, opcode::ERROR, body)
     }
@@ -78,19 +78,19 @@ pub fn compression_error(startup: &Frame) -> Frame {
     Frame::response(startup.stream, opcode::ERROR, body)
 }
 
-fn quorum(body: &mut Vec<u8>, first: i32, second: i32) {
+fn put_quorum(body: &mut Vec<u8>, first: i32, second: i32) {
     body.extend(LOCAL_QUORUM.to_be_bytes());
     body.extend(first.to_be_bytes());
     body.extend(second.to_be_bytes());
 }
 
-fn written(body: &mut Vec<u8>, failures: &[u8], kind: &str) {
-    quorum(body, 1, 2);
+fn put_write_error(body: &mut Vec<u8>, failures: &[u8], kind: &str) {
+    put_quorum(body, 1, 2);
     body.extend_from_slice(failures);
     body::put_string(body, kind);
 }
 
-fn id(request: &Frame) -> Vec<u8> {
+fn statement_id(request: &Frame) -> Vec<u8> {
     let first = body::statements(request).into_iter().next();
     match first {
         Some(Statement::Prepared(id)) => id.to_vec(),

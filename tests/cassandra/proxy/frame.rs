@@ -69,8 +69,8 @@ impl Frame {
         let [version, flags, stream_high, stream_low, opcode, length @ ..] = header;
         let length = u32::from_be_bytes(length) as usize;
         if version & 0x7f != 4 || length > BODY_BYTES_MAX {
-            let why = format!("not a frame of version 4: version {version:#x}, {length} bytes");
-            return Err(io::Error::new(io::ErrorKind::InvalidData, why));
+            let reason = format!("not a frame of version 4: version {version:#x}, {length} bytes");
+            return Err(io::Error::new(io::ErrorKind::InvalidData, reason));
         }
         let mut body = vec![0; length];
         from.read_exact(&mut body).await?;

@@ -26,19 +26,19 @@ impl HeldRequests {
     }
 
     /// Sends all held requests to a server, and returns how many succeeded.
-    pub async fn deliver(&self, on: SocketAddr) -> io::Result<usize> {
+    pub async fn deliver(&self, address: SocketAddr) -> io::Result<usize> {
         let waiting = std::mem::take(&mut *self.waiting.lock());
-        let mut server = TcpStream::connect(on).await?;
+        let mut server = TcpStream::connect(address).await?;
         send(&mut server, Frame { version: 4, ..Frame::response(0, opcode::STARTUP, STARTUP_BODY.to_vec()) })
             .await?;
-        let ready = answer(&mut server).await?;
+        let ready = read_response(&mut server).await?;
         assert_eq!(ready.opcode, opcode::READY, "the server must not require authentication");
-        let mut well = BTreeMap::new();
+        let mut succeeded = BTreeMap::new();
         for (stream, request) in (0..).zip(waiting) {
             send(&mut server, Frame { stream, ..request }).await?;
-            well.insert(stream, answer(&mut server).await?.opcode == opcode::RESULT);
+            succeeded.insert(stream, read_response(&mut server).await?.opcode == opcode::RESULT);
         }
-        Ok(well.values().filter(|well| **well).count())
+        Ok(succeeded.values().filter(|succeeded| **succeeded).count())
     }
 }
 
@@ -46,6 +46,6 @@ async fn send(server: &mut TcpStream, frame: Frame) -> io::Result<()> {
     server.write_all(&frame.to_bytes()).await
 }
 
-async fn answer(server: &mut TcpStream) -> io::Result<Frame> {
+async fn read_response(server: &mut TcpStream) -> io::Result<Frame> {
     Frame::read(server).await?.ok_or_else(|| io::ErrorKind::UnexpectedEof.into())
 }

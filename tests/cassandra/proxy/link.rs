@@ -29,7 +29,7 @@ struct Link {
     shared: Arc<Shared>,
     to_client: UnboundedSender<Frame>,
     to_server: UnboundedSender<Frame>,
-    asked: Mutex<BTreeMap<i16, InFlight>>,
+    in_flight: Mutex<BTreeMap<i16, InFlight>>,
     /// Delayed and gated frames. Dropped with the connection.
     delayed_frames: Mutex<JoinSet<()>>,
 }
@@ -43,9 +43,9 @@ pub async fn serve(client: TcpStream, shared: Arc<Shared>) -> io::Result<()> {
     let (from_server, server) = server.into_split();
     let (to_client, for_client) = mpsc::unbounded_channel();
     let (to_server, for_server) = mpsc::unbounded_channel();
-    let asked = Mutex::default();
+    let in_flight = Mutex::default();
     let waiting = Mutex::default();
-    let link = Arc::new(Link { shared, to_client, to_server, asked, delayed_frames: waiting });
+    let link = Arc::new(Link { shared, to_client, to_server, in_flight, delayed_frames: waiting });
     tokio::select! {
         ended = relay_requests(&link, from_client) => ended,
         ended = relay_responses(&link, from_server) => ended,
@@ -57,17 +57,17 @@ pub async fn serve(client: TcpStream, shared: Arc<Shared>) -> io::Result<()> {
 async fn relay_requests(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result<()> {
     while let Some(request) = read_frame(&link.shared, &mut from).await? {
         if request.opcode == opcode::STARTUP && body::asks_for_compression(&request) {
-            give(&link.to_client, fault::compression_error(&request));
+            send_frame(&link.to_client, fault::compression_error(&request));
             continue;
         }
         let action = link.shared.rules.lock().decide(&request);
         match action {
-            Action::Fail(fault) => give(&link.to_client, fault.error_response(&request)),
+            Action::Fail(fault) => send_frame(&link.to_client, fault.error_response(&request)),
             Action::DropRequest => {}
             Action::Cut => return Ok(()),
             Action::DeliverLate(late, fault) => {
                 if let Some(fault) = fault {
-                    give(&link.to_client, fault.error_response(&request));
+                    send_frame(&link.to_client, fault.error_response(&request));
                 }
                 late.hold(request);
             }
@@ -75,57 +75,62 @@ async fn relay_requests(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result
                 let held = Arc::clone(link);
                 link.delayed_frames.lock().spawn(async move {
                     let _ = gate.wait_for(|open| *open).await;
-                    held.ask(request, Action::CountOnly);
+                    held.forward(request, Action::CountOnly);
                 });
             }
-            Action::ConsistencyOne => link.ask(body::with_consistency_one(&request), Action::CountOnly),
-            action => link.ask(request, action),
+            Action::ConsistencyOne => link.forward(body::with_consistency_one(&request), Action::CountOnly),
+            action => link.forward(request, action),
         }
     }
     Ok(())
 }
 
 async fn relay_responses(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result<()> {
-    while let Some(answer) = read_frame(&link.shared, &mut from).await? {
-        let answer =
-            if answer.opcode == opcode::SUPPORTED { body::without_compression(&answer) } else { answer };
-        let Some(asked) = link.asked.lock().remove(&answer.stream) else {
-            give(&link.to_client, answer);
+    while let Some(response) = read_frame(&link.shared, &mut from).await? {
+        let response = if response.opcode == opcode::SUPPORTED {
+            body::without_compression(&response)
+        } else {
+            response
+        };
+        let Some(in_flight) = link.in_flight.lock().remove(&response.stream) else {
+            send_frame(&link.to_client, response);
             continue;
         };
-        link.learn(&asked.request, &answer);
-        match asked.action {
-            Action::ForwardThenFail(fault) => give(&link.to_client, fault.error_response(&asked.request)),
+        link.record_prepared(&in_flight.request, &response);
+        match in_flight.action {
+            Action::ForwardThenFail(fault) => {
+                send_frame(&link.to_client, fault.error_response(&in_flight.request))
+            }
             Action::DropResponse => {}
             Action::ForwardThenCut => return Ok(()),
             Action::DelayResponse(by) => {
                 let to = link.to_client.clone();
                 link.delayed_frames.lock().spawn(async move {
                     pause(by).await;
-                    give(&to, answer);
+                    send_frame(&to, response);
                 });
             }
             Action::Shuffle(shuffle) => {
-                shuffle.push(&link.to_client, answer);
+                shuffle.push(&link.to_client, response);
                 link.delayed_frames.lock().spawn(async move {
                     pause(order::BUFFER_TIMEOUT).await;
                     shuffle.flush();
                 });
             }
-            _ => give(&link.to_client, answer),
+            _ => send_frame(&link.to_client, response),
         }
     }
     Ok(())
 }
 
 impl Link {
-    fn ask(&self, request: Frame, action: Action) {
-        self.asked.lock().insert(request.stream, InFlight { request: request.clone(), action });
-        give(&self.to_server, request);
+    fn forward(&self, request: Frame, action: Action) {
+        self.in_flight.lock().insert(request.stream, InFlight { request: request.clone(), action });
+        send_frame(&self.to_server, request);
     }
 
-    fn learn(&self, request: &Frame, answer: &Frame) {
-        if let (opcode::PREPARE, Some(id)) = (request.opcode, body::prepared_id(answer)) {
+    fn record_prepared(&self, request: &Frame, response: &Frame) {
+        if let (opcode::PREPARE, Some(id)) = (request.opcode, body::prepared_id(response)) {
             let texts = body::statements(request).into_iter().filter_map(|runs| match runs {
                 body::Statement::Text(text) => Some(text),
                 body::Statement::Prepared(_) => None,
@@ -137,9 +142,9 @@ impl Link {
 
 /// Reads a frame, and waits while the proxy is frozen.
 async fn read_frame(shared: &Shared, from: &mut OwnedReadHalf) -> io::Result<Option<Frame>> {
-    shared.thawed().await;
+    shared.wait_until_thawed().await;
     let frame = Frame::read(from).await?;
-    shared.thawed().await;
+    shared.wait_until_thawed().await;
     Ok(frame)
 }
 
@@ -149,13 +154,13 @@ async fn write(
     mut to: OwnedWriteHalf,
 ) -> io::Result<()> {
     while let Some(frame) = frames.recv().await {
-        shared.thawed().await;
+        shared.wait_until_thawed().await;
         to.write_all(&frame.to_bytes()).await?;
     }
     Ok(())
 }
 
-fn give(to: &UnboundedSender<Frame>, frame: Frame) {
+fn send_frame(to: &UnboundedSender<Frame>, frame: Frame) {
     // If the receiver is gone, the connection is already closing.
     let _ = to.send(frame);
 }

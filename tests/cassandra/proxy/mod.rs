@@ -37,14 +37,14 @@ use rules::Rules;
 /// its contact point's port for every peer that it discovers.
 pub async fn start_proxies(servers: &[SocketAddr]) -> Vec<Proxy> {
     for _ in 0..100 {
-        if let Ok(proxies) = at_one_port(servers).await {
+        if let Ok(proxies) = start_on_one_port(servers).await {
             return proxies;
         }
     }
     panic!("no port is free on all of {servers:?}");
 }
 
-async fn at_one_port(servers: &[SocketAddr]) -> io::Result<Vec<Proxy>> {
+async fn start_on_one_port(servers: &[SocketAddr]) -> io::Result<Vec<Proxy>> {
     let mut proxies = Vec::<Proxy>::new();
     for server in servers {
         let port = proxies.first().map_or(0, |first| first.address().port());
@@ -63,7 +63,7 @@ struct Shared {
 }
 
 impl Shared {
-    async fn thawed(&self) {
+    async fn wait_until_thawed(&self) {
         let _ = self.frozen.subscribe().wait_for(|frozen| !*frozen).await;
     }
 }
@@ -100,19 +100,19 @@ impl Proxy {
     }
 
     /// Applies `action` to every matching request.
-    pub fn always(&self, on: Matcher, action: Action) -> Hits {
-        self.add_rule(on, (0, usize::MAX), action)
+    pub fn always(&self, matcher: Matcher, action: Action) -> Hits {
+        self.add_rule(matcher, (0, usize::MAX), action)
     }
 
     /// Applies `action` to the next matching request.
-    pub fn once(&self, on: Matcher, action: Action) -> Hits {
-        self.add_rule(on, (0, 1), action)
+    pub fn once(&self, matcher: Matcher, action: Action) -> Hits {
+        self.add_rule(matcher, (0, 1), action)
     }
 
     /// Ignores the first `skip` matching requests, then applies `action` to the next `times`.
-    pub fn add_rule(&self, on: Matcher, (skip, times): (usize, usize), action: Action) -> Hits {
-        let given = self.shared.rules.lock().add(on, skip, times, action);
-        Hits { seen: given.hits, over: given.is_removed }
+    pub fn add_rule(&self, matcher: Matcher, (skip, times): (usize, usize), action: Action) -> Hits {
+        let given = self.shared.rules.lock().add(matcher, skip, times, action);
+        Hits { count: given.hits, is_removed: given.is_removed }
     }
 
     /// Simulates a suspended process: connections stay open, but nothing is relayed.
@@ -146,7 +146,7 @@ impl Proxy {
 
     /// Counts accepted connections.
     pub fn connections(&self) -> Hits {
-        Hits { seen: self.shared.accepted_connections.subscribe(), over: Arc::default() }
+        Hits { count: self.shared.accepted_connections.subscribe(), is_removed: Arc::default() }
     }
 
     fn listen(&mut self, listener: TcpListener) {
@@ -174,24 +174,24 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
 /// A counter that a test can wait for.
 #[derive(Clone, Debug)]
 pub struct Hits {
-    seen: watch::Receiver<usize>,
-    over: Arc<AtomicBool>,
+    count: watch::Receiver<usize>,
+    is_removed: Arc<AtomicBool>,
 }
 
 impl Hits {
     pub fn count(&self) -> usize {
-        *self.seen.borrow()
+        *self.count.borrow()
     }
 
     pub fn remove_rule(&self) {
-        self.over.store(true, Relaxed);
+        self.is_removed.store(true, Relaxed);
     }
 
     #[track_caller]
     pub fn wait_for(&mut self, count: usize) -> impl Future<Output = ()> {
         let caller = std::panic::Location::caller();
         async move {
-            let reached = self.seen.wait_for(|hits| *hits >= count);
+            let reached = self.count.wait_for(|hits| *hits >= count);
             let reached = tokio::time::timeout(HIT_TIMEOUT, reached).await.map(|reached| reached.is_ok());
             assert_eq!(reached, Ok(true), "{caller}: waited for {count} hits");
         }

@@ -17,32 +17,32 @@ type BufferedResponse = (UnboundedSender<Frame>, Frame);
 #[derive(Clone, Debug)]
 pub struct Shuffle {
     size: usize,
-    kept: Arc<Mutex<Vec<BufferedResponse>>>,
+    buffered: Arc<Mutex<Vec<BufferedResponse>>>,
 }
 
 impl Shuffle {
     pub fn with_group_size(size: usize) -> Self {
-        Self { size, kept: Arc::default() }
+        Self { size, buffered: Arc::default() }
     }
 
     /// Buffers a response, and flushes if the group is complete.
-    pub fn push(&self, to: &UnboundedSender<Frame>, answer: Frame) {
-        let mut kept = self.kept.lock();
-        kept.push((to.clone(), answer));
-        if kept.len() >= self.size {
-            give(&mut kept);
+    pub fn push(&self, to: &UnboundedSender<Frame>, response: Frame) {
+        let mut buffered = self.buffered.lock();
+        buffered.push((to.clone(), response));
+        if buffered.len() >= self.size {
+            release_reversed(&mut buffered);
         }
     }
 
     /// Releases the buffered responses, newest first.
     pub fn flush(&self) {
-        give(&mut self.kept.lock());
+        release_reversed(&mut self.buffered.lock());
     }
 }
 
-fn give(kept: &mut Vec<BufferedResponse>) {
-    for (to, answer) in kept.drain(..).rev() {
+fn release_reversed(buffered: &mut Vec<BufferedResponse>) {
+    for (to, response) in buffered.drain(..).rev() {
         // The client may have disconnected.
-        let _ = to.send(answer);
+        let _ = to.send(response);
     }
 }

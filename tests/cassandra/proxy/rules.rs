@@ -43,14 +43,14 @@ pub struct Matcher {
     opcodes: &'static [u8],
     text: String,
     carrying: Option<Vec<u8>>,
-    but_system: bool,
+    excludes_system: bool,
 }
 
 impl Matcher {
     /// Matches executions of statements that contain `text`, ignoring keyspace names.
     pub fn statement(text: &str) -> Self {
         let opcodes = &[opcode::QUERY, opcode::EXECUTE, opcode::BATCH];
-        Self { opcodes, text: normalize(text), carrying: None, but_system: false }
+        Self { opcodes, text: normalize(text), carrying: None, excludes_system: false }
     }
 
     /// Matches preparations of statements that contain `text`.
@@ -59,7 +59,7 @@ impl Matcher {
     }
 
     pub fn non_system_statements() -> Self {
-        Self { but_system: true, ..Self::statement("") }
+        Self { excludes_system: true, ..Self::statement("") }
     }
 
     pub fn opcodes(opcodes: &'static [u8]) -> Self {
@@ -72,23 +72,23 @@ impl Matcher {
         self
     }
 
-    fn names(&self, request: &Frame, texts: &[String]) -> bool {
+    fn matches(&self, request: &Frame, texts: &[String]) -> bool {
         let carried = |bytes: &Vec<u8>| request.body.windows(bytes.len()).any(|window| window == bytes);
         self.opcodes.contains(&request.opcode)
             && (self.text.is_empty() || texts.iter().any(|text| text.contains(&self.text)))
-            && !(self.but_system && texts.iter().any(|text| text.contains(" system")))
+            && !(self.excludes_system && texts.iter().any(|text| text.contains(" system")))
             && self.carrying.as_ref().is_none_or(carried)
     }
 }
 
 #[derive(Debug)]
 struct Rule {
-    on: Matcher,
+    matcher: Matcher,
     matches_to_skip: usize,
     uses_left: usize,
     action: Action,
     hits: watch::Sender<usize>,
-    over: Arc<AtomicBool>,
+    is_removed: Arc<AtomicBool>,
 }
 
 #[derive(Clone, Debug)]
@@ -105,18 +105,18 @@ pub struct Rules {
 }
 
 impl Rules {
-    pub fn add(&mut self, on: Matcher, skip: usize, times: usize, action: Action) -> RuleHandle {
+    pub fn add(&mut self, matcher: Matcher, skip: usize, times: usize, action: Action) -> RuleHandle {
         let (hits, seen) = watch::channel(0);
-        let over = Arc::<AtomicBool>::default();
+        let is_removed = Arc::<AtomicBool>::default();
         self.rules.push(Rule {
-            on,
+            matcher,
             matches_to_skip: skip,
             uses_left: times,
             action,
             hits,
-            over: over.clone(),
+            is_removed: is_removed.clone(),
         });
-        RuleHandle { hits: seen, is_removed: over }
+        RuleHandle { hits: seen, is_removed }
     }
 
     pub fn record_prepared(&mut self, id: PreparedId, text: &str) {
@@ -127,8 +127,8 @@ impl Rules {
     /// match, and the search continues.
     pub fn decide(&mut self, request: &Frame) -> Action {
         let texts = self.texts_of(request);
-        self.rules.retain(|rule| !rule.over.load(Relaxed));
-        for rule in self.rules.iter_mut().filter(|rule| rule.on.names(request, &texts)) {
+        self.rules.retain(|rule| !rule.is_removed.load(Relaxed));
+        for rule in self.rules.iter_mut().filter(|rule| rule.matcher.matches(request, &texts)) {
             if rule.matches_to_skip > 0 {
                 rule.matches_to_skip -= 1;
             } else if rule.uses_left > 0 {

@@ -36,7 +36,7 @@ async fn recovers_from_outage() {
     assert_unavailable(&store).await;
 
     wire.open_relay();
-    within("connecting", store.wait_until_available()).await;
+    with_timeout("connecting", store.wait_until_available()).await;
     assert_eq!(
         (store.input_rejection(), store.unavailable_reason()),
         (None, None),
@@ -47,8 +47,11 @@ async fn recovers_from_outage() {
     assert_eq!(store.write(batch(b"before")).await, Ok(()));
 
     wire.cut();
-    within("opening the circuit breaker", until(|| store.input_rejection() == Some(WriteRejection::Busy)))
-        .await;
+    with_timeout(
+        "opening the circuit breaker",
+        wait_until(|| store.input_rejection() == Some(WriteRejection::Busy)),
+    )
+    .await;
     assert_unavailable(&store).await;
     assert!(
         store.stats().circuit_openings.load(std::sync::atomic::Ordering::Relaxed) >= 1,
@@ -57,7 +60,8 @@ async fn recovers_from_outage() {
 
     // Writes may fail until the store has reconnected, so the test retries.
     wire.open_relay();
-    let stored = within("retrying the write", async { while store.write(batch(b"after")).await.is_err() {} });
+    let stored =
+        with_timeout("retrying the write", async { while store.write(batch(b"after")).await.is_err() {} });
     stored.await;
     let page =
         store.read(whole_partition(Table::Journal, &partition)).await.expect("reads should work again");
@@ -71,27 +75,27 @@ async fn recovers_from_outage() {
 /// Checks that requests fail quickly, and that writes are reported as definitely not stored.
 async fn assert_unavailable(store: &Cassandra) {
     let partition = Bytes::from_static(b"outage");
-    let patience = Duration::from_millis(limits::CASSANDRA_SESSION_WAIT_MS) + Duration::from_secs(1);
+    let timeout = Duration::from_millis(limits::CASSANDRA_SESSION_WAIT_MS) + Duration::from_secs(1);
     let mutations = vec![put(Table::Journal, &partition, b"never", b"row")];
     let write = store.write(Batch { mutations });
     let read = store.read(whole_partition(Table::Journal, &partition));
     let fence_check = store.check_fence(FenceKey { generation: 1, number: 1 });
-    let answers = tokio::time::timeout(patience, async { tokio::join!(write, read, fence_check) }).await;
+    let answers = tokio::time::timeout(timeout, async { tokio::join!(write, read, fence_check) }).await;
     let (write, read, fence_check) = answers.expect("requests should fail quickly during an outage");
     assert_eq!(write, Err(WriteError::Rejected(WriteRejection::Busy)), "the write should be rejected");
     assert!(read.is_err() && fence_check.is_err(), "reads and fence checks fail");
 }
 
-async fn until(holds: impl Fn() -> bool) {
+async fn wait_until(holds: impl Fn() -> bool) {
     while !holds() {
         #[expect(clippy::disallowed_methods, reason = "the test polls the condition")]
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
 }
 
-async fn within<T>(what: &str, wait: impl Future<Output = T>) -> T {
+async fn with_timeout<T>(description: &str, wait: impl Future<Output = T>) -> T {
     match tokio::time::timeout(STEP_TIMEOUT, wait).await {
         Ok(value) => value,
-        Err(_) => panic!("{what} timed out"),
+        Err(_) => panic!("{description} timed out"),
     }
 }

@@ -65,6 +65,6 @@ async fn rejected_range_is_read_in_parts() {
 /// A realistic list key: a prefix letter, a time in milliseconds and a random suffix.
 fn key(i: u32) -> Bytes {
     let time = 1_790_000_000_000 + u64::from(i) * 210_000;
-    let chance = u64::from(i).wrapping_mul(0x9E37_79B9_7F4A_7C15);
-    [b"s".as_slice(), &time.to_be_bytes()[2..], &chance.to_be_bytes()].concat().into()
+    let suffix = u64::from(i).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+    [b"s".as_slice(), &time.to_be_bytes()[2..], &suffix.to_be_bytes()].concat().into()
 }

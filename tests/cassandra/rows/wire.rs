@@ -9,7 +9,7 @@ use tokio::sync::watch;
 pub struct TcpRelay {
     /// Where the store connects.
     pub address: String,
-    whole: Arc<watch::Sender<bool>>,
+    is_connected: Arc<watch::Sender<bool>>,
 }
 
 impl TcpRelay {
@@ -20,36 +20,36 @@ impl TcpRelay {
         let (host, _) = node.rsplit_once(':').expect("the address should be host:port");
         let listener = TcpListener::bind((host, 0)).await.expect("a free port on the node's address");
         let address = listener.local_addr().expect("the listener should be bound").to_string();
-        let whole = Arc::new(watch::Sender::new(false));
-        spawn(serve(listener, node.to_owned(), whole.clone()));
-        Self { address, whole }
+        let is_connected = Arc::new(watch::Sender::new(false));
+        spawn(serve(listener, node.to_owned(), is_connected.clone()));
+        Self { address, is_connected }
     }
 
     pub fn open_relay(&self) {
-        self.whole.send_replace(true);
+        self.is_connected.send_replace(true);
     }
 
     /// Closes current and future connections.
     pub fn cut(&self) {
-        self.whole.send_replace(false);
+        self.is_connected.send_replace(false);
     }
 }
 
-async fn serve(listener: TcpListener, node: String, whole: Arc<watch::Sender<bool>>) {
-    while let Ok((near, _)) = listener.accept().await {
-        let mut state = whole.subscribe();
+async fn serve(listener: TcpListener, node: String, is_connected: Arc<watch::Sender<bool>>) {
+    while let Ok((client, _)) = listener.accept().await {
+        let mut state = is_connected.subscribe();
         if !*state.borrow_and_update() {
             continue;
         }
         let node = node.clone();
-        spawn(async move { carry(near, &node, state).await });
+        spawn(async move { relay(client, &node, state).await });
     }
 }
 
-async fn carry(mut near: TcpStream, node: &str, mut state: watch::Receiver<bool>) {
-    let Ok(mut far) = TcpStream::connect(node).await else { return };
+async fn relay(mut client: TcpStream, node: &str, mut state: watch::Receiver<bool>) {
+    let Ok(mut server) = TcpStream::connect(node).await else { return };
     tokio::select! {
-        _ = copy_bidirectional(&mut near, &mut far) => {}
+        _ = copy_bidirectional(&mut client, &mut server) => {}
         _ = state.wait_for(|whole| !whole) => {}
     }
 }

@@ -45,7 +45,7 @@ enum RunbookStep {
 
 /// An operator's shell on the only Cassandra server.
 struct Operator {
-    desk: Shell,
+    shell: Shell,
     data: PathBuf,
 }
 
@@ -64,21 +64,21 @@ impl Operator {
         let target = std::path::absolute(target).expect("the target path should be valid");
         let data = target.join(format!("cassandra/at-{first}/node-1/data/data"));
         let options = &fresh.options;
-        let desk = Shell::new();
+        let shell = Shell::new();
         let variables = [
             ("SERVERS", options.contact_points[0].clone()),
             ("KEYSPACE", options.keyspace.clone()),
             ("NAME", "a-backup".into()),
             ("DATA", data.display().to_string()),
-            ("BACKUP", desk.folder().join("backup").display().to_string()),
+            ("BACKUP", shell.folder().join("backup").display().to_string()),
             ("REPLICATION", format!("{}:1", options.datacenter)),
-            ("HOLDFAST_DECISION_LOG__URL", desk.folder().join("decisions").display().to_string()),
+            ("HOLDFAST_DECISION_LOG__URL", shell.folder().join("decisions").display().to_string()),
             ("HOLDFAST_KEY", API_KEY.into()),
         ];
-        let desk = variables
+        let shell = variables
             .iter()
             .chain(&store_env_vars(fresh))
-            .fold(desk, |desk, (name, value)| desk.env(name, value));
+            .fold(shell, |shell, (name, value)| shell.env(name, value));
         // The test server has its own management port, which only xtask knows.
         let ours = std::env::vars().filter(|(name, _)| name.starts_with("HOLDFAST_CASSANDRA"));
         let ours: String = ours.map(|(name, value)| format!("export {name}='{value}'\n")).collect();
@@ -87,18 +87,18 @@ impl Operator {
             "#!/bin/sh\n{ours}[ \"$1\" = -h ] && shift 2\ncd '{}' && exec '{xtask}' cassandra nodetool 1 -- \"$@\"\n",
             here.display()
         );
-        desk.add_script("nodetool", &nodetool);
-        desk.add_script(
+        shell.add_script("nodetool", &nodetool);
+        shell.add_script(
             "holdfast-backup",
             &std::fs::read_to_string("deploy/holdfast-backup").expect("the backup script should be readable"),
         );
-        Some(Self { desk, data })
+        Some(Self { shell, data })
     }
 
     async fn run(&self, step: RunbookStep) {
         let runbook = std::fs::read_to_string("docs/runbook/backup.md").expect("a readable runbook");
         let block = runbook.split("```bash\n").nth(step as usize).expect("one bash block per step");
-        self.desk.run(block.split("```").next().unwrap_or_default()).await;
+        self.shell.run(block.split("```").next().unwrap_or_default()).await;
     }
 
     /// Takes a backup while customers send messages. Returns those customers, each with its number of
@@ -113,13 +113,13 @@ impl Operator {
             let writer =
                 Arc::new(Writer { customer, sent: AtomicUsize::new(0), last_acked_seq: AtomicUsize::new(0) });
             tasks.spawn(writer.clone().write(is_over.clone()));
-            writer.sends_more().await;
+            writer.wait_for_more().await;
             writers.push(writer);
         }
         let acknowledged: Vec<usize> = writers.iter().map(|writer| writer.sent.load(SeqCst)).collect();
         self.run(RunbookStep::Snapshot).await;
         for writer in &writers {
-            writer.sends_more().await;
+            writer.wait_for_more().await;
         }
         is_over.store(true, SeqCst);
         tasks.join_all().await;
@@ -136,7 +136,7 @@ impl Operator {
         std::fs::remove_dir_all(node.data_dir()).expect("the directory should be removed");
         self.run(RunbookStep::Schema).await;
         self.run(RunbookStep::Import).await;
-        let [log, away] = ["decisions", "away"].map(|name| self.desk.folder().join(name));
+        let [log, away] = ["decisions", "away"].map(|name| self.shell.folder().join(name));
         std::fs::rename(&log, &away).expect("the decision log should be renamed");
         node.spawn();
         assert!(
@@ -144,11 +144,11 @@ impl Operator {
             "{}",
             node.log()
         );
-        self.desk.run("{ holdfast doctor || true; } | grep 'is missing or empty'").await;
+        self.shell.run("{ holdfast doctor || true; } | grep 'is missing or empty'").await;
         std::fs::rename(&away, &log).expect("the decision log should be renamed");
         self.run(RunbookStep::Prepare).await;
-        std::fs::remove_dir_all(self.desk.folder().join("backup")).expect("the directory should be removed");
-        node.start_again().await;
+        std::fs::remove_dir_all(self.shell.folder().join("backup")).expect("the directory should be removed");
+        node.start_and_wait().await;
     }
 }
 
@@ -181,7 +181,7 @@ impl Writer {
         }
     }
 
-    async fn sends_more(&self) {
+    async fn wait_for_more(&self) {
         let count = self.sent.load(SeqCst) + MESSAGES_PER_PHASE;
         until("more messages", || async { (self.sent.load(SeqCst) >= count).then_some(()) }).await;
     }
@@ -230,11 +230,11 @@ async fn a_backup_under_traffic_is_restored_into_an_empty_keyspace() {
     let Some(mut operator) = Operator::of(&fresh) else { return };
     operator.run(RunbookStep::Schema).await;
     let simulator = Simulator::start(0, 1).await.unwrap();
-    let plan = story::plan(&simulator, &operator.desk.folder().join("decisions"));
+    let plan = story::plan(&simulator, &operator.shell.folder().join("decisions"));
     let mut node =
         store_env_vars(&fresh).iter().fold(plan, |plan, (name, value)| plan.env(name, value)).start().await;
     simulator.set_nodes(&[node.public_url()]).unwrap();
-    operator.desk = operator.desk.env("HOLDFAST_OPS_URL", &node.ops_url());
+    operator.shell = operator.shell.env("HOLDFAST_OPS_URL", &node.ops_url());
     let mut rounds = Vec::new();
     for number in 0..2 {
         rounds.push(BackupRound::before_backup(&node, &simulator, number).await);

@@ -56,9 +56,9 @@ impl Service {
     }
 }
 
-struct Running(Vec<Child>);
+struct ChildProcesses(Vec<Child>);
 
-impl Drop for Running {
+impl Drop for ChildProcesses {
     fn drop(&mut self) {
         for node in &mut self.0 {
             let _ = node.kill();
@@ -75,7 +75,7 @@ async fn the_nodes_bootstrap_one_cluster_and_share_its_shards() {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 
     let home = tempfile::tempdir().expect("a temporary directory");
-    let mut running = Running(Vec::new());
+    let mut running = ChildProcesses(Vec::new());
     for (at, name) in NODES.iter().enumerate() {
         let mut node = file.services[*name].process(&fresh);
         node.env("HOLDFAST_LISTEN__HOST", loopback_address(at))

@@ -42,7 +42,7 @@ async fn work_continues_after_killed_copies_to_a_cluster_and_into_an_encrypted_k
         let mut new = empty_target_node(&(settings(fresh) + keys)).await;
         interrupt_copy(&old, &mut new, stage).await;
         expect_copy(&old, &new, 0, "Copied and verified").await;
-        new.start_again().await;
+        new.start_and_wait().await;
         work.assert_continues(&new, &smtp).await;
         let status = new.ops_request("GET", "/v1/admin/store").send().await.ok_json();
         assert_eq!(status["encrypted"], keys == ENCRYPTION_SETTINGS);

@@ -19,14 +19,14 @@ async fn diagnose(fresh: &FreshKeyspace, change: impl FnOnce(&mut ClusterConfig)
         allow_unsynced_commitlog: true,
     };
     change(&mut cluster_config);
-    let looked = preflight::check(&fresh.session, &fresh.runtime, cluster_config, None).await;
-    let (facts, findings) = looked.expect("Cassandra should be reachable");
+    let result = preflight::check(&fresh.session, &fresh.runtime, cluster_config, None).await;
+    let (facts, findings) = result.expect("Cassandra should be reachable");
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), CHECK_CODES);
     (facts, findings)
 }
 
 #[track_caller]
-fn is(findings: &[Finding], code: &str, severity: Severity, words: &str) {
+fn assert_finding(findings: &[Finding], code: &str, severity: Severity, words: &str) {
     let found = findings.iter().find(|finding| finding.code == code).expect("every code has a finding");
     assert!(found.severity == severity && found.message.contains(words), "{found}");
 }
@@ -41,21 +41,21 @@ async fn store(fresh: &FreshKeyspace) -> Arc<Cassandra> {
 async fn inspects_cluster_before_and_after_first_start() {
     let Some(fresh) = FreshKeyspace::for_test("looked").await else { return };
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "schema", Severity::Refuse, "run holdfast schema apply");
-    is(&findings, "strategy", Severity::Refuse, "does not exist");
+    assert_finding(&findings, "schema", Severity::Refuse, "run holdfast schema apply");
+    assert_finding(&findings, "strategy", Severity::Refuse, "does not exist");
 
     fresh.apply_schema().await;
     let (facts, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "schema", Severity::Ok, "complete");
-    is(&findings, "redundancy", Severity::Warn, "no redundancy");
-    is(&findings, "shards", Severity::Ok, "no node has started yet");
+    assert_finding(&findings, "schema", Severity::Ok, "complete");
+    assert_finding(&findings, "redundancy", Severity::Warn, "no redundancy");
+    assert_finding(&findings, "shards", Severity::Ok, "no node has started yet");
     for code in
         ["ttl", "read_repair", "gc_grace", "compaction", "fences", "durable_writes", "datacenter", "servers"]
     {
-        is(&findings, code, Severity::Ok, "");
+        assert_finding(&findings, code, Severity::Ok, "");
     }
     // The test servers expose their version and settings.
-    is(&findings, "versions", Severity::Ok, "Apache Cassandra ");
+    assert_finding(&findings, "versions", Severity::Ok, "Apache Cassandra ");
     for (server, info) in facts.responding_servers() {
         for name in
             ["commitlog_sync", "tombstone_failure_threshold", "hinted_handoff_enabled", "max_mutation_size"]
@@ -72,11 +72,11 @@ async fn inspects_cluster_before_and_after_first_start() {
         assert_eq!(cluster_row.generation, generation);
     }
     let (facts, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "generation", Severity::Ok, "generation 2");
-    is(&findings, "fences", Severity::Ok, "of generation 1");
+    assert_finding(&findings, "generation", Severity::Ok, "generation 2");
+    assert_finding(&findings, "fences", Severity::Ok, "of generation 1");
     assert_eq!(facts.cluster.as_ref().map(|cluster| cluster.generation), Some(2));
     let (_, findings) = diagnose(&fresh, |cluster_config| cluster_config.shards = 64).await;
-    is(&findings, "shards", Severity::Refuse, "created with 256 shards");
+    assert_finding(&findings, "shards", Severity::Refuse, "created with 256 shards");
     let refused = generation::start_generation(&*store, 64, [9; 32]).await;
     assert!(
         matches!(refused, Err(GenerationError::ShardCountMismatch { stored: 256, wanted: 64 })),
@@ -98,28 +98,33 @@ async fn detects_altered_table_options() {
     fresh.run("ALTER TABLE @.active_sessions WITH gc_grace_seconds = 864000").await;
     fresh.run("ALTER TABLE @.journal WITH compaction = {'class': 'TimeWindowCompactionStrategy'}").await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "ttl", Severity::Refuse, "fences has default_time_to_live = 86400");
-    is(&findings, "read_repair", Severity::Warn, "journal has read_repair = 'NONE'");
-    is(&findings, "gc_grace", Severity::Warn, "active_sessions has gc_grace_seconds = 864000 instead of");
-    is(&findings, "compaction", Severity::Warn, "journal has TimeWindowCompactionStrategy");
+    assert_finding(&findings, "ttl", Severity::Refuse, "fences has default_time_to_live = 86400");
+    assert_finding(&findings, "read_repair", Severity::Warn, "journal has read_repair = 'NONE'");
+    assert_finding(
+        &findings,
+        "gc_grace",
+        Severity::Warn,
+        "active_sessions has gc_grace_seconds = 864000 instead of",
+    );
+    assert_finding(&findings, "compaction", Severity::Warn, "journal has TimeWindowCompactionStrategy");
 
     // Fences that are written while the table has a default TTL keep that TTL after the option is reset.
     generation::start_generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 0").await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "ttl", Severity::Ok, "");
-    is(&findings, "fences", Severity::Refuse, "of generation 2 have a TTL");
+    assert_finding(&findings, "ttl", Severity::Ok, "");
+    assert_finding(&findings, "fences", Severity::Refuse, "of generation 2 have a TTL");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000203").await;
     generation::start_generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000305").await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are missing");
+    assert_finding(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are missing");
     // Restore the missing fence as the runbook describes.
     fresh
         .run("INSERT INTO @.fences (bucket, incarnation, body) VALUES (0x0000000305, 0x0000000000000000, 0x)")
         .await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "fences", Severity::Ok, "of generation 3");
+    assert_finding(&findings, "fences", Severity::Ok, "of generation 3");
     store.close();
 }
 
@@ -148,31 +153,31 @@ async fn a_replication_change_is_rejected_until_accepted() {
         .await
         .expect("the replication should be recorded");
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "replication_changed", Severity::Ok, &noted);
+    assert_finding(&findings, "replication_changed", Severity::Ok, &noted);
 
     // After the replication factor is raised, a quorum read may miss the row that records the old factor.
     // With three servers, the check must still find that row. With fewer servers, no quorum is available.
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(3).to_cql())).await;
     let (facts, findings) = diagnose(&fresh, |_| {}).await;
     if facts.local_servers().count() < 3 {
-        is(&findings, "quorum", Severity::Refuse, "could not read at quorum");
-        is(&findings, "redundancy", Severity::Refuse, "a quorum is 2");
+        assert_finding(&findings, "quorum", Severity::Refuse, "could not read at quorum");
+        assert_finding(&findings, "redundancy", Severity::Refuse, "a quorum is 2");
     } else {
         let what = format!("schema accept --replication \"{later}\"");
-        is(&findings, "replication_changed", Severity::Refuse, &what);
+        assert_finding(&findings, "replication_changed", Severity::Refuse, &what);
     }
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(2).to_cql())).await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "redundancy", Severity::Refuse, "even");
+    assert_finding(&findings, "redundancy", Severity::Refuse, "even");
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.single_replica().to_cql())).await;
     accept_replication(&fresh, &store, &later).await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "replication_changed", Severity::Refuse, &format!("but {later} was recorded"));
+    assert_finding(&findings, "replication_changed", Severity::Refuse, &format!("but {later} was recorded"));
     let (_, findings) =
         diagnose(&fresh, |cluster_config| cluster_config.datacenter = "elsewhere".into()).await;
-    is(&findings, "datacenter", Severity::Refuse, "no server is in datacenter elsewhere");
+    assert_finding(&findings, "datacenter", Severity::Refuse, "no server is in datacenter elsewhere");
     fresh.run("ALTER KEYSPACE @ WITH durable_writes = false").await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
-    is(&findings, "durable_writes", Severity::Refuse, "commit log");
+    assert_finding(&findings, "durable_writes", Severity::Refuse, "commit log");
     store.close();
 }

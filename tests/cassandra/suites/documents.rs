@@ -17,16 +17,16 @@ pub fn store_env_vars(fresh: &FreshKeyspace) -> [(&'static str, String); 5] {
     ]
 }
 
-async fn member(fresh: &FreshKeyspace, name: &str, join: &str) -> Node {
+async fn start_member(fresh: &FreshKeyspace, name: &str, join: &str) -> Node {
     let plan =
         store_env_vars(fresh).iter().fold(NodePlan::new(), |plan, (name, value)| plan.env(name, value));
     plan.env("HOLDFAST_NODE__NAME", name).env("HOLDFAST_CLUSTER__JOIN", join).start().await
 }
 
 /// Waits until a node is in one of `states`, and owns shards if and only if `owns` is set.
-async fn wait_for_state(asked: &Node, name: &str, states: &[&str], owns: bool) {
+async fn wait_for_state(observer: &Node, name: &str, states: &[&str], owns: bool) {
     until(&format!("{name} to be {states:?}"), || async {
-        let report = asked.ops_request("GET", "/cluster.json").send().await.json();
+        let report = observer.ops_request("GET", "/cluster.json").send().await.json();
         let node = report["nodes"].as_array()?.iter().find(|node| node["name"] == name)?.clone();
         let is_so = states.contains(&node["state"].as_str()?) && (node["shards"].as_u64()? > 0) == owns;
         is_so.then_some(())
@@ -41,11 +41,11 @@ async fn cluster_runbook_commands_work() {
     let replication = format!("{}:1", fresh.options.datacenter);
     desk.run_document(include_str!("../../../docs/runbook/cassandra.md"), &[("dc1:3", &replication)]).await;
 
-    let first = member(&fresh, "n1", "").await;
+    let first = start_member(&fresh, "n1", "").await;
     let join = first.addresses().peer.clone();
     let mut nodes = Vec::new();
     for name in ["n2", "n3", "n4"] {
-        nodes.push(member(&fresh, name, &join).await);
+        nodes.push(start_member(&fresh, name, &join).await);
     }
     for name in ["n1", "n2", "n3", "n4"] {
         wait_for_state(&first, name, &["up"], true).await;

@@ -75,10 +75,10 @@ impl FreshKeyspace {
     pub async fn apply_with_progress(
         &self,
         config: MigrationConfig,
-        say: &mut (dyn FnMut(Progress) + Send),
+        on_progress: &mut (dyn FnMut(Progress) + Send),
     ) -> Result<usize, SchemaError> {
         let session =
             connect::maintenance_session(&self.options).await.expect("Cassandra should be reachable");
-        Runner::new(&session, self.runtime.clone(), config).run(say).await
+        Runner::new(&session, self.runtime.clone(), config).run(on_progress).await
     }
 }

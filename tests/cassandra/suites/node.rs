@@ -17,8 +17,8 @@ use super::fresh::FreshKeyspace;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Polls until `check` returns a value. This blocks only the test's thread, so spawned tasks keep running.
-fn poll_until<T>(what: &str, mut check: impl FnMut() -> Option<T>) -> T {
-    Wait::within(TIMEOUT).every(50).until(what, || Ok(check())).expect("the condition holds")
+fn poll_until<T>(description: &str, mut check: impl FnMut() -> Option<T>) -> T {
+    Wait::within(TIMEOUT).every(50).until(description, || Ok(check())).expect("the condition holds")
 }
 
 /// Reserves a port on a host; `None` when the host is not this machine.
@@ -55,15 +55,15 @@ impl Node {
         probe(self.process.listeners.ops, path, None).ok().map(|Response { status, body }| (status, body))
     }
 
-    fn ready(&self) {
+    fn wait_until_ready(&self) {
         poll_until("a node to be ready", || node::is_ready(self.process.listeners.ops).then_some(()));
     }
 
-    fn metric(&self, line: &str) {
+    fn wait_for_metric(&self, line: &str) {
         poll_until(line, || self.get("/metrics").filter(|(_, text)| text.lines().any(|found| found == line)));
     }
 
-    fn ended(&mut self) -> ExitStatus {
+    fn wait_for_exit(&mut self) -> ExitStatus {
         poll_until("a node to end", || self.process.exit_status().expect("its status should be readable"))
     }
 }
@@ -72,7 +72,7 @@ impl Node {
 async fn missing_schema_error_names_the_command_to_run() {
     let Some(fresh) = FreshKeyspace::for_test("tables").await else { return };
     let mut node = Node::start(&fresh, &fresh.options.contact_points.join(","));
-    assert_eq!(node.ended().code(), Some(1));
+    assert_eq!(node.wait_for_exit().code(), Some(1));
     assert!(node.process.log().contains("run holdfast schema apply"), "{}", node.process.log());
 }
 
@@ -84,21 +84,21 @@ async fn second_node_stops_idle_first_node() {
     let log = tempfile::tempdir().expect("a temporary directory");
     let log = log.path().to_str().expect("UTF-8");
     let mut first = Node::with_log(&fresh, &points, log);
-    first.ready();
-    first.metric("holdfast_store_assumption{code=\"redundancy\"} 1");
+    first.wait_until_ready();
+    first.wait_for_metric("holdfast_store_assumption{code=\"redundancy\"} 1");
     let mut second = Node::with_log(&fresh, &points, log);
-    second.ready();
-    assert_eq!(first.ended().code(), Some(holdfast_runtime::EXIT_UNRECOVERABLE));
+    second.wait_until_ready();
+    assert_eq!(first.wait_for_exit().code(), Some(holdfast_runtime::EXIT_UNRECOVERABLE));
     assert!(second.process.stop(TIMEOUT).expect("the node should exit").success());
 }
 
 /// Relays TCP connections to a server until dropped.
 async fn relay_tcp(from: SocketAddr, to: String) {
     let listener = tokio::net::TcpListener::bind(from).await.expect("the port is free again");
-    let mut ways = tokio::task::JoinSet::new();
+    let mut relays = tokio::task::JoinSet::new();
     while let Ok((mut here, _)) = listener.accept().await {
         let to = to.clone();
-        ways.spawn(async move {
+        relays.spawn(async move {
             if let Ok(mut there) = tokio::net::TcpStream::connect(to).await {
                 // Either side may close the connection.
                 let _ = tokio::io::copy_bidirectional(&mut here, &mut there).await;
@@ -127,14 +127,14 @@ async fn node_waits_for_cassandra_and_survives_outage() {
     assert_eq!(node.get("/livez").map(|(status, _)| status), Some(200));
 
     let way = tokio::spawn(relay_tcp(forwarded, server.clone()));
-    node.ready();
-    node.metric("holdfast_cassandra_connected 1");
+    node.wait_until_ready();
+    node.wait_for_metric("holdfast_cassandra_connected 1");
     way.abort();
     assert!(way.await.expect_err("the relay was aborted").is_cancelled());
-    node.metric("holdfast_cassandra_circuit_open 1");
+    node.wait_for_metric("holdfast_cassandra_circuit_open 1");
     assert_eq!(node.get("/readyz").map(|(status, _)| status), Some(200), "the node must stay ready");
 
     let _way = tokio::spawn(relay_tcp(forwarded, server));
-    node.metric("holdfast_cassandra_circuit_open 0");
-    node.metric("holdfast_cassandra_connected 1");
+    node.wait_for_metric("holdfast_cassandra_circuit_open 0");
+    node.wait_for_metric("holdfast_cassandra_connected 1");
 }

@@ -35,8 +35,8 @@ use crate::support::{Customer, Node};
 
 /// The file with one `INSERT` statement per row, in which `@` stands for the keyspace.
 const TABLES_FILE: &str = "tables.cql";
-const OPENED: &str = "opened-cassandra.jsonl";
-const LOG: &str = "decisions-cassandra.tar.gz";
+const RESPONSES_FILE: &str = "opened-cassandra.jsonl";
+const DECISION_LOG_FILE: &str = "decisions-cassandra.tar.gz";
 /// The ids and secrets of this recording, some of which differ from those of the embedded store.
 const NAMES_FILE: &str = "names-cassandra.json";
 
@@ -70,8 +70,8 @@ async fn load(folder: &Path, fresh: &FreshKeyspace, plan: &NodePlan) -> SavedVal
         fresh.run(row).await;
     }
     let mut known = saved_values(folder);
-    if folder.join(LOG).exists() {
-        extract(&folder.join(LOG), &decision_log_path(&plan.data_dir()));
+    if folder.join(DECISION_LOG_FILE).exists() {
+        extract(&folder.join(DECISION_LOG_FILE), &decision_log_path(&plan.data_dir()));
         known.extend(
             serde_json::from_str::<SavedValues>(&read(folder, NAMES_FILE)).expect("a valid names file"),
         );
@@ -116,7 +116,7 @@ async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
     if storage_level(folder) < 3 {
         let address = hex::encode(migrated::ADDRESS);
         migrated::erase_linked_contact(&node, &known).await;
-        assert!(!rows(&fresh).await.contains(&address), "{folder:?}");
+        assert!(!dump_rows(&fresh).await.contains(&address), "{folder:?}");
     }
     Some(responses)
 }
@@ -125,7 +125,9 @@ async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
 async fn continues_from_tables_of_earlier_releases() {
     // A release that did not change the stored format may have no tables of its own.
     for folder in releases().into_iter().filter(|folder| folder.join(TABLES_FILE).exists()) {
-        let Some(responses) = open(&folder, "released", &Story::read(&folder, OPENED)).await else { return };
+        let Some(responses) = open(&folder, "released", &Story::read(&folder, RESPONSES_FILE)).await else {
+            return;
+        };
         responses.assert_as_recorded();
     }
 }
@@ -187,7 +189,7 @@ async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_one
     let late =
         customer.request("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).try_send().await;
     assert!(late.is_none_or(|answer| answer.status >= 500), "a fenced node acknowledges nothing");
-    node.start_again().await;
+    node.start_and_wait().await;
     let transcript = format!("{}/v1/sessions/{}/transcript", node.staff_url(), customer.session);
     assert!(
         http_request("GET", &transcript)
@@ -212,21 +214,22 @@ async fn record_tables() {
     node.kill();
     restore(&node.data_dir(), &settings(&folder, &fresh)).await;
     std::fs::remove_dir_all(node.data_dir()).expect("the data directory should be removed");
-    node.start_again().await;
+    node.start_and_wait().await;
     Story::read(&folder, "data.jsonl").run(node.addresses(), &mut known).await.expect_accepted();
     node.kill();
-    pack(&folder.join(LOG), &decision_log_path(&node.data_dir()));
+    pack(&folder.join(DECISION_LOG_FILE), &decision_log_path(&node.data_dir()));
     save_values(&folder.join(NAMES_FILE), known);
-    std::fs::write(folder.join(TABLES_FILE), rows(&fresh).await).expect("the file should be writable");
+    std::fs::write(folder.join(TABLES_FILE), dump_rows(&fresh).await).expect("the file should be writable");
     let opened = Story::read(&folder, "opened.jsonl").without_responses();
     let first = open(&folder, "recorded_1", &opened).await.expect("Cassandra should be configured");
     let second = open(&folder, "recorded_2", &opened).await.expect("Cassandra should be configured");
     let lines = first.common_parts(&second, true);
     let lines = lines.iter().map(|line| serde_json::to_string(line).expect("a line is serializable") + "\n");
-    std::fs::write(folder.join(OPENED), lines.collect::<String>()).expect("the file should be writable");
+    std::fs::write(folder.join(RESPONSES_FILE), lines.collect::<String>())
+        .expect("the file should be writable");
 }
 
-async fn rows(fresh: &FreshKeyspace) -> String {
+async fn dump_rows(fresh: &FreshKeyspace) -> String {
     let mut text = String::new();
     for table in Table::ALL {
         let (name, partition, clustering) = table_and_key_names(table);

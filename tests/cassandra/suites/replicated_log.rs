@@ -10,7 +10,7 @@ use futures_util::TryStreamExt as _;
 use holdfast_cassandra::statements::table_and_key_names;
 use holdfast_store::rows::Table;
 
-use super::backup::story::{closed_chat, erase_contact, get, hold};
+use super::backup::story::{closed_chat, erase_contact, get, place_hold};
 use super::documents::store_env_vars;
 use super::fresh::FreshKeyspace;
 use crate::faults::node::support::copy_directory;
@@ -97,7 +97,7 @@ async fn decisions_survive_the_loss_of_a_disk_and_a_restore_from_an_outdated_cop
     copy_directory(&log, &outdated);
     let backup = back_up(&fresh).await;
     erase_contact(&first, &erased).await;
-    let placed = hold(&first, &held).await;
+    let placed = place_hold(&first, &held).await;
     wait_for_equal_logs([&first, &second]).await;
 
     let report = run_command(&fresh, &second, "doctor").await;
@@ -122,10 +122,10 @@ async fn decisions_survive_the_loss_of_a_disk_and_a_restore_from_an_outdated_cop
     run_command(&fresh, &second, "store restore").await;
 
     // The node with the outdated copy replays the log.
-    first.start_again().await;
+    first.start_and_wait().await;
     assert_eq!(get(&first, &format!("sessions/{erased}/events")).await.status, 410);
     assert!(get(&first, "admin/holds").await.text.contains(&placed));
-    second.start_again().await;
+    second.start_and_wait().await;
     wait_for_equal_logs([&first, &second]).await;
 
     fresh.run("CREATE KEYSPACE IF NOT EXISTS billing WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}").await;

@@ -49,8 +49,8 @@ async fn no_message_or_secret_is_readable_between_nodes_before_and_after_a_new_s
     second.kill();
     first.kill();
     std::fs::write(&file, SECRETS[1]).unwrap();
-    first.start_again().await;
-    second.start_again().await;
+    first.start_and_wait().await;
+    second.start_and_wait().await;
     send_through(&second, &customers, "m2").await;
 
     assert!(relay.saw("second"), "the relay must record the handshakes");

@@ -19,7 +19,7 @@ fn statement_count() -> usize {
     STEPS.iter().map(|step| step.statements().len()).sum()
 }
 
-fn newest() -> u32 {
+fn newest_step() -> u32 {
     STEPS.last().expect("STEPS should not be empty").number
 }
 
@@ -81,7 +81,7 @@ async fn steps_match_full_schema_and_are_idempotent() {
     assert_eq!(steps.apply(steps.migration_config()).await, Ok(0));
     assert_eq!(describe_tables(&steps).await, by_whole);
     let status = schema::status(&steps.session, &steps.options.keyspace).await;
-    assert_eq!(status, Ok(SchemaStatus::Current { step: newest() }));
+    assert_eq!(status, Ok(SchemaStatus::Current { step: newest_step() }));
     whole.run("ALTER TABLE @.fences WITH default_time_to_live = 60").await;
     assert_ne!(by_steps, describe_tables(&whole).await, "the comparison detects a changed table option");
 }
@@ -158,7 +158,7 @@ async fn interrupted_migration_resumes() {
     }
     assert!(runs > 2, "{runs}");
     let status = schema::status(&fresh.session, &fresh.options.keyspace).await;
-    assert_eq!(status, Ok(SchemaStatus::Current { step: newest() }));
+    assert_eq!(status, Ok(SchemaStatus::Current { step: newest_step() }));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -207,7 +207,7 @@ async fn lease_is_taken_over_after_expiry() {
 async fn newer_schema_is_left_unchanged() {
     let Some(fresh) = FreshKeyspace::for_test("newer").await else { return };
     fresh.apply_schema().await;
-    let later = newest() + 1;
+    let later = newest_step() + 1;
     let note = |needs: u32| {
         format!(
             "INSERT INTO @.schema_steps (id, step, name, statements, total, digest, needs, release) \
@@ -215,7 +215,7 @@ async fn newer_schema_is_left_unchanged() {
         )
     };
     fresh.run(&note(0)).await;
-    let newer = SchemaStatus::Newer { applied_step: later, known_step: newest() };
+    let newer = SchemaStatus::Newer { applied_step: later, known_step: newest_step() };
     assert_eq!(schema::status(&fresh.session, &fresh.options.keyspace).await, Ok(newer.clone()));
     // After a rollback, the older release's migration succeeds and changes nothing.
     assert_eq!(fresh.apply(fresh.migration_config()).await, Ok(0));

@@ -10,28 +10,28 @@ use holdfast_store::rows::Mutation;
 #[derive(Clone, Debug)]
 pub struct PendingWrite {
     mutations: Rc<[Mutation]>,
-    on: Rc<RefCell<BTreeSet<usize>>>,
+    acked_replicas: Rc<RefCell<BTreeSet<usize>>>,
 }
 
 impl PendingWrite {
     pub fn new(mutations: Vec<Mutation>) -> Self {
-        Self { mutations: mutations.into(), on: Rc::default() }
+        Self { mutations: mutations.into(), acked_replicas: Rc::default() }
     }
 
     pub fn mutations(&self) -> &[Mutation] {
         &self.mutations
     }
 
-    pub fn record_acks(&self, on: &[usize]) {
-        self.on.borrow_mut().extend(on);
+    pub fn record_acks(&self, replicas: &[usize]) {
+        self.acked_replicas.borrow_mut().extend(replicas);
     }
 
     pub fn is_same_write(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.on, &other.on)
+        Rc::ptr_eq(&self.acked_replicas, &other.acked_replicas)
     }
 
     /// Whether a quorum has acknowledged it.
     pub fn is_stored(&self) -> bool {
-        self.mutations.is_empty() || self.on.borrow().len() >= 2
+        self.mutations.is_empty() || self.acked_replicas.borrow().len() >= 2
     }
 }

@@ -27,15 +27,15 @@ pub struct Firewall {
 
 impl Firewall {
     pub fn new(servers: &[SocketAddr]) -> Self {
-        let cable = Self { servers: servers.to_vec() };
-        cable.set(Topology::Connected);
-        cable
+        let firewall = Self { servers: servers.to_vec() };
+        firewall.set(Topology::Connected);
+        firewall
     }
 
-    pub fn set(&self, links: Topology) {
-        let rules = match links {
+    pub fn set(&self, topology: Topology) {
+        let rules = match topology {
             Topology::Connected => String::new(),
-            Topology::Isolated(server) => self.without(server),
+            Topology::Isolated(server) => self.isolation_rules(server),
         };
         let chain = format!("chain out {{\ntype filter hook output priority 0\n{rules}}}\n");
         nft(&format!(
@@ -43,11 +43,11 @@ impl Firewall {
         ));
     }
 
-    fn without(&self, server: usize) -> String {
+    fn isolation_rules(&self, server: usize) -> String {
         let mut rules = String::new();
         let others = (0..self.servers.len()).filter(|other| *other != server);
         for (sender, receiver) in others.flat_map(|other| [(server, other), (other, server)]) {
-            let group = 9000 + u32::from(last(self.servers[sender]));
+            let group = 9000 + u32::from(last_octet(self.servers[sender]));
             let to = self.servers[receiver].ip();
             let _ = writeln!(
                 rules,
@@ -64,7 +64,7 @@ impl Drop for Firewall {
     }
 }
 
-fn last(server: SocketAddr) -> u8 {
+fn last_octet(server: SocketAddr) -> u8 {
     match server.ip() {
         IpAddr::V4(ip) => ip.octets()[3],
         IpAddr::V6(_) => 0,

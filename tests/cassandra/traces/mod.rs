@@ -38,16 +38,18 @@ async fn each_trace_is_safe_only_with_its_rule() {
     let run = run_salt();
     let traces = scripts::all();
     let mut plays = Vec::new();
-    for (repairs, testbed) in stages.iter().enumerate() {
-        for kept in [true, false] {
+    for (has_read_repair, testbed) in stages.iter().enumerate() {
+        for obeys_rule in [true, false] {
             for trace in &traces {
                 let number = u16::try_from(plays.len()).expect("the number of runs fits in u16");
                 let play = TraceRun::new(testbed, &turns, run, number);
-                plays.push((trace, play, repairs == 1, kept));
+                plays.push((trace, play, has_read_repair == 1, obeys_rule));
             }
         }
     }
-    let playing = plays.into_iter().map(|(trace, play, repairs, kept)| run_trace(trace, play, repairs, kept));
+    let playing = plays.into_iter().map(|(trace, play, has_read_repair, obeys_rule)| {
+        run_trace(trace, play, has_read_repair, obeys_rule)
+    });
     let (failures, changes) = join(join_all(playing), turns.run()).await;
     eprintln!("{} traces, four times each; links were changed {changes} times", traces.len());
     let failures = failures.into_iter().flatten().collect::<Vec<_>>();
@@ -55,15 +57,20 @@ async fn each_trace_is_safe_only_with_its_rule() {
 }
 
 /// Runs a trace, and describes the result if it is unexpected.
-async fn run_trace(trace: &Trace, play: TraceRun<'_>, repairs: bool, kept: bool) -> Option<String> {
-    (trace.script)(&play, kept).await;
-    let violations = play.history.violations();
-    let harmless = kept || (repairs && trace.is_fixed_by_read_repair);
-    let where_ = if repairs { "read repair" } else { "no read repair" };
+async fn run_trace(
+    trace: &Trace,
+    run: TraceRun<'_>,
+    has_read_repair: bool,
+    obeys_rule: bool,
+) -> Option<String> {
+    (trace.script)(&run, obeys_rule).await;
+    let violations = run.history.violations();
+    let harmless = obeys_rule || (has_read_repair && trace.is_fixed_by_read_repair);
+    let where_ = if has_read_repair { "read repair" } else { "no read repair" };
     match (violations.is_empty(), harmless) {
         (true, true) | (false, false) => None,
         (false, true) => {
-            Some(format!("{} ({where_}, rule kept: {kept}): {}", trace.name, violations.join("; ")))
+            Some(format!("{} ({where_}, rule kept: {obeys_rule}): {}", trace.name, violations.join("; ")))
         }
         (true, false) => Some(format!("{} ({where_}): breaking its rule caused no violation", trace.name)),
     }

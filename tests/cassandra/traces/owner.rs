@@ -31,33 +31,33 @@ pub struct Observed {
 pub enum OpenOutcome {
     Active,
     /// A later epoch has written to the session.
-    Deposed,
+    Evicted,
     Archived,
 }
 
 /// An event and its write.
 struct Slot {
     message: String,
-    flight: PendingWrite,
+    write: PendingWrite,
     ends_decision: bool,
 }
 
 /// The owner of the trace's shard in one epoch.
 pub struct Owner<'p, 's> {
-    play: &'p TraceRun<'s>,
+    run: &'p TraceRun<'s>,
     pub epoch: Epoch,
     /// The key that its fence checks read.
     pub incarnation: FenceKey,
-    known: Rc<RefCell<Observed>>,
+    observed: Rc<RefCell<Observed>>,
     /// The adopted events above the watermark, followed by the events that this owner has appended.
     slots: Vec<Slot>,
     chain: Chain,
     events_before_slots: usize,
-    heads: Option<PendingWrite>,
-    repeated: PendingWrite,
-    listed: Option<PendingWrite>,
+    epoch_start_write: Option<PendingWrite>,
+    tail_rewrite: PendingWrite,
+    active_row: Option<PendingWrite>,
     pub list_position: ListPosition,
-    ended: bool,
+    is_stopped: bool,
     pub list_clock: ListClock,
     /// Whether publishing waits for the epoch start. Cleared to break the rule.
     pub waits_for_epoch_start: bool,
@@ -71,25 +71,25 @@ pub struct Owner<'p, 's> {
 
 impl<'p, 's> Owner<'p, 's> {
     /// An owner in the trace's first generation. `counter` numbers both its epoch and its incarnation.
-    pub fn new(play: &'p TraceRun<'s>, counter: u32) -> Self {
-        Self::in_generation(play, play.generation, counter)
+    pub fn new(run: &'p TraceRun<'s>, counter: u32) -> Self {
+        Self::in_generation(run, run.generation, counter)
     }
 
-    pub fn in_generation(play: &'p TraceRun<'s>, generation: u32, counter: u32) -> Self {
+    pub fn in_generation(run: &'p TraceRun<'s>, generation: u32, counter: u32) -> Self {
         let epoch = Epoch::new(generation, counter);
         Self {
-            play,
+            run,
             epoch,
             incarnation: FenceKey { generation, number: u64::from(counter) },
-            known: play.history.owner(epoch),
+            observed: run.history.owner(epoch),
             slots: Vec::new(),
             chain: Vec::new(),
             events_before_slots: 0,
-            heads: None,
-            repeated: PendingWrite::new(Vec::new()),
-            listed: None,
+            epoch_start_write: None,
+            tail_rewrite: PendingWrite::new(Vec::new()),
+            active_row: None,
             list_position: ListPosition::default(),
-            ended: false,
+            is_stopped: false,
             list_clock: ListClock::new(epoch),
             waits_for_epoch_start: true,
             waits_for_rewrite: true,
@@ -100,10 +100,10 @@ impl<'p, 's> Owner<'p, 's> {
     }
 
     /// A reader that owns no shard and is excluded from the history.
-    pub fn reader(play: &'p TraceRun<'s>) -> Self {
-        let mut reader = Self::new(play, u32::MAX);
-        play.history.exclude_owner(reader.epoch);
-        reader.ended = true;
+    pub fn reader(run: &'p TraceRun<'s>) -> Self {
+        let mut reader = Self::new(run, u32::MAX);
+        run.history.exclude_owner(reader.epoch);
+        reader.is_stopped = true;
         reader
     }
 
@@ -122,7 +122,7 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// Reads the epoch starts and the checkpoint.
     pub async fn read_heads(&self, pair: ReplicaPair) -> Vec<Row> {
-        self.play.read(Table::Heads, keys::journal(&self.play.id).into(), pair).await
+        self.run.read(Table::Heads, keys::journal(&self.run.id).into(), pair).await
     }
 
     pub async fn read_journal(&self, pair: ReplicaPair) -> Vec<Row> {
@@ -130,14 +130,14 @@ impl<'p, 's> Owner<'p, 's> {
         // No trace fills two segments.
         for segment in 0..=keys::segment(Seq(keys::EVENTS_PER_SEGMENT)) {
             rows.extend(
-                self.play.read(Table::Journal, keys::segment_partition(&self.play.id, segment), pair).await,
+                self.run.read(Table::Journal, keys::segment_partition(&self.run.id, segment), pair).await,
             );
         }
         rows
     }
 
     pub async fn has_record(&self, pair: ReplicaPair) -> bool {
-        let parts = self.play.read(Table::Records, keys::journal(&self.play.id).into(), pair).await;
+        let parts = self.run.read(Table::Records, keys::journal(&self.run.id).into(), pair).await;
         parts.iter().any(|row| row.clustering == record::part_key(0))
     }
 
@@ -168,36 +168,36 @@ impl<'p, 's> Owner<'p, 's> {
         (self.alter_read)(&mut read, self.epoch);
         let before = read.checkpoint.as_ref().map(|point| messages_of(&point.state)).unwrap_or_default();
         match adopt::adopt(&read, self.epoch) {
-            AdoptOutcome::Evicted => OpenOutcome::Deposed,
-            AdoptOutcome::Empty => self.opened(before, None),
-            AdoptOutcome::Adopted(adopted) => self.opened(before, Some(&adopted)),
+            AdoptOutcome::Evicted => OpenOutcome::Evicted,
+            AdoptOutcome::Empty => self.finish_open(before, None),
+            AdoptOutcome::Adopted(adopted) => self.finish_open(before, Some(&adopted)),
             AdoptOutcome::Damaged { last_seq: last, watermark: promised } => {
                 panic!("events up to {promised:?} were published, but the journal ends at {last:?}")
             }
         }
     }
 
-    fn opened(&mut self, mut messages: Vec<String>, adopted: Option<&Adopted>) -> OpenOutcome {
+    fn finish_open(&mut self, mut messages: Vec<String>, adopted: Option<&Adopted>) -> OpenOutcome {
         self.events_before_slots = messages.len();
         let rows = adopted.map(|adopted| &adopted.rows[..]).unwrap_or_default();
         let final_rows = rows.iter().filter(|(_, seq, _)| Some(*seq) <= adopted.map(|a| a.watermark)).count();
         self.events_before_slots += final_rows;
         messages.extend(rows.iter().map(|(_, _, stored)| text(&stored.body)));
         let mut writes = adopted.map_or_else(
-            || vec![claim::first_claim(&self.play.id, self.epoch)],
-            |adopted| claim::claim(&self.play.id, self.epoch, adopted),
+            || vec![claim::first_claim(&self.run.id, self.epoch)],
+            |adopted| claim::claim(&self.run.id, self.epoch, adopted),
         );
-        self.repeated = PendingWrite::new(writes.split_off(1));
-        self.heads = Some(PendingWrite::new(writes));
+        self.tail_rewrite = PendingWrite::new(writes.split_off(1));
+        self.epoch_start_write = Some(PendingWrite::new(writes));
         let again = messages[self.events_before_slots..].iter();
         let again = again.map(|message| Slot {
             message: message.clone(),
-            flight: self.repeated.clone(),
+            write: self.tail_rewrite.clone(),
             ends_decision: true,
         });
         self.slots = again.collect();
         self.chain = adopted.map(|adopted| adopted.chain.clone()).unwrap_or_default();
-        let mut known = self.known.borrow_mut();
+        let mut known = self.observed.borrow_mut();
         // Final events may be published without a claim or a fence check.
         known.published = messages[..self.events_before_slots].to_vec();
         known.adopted = Some(messages);
@@ -208,7 +208,7 @@ impl<'p, 's> Owner<'p, 's> {
     // -- writing --
 
     pub fn epoch_start(&self) -> PendingWrite {
-        self.heads.clone().expect("the owner must open or create the session first")
+        self.epoch_start_write.clone().expect("the owner must open or create the session first")
     }
 
     /// The two writes of its claim: the epoch start, and the rewrite of the adopted rows.
@@ -223,7 +223,7 @@ impl<'p, 's> Owner<'p, 's> {
     }
 
     pub fn rewrite_adopted(&self) -> PendingWrite {
-        self.repeated.clone()
+        self.tail_rewrite.clone()
     }
 
     /// Appends a client's message. Returns `None` for a duplicate.
@@ -241,51 +241,55 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// Appends several events as one decision.
     pub fn decide(&mut self, messages: &[&str]) -> Vec<PendingWrite> {
-        self.play.history.record_decision(messages);
-        let after = (0..u32::try_from(messages.len()).expect("the event count fits in u32")).rev();
-        messages.iter().zip(after).map(|(message, after)| self.append_part(message, after)).collect()
+        self.run.history.record_decision(messages);
+        let rows_left = (0..u32::try_from(messages.len()).expect("the event count fits in u32")).rev();
+        messages
+            .iter()
+            .zip(rows_left)
+            .map(|(message, rows_left)| self.append_part(message, rows_left))
+            .collect()
     }
 
-    /// Appends an event that is followed by `after` more in its decision.
-    pub fn append_part(&mut self, message: &str, after: u32) -> PendingWrite {
-        if self.heads.is_none() {
-            self.opened(Vec::new(), None);
+    /// Appends an event that is followed by `rows_left` more in its decision.
+    pub fn append_part(&mut self, message: &str, rows_left: u32) -> PendingWrite {
+        if self.epoch_start_write.is_none() {
+            self.finish_open(Vec::new(), None);
         }
         let seq = Seq((self.events_before_slots + self.slots.len()) as u64 + 1);
-        let known = Seq(self.known.borrow().published.len() as u64);
-        let stored = StoredEvent::new(known, after, message.as_bytes());
-        let flight = PendingWrite::new(vec![claim::put_event(&self.play.id, self.epoch, seq, &stored)]);
+        let known = Seq(self.observed.borrow().published.len() as u64);
+        let stored = StoredEvent::new(known, rows_left, message.as_bytes());
+        let write = PendingWrite::new(vec![claim::put_event(&self.run.id, self.epoch, seq, &stored)]);
         adopt::extend(&mut self.chain, self.epoch, seq);
         self.slots.push(Slot {
             message: message.to_owned(),
-            flight: flight.clone(),
-            ends_decision: after == 0,
+            write: write.clone(),
+            ends_decision: rows_left == 0,
         });
-        flight
+        write
     }
 
     /// Writes the active-list row at the epoch's next position. Publishing then waits for it.
     pub fn add_to_list(&mut self) -> PendingWrite {
-        let (place, timestamp) = self.list_clock.allocate_position();
-        self.add_to_list_at(place, timestamp)
+        let (position, timestamp) = self.list_clock.allocate_position();
+        self.add_to_list_at(position, timestamp)
     }
 
     /// Like [`Self::add_to_list`], with an explicit position and timestamp.
-    pub fn add_to_list_at(&mut self, place: ListPosition, timestamp: i64) -> PendingWrite {
-        let listing = self.play.list_insert(place, timestamp);
-        (self.listed, self.list_position) = (Some(listing.clone()), place);
+    pub fn add_to_list_at(&mut self, position: ListPosition, timestamp: i64) -> PendingWrite {
+        let listing = self.run.list_insert(position, timestamp);
+        (self.active_row, self.list_position) = (Some(listing.clone()), position);
         listing
     }
 
     /// Deletes its latest active-list row.
     pub fn unlist(&mut self) -> PendingWrite {
-        self.play.list_delete(self.list_position, self.list_clock.next_stamp())
+        self.run.list_delete(self.list_position, self.list_clock.next_stamp())
     }
 
     /// A checkpoint of what it has published.
     pub fn checkpoint(&self) -> Option<PendingWrite> {
-        let published = self.known.borrow().published.len();
-        (published > 0 && !self.ended).then(|| self.checkpoint_at(published))
+        let published = self.observed.borrow().published.len();
+        (published > 0 && !self.is_stopped).then(|| self.checkpoint_at(published))
     }
 
     /// A checkpoint of its first events, published or not.
@@ -295,7 +299,7 @@ impl<'p, 's> Owner<'p, 's> {
         let state = self.known_events()[..count].join("\n").into_bytes();
         let chain = chain.collect();
         let point = Checkpoint { seq, writer_epoch: self.epoch, chain, id_hashes: Vec::new(), state };
-        PendingWrite::new(vec![point.put(&self.play.id)])
+        PendingWrite::new(vec![point.put(&self.run.id)])
     }
 
     /// The record of all its events, published or not.
@@ -306,11 +310,11 @@ impl<'p, 's> Owner<'p, 's> {
             last_seq: last,
             state: self.known_events().join("\n").into_bytes(),
         };
-        PendingWrite::new(vec![proof.put(&self.play.id)])
+        PendingWrite::new(vec![proof.put(&self.run.id)])
     }
 
     pub fn delete_journal(&self) -> PendingWrite {
-        let (mut deletes, heads): (Vec<Mutation>, _) = record::delete_journal(&self.play.id, Seq(1));
+        let (mut deletes, heads): (Vec<Mutation>, _) = record::delete_journal(&self.run.id, Seq(1));
         deletes.push(heads);
         PendingWrite::new(deletes)
     }
@@ -319,21 +323,26 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// How many events a fence check that starts now would cover.
     pub fn publishable_count(&self) -> Option<usize> {
-        let part = |flight: Option<&PendingWrite>, waits: bool| match flight {
-            Some(flight) if waits && !flight.is_stored() => WriteProgress::Sent,
+        let part = |write: Option<&PendingWrite>, waits: bool| match write {
+            Some(write) if waits && !write.is_stored() => WriteProgress::Sent,
             Some(_) => WriteProgress::Stored,
             None => WriteProgress::Missing,
         };
-        let repeats = !self.waits_for_rewrite || self.repeated.is_stored();
-        let taken =
-            if repeats { part(self.heads.as_ref(), self.waits_for_epoch_start) } else { WriteProgress::Sent };
-        let listed =
-            self.listed.as_ref().map_or(WriteProgress::Stored, |row| part(Some(row), self.waits_for_list));
-        let published = self.known.borrow().published.len();
+        let repeats = !self.waits_for_rewrite || self.tail_rewrite.is_stored();
+        let taken = if repeats {
+            part(self.epoch_start_write.as_ref(), self.waits_for_epoch_start)
+        } else {
+            WriteProgress::Sent
+        };
+        let listed = self
+            .active_row
+            .as_ref()
+            .map_or(WriteProgress::Stored, |row| part(Some(row), self.waits_for_list));
+        let published = self.observed.borrow().published.len();
         let left = &self.slots[published - self.events_before_slots.min(published)..];
-        let is_repeat = |slot: &Slot| !self.waits_for_rewrite && slot.flight.is_same_write(&self.repeated);
+        let is_repeat = |slot: &Slot| !self.waits_for_rewrite && slot.write.is_same_write(&self.tail_rewrite);
         let ends = |slot: &Slot| slot.ends_decision || self.publishes_partial_decisions;
-        let events = left.iter().map(|slot| (slot.flight.is_stored() || is_repeat(slot), ends(slot)));
+        let events = left.iter().map(|slot| (slot.write.is_stored() || is_repeat(slot), ends(slot)));
         publishable(taken, listed, Seq(published as u64), events)
             .and_then(|upto| usize::try_from(upto.0).ok())
     }
@@ -348,30 +357,30 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// Checks the fence without publishing. Returns whether it was clean.
     pub async fn is_fence_clean(&mut self, pair: ReplicaPair) -> bool {
-        self.ended |= self.play.check_fence(self.incarnation, pair).await == FenceState::Fenced;
-        !self.ended
+        self.is_stopped |= self.run.check_fence(self.incarnation, pair).await == FenceState::Fenced;
+        !self.is_stopped
     }
 
     /// Publishes without a fence check.
     pub fn publish(&mut self, upto: Option<usize>) {
-        let upto = upto.filter(|_| !self.ended);
+        let upto = upto.filter(|_| !self.is_stopped);
         if let Some(upto) = upto {
-            self.known.borrow_mut().published = self.known_events()[..upto].to_vec();
+            self.observed.borrow_mut().published = self.known_events()[..upto].to_vec();
         }
     }
 
     /// Stops the worker, as before a release.
     pub fn stop(&mut self) {
-        self.ended = true;
+        self.is_stopped = true;
     }
 
     /// Whether it has stopped or seen its fence.
     pub fn is_stopped(&self) -> bool {
-        self.ended
+        self.is_stopped
     }
 
     pub fn published(&self) -> Vec<String> {
-        self.known.borrow().published.clone()
+        self.observed.borrow().published.clone()
     }
 
     /// Maps its events to the epochs that wrote them.
@@ -381,7 +390,7 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// All events that it knows, published or not.
     pub fn known_events(&self) -> Vec<String> {
-        let known = self.known.borrow();
+        let known = self.observed.borrow();
         let below = known.adopted.as_deref().unwrap_or_default();
         let mut all = below[..self.events_before_slots.min(below.len())].to_vec();
         all.extend(self.slots.iter().map(|slot| slot.message.clone()));

@@ -77,7 +77,7 @@ impl Testbed {
 /// One run of a trace, with its own keys and generations.
 pub struct TraceRun<'s> {
     testbed: &'s Testbed,
-    player: RegisteredTrace<'s>,
+    registration: RegisteredTrace<'s>,
     salt: u128,
     pub id: JournalId,
     /// The trace's first generation.
@@ -87,7 +87,7 @@ pub struct TraceRun<'s> {
 
 impl<'s> TraceRun<'s> {
     /// Sets up trace `number` of a test run.
-    pub fn new(testbed: &'s Testbed, turns: &'s Scheduler, run: u128, number: u16) -> Self {
+    pub fn new(testbed: &'s Testbed, scheduler: &'s Scheduler, run: u128, number: u16) -> Self {
         let id = JournalId::Session(SessionId((run ^ u128::from(number)).to_be_bytes()));
         // The generation has 30 bits, derived from `run` and `number`. The lowest four bits are left free for
         // the trace's later generations.
@@ -96,55 +96,62 @@ impl<'s> TraceRun<'s> {
         // Full nodes derive their generation from the salt's high bits. Mix `number` into those bits, so that
         // each trace's nodes get different generations.
         let salt = run ^ (u128::from(number) << 104);
-        Self { testbed, player: turns.register(), salt, id, generation, history: History::default() }
+        Self {
+            testbed,
+            registration: scheduler.register(),
+            salt,
+            id,
+            generation,
+            history: History::default(),
+        }
     }
 
     /// Delivers the writes to these replicas, one at a time.
-    pub async fn deliver_all(&self, flights: &[PendingWrite], on: &[usize]) {
-        for flight in flights {
-            self.deliver(flight, on).await;
+    pub async fn deliver_all(&self, writes: &[PendingWrite], replicas: &[usize]) {
+        for write in writes {
+            self.deliver(write, replicas).await;
         }
     }
 
     /// Like [`Self::deliver_all`], but in batches, so that it waits for the network topology less often.
-    pub async fn deliver_batched(&self, flights: &[PendingWrite], on: &[usize]) {
-        for some in flights.chunks(256) {
-            let together = some.iter().flat_map(|flight| flight.mutations().to_vec()).collect();
-            self.deliver(&PendingWrite::new(together), on).await;
-            some.iter().for_each(|flight| flight.record_acks(on));
+    pub async fn deliver_batched(&self, writes: &[PendingWrite], replicas: &[usize]) {
+        for batch in writes.chunks(256) {
+            let together = batch.iter().flat_map(|write| write.mutations().to_vec()).collect();
+            self.deliver(&PendingWrite::new(together), replicas).await;
+            batch.iter().for_each(|write| write.record_acks(replicas));
         }
     }
 
     /// Delivers a write to these replicas. Delivering it again has no effect.
-    pub async fn deliver(&self, flight: &PendingWrite, on: &[usize]) {
-        match *on {
-            [one] => self.write(flight, one, true, Topology::Isolated(one)).await,
-            [one, two] => self.write(flight, one, false, topology_for(&[one, two])).await,
+    pub async fn deliver(&self, write: &PendingWrite, replicas: &[usize]) {
+        match *replicas {
+            [one] => self.write(write, one, true, Topology::Isolated(one)).await,
+            [one, two] => self.write(write, one, false, topology_for(&[one, two])).await,
             _ => {
-                self.write(flight, 0, false, topology_for(&[0, 1])).await;
-                self.write(flight, 2, true, Topology::Isolated(2)).await;
+                self.write(write, 0, false, topology_for(&[0, 1])).await;
+                self.write(write, 2, true, Topology::Isolated(2)).await;
             }
         }
-        flight.record_acks(on);
+        write.record_acks(replicas);
     }
 
-    async fn write(&self, flight: &PendingWrite, via: usize, weakly: bool, links: Topology) {
-        if flight.mutations().is_empty() {
+    async fn write(&self, write: &PendingWrite, via: usize, is_consistency_one: bool, topology: Topology) {
+        if write.mutations().is_empty() {
             return;
         }
-        let turn = self.player.wait_for_topology(links).await;
+        let turn = self.registration.wait_for_topology(topology).await;
         turn.record_write();
         let replica = &self.testbed.replicas[via];
-        let rows = self.salted(if weakly { &replica.at_one } else { &replica.at_quorum });
+        let rows = self.salted(if is_consistency_one { &replica.at_one } else { &replica.at_quorum });
         let mut outcome = Ok(());
         for _ in 0..ATTEMPTS_MAX {
-            let batch = Batch { mutations: flight.mutations().to_vec() };
+            let batch = Batch { mutations: write.mutations().to_vec() };
             outcome = rows.write(batch).await;
             if outcome.is_ok() {
                 return;
             }
         }
-        panic!("{links:?}, server {via}: {outcome:?}");
+        panic!("{topology:?}, server {via}: {outcome:?}");
     }
 
     fn salted(&self, store: &Arc<Cassandra>) -> SaltedRows {
@@ -164,11 +171,11 @@ impl<'s> TraceRun<'s> {
         let rows = [&self.testbed.replicas[server].at_one];
         let read =
             async |rows: &dyn Rows| reading::partition(rows, table, partition.clone(), Bytes::new()).await;
-        self.asked(Topology::Isolated(server), &rows, read).await
+        self.read_with_retries(Topology::Isolated(server), &rows, read).await
     }
 
-    pub async fn check_fence(&self, of: FenceKey, pair: ReplicaPair) -> FenceState {
-        self.read_with(pair, async |rows| rows.check_fence(of).await).await
+    pub async fn check_fence(&self, key: FenceKey, pair: ReplicaPair) -> FenceState {
+        self.read_with(pair, async |rows| rows.check_fence(key).await).await
     }
 
     /// Runs a production read function on `pair`.
@@ -178,16 +185,16 @@ impl<'s> TraceRun<'s> {
         read: impl AsyncFn(&dyn Rows) -> Result<T, ReadError>,
     ) -> T {
         let rows = pair.map(|server| &self.testbed.replicas[server].at_quorum);
-        self.asked(topology_for(&pair), &rows, read).await
+        self.read_with_retries(topology_for(&pair), &rows, read).await
     }
 
-    async fn asked<T>(
+    async fn read_with_retries<T>(
         &self,
-        links: Topology,
+        topology: Topology,
         rows: &[&Arc<Cassandra>],
         read: impl AsyncFn(&dyn Rows) -> Result<T, ReadError>,
     ) -> T {
-        let _turn = self.player.wait_for_topology(links).await;
+        let _turn = self.registration.wait_for_topology(topology).await;
         let mut outcome = None;
         for attempt in 0..ATTEMPTS_MAX {
             match read(&self.salted(rows[attempt % rows.len()])).await {
@@ -195,11 +202,11 @@ impl<'s> TraceRun<'s> {
                 Err(error) => outcome = Some(error),
             }
         }
-        panic!("{links:?}: {outcome:?}");
+        panic!("{topology:?}: {outcome:?}");
     }
 
     pub async fn with_connected_cluster<T>(&self, act: impl AsyncFnOnce(Arc<dyn Rows>) -> T) -> T {
-        let turn = self.player.wait_for_topology(Topology::Connected).await;
+        let turn = self.registration.wait_for_topology(Topology::Connected).await;
         turn.record_write();
         let rows = self.salted(&self.testbed.replicas[0].at_quorum);
         for _ in 0..ATTEMPTS_MAX {
@@ -212,7 +219,7 @@ impl<'s> TraceRun<'s> {
 
     /// Runs full nodes on the trace's keys, with the cluster fully connected.
     pub async fn run_full_nodes<T: Send + 'static>(&self, live: impl FnOnce(Run) -> T + Send + 'static) -> T {
-        let turn = self.player.wait_for_topology(Topology::Connected).await;
+        let turn = self.registration.wait_for_topology(Topology::Connected).await;
         turn.record_write();
         // Acquire the permit within the turn. Holding it while waiting for a turn could deadlock.
         let _leave = self.testbed.node_run_permits.acquire().await.expect("the semaphore is never closed");
@@ -224,15 +231,15 @@ impl<'s> TraceRun<'s> {
         receiver.await.expect("the nodes finish without a panic")
     }
 
-    pub async fn write_fence(&self, of: FenceKey, pair: ReplicaPair) {
-        self.deliver(&PendingWrite::new(fences::mutations(of)), &pair).await;
+    pub async fn write_fence(&self, key: FenceKey, pair: ReplicaPair) {
+        self.deliver(&PendingWrite::new(fences::mutations(key)), &pair).await;
     }
 
     /// The session's positions in the active list, read from `pair` as a new owner would: from the list's
     /// stored start position (its *mark*).
     pub async fn list_positions(&self, pair: ReplicaPair) -> Vec<ListPosition> {
-        let active = self.read_with(pair, async |rows| reading::active(rows, SHARD).await).await;
-        active.rows.into_iter().filter(|(_, id)| *id == self.id).map(|(place, _)| place).collect()
+        let active = self.read_with(pair, async |rows| reading::active_list(rows, SHARD).await).await;
+        active.rows.into_iter().filter(|(_, id)| *id == self.id).map(|(position, _)| position).collect()
     }
 
     pub async fn is_listed(&self, pair: ReplicaPair) -> bool {
@@ -245,12 +252,12 @@ impl<'s> TraceRun<'s> {
         self.read_with(pair, read).await.due.iter().any(|(_, id)| *id == self.id)
     }
 
-    pub fn list_insert(&self, place: ListPosition, timestamp: i64) -> PendingWrite {
-        PendingWrite::new(vec![lists::list(SHARD, &self.id, (place, timestamp))])
+    pub fn list_insert(&self, position: ListPosition, timestamp: i64) -> PendingWrite {
+        PendingWrite::new(vec![lists::list(SHARD, &self.id, (position, timestamp))])
     }
 
-    pub fn list_delete(&self, place: ListPosition, timestamp: i64) -> PendingWrite {
-        PendingWrite::new(vec![lists::unlist(SHARD, &self.id, place, timestamp)])
+    pub fn list_delete(&self, position: ListPosition, timestamp: i64) -> PendingWrite {
+        PendingWrite::new(vec![lists::unlist(SHARD, &self.id, position, timestamp)])
     }
 
     pub fn wakeup_write(&self, timestamp: i64) -> PendingWrite {
@@ -263,8 +270,8 @@ impl<'s> TraceRun<'s> {
     }
 
     /// Deletes a fence, as a TTL or an operator might.
-    pub async fn lose_fence(&self, of: FenceKey) {
-        let lost = fences::mutations(of).into_iter().map(|mutation| match mutation {
+    pub async fn lose_fence(&self, key: FenceKey) {
+        let lost = fences::mutations(key).into_iter().map(|mutation| match mutation {
             Mutation::Put { table, partition, clustering, timestamp, .. } => {
                 Mutation::Delete { table, partition, clustering, timestamp: timestamp + 1 }
             }

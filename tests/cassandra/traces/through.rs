@@ -8,30 +8,35 @@ type WriteHook = Box<dyn Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), Write
 
 pub struct InterceptedRows {
     rows: Arc<dyn Rows>,
-    writing: WriteHook,
-    fenced: Option<Result<(), WriteError>>,
+    write_hook: WriteHook,
+    fence_result: Option<Result<(), WriteError>>,
     fence_state: Option<FenceState>,
 }
 
 impl InterceptedRows {
     pub fn with_write_hook(
         rows: Arc<dyn Rows>,
-        writing: impl Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync + 'static,
+        write_hook: impl Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync + 'static,
     ) -> Self {
-        Self { writing: Box::new(writing), ..Self::straight(rows) }
+        Self { write_hook: Box::new(write_hook), ..Self::passthrough(rows) }
     }
 
-    pub fn dropping_fences(rows: Arc<dyn Rows>, answer: Result<(), WriteError>) -> Self {
-        Self { fenced: Some(answer), ..Self::straight(rows) }
+    pub fn dropping_fences(rows: Arc<dyn Rows>, result: Result<(), WriteError>) -> Self {
+        Self { fence_result: Some(result), ..Self::passthrough(rows) }
     }
 
     /// Reports every fence check as clean, without reading.
     pub fn ignoring_fences(rows: Arc<dyn Rows>) -> Self {
-        Self { fence_state: Some(FenceState::Clean), ..Self::straight(rows) }
+        Self { fence_state: Some(FenceState::Clean), ..Self::passthrough(rows) }
     }
 
-    fn straight(rows: Arc<dyn Rows>) -> Self {
-        Self { rows, writing: Box::new(|rows, batch| rows.write(batch)), fenced: None, fence_state: None }
+    fn passthrough(rows: Arc<dyn Rows>) -> Self {
+        Self {
+            rows,
+            write_hook: Box::new(|rows, batch| rows.write(batch)),
+            fence_result: None,
+            fence_state: None,
+        }
     }
 }
 
@@ -41,20 +46,20 @@ impl RowsLayer for InterceptedRows {
     }
 
     fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
-        (self.writing)(&self.rows, batch)
+        (self.write_hook)(&self.rows, batch)
     }
 
-    fn on_check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+    fn on_check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         match self.fence_state {
-            Some(answer) => Box::pin(async move { Ok(answer) }),
-            None => self.rows.check_fence(of),
+            Some(result) => Box::pin(async move { Ok(result) }),
+            None => self.rows.check_fence(key),
         }
     }
 
-    fn on_fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        match self.fenced.clone() {
-            Some(answer) => Box::pin(async { answer }),
-            None => self.rows.fence(of),
+    fn on_fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        match self.fence_result.clone() {
+            Some(result) => Box::pin(async { result }),
+            None => self.rows.fence(key),
         }
     }
 }

@@ -15,18 +15,18 @@ use super::links::{Firewall, Topology};
 const IN_FLIGHT_MARGIN: Duration = Duration::from_millis(250);
 
 pub struct Scheduler {
-    cable: Firewall,
+    firewall: Firewall,
     /// How long a server queues a message for an unreachable peer.
     message_expiry: Duration,
     state: RefCell<State>,
-    now: watch::Sender<Topology>,
-    stirred: tokio::sync::Notify,
+    topology: watch::Sender<Topology>,
+    changed: tokio::sync::Notify,
 }
 
 #[derive(Default)]
 struct State {
-    players: usize,
-    inside: usize,
+    trace_count: usize,
+    active_guards: usize,
     waiting: BTreeMap<Topology, usize>,
     last_write_at: Option<Instant>,
     changes: usize,
@@ -35,20 +35,26 @@ struct State {
 pub struct RegisteredTrace<'a>(&'a Scheduler);
 
 pub struct TopologyGuard<'a> {
-    turns: &'a Scheduler,
+    scheduler: &'a Scheduler,
     wrote: Cell<bool>,
 }
 
 impl Scheduler {
-    pub fn new(cable: Firewall, expiry: Duration) -> Self {
+    pub fn new(firewall: Firewall, expiry: Duration) -> Self {
         let state = RefCell::default();
-        let stirred = tokio::sync::Notify::new();
-        Self { cable, message_expiry: expiry, state, now: watch::Sender::new(Topology::Connected), stirred }
+        let changed = tokio::sync::Notify::new();
+        Self {
+            firewall,
+            message_expiry: expiry,
+            state,
+            topology: watch::Sender::new(Topology::Connected),
+            changed,
+        }
     }
 
     /// Registers a trace. All traces must register before any of them requests a topology.
     pub fn register(&self) -> RegisteredTrace<'_> {
-        self.state.borrow_mut().players += 1;
+        self.state.borrow_mut().trace_count += 1;
         RegisteredTrace(self)
     }
 
@@ -57,25 +63,25 @@ impl Scheduler {
         loop {
             let wanted = self.state.borrow().most_requested();
             match wanted {
-                Some(links) => self.change(links).await,
-                None if self.state.borrow().players == 0 => return self.state.borrow().changes,
-                None => self.stirred.notified().await,
+                Some(topology) => self.change(topology).await,
+                None if self.state.borrow().trace_count == 0 => return self.state.borrow().changes,
+                None => self.changed.notified().await,
             }
         }
     }
 
-    async fn change(&self, links: Topology) {
+    async fn change(&self, topology: Topology) {
         let sent = self.state.borrow_mut().last_write_at.take();
         if let Some(sent) = sent {
             // Messages queued for the isolated server must expire before it is reconnected.
             let over = sent + self.message_expiry + IN_FLIGHT_MARGIN;
             let _ = tokio::time::timeout_at(over, std::future::pending::<()>()).await;
         }
-        self.cable.set(links);
+        self.firewall.set(topology);
         self.state.borrow_mut().changes += 1;
-        self.now.send_replace(links);
+        self.topology.send_replace(topology);
         // Let the waiting traces start before choosing the next topology.
-        while self.state.borrow().waiting.contains_key(&links) {
+        while self.state.borrow().waiting.contains_key(&topology) {
             tokio::task::yield_now().await;
         }
     }
@@ -85,32 +91,32 @@ impl State {
     /// The most requested topology, once every trace is waiting for a change.
     fn most_requested(&self) -> Option<Topology> {
         let waiting = self.waiting.values().sum::<usize>();
-        let most = self.waiting.iter().max_by_key(|(_, waiting)| **waiting).map(|(links, _)| *links);
-        most.filter(|_| self.inside == 0 && waiting == self.players)
+        let most = self.waiting.iter().max_by_key(|(_, waiting)| **waiting).map(|(topology, _)| *topology);
+        most.filter(|_| self.active_guards == 0 && waiting == self.trace_count)
     }
 }
 
 impl RegisteredTrace<'_> {
-    pub async fn wait_for_topology(&self, links: Topology) -> TopologyGuard<'_> {
-        let turns = self.0;
-        if *turns.now.borrow() != links {
-            *turns.state.borrow_mut().waiting.entry(links).or_default() += 1;
-            turns.stirred.notify_one();
-            let _ = turns.now.subscribe().wait_for(|now| *now == links).await;
-            turns.state.borrow_mut().no_longer_waits(links);
+    pub async fn wait_for_topology(&self, topology: Topology) -> TopologyGuard<'_> {
+        let scheduler = self.0;
+        if *scheduler.topology.borrow() != topology {
+            *scheduler.state.borrow_mut().waiting.entry(topology).or_default() += 1;
+            scheduler.changed.notify_one();
+            let _ = scheduler.topology.subscribe().wait_for(|now| *now == topology).await;
+            scheduler.state.borrow_mut().remove_waiter(topology);
         }
-        turns.state.borrow_mut().inside += 1;
-        TopologyGuard { turns, wrote: Cell::new(false) }
+        scheduler.state.borrow_mut().active_guards += 1;
+        TopologyGuard { scheduler, wrote: Cell::new(false) }
     }
 }
 
 impl State {
-    fn no_longer_waits(&mut self, links: Topology) {
-        let left = self.waiting.get(&links).map_or(0, |waiting| waiting - 1);
+    fn remove_waiter(&mut self, topology: Topology) {
+        let left = self.waiting.get(&topology).map_or(0, |waiting| waiting - 1);
         if left == 0 {
-            self.waiting.remove(&links);
+            self.waiting.remove(&topology);
         } else {
-            self.waiting.insert(links, left);
+            self.waiting.insert(topology, left);
         }
     }
 }
@@ -124,18 +130,18 @@ impl TopologyGuard<'_> {
 
 impl Drop for TopologyGuard<'_> {
     fn drop(&mut self) {
-        let mut state = self.turns.state.borrow_mut();
-        state.inside -= 1;
+        let mut state = self.scheduler.state.borrow_mut();
+        state.active_guards -= 1;
         if self.wrote.get() {
             state.last_write_at = Some(Instant::now());
         }
-        self.turns.stirred.notify_one();
+        self.scheduler.changed.notify_one();
     }
 }
 
 impl Drop for RegisteredTrace<'_> {
     fn drop(&mut self) {
-        self.0.state.borrow_mut().players -= 1;
-        self.0.stirred.notify_one();
+        self.0.state.borrow_mut().trace_count -= 1;
+        self.0.changed.notify_one();
     }
 }

@@ -51,9 +51,9 @@ impl History {
     }
 
     /// Records a violation unless `holds`.
-    pub fn require(&self, what: &str, holds: bool) {
+    pub fn require(&self, violation: &str, holds: bool) {
         if !holds {
-            self.violations.borrow_mut().push(what.to_owned());
+            self.violations.borrow_mut().push(violation.to_owned());
         }
     }
 

@@ -19,7 +19,7 @@ const SECRET: &str = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 /// An adapter, and a request that it must accept as authentic.
 pub type SignedRequest = (Box<dyn ChannelAdapter>, RawRequest);
 
-pub const ALL: [fn(&[u8]) -> SignedRequest; 8] =
+pub const SIGNERS: [fn(&[u8]) -> SignedRequest; 8] =
     [apple, messenger, open, telegram, twilio, wechat, whatsapp, x];
 
 pub fn context() -> Context {
@@ -71,9 +71,9 @@ pub fn open(body: &[u8]) -> SignedRequest {
         outbound_url: URL.into(),
         signature: open::SignatureScheme::GenesysCloud,
         secrets: secrets(),
-        content: Vec::new(),
+        native_content: Vec::new(),
         text_chars_max: 4_000,
-        receipts: true,
+        has_receipts: true,
     };
     (Box::new(adapter), with_hub_signature(body))
 }
@@ -96,7 +96,7 @@ pub fn twilio(body: &[u8]) -> SignedRequest {
         from: "+15550100123".into(),
         messaging_service_sid: None,
         api_key: None,
-        mms: true,
+        has_mms: true,
     };
     (Box::new(adapter), post(body.as_bytes(), "x-twilio-signature", &signature))
 }

@@ -22,7 +22,7 @@ pub const READERS: [(&str, FuzzTarget); 6] = [
         let text = String::from_utf8_lossy(bytes);
         let _ = (Address::decode(&text), payload::decode(&text), payload::decode_form(&text));
         let _ = web::Subscription::from_address(&text, &["*.example.com".to_owned()]).is_ok();
-        let _ = (web::VapidKey::from_pem(&text).is_ok(), fcm::Account::from_json(&text).is_ok());
+        let _ = (web::VapidKey::from_pem(&text).is_ok(), fcm::ServiceAccount::from_json(&text).is_ok());
     }),
 ];
 
@@ -44,7 +44,7 @@ fn email(bytes: &[u8]) {
 }
 
 pub fn webhook_event_counts(body: &[u8]) -> [usize; 8] {
-    accounts::ALL.map(|sign| count_events(sign(body)))
+    accounts::SIGNERS.map(|sign| count_events(sign(body)))
 }
 
 /// Authentic content never causes an error, and each event can be stored.
@@ -64,7 +64,7 @@ fn count_events((adapter, request): SignedRequest) -> usize {
 
 /// The input is the query, the signature and the body of a request that nobody has signed.
 fn signatures(bytes: &[u8]) {
-    for (adapter, mut request) in accounts::ALL.map(|sign| sign(b"")) {
+    for (adapter, mut request) in accounts::SIGNERS.map(|sign| sign(b"")) {
         let query = String::from_utf8_lossy(bytes).into_owned();
         for value in request.headers.values_mut() {
             *value = query.parse().unwrap_or_else(|_| 0.into());
@@ -90,7 +90,7 @@ fn responses(bytes: &[u8]) {
     let jobs = [send, download, Job::FetchToken, Job::Check, Job::Register];
     let status = [200_u16, 200, 400, 429][bytes.len() % 4].try_into().expect("a status");
     let responses = vec![Response { status, ..Response::ok("application/json", bytes.to_vec()) }; 2];
-    for (adapter, _) in accounts::ALL.map(|sign| sign(b"")) {
+    for (adapter, _) in accounts::SIGNERS.map(|sign| sign(b"")) {
         for job in &jobs {
             adapter.next_step(&context(), job, &responses[..1]);
             adapter.next_step(&context(), job, &responses);

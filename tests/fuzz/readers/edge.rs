@@ -34,20 +34,30 @@ pub const READERS: [(&str, FuzzTarget); 4] = [
 ];
 
 fn api_bodies(bytes: &[u8]) {
-    fn reads<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> bool {
+    fn parses<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> bool {
         body::parse::<T>(bytes).is_ok()
     }
+    let _ = (
+        parses::<bodies::Create>(bytes),
+        parses::<bodies::StaffCreate>(bytes),
+        parses::<bodies::Join>(bytes),
+    );
     let _ =
-        (reads::<bodies::Create>(bytes), reads::<bodies::StaffCreate>(bytes), reads::<bodies::Join>(bytes));
-    let _ = (reads::<bodies::StaffJoin>(bytes), reads::<bodies::Send>(bytes), reads::<bodies::Typing>(bytes));
-    let _ = (reads::<bodies::Data>(bytes), reads::<bodies::Leave>(bytes), reads::<bodies::Bare>(bytes));
-    let _ =
-        (reads::<bodies::Offer>(bytes), reads::<bodies::Conclude>(bytes), reads::<bodies::Transfer>(bytes));
-    let _ =
-        (reads::<bodies::Note>(bytes), reads::<bodies::Disposition>(bytes), reads::<bodies::SignIn>(bytes));
-    let _ = reads::<bodies::State>(bytes);
+        (parses::<bodies::StaffJoin>(bytes), parses::<bodies::Send>(bytes), parses::<bodies::Typing>(bytes));
+    let _ = (parses::<bodies::Data>(bytes), parses::<bodies::Leave>(bytes), parses::<bodies::Bare>(bytes));
+    let _ = (
+        parses::<bodies::Offer>(bytes),
+        parses::<bodies::Conclude>(bytes),
+        parses::<bodies::Transfer>(bytes),
+    );
+    let _ = (
+        parses::<bodies::Note>(bytes),
+        parses::<bodies::Disposition>(bytes),
+        parses::<bodies::SignIn>(bytes),
+    );
+    let _ = parses::<bodies::State>(bytes);
     if let Ok(notice) = body::parse::<bodies::Notice>(bytes) {
-        let _ = notice.into_write().act.is_ok();
+        let _ = notice.into_act().act.is_ok();
     }
     if let Ok(text) = std::str::from_utf8(bytes) {
         let _ = (SessionId::parse(text), ReservationId::parse(text), time::parse(text));

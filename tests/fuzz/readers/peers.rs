@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast_shard::router::{StreamFrame, StreamOpen};
 use holdfast_shard_api::overview::SessionFilter;
 use holdfast_shard_api::request::Request;
-use holdfast_shard_api::wire::{Feed, FromOwner, Open, PeerNote, PeerResponse, ToOwner};
+use holdfast_shard_api::wire::{FeedMessage, FromOwner, PeerNote, PeerResponse, StreamRequest, ToOwner};
 
 use super::{FuzzTarget, assert_round_trip};
 
@@ -18,10 +18,10 @@ pub const READERS: [(&str, FuzzTarget); 4] = [
     }),
     ("peer-notes", |bytes| {
         assert_round_trip(bytes, PeerNote::decode, |note| note.encode().to_vec());
-        assert_round_trip(bytes, Feed::decode, |feed| feed.encode().to_vec());
+        assert_round_trip(bytes, FeedMessage::decode, |feed| feed.encode().to_vec());
     }),
     ("peer-streams", |bytes| {
-        assert_round_trip(bytes, Open::decode, |open| open.encode().to_vec());
+        assert_round_trip(bytes, StreamRequest::decode, |open| open.encode().to_vec());
         assert_round_trip(bytes, ToOwner::decode, |up| up.encode().to_vec());
         assert_round_trip(bytes, FromOwner::decode, |down| down.encode().to_vec());
         let framed = Bytes::copy_from_slice(bytes);

@@ -15,7 +15,7 @@ use holdfast_domain::stored::{
     encode_agent_event, encode_event, encode_head, encode_session,
 };
 use holdfast_statistics::reports::{IntervalRow, Vector};
-use holdfast_store::cluster_rows::Cluster;
+use holdfast_store::cluster_rows::ClusterRow;
 use holdfast_store::contacts::rows::decode;
 use holdfast_store::journal::checkpoint::Checkpoint;
 use holdfast_store::journal::epoch_start::EpochStart;
@@ -44,19 +44,19 @@ pub const READERS: [(&str, FuzzTarget); 14] = [
         assert_round_trip(
             bytes,
             |bytes| decode_event(Seq(7), bytes),
-            |event| written(|out| encode_event(event, out)),
+            |event| encode_to_vec(|out| encode_event(event, out)),
         );
     }),
     ("session-state", |bytes| {
-        assert_round_trip(bytes, decode_session, |session| written(|out| encode_session(session, out)));
+        assert_round_trip(bytes, decode_session, |session| encode_to_vec(|out| encode_session(session, out)));
     }),
     ("session-replay", session_replay),
     ("agent-event", |bytes| {
         let read = |bytes: &[u8]| decode_agent_event(Seq(7), bytes);
-        assert_round_trip(bytes, read, |event| written(|out| encode_agent_event(event, out)));
+        assert_round_trip(bytes, read, |event| encode_to_vec(|out| encode_agent_event(event, out)));
     }),
     ("agent-state", |bytes| {
-        assert_round_trip(bytes, decode_agent, |day| written(|out| encode_agent(day, out)))
+        assert_round_trip(bytes, decode_agent, |day| encode_to_vec(|out| encode_agent(day, out)))
     }),
     ("agent-replay", agent_replay),
     ("record-head", |bytes| {
@@ -75,7 +75,7 @@ pub const READERS: [(&str, FuzzTarget); 14] = [
     }),
 ];
 
-fn written(write: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
+fn encode_to_vec(write: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut out = Vec::new();
     write(&mut out);
     out
@@ -90,12 +90,12 @@ static DEMO_CENTER: LazyLock<Center> = LazyLock::new(|| {
 /// decoded, and the session must accept a clock input.
 fn session_replay(bytes: &[u8]) {
     let mut session = Session::new(SessionId([7; 16]));
-    for (place, row) in split_rows(bytes).enumerate() {
-        if let Ok(event) = decode_event(Seq(place as u64 + 1), row) {
+    for (index, row) in split_rows(bytes).enumerate() {
+        if let Ok(event) = decode_event(Seq(index as u64 + 1), row) {
             session.apply(&event);
         }
     }
-    let stored = written(|out| encode_session(&session, out));
+    let stored = encode_to_vec(|out| encode_session(&session, out));
     assert!(decode_session(&stored).is_ok_and(|read| read == session), "the state changed in a round trip");
     let _ = session.effects();
     let service = &DEMO_CENTER.services["support"];
@@ -123,12 +123,12 @@ fn session_replay(bytes: &[u8]) {
 
 fn agent_replay(bytes: &[u8]) {
     let mut day = AgentDay::new(AgentId("cm-1".to_owned()), 1);
-    for (place, row) in split_rows(bytes).enumerate() {
-        if let Ok(event) = decode_agent_event(Seq(place as u64 + 1), row) {
+    for (index, row) in split_rows(bytes).enumerate() {
+        if let Ok(event) = decode_agent_event(Seq(index as u64 + 1), row) {
             day.apply(&event);
         }
     }
-    let stored = written(|out| encode_agent(&day, out));
+    let stored = encode_to_vec(|out| encode_agent(&day, out));
     assert!(decode_agent(&stored).is_ok_and(|read| read == day), "the state changed in a round trip");
     let mut presence = DevicePresence::for_day(Time(0), &day);
     let wake = day.next_wake(&presence, Time(0)).unwrap_or(Time(u64::MAX / 2));
@@ -141,7 +141,7 @@ fn agent_replay(bytes: &[u8]) {
 
 fn journal_rows(bytes: &[u8]) {
     assert_round_trip(bytes, EpochStart::read, EpochStart::to_bytes);
-    assert_round_trip(bytes, Cluster::read, |cluster| cluster.to_bytes().to_vec());
+    assert_round_trip(bytes, ClusterRow::read, |cluster| cluster.to_bytes().to_vec());
     if let Ok(row) = StoredEvent::read(Bytes::copy_from_slice(bytes)) {
         let known = WriterState { watermark: row.watermark, is_indexed: row.is_indexed };
         let again = StoredEvent::new(known, row.rows_left, &row.body);

@@ -1,7 +1,9 @@
 //! Templates, conditions, responses files, and the answers that customers type.
 
 use holdfast_api::responses;
-use holdfast_config::center::flow::templates::{Budget, Context, TemplateKind, check_condition, check_text};
+use holdfast_config::center::flow::templates::{
+    FuelBudget, TemplateContext, TemplateKind, check_condition, check_text,
+};
 use holdfast_text::email::find_address;
 use holdfast_text::matching::{Match, contains_phrase, match_choice};
 
@@ -20,11 +22,11 @@ pub const READERS: [(&str, FuzzTarget); 3] = [
 /// A stored template runs even if the check rejects it.
 fn templates(bytes: &[u8]) {
     let source = String::from_utf8_lossy(bytes);
-    let mut context = Context::default();
+    let mut context = TemplateContext::default();
     context.put("nick", &*source);
     context.put_map("customer", [("link".to_owned(), "https://example.com/?a=1&b=ü")]);
-    let _ = check_text(&source, TemplateKind::Flow, &mut Budget::default()).is_ok();
-    let _ = check_condition(&source, &mut Budget::default()).is_ok();
+    let _ = check_text(&source, TemplateKind::Flow, &mut FuelBudget::default()).is_ok();
+    let _ = check_condition(&source, &mut FuelBudget::default()).is_ok();
     let _ = (context.evaluate(&source), context.render_url(&source));
     if let Ok(text) = context.render(&source) {
         assert!(text.len() <= source.len().max(64 * 1024), "the output is bounded");

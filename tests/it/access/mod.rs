@@ -9,7 +9,7 @@ pub mod script;
 
 use std::collections::BTreeSet;
 
-use self::openapi::Api;
+use self::openapi::ApiSpec;
 use self::permissions::{Canary, Permissions};
 use self::scene::Scene;
 use self::script::Request;
@@ -33,9 +33,9 @@ impl Run {
         let Request { token_or_rule: rule, method, url, body, .. } = request;
         let status = response.status;
         let is_permitted = self.permissions.permits(rule, self.caller, subject);
-        let mut fail = |what: String| {
+        let mut fail = |reason: String| {
             self.failures
-                .push(format!("{rule}({subject}) {method} {url}: {what}: {status} {:.160}", response.body));
+                .push(format!("{rule}({subject}) {method} {url}: {reason}: {status} {:.160}", response.body));
         };
 
         let is_accepted = status < 300 || request.expects_error(&response.body);
@@ -72,7 +72,7 @@ impl Run {
 }
 
 async fn try_everything(caller: &'static str, plan: NodePlan, permissions: Permissions) {
-    let api = Api::read();
+    let api = ApiSpec::read();
     let mut scene = Scene::start(plan, &permissions).await;
     scene.prepare(&format!("let token {{{caller}}}"));
     let lines = script::lines("operations.txt", &permissions);

@@ -34,12 +34,12 @@ impl Operation {
     }
 }
 
-pub struct Api {
+pub struct ApiSpec {
     operations: Vec<Operation>,
     filters: BTreeMap<String, String>,
 }
 
-impl Api {
+impl ApiSpec {
     pub fn read() -> Self {
         let mut operations = Vec::new();
         for (listener, name) in [("public", "public"), ("staff", "staff"), ("ops", "admin")] {
@@ -86,7 +86,7 @@ impl Api {
 
 #[test]
 fn every_documented_operation_and_filter_is_classified() {
-    let api = Api::read();
+    let api = ApiSpec::read();
     let lines = script::lines("operations.txt", &Permissions::read());
     let requests = lines.iter().map(|(line, _)| Request::parse(line));
     let requests: Vec<_> = requests.filter_map(|request| Some((api.operation(&request)?, request))).collect();

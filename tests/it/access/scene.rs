@@ -72,10 +72,11 @@ impl Scene {
         };
         let url = base + &request.url;
         if request.method == "SOCKET" {
-            return socket(&url, request, token).await;
+            return send_over_socket(&url, request, token).await;
         }
         let response = until(&url, || async {
-            Some(http(&url, request, token).await).filter(|response| is_complete(request, &response.body))
+            Some(send_http(&url, request, token).await)
+                .filter(|response| is_complete(request, &response.body))
         })
         .await;
         for (name, pointer) in request.option("keep").into_iter().map(split_word) {
@@ -118,7 +119,7 @@ fn is_complete(request: &Request, body: &str) -> bool {
     request.option("until").into_iter().all(|text| body.contains(text))
 }
 
-pub async fn http(url: &str, request: &Request, token: &str) -> Response {
+pub async fn send_http(url: &str, request: &Request, token: &str) -> Response {
     let is_multipart = request.body.starts_with("--form");
     let text = if is_multipart { request.body.replace('\n', "\r\n") } else { request.body.clone() };
     let mut call = match request.method.as_str() {
@@ -155,7 +156,7 @@ fn unzip(file: &[u8]) -> Vec<u8> {
 }
 
 /// Sends the body as a frame, and collects frames until they are complete or one is an error.
-pub async fn socket(url: &str, request: &Request, token: &str) -> Response {
+pub async fn send_over_socket(url: &str, request: &Request, token: &str) -> Response {
     let mut response = Response { status: 401, body: String::new(), headers: String::new() };
     let Some(mut socket) = Socket::open(url, token).await else { return response };
     if !request.body.is_empty() {

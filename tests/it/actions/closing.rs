@@ -20,7 +20,7 @@ impl Shop {
         let ann = Agent::sign_in(&self.node, "ann").await;
         let mut desk = ann.go_ready().await;
         ann.accept(&mut desk, &customer.session).await;
-        self.run(&customer, "write", script).await.ok_json();
+        self.run_action(&customer, "write", script).await.ok_json();
         ann.send_text(&mut desk, &customer.session, "a1", "It is refunded.").await;
         customer
     }
@@ -72,9 +72,9 @@ async fn staff_cannot_close_over_an_unseen_message() {
 async fn staff_cannot_close_over_an_unseen_failure() {
     let shop = Shop::start().await;
     let customer = shop.chat_with_promised_write("late-402").await;
-    let started = shop.step(&customer, "started").await["seq"].take();
+    let started = shop.wait_for_step(&customer, "started").await["seq"].take();
     shop.receiver.release.send_replace(true);
-    let ended = shop.step(&customer, "ended").await["seq"].take();
+    let ended = shop.wait_for_step(&customer, "ended").await["seq"].take();
     assert_eq!(
         shop.act(&customer, "conclude", json!({"after": started})).await.error_code(),
         "unread_messages"
@@ -92,9 +92,9 @@ async fn an_agent_cannot_reply_over_an_unseen_failure() {
         let customer = shop.chat("desk").await;
         customer.send("m1", "Can I have my money back?").await.ok_json();
         ann.accept(&mut desk, &customer.session).await;
-        shop.run(&customer, action, script).await.ok_json();
-        let started = shop.step(&customer, "started").await["seq"].take();
-        let ended = shop.step(&customer, "ended").await["seq"].take();
+        shop.run_action(&customer, action, script).await.ok_json();
+        let started = shop.wait_for_step(&customer, "started").await["seq"].take();
+        let ended = shop.wait_for_step(&customer, "ended").await["seq"].take();
         let path = format!("/v1/sessions/{}/messages", customer.session);
         let send = async |body: Value| ann.request("POST", &path).json(&body).send().await;
         let early = send(json!({"text": "It is refunded.", "after": started})).await;
@@ -119,7 +119,7 @@ async fn a_write_that_fails_after_the_close_is_listed() {
 async fn a_write_that_turns_out_not_to_have_happened_stays_listed_until_it_is_dealt_with() {
     let shop = Shop::start().await;
     let customer = shop.chat_with_promised_write("500").await;
-    let proposal = shop.step(&customer, "ended").await["proposal"].take();
+    let proposal = shop.wait_for_step(&customer, "ended").await["proposal"].take();
     shop.act(&customer, "conclude", json!({})).await.ok_json();
     shop.wait_for_event(&customer, |event| event["type"] == "stopped").await;
     shop.await_reason(&customer, "action").await;

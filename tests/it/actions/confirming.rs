@@ -13,7 +13,7 @@ impl Shop {
             customer.events().await;
         }
         customer.send("m1", "refund").await.ok_json();
-        self.step(&customer, "proposed").await;
+        self.wait_for_step(&customer, "proposed").await;
         customer
     }
 

@@ -130,7 +130,7 @@ struct Shop {
     node: Node,
     receiver: Receiver,
     sue: Agent,
-    customers: AtomicU32,
+    customer_count: AtomicU32,
 }
 
 impl Shop {
@@ -143,12 +143,12 @@ impl Shop {
     async fn without_receiver() -> Self {
         let receiver = Receiver::new();
         let node = receiver.plan().start().await;
-        Self { sue: Agent::sign_in(&node, "sue").await, node, receiver, customers: AtomicU32::new(0) }
+        Self { sue: Agent::sign_in(&node, "sue").await, node, receiver, customer_count: AtomicU32::new(0) }
     }
 
     /// A conversation of a new signed-in customer. The first one is `c-1`.
     async fn chat(&self, service: &str) -> Customer {
-        self.chat_as(service, &format!("c-{}", self.customers.fetch_add(1, Relaxed) + 1)).await
+        self.chat_as(service, &format!("c-{}", self.customer_count.fetch_add(1, Relaxed) + 1)).await
     }
 
     async fn chat_as(&self, service: &str, subject: &str) -> Customer {
@@ -159,21 +159,21 @@ impl Shop {
         Customer::create_with(&self.node, &json!({"service": service, "identity": identity})).await
     }
 
-    async fn post(&self, customer: &Customer, below: &str, body: &Value) -> HttpResponse {
+    async fn post(&self, customer: &Customer, subpath: &str, body: &Value) -> HttpResponse {
         self.sue
-            .request("POST", &format!("/v1/sessions/{}/actions{below}", customer.session))
+            .request("POST", &format!("/v1/sessions/{}/actions{subpath}", customer.session))
             .json(body)
             .send()
             .await
     }
 
-    async fn run(&self, customer: &Customer, action: &str, script: &str) -> HttpResponse {
+    async fn run_action(&self, customer: &Customer, action: &str, script: &str) -> HttpResponse {
         self.post(customer, "", &json!({"action": action, "arguments": {"script": script}})).await
     }
 
     async fn chat_with_action(&self, action: &str, script: &str) -> Customer {
         let customer = self.chat("desk").await;
-        self.run(&customer, action, script).await.ok_json();
+        self.run_action(&customer, action, script).await.ok_json();
         customer
     }
 
@@ -187,13 +187,13 @@ impl Shop {
         .await
     }
 
-    async fn step(&self, customer: &Customer, step: &str) -> Value {
+    async fn wait_for_step(&self, customer: &Customer, step: &str) -> Value {
         self.wait_for_event(customer, |event| event["type"] == "action" && event["step"] == step).await
     }
 
     /// Waits for the end, and returns its outcome, its reason and the number of requests.
     async fn wait_for_outcome(&self, customer: &Customer) -> String {
-        let ended = self.step(customer, "ended").await;
+        let ended = self.wait_for_step(customer, "ended").await;
         let ids = self.receiver.request_ids(customer);
         assert!(ids.iter().all(|id| *id == ids[0]), "{ids:?}");
         format!("{} {} {}", ended["outcome"], ended["why"], ids.len()).replace('"', "")
@@ -203,7 +203,7 @@ impl Shop {
     async fn chat_awaiting_approval(&self) -> (Customer, Value) {
         let customer = self.chat("shop").await;
         customer.send("m1", "refund").await.ok_json();
-        let proposal = self.step(&customer, "proposed").await["proposal"].take();
+        let proposal = self.wait_for_step(&customer, "proposed").await["proposal"].take();
         customer.events().await;
         customer.send("m2", "Yes").await.ok_json();
         (customer, proposal)

@@ -25,7 +25,7 @@ async fn an_agents_action_is_signed_sent_once_masked_and_counted() {
 
     let run = json!({"id": "a1", "action": "write", "arguments": {"script": "200"}});
     let first = shop.post(&customer, "", &run).await.ok_json();
-    let ended = shop.step(&customer, "ended").await;
+    let ended = shop.wait_for_step(&customer, "ended").await;
     let retry = shop.post(&customer, "", &run).await.ok_json();
     assert_eq!(
         json!([retry["repeated"], retry["seq"], ended["proposal"]]),
@@ -85,15 +85,15 @@ async fn bad_input_sends_nothing_and_a_large_result_is_cut() {
         assert_eq!(response.error_code(), code, "{arguments}: {}", response.text);
     }
     let anonymous = Customer::create(&shop.node, "support").await;
-    assert_eq!(shop.run(&anonymous, "read", "200").await.error_code(), "invalid_arguments");
+    assert_eq!(shop.run_action(&anonymous, "read", "200").await.error_code(), "invalid_arguments");
     assert_eq!(shop.post(&customer, "/first/approve", &json!({})).await.error_code(), "no_proposal");
 
-    shop.run(&customer, "read", "large").await.ok_json();
+    shop.run_action(&customer, "read", "large").await.ok_json();
     assert_eq!(shop.wait_for_outcome(&customer).await, "ok response 1");
-    let ended = shop.step(&customer, "ended").await;
+    let ended = shop.wait_for_step(&customer, "ended").await;
     assert!(ended["is_cut"] == true && ended["result"] == "é".repeat(8 * 1024));
-    shop.run(&customer, "read", "hang").await.ok_json();
-    assert_eq!(shop.run(&customer, "read", "200").await.error_code(), "action_open");
+    shop.run_action(&customer, "read", "hang").await.ok_json();
+    assert_eq!(shop.run_action(&customer, "read", "200").await.error_code(), "action_open");
 }
 
 #[tokio::test]
@@ -101,7 +101,7 @@ async fn a_bots_write_runs_once_after_its_approval() {
     let shop = Shop::start().await;
     for (decision, end) in [("approve", "ok response 1"), ("decline", "declined staff 0")] {
         let (customer, proposal) = shop.chat_awaiting_approval().await;
-        shop.step(&customer, "confirmed").await;
+        shop.wait_for_step(&customer, "confirmed").await;
         assert!(shop.receiver.request_ids(&customer).is_empty());
         shop.post(&customer, &format!("/{proposal}/{decision}"), &json!({})).await.ok_json();
         let second = shop.post(&customer, &format!("/{proposal}/approve"), &json!({})).await;
@@ -114,7 +114,7 @@ async fn a_bots_write_runs_once_after_its_approval() {
 async fn a_bots_account_reads_no_bound_argument_and_runs_no_action() {
     let shop = Shop::start().await;
     let customer = shop.chat_with_action("read", "200").await;
-    assert_eq!(shop.step(&customer, "proposed").await["bound"], json!({"customer": "c-1"}));
+    assert_eq!(shop.wait_for_step(&customer, "proposed").await["bound"], json!({"customer": "c-1"}));
     let robot = Agent::sign_in(&shop.node, "robot").await;
     let mut socket = robot.go_ready().await;
     robot.accept(&mut socket, &customer.session).await;
@@ -130,7 +130,7 @@ async fn a_bots_account_reads_no_bound_argument_and_runs_no_action() {
 async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversations() {
     let shop = Shop::start().await;
     let first = shop.chat_with_action("write", "500").await;
-    let proposal = shop.step(&first, "ended").await["proposal"].take();
+    let proposal = shop.wait_for_step(&first, "ended").await["proposal"].take();
     let close = format!("/v1/sessions/{}/close", first.session);
     shop.sue.request("POST", &close).json(&json!({})).send().await.ok_json();
     until("the follow-up", || async {
@@ -140,7 +140,7 @@ async fn an_unknown_outcome_withholds_writes_in_the_customers_other_conversation
     let run_again = async |action: &str| {
         let again = shop.chat_as("desk", "c-1").await;
         shop.wait_for_event(&again, |event| event["type"] == "identified").await;
-        shop.run(&again, action, "200").await.ok_json();
+        shop.run_action(&again, action, "200").await.ok_json();
         let end = shop.wait_for_outcome(&again).await;
         again.request("POST", "/close").json(&json!({})).send().await.ok_json();
         end
@@ -191,7 +191,7 @@ async fn the_consoles_test_sends_a_read_and_only_previews_a_write() {
 async fn an_unknown_outcome_stays_a_follow_up_until_an_agent_records_it() {
     let shop = Shop::start().await;
     let customer = shop.chat_with_action("write", "500").await;
-    let proposal = shop.step(&customer, "ended").await["proposal"].take();
+    let proposal = shop.wait_for_step(&customer, "ended").await["proposal"].take();
     let ann = Agent::sign_in(&shop.node, "ann").await;
     let outcome = format!("/v1/sessions/{}/actions/{proposal}/outcome", customer.session);
     let record =

@@ -70,11 +70,11 @@ async fn after_a_crash_a_write_is_unknown_and_other_actions_are_sent_again() {
     assert_eq!(ends, ["unknown no_response 1", "ok response 2", "ok response 2"]);
 
     let customer = &customers[0];
-    assert_eq!(shop.run(customer, "write", "200").await.error_code(), "action_unresolved");
-    let outcome = format!("/{}/outcome", shop.step(customer, "ended").await["proposal"]);
+    assert_eq!(shop.run_action(customer, "write", "200").await.error_code(), "action_unresolved");
+    let outcome = format!("/{}/outcome", shop.wait_for_step(customer, "ended").await["proposal"]);
     shop.post(customer, &outcome, &json!({"happened": false})).await.ok_json();
     assert_eq!(shop.post(customer, &outcome, &json!({"happened": true})).await.error_code(), "no_proposal");
-    shop.run(customer, "write", "200").await.ok_json();
+    shop.run_action(customer, "write", "200").await.ok_json();
     shop.wait_for_event(customer, |event| event["outcome"] == "ok").await;
 }
 

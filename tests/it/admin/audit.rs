@@ -36,10 +36,10 @@ async fn actions_are_recorded_without_what_users_typed() {
     let mut node =
         start(&format!("[sign_in.sso]\nissuer = \"{url}\"\nclient = \"{client}\"\nsecret = \"{secret}\""))
             .await;
-    sign_ins(&node, &provider).await;
-    reads_and_blocks(&node).await;
-    operations(&node).await;
-    pages_and_files(&node).await;
+    check_sign_ins(&node, &provider).await;
+    check_reads_and_blocks(&node).await;
+    check_operations(&node).await;
+    check_paging_and_csv(&node).await;
 
     // A node that stops stores its queue.
     Agent::sign_in(&node, "ben").await;
@@ -49,7 +49,7 @@ async fn actions_are_recorded_without_what_users_typed() {
     assert!(!csv(&node, "").await.to_lowercase().contains(CANARY));
 }
 
-async fn sign_ins(node: &Node, provider: &MockProvider) {
+async fn check_sign_ins(node: &Node, provider: &MockProvider) {
     assert_eq!(
         sign_in(node, &json!({"agent": "Ann", "password": CANARY, "device": CANARY})).await.status,
         401
@@ -76,13 +76,13 @@ async fn sign_ins(node: &Node, provider: &MockProvider) {
     assert_eq!((&entries[1]["detail"], &entries[2]["detail"]), (&json!("sso"), &json!("password")));
 }
 
-async fn reads_and_blocks(node: &Node) {
+async fn check_reads_and_blocks(node: &Node) {
     let contact = json!({"email": format!("{CANARY}@example.com")});
     let body = json!({"service": "support", "nick": CANARY, "text": CANARY, "contact": contact});
     let session = Customer::create_with(node, &body).await.session;
     let sue = Agent::sign_in(node, "sue").await;
     let ann = Agent::sign_in(node, "ann").await;
-    let get = async |who: &Agent, path: String| who.request("GET", &path).send().await;
+    let get = async |agent: &Agent, path: String| agent.request("GET", &path).send().await;
     let contact = until("the conversation's contact", || async {
         let found = get(&sue, format!("/v1/contacts?q={CANARY}@example.com")).await.ok_json();
         let contact = found["contacts"][0]["contact_id"].as_str()?.to_owned();
@@ -123,7 +123,7 @@ async fn reads_and_blocks(node: &Node) {
     assert_eq!(audit_entries(node, "action=admin_request").await[0]["detail"], "GET /v1/config");
 }
 
-async fn operations(node: &Node) {
+async fn check_operations(node: &Node) {
     let active = node.ops_request("GET", "/v1/config").send().await;
     let text = format!("{}\n[queue.more]\nunit = \"demo\"\n", active.text);
     for status in [200, 412] {
@@ -157,7 +157,7 @@ async fn operations(node: &Node) {
     assert_eq!(audit_entries(node, "action=config_change").await[2]["detail"], "version 2");
 }
 
-async fn pages_and_files(node: &Node) {
+async fn check_paging_and_csv(node: &Node) {
     let all = audit_entries(node, "").await;
     let mut paged = Vec::new();
     let mut cursor = json!("");

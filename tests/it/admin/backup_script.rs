@@ -54,7 +54,7 @@ impl Machine {
         Self(folder)
     }
 
-    fn take(&self, free_mib: u64, (fail, how): (&str, &str)) -> Output {
+    fn take_backup(&self, free_mib: u64, (fail, how): (&str, &str)) -> Output {
         let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("deploy/holdfast-backup");
         let mut bash = Command::new("bash");
         bash.args(["-c", MOCK_PROGRAMS]).arg(script).current_dir(self.0.path());
@@ -73,16 +73,16 @@ impl Machine {
 }
 
 const NO_FAULT: (&str, &str) = ("nothing", "");
-const NEWEST: [&str; 1] = ["holdfast-20200102T010000Z"];
+const NEWEST_BACKUP: [&str; 1] = ["holdfast-20200102T010000Z"];
 
 #[test]
 fn a_backup_without_space_stops_before_it_begins_and_keeps_the_newest_copy() {
     let machine = Machine::new();
-    let output = machine.take(NEEDED_MIB - 1, NO_FAULT);
+    let output = machine.take_backup(NEEDED_MIB - 1, NO_FAULT);
     let error = String::from_utf8_lossy(&output.stderr);
     assert!(!output.status.success() && error.contains("1027 MiB free, but a backup needs 1028"), "{error}");
     assert!(!machine.calls().contains("backup begin"));
-    assert_eq!(machine.copies(), NEWEST);
+    assert_eq!(machine.copies(), NEWEST_BACKUP);
 }
 
 #[test]
@@ -90,8 +90,8 @@ fn a_failed_backup_leaves_no_copy_snapshot_or_pause() {
     for fault in [("repair", "FREE=1"), ("cp", "return 1"), ("cp", "kill $$"), ("store backup end", "false")]
     {
         let machine = Machine::new();
-        assert!(!machine.take(NEEDED_MIB, fault).status.success(), "{fault:?}");
-        assert_eq!(machine.copies(), NEWEST, "{fault:?}");
+        assert!(!machine.take_backup(NEEDED_MIB, fault).status.success(), "{fault:?}");
+        assert_eq!(machine.copies(), NEWEST_BACKUP, "{fault:?}");
         assert!(!machine.0.path().join("data/holdfast/journal-1/snapshots").exists(), "{fault:?}");
         assert!(machine.calls().ends_with("store backup begin --expires 0s --key-file key\n"), "{fault:?}");
     }
@@ -101,7 +101,7 @@ fn a_failed_backup_leaves_no_copy_snapshot_or_pause() {
 fn a_backup_waits_for_another_machine_and_replaces_the_expired_copies() {
     let machine = Machine::new();
     std::fs::write(machine.0.path().join("pause"), "2027-01-04T03:00:00Z").expect("written");
-    let output = machine.take(NEEDED_MIB, NO_FAULT);
+    let output = machine.take_backup(NEEDED_MIB, NO_FAULT);
     assert!(output.status.success(), "{output:?}");
     let calls = machine.calls();
     assert!(calls.contains("sleep\nstore status --key-file key\nstore backup begin"), "{calls}");

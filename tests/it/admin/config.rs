@@ -8,21 +8,21 @@ use crate::support::http::{HttpRequest, HttpResponse, http_request};
 use crate::support::node::{API_KEY, NodePlan, center, run};
 use crate::support::{Agent, Node};
 
-const CHANGES: &str = "/v1/admin/config/changes";
+const CHANGES_PATH: &str = "/v1/admin/config/changes";
 
-async fn get(node: &Node, below: &str) -> Value {
-    admin(node, "GET", &format!("/v1/admin/config{below}")).send().await.ok_json()
+async fn get(node: &Node, subpath: &str) -> Value {
+    admin(node, "GET", &format!("/v1/admin/config{subpath}")).send().await.ok_json()
 }
 
 async fn send(request: HttpRequest, base: u64, key: &str, body: &Value) -> HttpResponse {
     request.header("If-Match", &base.to_string()).header("Idempotency-Key", key).json(body).send().await
 }
 
-async fn post(node: &Node, below: &str, base: u64, key: &str, body: &Value) -> HttpResponse {
-    send(admin(node, "POST", &format!("/v1/admin/config{below}")), base, key, body).await
+async fn post(node: &Node, subpath: &str, base: u64, key: &str, body: &Value) -> HttpResponse {
+    send(admin(node, "POST", &format!("/v1/admin/config{subpath}")), base, key, body).await
 }
 
-fn set(section: &str, name: &str, values: Value) -> Value {
+fn set_edit(section: &str, name: &str, values: Value) -> Value {
     json!({ "edits": [{ "section": section, "name": name, "set": values }] })
 }
 
@@ -45,7 +45,7 @@ async fn admins_who_edit_at_once_lose_nothing() {
         let body = json!({ "edits": [{ "section": "tag", "name": name, "create": true }] });
         let mut base = 1;
         loop {
-            let answer = send(admins[number % 2].request("POST", CHANGES), base, &name, &body).await;
+            let answer = send(admins[number % 2].request("POST", CHANGES_PATH), base, &name, &body).await;
             if answer.status == 200 {
                 return answer.json()["version"].as_u64().expect("a version");
             }
@@ -59,9 +59,10 @@ async fn admins_who_edit_at_once_lose_nothing() {
     assert_eq!(get(&node, "/tag").await["total"], 6);
     assert!(stored_text(&node).await.starts_with(before.trim_end()), "comments and order survive");
 
-    let first = json!({ "edits": set("agent", "ann", json!({ "capacity": 2, "nick": "A" }))["edits"], "note": "Fewer chats" });
-    send(admins[0].request("POST", CHANGES), 7, "first", &first).await.ok_json();
-    let second = post(&node, "/changes", 7, "second", &set("agent", "ann", json!({ "capacity": 3 }))).await;
+    let first = json!({ "edits": set_edit("agent", "ann", json!({ "capacity": 2, "nick": "A" }))["edits"], "note": "Fewer chats" });
+    send(admins[0].request("POST", CHANGES_PATH), 7, "first", &first).await.ok_json();
+    let second =
+        post(&node, "/changes", 7, "second", &set_edit("agent", "ann", json!({ "capacity": 3 }))).await;
     let body = second.json();
     assert_eq!((second.error_code(), &body["change_count"]), ("version_conflict".into(), &json!(2)));
     assert_eq!(body["conflicts"][0]["text"], "Change capacity of agent ann from 5 to 2");
@@ -104,7 +105,7 @@ async fn a_retry_applies_once_also_after_a_restart() {
     assert_eq!(post(&node, "/password-resets", 2, "reset", &reset).await.ok_json()["passwords"], passwords);
     assert_eq!(post(&node, "/changes", 1, "other", &body).await.status, 412);
     assert_eq!(
-        post(&node, "/changes", 1, "once", &set("agent", "ann", json!({ "nick": "A" }))).await.status,
+        post(&node, "/changes", 1, "once", &set_edit("agent", "ann", json!({ "nick": "A" }))).await.status,
         412
     );
     assert_eq!(get(&node, "").await["version"], 3);
@@ -127,9 +128,10 @@ secret = '''
 CANARY-client'''
 "#;
     let node = start(secrets).await;
-    let rotate = set("sign_in", "company", json!({ "secret": "CANARY-rotated" }));
+    let rotate = set_edit("sign_in", "company", json!({ "secret": "CANARY-rotated" }));
     let remove = json!({ "edits": [{ "section": "webhook", "name": "crm", "delete": true }, { "section": "agent", "name": "ben", "delete": true }] });
-    let invalid = set("webhook", "crm", json!({ "previous_secret": "CANARY-invalid", "events": ["none"] }));
+    let invalid =
+        set_edit("webhook", "crm", json!({ "previous_secret": "CANARY-invalid", "events": ["none"] }));
     let mut answers = vec![
         post(&node, "/changes?dry_run=true", 1, "a", &invalid).await,
         post(&node, "/changes", 1, "b", &invalid).await,
@@ -176,12 +178,12 @@ CANARY-client'''
 #[tokio::test]
 async fn bad_requests_are_explained_and_store_nothing() {
     let node = start("").await;
-    let nick = set("agent", "ann", json!({ "nick": "A" }));
+    let nick = set_edit("agent", "ann", json!({ "nick": "A" }));
     let no_admin = json!({ "edits": [{ "section": "agent", "name": "sue", "delete": true }, { "section": "key", "name": "tests", "delete": true }] });
     let mut disabled_admin = no_admin.clone();
     disabled_admin["edits"][0] = json!({ "section": "agent", "name": "sue", "set": { "disabled": true } });
     let short = json!({ "edits": [{ "section": "agent", "name": "ann", "password": "short" }] });
-    let missing_file = set("service", "sales", json!({ "identity_key": "file:absent" }));
+    let missing_file = set_edit("service", "sales", json!({ "identity_key": "file:absent" }));
     for (body, expected) in [
         (&no_admin, "admin role"),
         (&disabled_admin, "admin role"),
@@ -199,7 +201,7 @@ async fn bad_requests_are_explained_and_store_nothing() {
             ("invalid_config".into(), &preview["errors"])
         );
     }
-    for (below, base, body, status) in [
+    for (subpath, base, body, status) in [
         ("/changes?dryrun", 1, nick.clone(), 400),
         ("/changes?dry_run=perhaps", 1, nick.clone(), 400),
         ("/changes", u64::MAX, nick.clone(), 412),
@@ -209,19 +211,19 @@ async fn bad_requests_are_explained_and_store_nothing() {
         ("/reapply", 1, json!({ "version": 1 }), 422),
         ("/password-resets", 1, json!({ "agents": ["nobody"] }), 422),
     ] {
-        let answer = post(&node, below, base, "k", &body).await;
-        assert_eq!(answer.status, status, "{below}: {}", answer.text);
+        let answer = post(&node, subpath, base, "k", &body).await;
+        assert_eq!(answer.status, status, "{subpath}: {}", answer.text);
     }
-    assert_eq!(admin(&node, "POST", CHANGES).json(&nick).send().await.status, 428);
-    for below in ["/nothing", "/agent/nobody", "/versions/2"] {
+    assert_eq!(admin(&node, "POST", CHANGES_PATH).json(&nick).send().await.status, 428);
+    for subpath in ["/nothing", "/agent/nobody", "/versions/2"] {
         assert_eq!(
-            admin(&node, "GET", &format!("/v1/admin/config{below}")).send().await.status,
+            admin(&node, "GET", &format!("/v1/admin/config{subpath}")).send().await.status,
             404,
-            "{below}"
+            "{subpath}"
         );
     }
     let unchanged =
-        post(&node, "/changes", 1, "k", &set("agent", "ann", json!({ "nick": "Ann" }))).await.ok_json();
+        post(&node, "/changes", 1, "k", &set_edit("agent", "ann", json!({ "nick": "Ann" }))).await.ok_json();
     assert_eq!(unchanged["applied"], false);
     assert_eq!(get(&node, "").await["version"], 1);
 }
@@ -231,9 +233,10 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
     let node = start("").await;
     let keep = "[service.short]\nunit = \"demo\"\nqueue = \"sales\"\nkeep = \"30d\"\n";
     std::fs::write(node.scratch_dir().join("git.toml"), stored_text(&node).await + keep).expect("written");
-    post(&node, "/changes", 1, "k", &set("agent", "ann", json!({ "nick": "Annie" }))).await.ok_json();
+    post(&node, "/changes", 1, "k", &set_edit("agent", "ann", json!({ "nick": "Annie" }))).await.ok_json();
     let preview =
-        post(&node, "/changes?dry_run=true", 2, "k", &set("service", "sales", json!({ "keep": "7d" }))).await;
+        post(&node, "/changes?dry_run=true", 2, "k", &set_edit("service", "sales", json!({ "keep": "7d" })))
+            .await;
     assert_eq!(preview.ok_json()["retention"][0]["service"], "sales");
 
     let warnings = async |command: &[&str]| {
@@ -277,7 +280,7 @@ async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
     const QUESTION: &str = "Discard them and apply? [y/N]";
     let node = start("").await;
     std::fs::write(node.scratch_dir().join("git.toml"), stored_text(&node).await).expect("written");
-    let nick = set("agent", "ann", json!({ "nick": "Annie" }));
+    let nick = set_edit("agent", "ann", json!({ "nick": "Annie" }));
     post(&node, "/changes", 1, "k", &nick).await.ok_json();
     for (arguments, typed) in [("git.toml", "n\n"), ("git.toml --base 2", "\n"), ("--version 1", "\x04")] {
         let (is_applied, output) = apply_at_terminal(&node, arguments, typed).await;
@@ -295,7 +298,7 @@ async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
     let (is_applied, output) = apply_at_terminal(&node, "export.toml", "").await;
     assert!(is_applied && !output.contains(QUESTION), "{output}");
 
-    post(&node, "/changes", 5, "m", &set("agent", "ann", json!({ "nick": "Anne" }))).await.ok_json();
+    post(&node, "/changes", 5, "m", &set_edit("agent", "ann", json!({ "nick": "Anne" }))).await.ok_json();
     let (is_applied, output) = apply_at_terminal(&node, "git.toml --yes", "").await;
     assert!(is_applied && !output.contains(QUESTION) && output.contains("overwrote"), "{output}");
 }
@@ -304,15 +307,19 @@ async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
 async fn the_mode_limits_the_console_but_not_apply() {
     let start = |mode| NodePlan::new().env("HOLDFAST_ADMIN__CONSOLE", mode).start();
     let (read_only, off) = tokio::join!(start("read-only"), start("off"));
-    let nick = set("agent", "ann", json!({ "nick": "A" }));
+    let nick = set_edit("agent", "ann", json!({ "nick": "A" }));
     assert_eq!(get(&read_only, "").await["mode"], "read-only");
     assert_eq!(post(&read_only, "/changes?dry_run=true", 1, "k", &nick).await.ok_json()["change_count"], 1);
-    for (below, body) in [
+    for (subpath, body) in [
         ("/changes", nick),
         ("/rollback", json!({ "version": 1 })),
         ("/password-resets", json!({ "agents": ["ann"] })),
     ] {
-        assert_eq!(post(&read_only, below, 1, "k", &body).await.error_code(), "config_read_only", "{below}");
+        assert_eq!(
+            post(&read_only, subpath, 1, "k", &body).await.error_code(),
+            "config_read_only",
+            "{subpath}"
+        );
     }
     for path in ["/admin", "/admin/", "/v1/admin/config", "/v1/admin/audit"] {
         assert_eq!(admin(&off, "GET", path).send().await.status, 404, "{path}");

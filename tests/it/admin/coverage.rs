@@ -5,7 +5,7 @@ use std::io::Cursor;
 use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
-use super::privacy::{open_chat, reaches, read_statuses, request_erasure, stopped_chat};
+use super::privacy::{open_chat, read_statuses, request_erasure, stopped_chat, wait_for_status};
 use super::support::{admin, start};
 use crate::messaging::support::Harness;
 use crate::support::http::HttpResponse;
@@ -75,7 +75,7 @@ async fn exports_holds_and_erasures_cover_the_anonymous_start_of_a_thread() {
         assert!(listed[0]["held"] == true && listed[1]["held"] == true, "{field} {id}: {listed}");
         release(&node, &placed).await;
     }
-    reaches(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
+    wait_for_status(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
     assert_eq!(read_statuses(&node, &[&first, &second]).await, [410, 410]);
 }
 
@@ -166,11 +166,11 @@ async fn an_erased_message_is_dropped_whatever_time_its_redelivery_has() {
     };
     deliver(None).await;
     let first = harness.wait_session(&phone).await;
-    reaches(node, &request_erasure(node, json!({"session": first})).await, "complete").await;
+    wait_for_status(node, &request_erasure(node, json!({"session": first})).await, "complete").await;
     for text in ["Hello again", "Still there?"] {
         deliver(None).await;
         deliver(Some(jiff::Timestamp::now().to_string())).await;
-        phone.text(text).await;
+        phone.send_text(text).await;
     }
     let events = json!(harness.events(&harness.wait_session(&phone).await).await).to_string();
     assert!(events.contains("Still there?") && !events.contains("zqcanaryzq"), "{events}");
@@ -189,7 +189,7 @@ async fn parked_and_newly_archived_conversations_are_erased_on_a_full_store() {
     let full = json!({"drill": "a", "harm": "full_store", "for_ms": 60_000});
     node.ops_request("POST", "/v1/drill").json(&full).send().await.ok_json();
     assert_eq!(parked.send("m2", "Hello?").await.error_code(), "store_full");
-    reaches(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
+    wait_for_status(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
     assert_eq!(read_statuses(&node, &[&parked.session, &archived]).await, [410, 410]);
 }
 
@@ -200,7 +200,7 @@ async fn the_board_has_no_erased_name_once_the_erasure_is_complete() {
     let mut socket = Agent::sign_in(&node, "sue").await.socket().await.expect("a socket");
     let has_name = async || admin(&node, "GET", "/v1/board").send().await.text.contains("Cleo");
     until("the name on the board", || async { has_name().await.then_some(()) }).await;
-    reaches(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
+    wait_for_status(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
     assert!(socket.send(&json!({"op": "follow", "what": "board"})).await);
     let board = socket.find(|frame| frame.get("board").map(Value::to_string)).await;
     assert!(!board.contains("Cleo") && !has_name().await, "{board}");

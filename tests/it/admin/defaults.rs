@@ -18,7 +18,7 @@ fn default_settings(text: &str) -> ([bool; 4], u32) {
     let center = parse(&[Source { name: "center.toml", text }]).expect("a valid configuration");
     let features = center.features(&center.services["help"]);
     (
-        [features.inbox, features.leave_message, features.ask_rating, center.balances_load()],
+        [features.has_inbox, features.leave_message, features.ask_rating, center.balances_load()],
         center.missed_offers_max(),
     )
 }
@@ -52,7 +52,7 @@ async fn a_configuration_without_inbox_rings_before_and_after_the_raise() {
     let node = &harness.node;
     let rings = async |number| {
         let phone = harness.phone(Kind::Telegram, number);
-        phone.text("Hello").await;
+        phone.send_text("Hello").await;
         harness.accept_as_ann(&harness.wait_session(&phone).await).await;
     };
     let before: u64 = node.ops_request("GET", "/v1/config").send().await.etag.parse().expect("a version");

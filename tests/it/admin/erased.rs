@@ -41,14 +41,14 @@ pub(super) fn files_containing(directory: &Path, text: &str) -> Vec<PathBuf> {
     files(directory).into_iter().filter(contains).collect()
 }
 
-fn creation(node: &Node) -> HttpRequest {
+fn create_request(node: &Node) -> HttpRequest {
     let body = json!({"service": "support", "nick": CANARY, "text": CANARY, "contact": {"order": CANARY}});
     http_request("POST", &format!("{}/v1/sessions", node.public_url()))
         .header("idempotency-key", "a-creation-key-of-the-test")
         .json(&body)
 }
 
-async fn hits(node: &Node, word: &str) -> Value {
+async fn search_total(node: &Node, word: &str) -> Value {
     let page = admin(node, "GET", &format!("/v1/records?q={word}")).send().await;
     page.json()["total"].clone()
 }
@@ -60,13 +60,13 @@ async fn assert_rejected(node: &Node, customer: &Customer) {
         staff.map(|path| admin(node, "GET", &format!("/v1/{}", path.replace("{}", &customer.session))));
     let own = ["", "/events", "/transcript", "/files/1"].map(|path| customer.request("GET", path));
     let message = customer.request("POST", "/messages").json(&json!({"id": "late", "text": CANARY}));
-    for (number, request) in staff.into_iter().chain(own).chain([message, creation(node)]).enumerate() {
-        let answer = request.send().await;
+    for (number, request) in staff.into_iter().chain(own).chain([message, create_request(node)]).enumerate() {
+        let response = request.send().await;
         assert_eq!(
-            (answer.status, answer.error_code().as_str()),
+            (response.status, response.error_code().as_str()),
             (410, "session_erased"),
             "{number}: {}",
-            answer.text
+            response.text
         );
     }
     let mut socket = customer.socket(0).await.expect("a socket");
@@ -77,7 +77,7 @@ async fn assert_rejected(node: &Node, customer: &Customer) {
 #[tokio::test]
 async fn an_erased_conversation_is_gone_from_the_api_and_from_every_file() {
     let mut node = start("").await;
-    let made = creation(&node).send().await.ok_json();
+    let made = create_request(&node).send().await.ok_json();
     let field = |name: &str| made[name].as_str().expect("a text");
     let customer = Customer::existing(&node, field("session"), 1, field("token"));
     customer.request("POST", "/files?name=a.txt").text(CANARY).send().await.ok_json();
@@ -86,12 +86,12 @@ async fn an_erased_conversation_is_gone_from_the_api_and_from_every_file() {
     for ended in [&customer, &kept] {
         ended.request("POST", "/close").json(&json!({"id": "bye"})).send().await.ok_json();
     }
-    until("the search hit", || async { (hits(&node, CANARY).await == 1).then_some(()) }).await;
+    until("the search hit", || async { (search_total(&node, CANARY).await == 1).then_some(()) }).await;
     assert_eq!(files_containing(&node.data_dir().join("files"), CANARY).len(), 1);
 
     erase(&node, &customer.session).await;
     assert_rejected(&node, &customer).await;
-    assert_eq!(hits(&node, CANARY).await, 0);
+    assert_eq!(search_total(&node, CANARY).await, 0);
     assert_eq!(files(&node.data_dir().join("files")), Vec::<PathBuf>::new());
     let listed = admin(&node, "GET", "/v1/records").send().await.text;
     assert!(listed.contains(&kept.session) && !listed.contains(&customer.session), "{listed}");
@@ -158,7 +158,7 @@ async fn a_redelivery_does_not_restore_an_erased_message_and_a_new_one_starts_a_
     let first = harness.wait_session(&phone).await;
     erase(&harness.node, &first).await;
     assert_eq!(harness.simulator.post(&webhook).await, Some(200));
-    phone.text("Hello again").await;
+    phone.send_text("Hello again").await;
     assert_eq!(harness.simulator.post(&webhook).await, Some(200));
     let second = harness.wait_session(&phone).await;
     let events = json!(harness.events(&second).await).to_string();

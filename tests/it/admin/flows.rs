@@ -6,7 +6,7 @@ use super::support::{admin, start};
 use crate::support::Node;
 use crate::support::http::HttpResponse;
 
-const COMMENTED: &str = r#"# The shop's flow
+const COMMENTED_FLOW: &str = r#"# The shop's flow
 [[flow.shop]]
 step = "hello"
 say = 'Hi'   # keep it short
@@ -62,7 +62,7 @@ fn values(trial: &Value, kind: &str, field: &str) -> Vec<Value> {
 
 #[tokio::test]
 async fn comments_survive_when_steps_are_edited_moved_renamed_and_removed() {
-    let node = start(&format!("\n{COMMENTED}")).await;
+    let node = start(&format!("\n{COMMENTED_FLOW}")).await;
     let steps = json!([
         {"step": "wait", "wait": "5s"},
         {"step": "agents", "renamed_from": "wait", "queue": "support"},
@@ -72,10 +72,10 @@ async fn comments_survive_when_steps_are_edited_moved_renamed_and_removed() {
                     # Agreed with the team\n[[flow.shop]]\nstep = \"agents\"\n# Not the night queue\n\
                     queue = \"support\"\n\n[[flow.shop]]\nstep = \"hello\"\nsay = \"Sorry\"   # keep it short\n";
     let converted =
-        post(&node, "flows/shop/convert", json!({"toml": COMMENTED, "steps": steps})).await.ok_json();
+        post(&node, "flows/shop/convert", json!({"toml": COMMENTED_FLOW, "steps": steps})).await.ok_json();
     assert_eq!(converted["toml"], expected);
     assert_eq!(post(&node, "flows/shop/convert", json!({"toml": expected})).await.ok_json(), converted);
-    let edit = json!({"section": "flow", "name": "shop", "toml": COMMENTED, "set": {"steps": steps}});
+    let edit = json!({"section": "flow", "name": "shop", "toml": COMMENTED_FLOW, "set": {"steps": steps}});
     post(&node, "config/changes", json!({"edits": [edit]})).await.ok_json();
     assert!(node.ops_request("GET", "/v1/config").send().await.text.contains(expected));
 

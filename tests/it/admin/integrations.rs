@@ -11,11 +11,11 @@ use crate::support::provider::{CLIENT_ID_AND_SECRET, MockProvider};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
-const PRIVATE: &str = "the body of a response is private";
+const PRIVATE_BODY: &str = "the body of a response is private";
 
-async fn test(node: &Node, integration: &str) -> Value {
+async fn test_integration(node: &Node, integration: &str) -> Value {
     let response = admin(node, "POST", &format!("/v1/admin/integrations/{integration}/test")).send().await;
-    assert!(!response.text.contains(PRIVATE));
+    assert!(!response.text.contains(PRIVATE_BODY));
     let result = response.ok_json();
     assert_eq!(result["ok"], result["stage"].is_null());
     result
@@ -27,7 +27,7 @@ async fn health(node: &Node, kind: &str, name: &str) -> Value {
     all.find(|one| one["kind"] == kind && one["name"] == name).expect("a listed integration").clone()
 }
 
-fn sign_in(name: &str, issuer: &str, secret: &str) -> String {
+fn sign_in_toml(name: &str, issuer: &str, secret: &str) -> String {
     format!(
         "[sign_in.{name}]\nissuer = \"{issuer}\"\nclient = \"{}\"\nsecret = \"{secret}\"\n",
         CLIENT_ID_AND_SECRET.0
@@ -38,9 +38,9 @@ fn sign_in(name: &str, issuer: &str, secret: &str) -> String {
 async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
     let mock = Mock::start(|request| match request.uri.as_str() {
         "/good" => reply(200, &json!({})),
-        "/denied" => reply(401, &json!({ "message": PRIVATE })),
-        "/garbled" => reply(200, &json!(PRIVATE)),
-        _ => reply(500, &json!({ "message": PRIVATE })),
+        "/denied" => reply(401, &json!({ "message": PRIVATE_BODY })),
+        "/garbled" => reply(200, &json!(PRIVATE_BODY)),
+        _ => reply(500, &json!({ "message": PRIVATE_BODY })),
     })
     .await;
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
@@ -55,9 +55,9 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
         table("bot", "closed", &format!("http://{}", closed.address())),
         table("push", "custom", &mock.url).replace("/custom", "/good"),
         format!("[mail]\nsmtp = \"smtp://127.0.0.1:{}\"\nfrom = \"chat@shop.example\"\n", smtp.port),
-        sign_in("good", &provider.issuer_url, CLIENT_ID_AND_SECRET.1),
-        sign_in("denied", &provider.issuer_url, "another secret"),
-        sign_in("broken", &mock.url, CLIENT_ID_AND_SECRET.1),
+        sign_in_toml("good", &provider.issuer_url, CLIENT_ID_AND_SECRET.1),
+        sign_in_toml("denied", &provider.issuer_url, "another secret"),
+        sign_in_toml("broken", &mock.url, CLIENT_ID_AND_SECRET.1),
         service_toml("calls", &["call = \"broken\""]),
     ];
     let node = start(&tables.concat()).await;
@@ -83,7 +83,7 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
         ("sign_in/broken", "request"),
     ];
     for (integration, stage) in passing.into_iter().chain(failing.map(|(name, stage)| (name, Some(stage)))) {
-        let result = test(&node, integration).await;
+        let result = test_integration(&node, integration).await;
         assert_eq!(result["stage"].as_str(), stage, "{integration}: {result}");
         let (kind, name) = integration.split_once('/').expect("two parts");
         assert_eq!(health(&node, kind, name).await["status"], if stage.is_none() { "ok" } else { "failing" });
@@ -117,9 +117,9 @@ async fn channels_and_push_services_are_tested_without_a_message() {
     ]);
     let harness = builder.start().await;
     let node = &harness.node;
-    assert_eq!(test(node, "channel/telegram").await["detail"], "The bot has no webhook.");
+    assert_eq!(test_integration(node, "channel/telegram").await["detail"], "The bot has no webhook.");
     for integration in ["channel/whatsapp", "push/web", "push/fcm", "push/apns"] {
-        let result = test(node, integration).await;
+        let result = test_integration(node, integration).await;
         assert_eq!(result["ok"], true, "{integration}: {result}");
     }
     assert_eq!(harness.simulator.rejections(), [""; 0]);
@@ -130,7 +130,7 @@ async fn channels_and_push_services_are_tested_without_a_message() {
     let token = telegram.lines().find(|line| line.starts_with("token")).expect("its token");
     let text = active.text.replace(token, "token = \"1:revoked\"");
     node.ops_request("PUT", "/v1/config").header("if-match", &active.etag).text(text).send().await.ok_json();
-    let result = test(node, "channel/telegram").await;
+    let result = test_integration(node, "channel/telegram").await;
     assert_eq!(result["stage"], "authentication", "{result}");
     assert!(
         result["findings"][0]["fix"].is_string() && !result.to_string().contains("1:revoked"),

@@ -9,7 +9,7 @@ use crate::support::http::{HttpResponse, http_request};
 use crate::support::provider::{CLIENT_ID_AND_SECRET, MockProvider, REDIRECT_URI};
 use crate::support::{Agent, Node};
 
-const NEW: &str = "grüne Äpfel 7";
+const NEW_PASSWORD: &str = "grüne Äpfel 7";
 
 async fn sign_in(node: &Node, agent: &str, device: &str, password: &str) -> HttpResponse {
     let body = json!({"agent": agent, "password": password, "device": device});
@@ -20,12 +20,16 @@ fn agent(node: &Node, signed_in: &HttpResponse) -> Agent {
     Agent::with_token(node, signed_in.ok_json()["token"].as_str().expect("a token"))
 }
 
-async fn change(who: &Agent, current: &str, new: &str) -> HttpResponse {
-    who.request("POST", "/v1/agents/me/password").json(&json!({"current": current, "new": new})).send().await
+async fn change_password(client: &Agent, current: &str, new: &str) -> HttpResponse {
+    client
+        .request("POST", "/v1/agents/me/password")
+        .json(&json!({"current": current, "new": new}))
+        .send()
+        .await
 }
 
-async fn status(who: &Agent) -> u16 {
-    who.request("GET", "/v1/agents/me").send().await.status
+async fn status(client: &Agent) -> u16 {
+    client.request("GET", "/v1/agents/me").send().await.status
 }
 
 async fn apply_replacing(node: &Node, old: &str, new: &str) {
@@ -45,25 +49,25 @@ async fn a_chosen_password_revokes_old_tokens_and_lasts_until_an_admin_configure
     let mut socket = phone.socket().await.expect("a socket");
     let long = "x".repeat(5_000);
     let invalid = [
-        ("wrong", NEW, 403, "current"),
+        ("wrong", NEW_PASSWORD, 403, "current"),
         (PASSWORD, "äöüäöüä", 422, "new"),
         (PASSWORD, PASSWORD, 422, "new"),
         (PASSWORD, &long, 413, "new"),
     ];
     for (current, new, status, field) in invalid {
-        let response = change(&desk, current, new).await;
+        let response = change_password(&desk, current, new).await;
         assert_eq!((response.status, &response.json()["field"]), (status, &json!(field)));
     }
     assert_eq!(
         admin(&node, "POST", "/v1/agents/me/password")
-            .json(&json!({"current": "a", "new": NEW}))
+            .json(&json!({"current": "a", "new": NEW_PASSWORD}))
             .send()
             .await
             .status,
         403
     );
 
-    let renewed = agent(&node, &change(&desk, PASSWORD, NEW).await);
+    let renewed = agent(&node, &change_password(&desk, PASSWORD, NEW_PASSWORD).await);
     assert_eq!(
         [status(&renewed).await, status(&desk).await, status(&phone).await, status(&ben).await],
         [200, 401, 401, 200]
@@ -85,7 +89,10 @@ async fn a_chosen_password_revokes_old_tokens_and_lasts_until_an_admin_configure
 
     let reset = derive_temporary(1);
     apply_replacing(&node, PASSWORD_HASH, &reset.hash).await;
-    assert_eq!((status(&renewed).await, sign_in(&node, "ann", "test", NEW).await.status), (401, 401));
+    assert_eq!(
+        (status(&renewed).await, sign_in(&node, "ann", "test", NEW_PASSWORD).await.status),
+        (401, 401)
+    );
     let ann = agent(&node, &sign_in(&node, "ann", "test", &reset.password).await);
 
     assert_eq!(admin(&node, "POST", "/v1/admin/agents/nobody/sign-out").send().await.status, 404);
@@ -125,11 +132,11 @@ async fn a_temporary_password_permits_only_its_change_and_single_sign_on_users_h
         assert!(matches!(status, 401 | 403), "{path}: {status}");
     }
 
-    let changed = change(&tim, &password, NEW).await;
+    let changed = change_password(&tim, &password, NEW_PASSWORD).await;
     assert_eq!(changed.ok_json().get("must_change_password"), None);
     agent(&node, &changed).request("GET", "/v1/admin/audit").send().await.ok_json();
     assert_eq!(sign_in(&node, "tim", "test", &password).await.status, 401);
-    assert_eq!(sign_in(&node, "tim", "test", NEW).await.ok_json().get("must_change_password"), None);
+    assert_eq!(sign_in(&node, "tim", "test", NEW_PASSWORD).await.ok_json().get("must_change_password"), None);
 
     let code = provider.issue_code(
         "c1",
@@ -141,11 +148,12 @@ async fn a_temporary_password_permits_only_its_change_and_single_sign_on_users_h
         &node,
         &http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await,
     );
-    assert_eq!(change(&lea, "anything", NEW).await.error_code(), "no_password");
+    assert_eq!(change_password(&lea, "anything", NEW_PASSWORD).await.error_code(), "no_password");
 
     // Guesses of the current password are limited like sign-ins.
     let ben = Agent::sign_in(&node, "ben").await;
-    let guesses = futures_util::future::join_all((0..14).map(|_| change(&ben, "a guess", NEW))).await;
+    let guesses =
+        futures_util::future::join_all((0..14).map(|_| change_password(&ben, "a guess", NEW_PASSWORD))).await;
     assert!(guesses.iter().any(|guess| guess.error_code() == "too_many_attempts"));
 }
 

@@ -13,7 +13,7 @@ use crate::support::node::API_KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Shell};
 
-fn key(node: &Node) -> Agent {
+fn key_client(node: &Node) -> Agent {
     Agent::with_token(node, API_KEY)
 }
 
@@ -28,7 +28,7 @@ pub async fn open_chat(node: &Node, service: &str, name: &str) -> (Customer, Str
     let customer = Customer::create_with(node, &body).await;
     customer.send("m1", &format!("I am {name}")).await.ok_json();
     let contact = until("the contact", || async {
-        let session = get(&key(node), &format!("/v1/sessions/{}", customer.session)).await;
+        let session = get(&key_client(node), &format!("/v1/sessions/{}", customer.session)).await;
         session["head"]["contact_id"].as_str().filter(|id| *id != customer.session).map(str::to_owned)
     });
     let contact = contact.await;
@@ -40,7 +40,8 @@ pub async fn stopped_chat(node: &Node, service: &str, name: &str) -> (String, St
     let (customer, contact) = open_chat(node, service, name).await;
     customer.request("POST", "/close").json(&json!({})).send().await.ok_json();
     let path = format!("/v1/sessions/{}", customer.session);
-    until("the stop", || async { (get(&key(node), &path).await["state"] == "stopped").then_some(()) }).await;
+    until("the stop", || async { (get(&key_client(node), &path).await["state"] == "stopped").then_some(()) })
+        .await;
     (customer.session, contact)
 }
 
@@ -65,12 +66,14 @@ pub async fn request_erasure(node: &Node, mut body: Value) -> String {
     format!("/v1/admin/erasures/{}", accepted.json()["id"].as_str().expect("an id"))
 }
 
-pub async fn reaches(node: &Node, request: &str, status: &str) -> Value {
-    until(status, || async { Some(get(&key(node), request).await).filter(|found| found["status"] == status) })
-        .await
+pub async fn wait_for_status(node: &Node, request: &str, status: &str) -> Value {
+    until(status, || async {
+        Some(get(&key_client(node), request).await).filter(|found| found["status"] == status)
+    })
+    .await
 }
 
-async fn matches(node: &Node, word: &str) -> Value {
+async fn search_total(node: &Node, word: &str) -> Value {
     admin(node, "GET", &format!("/v1/records?q={word}")).send().await.json()["total"].take()
 }
 
@@ -87,7 +90,7 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
     let (first, contact) = stopped_chat(&node, "support", "quokka").await;
     let (held, _) = stopped_chat(&node, "sales", "quokka").await;
     let (other, _) = stopped_chat(&node, "support", "wombat").await;
-    until("the index", || async { (matches(&node, "quokka").await == 2).then_some(()) }).await;
+    until("the index", || async { (search_total(&node, "quokka").await == 2).then_some(()) }).await;
     let (open, _) = open_chat(&node, "support", "quokka").await;
 
     let elsewhere = Agent::sign_in(&node, "ada").await;
@@ -95,7 +98,7 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
     let hold = elsewhere.request("POST", "/v1/admin/holds").json(&hold).send().await.ok_json();
     assert_eq!((&hold["hold"]["placed_by"], &hold["already_erasing"]), (&json!("agent:ada"), &json!([])));
     let request = request_erasure(&node, json!({"contact_id": contact})).await;
-    let partial = reaches(&node, &request, "partial").await;
+    let partial = wait_for_status(&node, &request, "partial").await;
     assert_eq!((&partial["erased"], &partial["held"]), (&json!(2), &json!(1)));
     assert_eq!(read_statuses(&node, &[&first, &open.session, &held, &other]).await, [410, 410, 200, 200]);
     assert_eq!(open.send("m2", "still there?").await.error_code(), "session_erased");
@@ -103,7 +106,7 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
         admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.error_code(),
         "no_contact"
     );
-    assert_eq!(matches(&node, "quokka").await, 1);
+    assert_eq!(search_total(&node, "quokka").await, 1);
     until("the metrics of a held request", || async {
         let page = node.ops_request("GET", "/metrics").send().await.text;
         let has = |line| page.contains(&format!("holdfast_erasures_{line}\n"));
@@ -112,17 +115,17 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
     .await;
 
     // The open conversation was erased before the change feed could report its end.
-    wait_for_total(&key(&node), "", "closed", 4).await;
-    let totals = report(&key(&node), "").await["total"].take();
+    wait_for_total(&key_client(&node), "", "closed", 4).await;
+    let totals = report(&key_client(&node), "").await["total"].take();
     let release = format!("/v1/admin/holds/{}", hold["hold"]["id"].as_str().expect("an id"));
     assert_eq!(admin(&node, "DELETE", &release).send().await.status, 204);
-    assert_eq!(reaches(&node, &request, "complete").await["certificates"], 2);
-    reaches(&node, &request_erasure(&node, json!({"session": other})).await, "complete").await;
+    assert_eq!(wait_for_status(&node, &request, "complete").await["certificates"], 2);
+    wait_for_status(&node, &request_erasure(&node, json!({"session": other})).await, "complete").await;
     assert_eq!(read_statuses(&node, &[&held, &other]).await, [410, 410]);
-    assert_eq!(matches(&node, "quokka").await, 0);
+    assert_eq!(search_total(&node, "quokka").await, 0);
     let period = period_around_now().replace("from=", "--from ").replace("&to=", " --to ");
     assert_eq!(run(&node, &format!("statistics rebuild {period}")).await.0, Some(0));
-    assert_eq!(report(&key(&node), "").await["total"], totals);
+    assert_eq!(report(&key_client(&node), "").await["total"], totals);
 
     let entries = json!(audit_entries(&node, &format!("object={contact}&action=erasure_certify")).await);
     assert_eq!(column(&entries, "/actor"), json!(["system", "system"]));
@@ -138,10 +141,10 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
 }
 
 async fn certificates_verify_unless_altered(node: &Node, request: &str) {
-    let response = get(&key(node), &format!("{request}/certificate")).await;
+    let response = get(&key_client(node), &format!("{request}/certificate")).await;
     let jws = response["certificate"].as_str().expect("a string");
     let earlier = response["earlier"][0].as_str().expect("a string");
-    let public_key = get(&key(node), "/v1/admin/erasure-key").await;
+    let public_key = get(&key_client(node), "/v1/admin/erasure-key").await;
     let mut validation = Validation::new(Algorithm::EdDSA);
     validation.required_spec_claims.clear();
     let jwk =
@@ -195,7 +198,10 @@ async fn bad_requests_are_explained(node: &Node, erased: &str) {
     }
     assert_eq!(admin(node, "GET", "/v1/admin/erasures/1").send().await.error_code(), "no_erasure");
     assert_eq!(admin(node, "DELETE", "/v1/admin/holds/1").send().await.error_code(), "no_hold");
-    assert_eq!(get(&key(node), "/v1/admin/erasures").await["erasures"].as_array().expect("a list").len(), 2);
+    assert_eq!(
+        get(&key_client(node), "/v1/admin/erasures").await["erasures"].as_array().expect("a list").len(),
+        2
+    );
     assert!(!json!(audit_entries(node, "").await).to_string().contains("numbat"));
 }
 
@@ -210,7 +216,7 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
     node.start_again().await;
     let hold = post(&node, "holds", json!({"session": held, "reference": "LIT-1"})).await.ok_json();
     let request = request_erasure(&node, json!({"contact_id": contact})).await;
-    reaches(&node, &request, "partial").await;
+    wait_for_status(&node, &request, "partial").await;
     assert_eq!(run(&node, "erasure export saved.jsonl").await.0, Some(0));
 
     node.stop().await;
@@ -233,8 +239,8 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
         assert!(status == Some(0) && output.contains(expected) && output.contains("1 partial"), "{output}");
         assert_eq!(read_statuses(&node, &[&erased, &held]).await, [410, 200]);
         assert_eq!(admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.status, 404);
-        assert_eq!(get(&key(&node), "/v1/admin/holds").await["holds"], json!([hold["hold"]]));
-        assert_eq!(get(&key(&node), &request).await["certificates"], 2);
+        assert_eq!(get(&key_client(&node), "/v1/admin/holds").await["holds"], json!([hold["hold"]]));
+        assert_eq!(get(&key_client(&node), &request).await["certificates"], 2);
     }
 }
 
@@ -251,7 +257,8 @@ async fn shorten_retention(node: &Node, privacy: &str) {
 async fn run_pass(node: &Node) -> Value {
     assert_eq!(admin(node, "POST", "/v1/admin/retention/passes").send().await.status, 202);
     until("the pass", || async {
-        Some(get(&key(node), "/v1/admin/retention").await).filter(|status| status["pass_requested"] == false)
+        Some(get(&key_client(node), "/v1/admin/retention").await)
+            .filter(|status| status["pass_requested"] == false)
     })
     .await
 }
@@ -280,8 +287,8 @@ async fn retention_erases_expired_conversations_and_contacts_after_the_delay() {
     })
     .await;
     assert_eq!(read_statuses(&node, &all).await, [410, 200, 200, 200]);
-    wait_for_total(&key(&node), "", "closed", 3).await;
-    assert_eq!(matches(&node, "quokka").await, 0);
+    wait_for_total(&key_client(&node), "", "closed", 3).await;
+    assert_eq!(search_total(&node, "quokka").await, 0);
     let passes = json!(audit_entries(&node, "action=retention_pass").await).to_string();
     assert!(passes.contains("1 conversations, "), "{passes}");
 }
@@ -309,11 +316,11 @@ async fn the_change_feed_lists_erased_conversations_without_personal_data() {
     let node = start("").await;
     let (stopped, contact) = stopped_chat(&node, "support", "quokka").await;
     let (open, _) = open_chat(&node, "support", "quokka").await;
-    let first = get(&key(&node), "/v1/records?changed_since=2100-01-01").await;
+    let first = get(&key_client(&node), "/v1/records?changed_since=2100-01-01").await;
     let path = format!("/v1/records?changed_since={}", first["next_changed_since"].as_str().expect("a time"));
-    reaches(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
+    wait_for_status(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
 
-    let page = get(&key(&node), &path).await;
+    let page = get(&key_client(&node), &path).await;
     let erased = page["erased"].as_array().expect("a list");
     for session in [&stopped, &open.session] {
         assert!(erased.contains(&json!({"session": session, "state": "erased"})), "{page}");

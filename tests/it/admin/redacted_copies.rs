@@ -166,7 +166,7 @@ async fn every_kind_of_typed_text_can_be_redacted() {
     }
 }
 
-const RETURNING: &str = r#"
+const RETURNING_TOML: &str = r#"
 [service.later]
 unit = "demo"
 queue = "support"
@@ -192,7 +192,7 @@ async fn profile_text(node: &Node, session: &str) -> String {
 
 #[tokio::test]
 async fn a_redacted_name_and_address_leave_the_profile_the_thread_and_the_resume_email() {
-    let node = start(RETURNING).await;
+    let node = start(RETURNING_TOML).await;
     let contact = json!({"email": "Canary@example.com", "phone": "+4930901820"});
     let first =
         Customer::create_with(&node, &json!({"service": "later", "nick": "Canary", "contact": contact}))

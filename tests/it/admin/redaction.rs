@@ -24,8 +24,8 @@ service = { "Customer Support" = "support" }
 /// Every text that the tests redact contains it.
 const CANARY: &str = "canary";
 
-pub(super) async fn post(caller: &Agent, session: &str, below: &str, body: Value) -> HttpResponse {
-    caller.request("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send().await
+pub(super) async fn post(caller: &Agent, session: &str, subpath: &str, body: Value) -> HttpResponse {
+    caller.request("POST", &format!("/v1/sessions/{session}/{subpath}")).json(&body).send().await
 }
 
 pub(super) async fn redact(caller: &Agent, session: &str, seq: &Value, body: Value) -> HttpResponse {
@@ -46,7 +46,7 @@ async fn expect_everywhere(node: &Node, customer: &Customer, absent: &str, shown
         format!("/v1/records/{session}/transcript?format=xml"),
     ];
     let reads =
-        ["/events", "/transcript", "/transcript?format=xml"].map(|below| customer.request("GET", below));
+        ["/events", "/transcript", "/transcript?format=xml"].map(|subpath| customer.request("GET", subpath));
     for read in reads.into_iter().chain(staff.map(|path| admin(node, "GET", &path))) {
         let text = read.send().await.text;
         assert!(text.contains(shown) && !text.contains(absent), "{text}");
@@ -94,8 +94,8 @@ async fn check_while_open(node: &Node, sue: &Agent, customer: &Customer) {
         post(sue, session, "notes", json!({"text": "Said canary3"})).await,
         customer.send("iban", "canary4 DE89370400440532013000").await,
     ];
-    for answer in written {
-        redact(sue, session, &answer.ok_json()["seq"], json!({})).await.ok_json();
+    for response in written {
+        redact(sue, session, &response.ok_json()["seq"], json!({})).await.ok_json();
     }
     let public = customer.events().await.into_iter().filter(|event| event["type"] == "message_redacted");
     assert_eq!(public.count(), 3, "the customer does not learn of the note");
@@ -113,7 +113,7 @@ async fn check_while_open(node: &Node, sue: &Agent, customer: &Customer) {
     .await;
 }
 
-async fn rejections(node: &Node, sue: &Agent, session: &str, seq: &Value) {
+async fn check_rejections(node: &Node, sue: &Agent, session: &str, seq: &Value) {
     for (name, code) in [("ann", "not_allowed"), ("otto", "no_session")] {
         let caller = Agent::sign_in(node, name).await;
         assert_eq!(redact(&caller, session, seq, json!({})).await.error_code(), code, "{name}");
@@ -138,7 +138,7 @@ async fn rejections(node: &Node, sue: &Agent, session: &str, seq: &Value) {
     assert_eq!(admin(node, "DELETE", &release).send().await.status, 204);
 }
 
-async fn gms_history(node: &Node, sue: &Agent) {
+async fn check_gms_history(node: &Node, sue: &Agent) {
     let post = async |url: String, fields: &[(&str, &str)]| {
         let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
         http_request("POST", &url)
@@ -169,12 +169,12 @@ async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() 
     let customer = Customer::create(&node, "inbox").await;
     let session = &customer.session;
     check_while_open(&node, &sue, &customer).await;
-    gms_history(&node, &sue).await;
+    check_gms_history(&node, &sue).await;
 
     let parked = customer.send("parked", "parkedword here").await.ok_json()["seq"].clone();
     let archived = customer.send("archived", "archivedword here").await.ok_json()["seq"].clone();
     post(&sue, session, "park", json!({"after": archived})).await.ok_json();
-    rejections(&node, &sue, session, &parked).await;
+    check_rejections(&node, &sue, session, &parked).await;
     redact(&Agent::sign_in(&node, "adam").await, session, &parked, range(0, 10)).await.ok_json();
     node.kill();
     node.start_again().await;
@@ -192,7 +192,7 @@ async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() 
     })
     .await;
     wait_for_hits(&node, "archivedword", 1).await;
-    rejections(&node, &sue, session, &archived).await;
+    check_rejections(&node, &sue, session, &archived).await;
     redact(&key, session, &archived, range(0, 12)).await.ok_json();
     expect_everywhere(&node, &customer, "archivedword", "************ here").await;
     wait_for_hits(&node, "archivedword", 0).await;

@@ -40,12 +40,12 @@ async fn crm_key_works(node: &Node) -> bool {
     Agent::with_token(node, CRM_KEY).request("GET", "/v1/records").send().await.status == 200
 }
 
-async fn text(node: &Node) -> String {
+async fn config_text(node: &Node) -> String {
     node.ops_request("GET", "/v1/config").send().await.text
 }
 
 #[track_caller]
-fn check(output: &std::process::Output, code: i32, expected: &str) {
+fn assert_output(output: &std::process::Output, code: i32, expected: &str) {
     let printed = String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned();
     assert!(output.status.code() == Some(code) && printed.contains(expected), "{printed}");
 }
@@ -54,16 +54,16 @@ fn check(output: &std::process::Output, code: i32, expected: &str) {
 async fn a_file_discards_changes_and_enables_an_account_only_if_it_is_forced() {
     let node = start("").await;
     set(&node, "agent", "ann", json!({"nick": "Annie"})).await.ok_json();
-    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "agent.ann.nick");
+    assert_output(&node.run_cli(&["apply", "center.toml"]).await, 1, "agent.ann.nick");
     set(&node, "agent", "ben", json!({"disabled": true})).await.ok_json();
     let file = std::fs::read_to_string(node.scratch_dir().join("center.toml")).unwrap();
     let put = node.ops_request("PUT", "/v1/config").header("If-Match", "3").text(file).send().await;
     assert_eq!((put.status, put.error_code().as_str()), (409, "restores_access"), "{}", put.text);
     let revoked = "agent.ben.disabled: restores access that version 3 revoked";
-    check(&node.run_cli(&["apply", "--yes", "center.toml"]).await, 1, revoked);
-    assert!(!signs_in(&node, "ben").await && text(&node).await.contains("Annie"));
+    assert_output(&node.run_cli(&["apply", "--yes", "center.toml"]).await, 1, revoked);
+    assert!(!signs_in(&node, "ben").await && config_text(&node).await.contains("Annie"));
 
-    check(&node.run_cli(&["apply", "--force", "center.toml"]).await, 0, "version 4 is active");
+    assert_output(&node.run_cli(&["apply", "--force", "center.toml"]).await, 0, "version 4 is active");
     assert!(signs_in(&node, "ben").await);
     assert_eq!(audit_entries(&node, "action=account_change&object=agent:ben").await[0]["detail"], "enabled");
 }
@@ -71,11 +71,11 @@ async fn a_file_discards_changes_and_enables_an_account_only_if_it_is_forced() {
 #[tokio::test]
 async fn an_old_file_restores_nothing_that_a_newer_file_revoked_also_after_a_restart() {
     let mut node = start(&crm_key()).await;
-    let newer = text(&node).await.replace(&crm_key(), "");
+    let newer = config_text(&node).await.replace(&crm_key(), "");
     node.ops_request("PUT", "/v1/config").header("If-Match", "1").text(newer).send().await.ok_json();
     node.kill();
     node.start_again().await;
-    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "key.crm.key_sha256");
+    assert_output(&node.run_cli(&["apply", "center.toml"]).await, 1, "key.crm.key_sha256");
     assert!(!crm_key_works(&node).await);
 }
 
@@ -86,10 +86,10 @@ async fn no_rollback_revives_a_key_an_account_or_a_role() {
     delete(&node, "key", "crm").await;
     delete(&node, "agent", "ben").await;
     set(&node, "agent", "eva", json!({"roles": ["agent"]})).await.ok_json();
-    check(&node.run_cli(&["apply", "--version", "1"]).await, 0, "key.crm: is not restored");
+    assert_output(&node.run_cli(&["apply", "--version", "1"]).await, 0, "key.crm: is not restored");
     set(&node, "agent", "ann", json!({"nick": "Annie", "disabled": true})).await.ok_json();
     post_config(&node, "rollback", json!({"version": 1})).await.ok_json();
-    assert!(!text(&node).await.contains("Annie"));
+    assert!(!config_text(&node).await.contains("Annie"));
     assert!(!crm_key_works(&node).await && !signs_in(&node, "ben").await && !signs_in(&node, "ann").await);
     assert_eq!(
         Agent::sign_in(&node, "eva").await.request("GET", "/v1/admin/config").send().await.status,
@@ -103,7 +103,7 @@ async fn one_version_is_undone_without_the_later_ones() {
     set(&node, "service", "sales", json!({"greeting": "A mistake"})).await.ok_json();
     set(&node, "agent", "ben", json!({"disabled": true, "capacity": 2})).await.ok_json();
     post_config(&node, "undo", json!({"version": 2})).await.ok_json();
-    assert!(!text(&node).await.contains("A mistake") && !signs_in(&node, "ben").await);
+    assert!(!config_text(&node).await.contains("A mistake") && !signs_in(&node, "ben").await);
 
     set(&node, "agent", "ben", json!({"capacity": 3})).await.ok_json();
     let conflict = post_config(&node, "undo", json!({"version": 3})).await;
@@ -121,7 +121,7 @@ async fn an_undo_restores_no_replaced_outbound_secret() {
     set(&node, "bot", "helper", json!({"key": "rotated", "model": "mistake"})).await.ok_json();
     let undone = post_config(&node, "undo", json!({"version": 2})).await.ok_json();
     assert_eq!(undone["warnings"][0]["path"], "bot.helper.key", "{undone}");
-    let text = text(&node).await;
+    let text = config_text(&node).await;
     assert!(text.contains("rotated") && !text.contains("leaked") && !text.contains("mistake"), "{text}");
 }
 
@@ -149,18 +149,18 @@ async fn an_import_disables_a_suspended_agent_and_restores_nobody() {
         std::fs::write(node.scratch_dir().join("staff.csv"), format!("name,nick,status\n{rows}\n")).unwrap();
         node.run_cli(&["import", "agents", "staff.csv"]).await
     };
-    check(&import("ben,Ben,suspended").await, 0, "1 imported");
+    assert_output(&import("ben,Ben,suspended").await, 0, "1 imported");
     assert!(!signs_in(&node, "ben").await);
     import("ben,Benjamin,active").await;
-    assert!(text(&node).await.contains("Benjamin") && !signs_in(&node, "ben").await);
+    assert!(config_text(&node).await.contains("Benjamin") && !signs_in(&node, "ben").await);
     delete(&node, "agent", "ann").await;
-    check(&import("ann,Ann,active").await, 1, "restores access that version 4 revoked");
+    assert_output(&import("ann,Ann,active").await, 1, "restores access that version 4 revoked");
 
     // An import that was taken back can be repeated.
-    std::fs::write(node.scratch_dir().join("before.toml"), text(&node).await).unwrap();
-    check(&import("kim,Kim,active").await, 0, "1 imported");
-    check(&node.run_cli(&["apply", "--yes", "before.toml"]).await, 0, "is active");
-    check(&import("kim,Kim,active").await, 0, "1 imported");
+    std::fs::write(node.scratch_dir().join("before.toml"), config_text(&node).await).unwrap();
+    assert_output(&import("kim,Kim,active").await, 0, "1 imported");
+    assert_output(&node.run_cli(&["apply", "--yes", "before.toml"]).await, 0, "is active");
+    assert_output(&import("kim,Kim,active").await, 0, "1 imported");
 }
 
 #[tokio::test]
@@ -184,7 +184,7 @@ async fn the_last_admin_keeps_access_although_a_key_is_an_admin_too() {
         let answer = set(&node, "agent", "sue", values).await;
         assert!(answer.status == 422 && answer.text.contains("admin role"), "{}", answer.text);
     }
-    let file = text(&node).await.replace("[agent.sue]\n", "[agent.sue]\ndisabled = true\n");
+    let file = config_text(&node).await.replace("[agent.sue]\n", "[agent.sue]\ndisabled = true\n");
     let put = node.ops_request("PUT", "/v1/config").header("If-Match", "1");
     assert_eq!(put.text(file).send().await.status, 422);
 }
@@ -207,7 +207,7 @@ async fn only_a_start_after_a_kill_records_a_gap() {
 async fn a_file_does_not_discard_changes_to_a_shops_own_service_named_drill() {
     let node = start("[queue.drill]\nunit = 'demo'\n[service.drill]\nunit = 'demo'\nqueue = 'drill'\n").await;
     set(&node, "service", "drill", json!({"greeting": "Which drill?"})).await.ok_json();
-    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "service.drill.greeting");
+    assert_output(&node.run_cli(&["apply", "center.toml"]).await, 1, "service.drill.greeting");
 }
 
 #[tokio::test]
@@ -216,7 +216,11 @@ async fn a_file_restores_a_deleted_drill_agent_but_enables_no_disabled_one() {
     let node =
         start(&format!("[unit.drill]\ntitle = 'Drills'\n{}", account_toml(agent, "agent", "drill"))).await;
     delete(&node, "agent", agent).await;
-    check(&node.run_cli(&["apply", "center.toml"]).await, 0, "version 3 is active");
+    assert_output(&node.run_cli(&["apply", "center.toml"]).await, 0, "version 3 is active");
     set(&node, "agent", agent, json!({"disabled": true})).await.ok_json();
-    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "holdfast-drill-1.disabled: restores access");
+    assert_output(
+        &node.run_cli(&["apply", "center.toml"]).await,
+        1,
+        "holdfast-drill-1.disabled: restores access",
+    );
 }

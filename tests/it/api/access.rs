@@ -8,18 +8,18 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket, copy_directory};
 
 const WALL_KEY: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
-const SUPERVISOR: &str = "roles = [\"supervisor\"]\nunits = [\"demo\"]";
+const SUPERVISOR_RIGHTS: &str = "roles = [\"supervisor\"]\nunits = [\"demo\"]";
 
 /// The default configuration with a second unit. If `rights` is given, it also has the account `sam` and the
 /// API key `wall`, both with those rights.
 fn center(rights: Option<&str>) -> String {
-    let usual = format!("{}\n[unit.other]\ntitle = \"Other\"\n", node::center());
-    let Some(rights) = rights else { return usual };
-    let password = usual.lines().find(|line| line.starts_with("password_hash")).expect("a hash");
+    let base = format!("{}\n[unit.other]\ntitle = \"Other\"\n", node::center());
+    let Some(rights) = rights else { return base };
+    let password = base.lines().find(|line| line.starts_with("password_hash")).expect("a hash");
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, WALL_KEY.as_bytes());
     let hash = holdfast_api::auth::keys::hex(hash.as_ref());
     format!(
-        "{usual}[agent.sam]\nnick = \"Sam\"\n{password}\n{rights}\n[key.wall]\nkey_sha256 = \"{hash}\"\n{rights}\n"
+        "{base}[agent.sam]\nnick = \"Sam\"\n{password}\n{rights}\n[key.wall]\nkey_sha256 = \"{hash}\"\n{rights}\n"
     )
 }
 
@@ -88,7 +88,7 @@ async fn conversation(node: &Node) -> (Customer, Value) {
 
 #[tokio::test]
 async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() {
-    let node = NodePlan::new().center(&center(Some(SUPERVISOR))).start().await;
+    let node = NodePlan::new().center(&center(Some(SUPERVISOR_RIGHTS))).start().await;
     let (customer, file) = conversation(&node).await;
     let sam = Agent::sign_in(&node, "sam").await;
     let reading = OpenStreams::open(&node, &sam, &customer, &file).await;
@@ -101,7 +101,7 @@ async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() 
         (None, ("token_expired", 4001, 401)),
         (Some("roles = [\"supervisor\"]\nunits = [\"other\"]"), ("\"resume\":true", 4000, 404)),
     ] {
-        apply(&node, center(Some(SUPERVISOR))).await;
+        apply(&node, center(Some(SUPERVISOR_RIGHTS))).await;
         let person = OpenStreams::open(&node, &sam, &customer, &file).await;
         let program = OpenStreams::open(&node, &wall, &customer, &file).await;
         apply(&node, center(rights)).await;
@@ -142,7 +142,7 @@ async fn an_admin_without_another_role_changes_no_conversation_over_rest_or_a_so
 
 #[tokio::test]
 async fn a_demoted_supervisor_loses_the_conversation_that_they_were_monitoring() {
-    let node = NodePlan::new().center(&center(Some(SUPERVISOR))).start().await;
+    let node = NodePlan::new().center(&center(Some(SUPERVISOR_RIGHTS))).start().await;
     let (customer, file) = conversation(&node).await;
     let sam = Agent::sign_in(&node, "sam").await;
     let sue = Agent::sign_in(&node, "sue").await;

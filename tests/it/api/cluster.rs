@@ -7,14 +7,14 @@ use serde_json::json;
 use super::super::support::http::http_request;
 use super::super::support::{Agent, Node};
 
-const CHANGES: [&str; 4] = ["promote", "drain", "undrain", "remove"];
+const CHANGE_ACTIONS: [&str; 4] = ["promote", "drain", "undrain", "remove"];
 
 #[tokio::test]
 async fn an_embedded_node_reports_that_it_has_no_cluster() {
     let node = Node::start().await;
     let status = node.ops_request("GET", "/cluster.json").send().await;
     assert_eq!((status.status, status.error_code().as_str()), (409, "no_cluster"), "{}", status.text);
-    for change in CHANGES {
+    for change in CHANGE_ACTIONS {
         let path = format!("/cluster/{change}");
         let response = node.ops_request("POST", &path).text("{\"node\":\"n1\"}").send().await;
         assert_eq!(
@@ -63,7 +63,7 @@ async fn the_cluster_routes_require_an_admin() {
     let status = format!("{}/cluster.json", node.ops_url());
     assert_eq!(http_request("GET", &status).send().await.status, 401);
     assert_eq!(http_request("GET", &status).bearer(&ann.token).send().await.status, 403);
-    for change in CHANGES {
+    for change in CHANGE_ACTIONS {
         let url = format!("{}/cluster/{change}", node.ops_url());
         let body = "{\"node\":\"n1\"}";
         assert_eq!(http_request("POST", &url).text(body).send().await.status, 401);

@@ -82,8 +82,8 @@ async fn records(node: &Node, query: &str) -> HttpResponse {
     http_request("GET", &format!("{}/v1/records?{query}", node.staff_url())).bearer(API_KEY).send().await
 }
 
-fn count(answer: &HttpResponse) -> usize {
-    answer.ok_json()["records"].as_array().expect("records").len()
+fn count(response: &HttpResponse) -> usize {
+    response.ok_json()["records"].as_array().expect("records").len()
 }
 
 #[tokio::test]

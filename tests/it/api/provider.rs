@@ -38,16 +38,16 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
     );
     assert_eq!(ways["providers"][0]["authorize"], json!(format!("{}/authorize", provider.issuer_url)));
 
-    let drawn = ("verifier-of-the-page", "nonce-of-the-page");
+    let verifier_and_nonce = ("verifier-of-the-page", "nonce-of-the-page");
     let claims = json!({"email": "Lea@Example.com", "given_name": "Lea", "groups": ["staff", "CC Support"]});
-    let code = provider.issue_code("c1", drawn, &claims);
-    let signed = post_callback(&node, &code, drawn).await.ok_json();
+    let code = provider.issue_code("c1", verifier_and_nonce, &claims);
+    let signed = post_callback(&node, &code, verifier_and_nonce).await.ok_json();
     assert_eq!(
         (&signed["agent"], &signed["nick"], &signed["roles"]),
         (&json!("lea@example.com"), &json!("Lea"), &json!(["agent"]))
     );
     assert_eq!(
-        post_callback(&node, &code, drawn).await.error_code(),
+        post_callback(&node, &code, verifier_and_nonce).await.error_code(),
         "sign_in_failed",
         "a code is valid only once"
     );
@@ -75,22 +75,24 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
 async fn unverified_users_and_users_without_a_group_are_rejected() {
     let provider = MockProvider::start().await;
     let node = NodePlan::new().center(&center(&provider)).start().await;
-    let drawn = ("verifier-of-the-page", "nonce-of-the-page");
+    let verifier_and_nonce = ("verifier-of-the-page", "nonce-of-the-page");
     let claims = json!({"email": "lea@example.com", "groups": ["CC Support"]});
-    for (number, (shown, code)) in
-        [(("another-verifier", drawn.1), "sign_in_failed"), ((drawn.0, "another-nonce"), "sign_in_failed")]
-            .into_iter()
-            .enumerate()
+    for (number, (shown, code)) in [
+        (("another-verifier", verifier_and_nonce.1), "sign_in_failed"),
+        ((verifier_and_nonce.0, "another-nonce"), "sign_in_failed"),
+    ]
+    .into_iter()
+    .enumerate()
     {
-        let given = provider.issue_code(&format!("c{number}"), drawn, &claims);
+        let given = provider.issue_code(&format!("c{number}"), verifier_and_nonce, &claims);
         assert_eq!(post_callback(&node, &given, shown).await.error_code(), code);
     }
     let stranger = json!({"email": "max@example.com", "groups": ["staff"]});
-    let given = provider.issue_code("c8", drawn, &stranger);
-    assert_eq!(post_callback(&node, &given, drawn).await.error_code(), "no_group");
+    let given = provider.issue_code("c8", verifier_and_nonce, &stranger);
+    assert_eq!(post_callback(&node, &given, verifier_and_nonce).await.error_code(), "no_group");
     let unverified = json!({"email": "lea@example.com", "email_verified": false, "groups": ["CC Support"]});
-    let given = provider.issue_code("c9", drawn, &unverified);
-    assert_eq!(post_callback(&node, &given, drawn).await.error_code(), "sign_in_failed");
+    let given = provider.issue_code("c9", verifier_and_nonce, &unverified);
+    assert_eq!(post_callback(&node, &given, verifier_and_nonce).await.error_code(), "sign_in_failed");
 
     let body = json!({"agent": "ann", "password": "holdfast-demo"});
     let refused = http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await;
@@ -100,16 +102,17 @@ async fn unverified_users_and_users_without_a_group_are_rejected() {
 
 /// Performs a whole sign-in, with `claims` in the ID token and `user_info` as the UserInfo response.
 async fn sign_in(node: &Node, provider: &MockProvider, claims: &Value, user_info: &Value) -> HttpResponse {
-    let drawn = ("verifier", "nonce");
+    let verifier_and_nonce = ("verifier", "nonce");
     provider.set_user_info("code", user_info);
-    post_callback(node, &provider.issue_code("code", drawn, claims), drawn).await
+    post_callback(node, &provider.issue_code("code", verifier_and_nonce, claims), verifier_and_nonce).await
 }
 
 fn agent(node: &Node, signed: &HttpResponse) -> Agent {
     Agent::with_token(node, signed.ok_json()["token"].as_str().expect("a token"))
 }
 
-const LEA: &str = "[agent.\"lea@example.com\"]\nnick = \"Lea\"\nunits = [\"demo\"]\nroles = [\"agent\"]\n";
+const LEA_TOML: &str =
+    "[agent.\"lea@example.com\"]\nnick = \"Lea\"\nunits = [\"demo\"]\nroles = [\"agent\"]\n";
 
 async fn apply_with(node: &Node, provider: &MockProvider, tables: &str) {
     let version = node.ops_request("GET", "/v1/config").send().await.etag;
@@ -132,7 +135,7 @@ async fn deleting_an_agent_signs_them_out_and_revives_no_lost_group() {
     let node = NodePlan::new().center(&center(&provider)).start().await;
     sign_in_lea(&node, &provider, &["CC Support"]).await;
     for groups in [["CC Support"], ["staff"]] {
-        apply_with(&node, &provider, LEA).await;
+        apply_with(&node, &provider, LEA_TOML).await;
         let lea = sign_in_lea(&node, &provider, &groups).await;
         assert!(is_signed_in(&lea).await, "{groups:?}");
         apply_with(&node, &provider, "").await;
@@ -145,11 +148,11 @@ async fn deleting_an_agent_signs_them_out_and_revives_no_lost_group() {
 #[tokio::test]
 async fn a_reused_name_is_unbound_but_a_rollback_keeps_its_binding() {
     let provider = MockProvider::start().await;
-    let node = NodePlan::new().center(&(center(&provider) + LEA)).start().await;
+    let node = NodePlan::new().center(&(center(&provider) + LEA_TOML)).start().await;
     sign_in_lea(&node, &provider, &[]).await;
     let moved = json!({"sub": "1", "email": "moved@example.com", "groups": []});
-    let successor = format!("{LEA}password_hash = \"{PASSWORD_HASH}\"\n");
-    for (table, status) in [(LEA, 200), (successor.as_str(), 403)] {
+    let successor = format!("{LEA_TOML}password_hash = \"{PASSWORD_HASH}\"\n");
+    for (table, status) in [(LEA_TOML, 200), (successor.as_str(), 403)] {
         apply_with(&node, &provider, "").await;
         apply_with(&node, &provider, table).await;
         assert_eq!(sign_in(&node, &provider, &moved, &json!({})).await.status, status, "{table}");
@@ -159,7 +162,7 @@ async fn a_reused_name_is_unbound_but_a_rollback_keeps_its_binding() {
 #[tokio::test]
 async fn an_import_disables_an_agent_who_signed_in_through_a_group() {
     let provider = MockProvider::start().await;
-    let node = NodePlan::new().center(&(center(&provider) + LEA)).start().await;
+    let node = NodePlan::new().center(&(center(&provider) + LEA_TOML)).start().await;
     apply_with(&node, &provider, "").await;
     let lea = sign_in_lea(&node, &provider, &["CC Support"]).await;
     let import = |step: &str| admin(&node, "POST", &format!("/v1/admin/import/agents/{step}"));
@@ -195,7 +198,7 @@ async fn a_rollback_keeps_the_table_that_demotes_a_group_user() {
     let provider = MockProvider::start().await;
     let node = NodePlan::new().center(&center(&provider)).start().await;
     // Lea has never signed in without her table, so her groups are not stored.
-    apply_with(&node, &provider, LEA).await;
+    apply_with(&node, &provider, LEA_TOML).await;
     let output = node.run_cli(&["apply", "--version", "1"]).await;
     let printed = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && printed.contains("agent.lea@example.com: is disabled"), "{printed}");

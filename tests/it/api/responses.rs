@@ -11,8 +11,8 @@ use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::{until, until_within};
 use crate::support::{Agent, Customer, Node};
 
-const SUPERVISOR: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
-const FIRST: &str = "[response.refund]\nshortcut = \"ref\"\ntext.en = \"Dear {{ nick }}, your money comes.\"\n\
+const SUPERVISOR_KEY: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
+const FIRST_DOCUMENT: &str = "[response.refund]\nshortcut = \"ref\"\ntext.en = \"Dear {{ nick }}, your money comes.\"\n\
                      text.de = \"Guten Tag {{ nick }}, Ihr Geld kommt.\"\n";
 
 #[tokio::test]
@@ -36,20 +36,20 @@ async fn a_changed_response_reaches_every_desk_without_a_new_configuration_versi
         ann.request("GET", &path).send().await.ok_json()
     };
 
-    assert_eq!(put("0", FIRST).await.ok_json()["version"], 1);
+    assert_eq!(put("0", FIRST_DOCUMENT).await.ok_json()["version"], 1);
     let first = found().await;
     assert_eq!(
         first["responses"],
         json!([{"name": "refund", "shortcut": "ref", "language": "de", "text": "Guten Tag Zoë, Ihr Geld kommt."}])
     );
-    assert_eq!(put("\"1\"", &FIRST.replace("kommt", "ist da")).await.ok_json()["version"], 2);
+    assert_eq!(put("\"1\"", &FIRST_DOCUMENT.replace("kommt", "ist da")).await.ok_json()["version"], 2);
     let changed = || async {
         let found = found().await["responses"][0]["text"].clone();
         (found == "Guten Tag Zoë, Ihr Geld ist da.").then_some(())
     };
     until_within(Duration::from_secs(1), "every desk to have it", changed).await;
 
-    let late = put("1", FIRST).await;
+    let late = put("1", FIRST_DOCUMENT).await;
     assert_eq!((late.status, late.error_code().as_str()), (412, "version_conflict"));
     let broken = put("2", "[response.a]\ntext = \"{{ nick\"\n").await;
     assert_eq!(
@@ -59,7 +59,7 @@ async fn a_changed_response_reaches_every_desk_without_a_new_configuration_versi
         broken.text
     );
     let text = http_request("GET", &url).bearer(API_KEY).send().await.text;
-    assert_eq!(text, FIRST.replace("kommt", "ist da"));
+    assert_eq!(text, FIRST_DOCUMENT.replace("kommt", "ist da"));
     assert_eq!(ann.request("GET", "/v1/responses").send().await.status, 403, "agents answer with them");
     assert_eq!(version().await, before, "the contact center has no new version");
 }
@@ -122,7 +122,7 @@ async fn put_document(node: &Node, token: &str, base: u64, text: &str) -> HttpRe
 
 #[tokio::test]
 async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_unit() {
-    let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, SUPERVISOR.as_bytes());
+    let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, SUPERVISOR_KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
     let key = format!("[key.lead]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\"]\nunits = [\"demo\"]\n");
     let node =
@@ -144,26 +144,26 @@ async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_uni
             .text
     };
     for path in ["", "/entries"] {
-        let seen = get(SUPERVISOR, path).await.to_lowercase();
+        let seen = get(SUPERVISOR_KEY, path).await.to_lowercase();
         assert!(
             seen.contains("terms") && !["bank", "rates", "bad-5"].iter().any(|word| seen.contains(word)),
             "{seen}"
         );
     }
 
-    let own = get(SUPERVISOR, "").await;
+    let own = get(SUPERVISOR_KEY, "").await;
     let adding =
         |file: &str| format!("{own}[response.mine]\nunits = [\"demo\"]\ntext = \"x\"\nfile = \"{file}\"\n");
     let by_id = adding("copy.pdf").replacen('{', &format!("{{ \"copy.pdf\" = \"{secret}\","), 1);
-    assert_eq!(put_document(&node, SUPERVISOR, 1, &by_id).await.status, 403);
-    assert_eq!(put_document(&node, SUPERVISOR, 1, &adding("rates.pdf")).await.status, 422);
+    assert_eq!(put_document(&node, SUPERVISOR_KEY, 1, &by_id).await.status, 403);
+    assert_eq!(put_document(&node, SUPERVISOR_KEY, 1, &adding("rates.pdf")).await.status, 422);
     let entry = format!("{}/v1/responses/entries?name=rates", node.staff_url());
     assert_eq!(
-        http_request("DELETE", &entry).bearer(SUPERVISOR).header("if-match", "1").send().await.status,
+        http_request("DELETE", &entry).bearer(SUPERVISOR_KEY).header("if-match", "1").send().await.status,
         403
     );
 
-    put_document(&node, SUPERVISOR, 1, &adding("terms.pdf")).await.ok_json();
+    put_document(&node, SUPERVISOR_KEY, 1, &adding("terms.pdf")).await.ok_json();
     let before = read("r", &all).unwrap();
     let mut after = read("r", &get(API_KEY, "").await).unwrap();
     assert!(after.remove("mine").is_some());
@@ -196,7 +196,7 @@ async fn templates_are_checked_when_saved_and_an_empty_file_warns() {
     assert!(put_document(&node, API_KEY, 1, "# nothing\n").await.ok_json()["warnings"][0].is_string());
     until("the warning", || async { node.log().contains("an empty file removed").then_some(()) }).await;
     assert_eq!(node.log().matches("response.a").count(), 1, "the failure is logged once");
-    put_document(&node, API_KEY, 2, FIRST).await.ok_json();
+    put_document(&node, API_KEY, 2, FIRST_DOCUMENT).await.ok_json();
     std::fs::write(node.scratch_dir().join("empty.toml"), "").expect("written");
     let output = node.run_cli(&["responses", "apply", "empty.toml"]).await;
     assert!(output.status.success() && String::from_utf8_lossy(&output.stderr).contains("apply --version 3"));

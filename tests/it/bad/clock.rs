@@ -4,22 +4,22 @@ use serde_json::{Value, json};
 
 use crate::support::{Customer, Node};
 
-fn clock(ahead: i64) -> Value {
-    json!({ "drill": "clock", "harm": { "clock": { "ahead_ms": ahead } }, "for_ms": 30_000 })
+fn clock_fault(ahead_ms: i64) -> Value {
+    json!({ "drill": "clock", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": 30_000 })
 }
 
 #[tokio::test]
 async fn clock_jumps_keep_events_ordered_and_timestamps_monotonic() {
     let node = Node::start().await;
-    let set = async |ahead: i64| {
-        node.ops_request("POST", "/v1/drill").json(&clock(ahead)).send().await.ok_json();
+    let set = async |ahead_ms: i64| {
+        node.ops_request("POST", "/v1/drill").json(&clock_fault(ahead_ms)).send().await.ok_json();
     };
     let customer = Customer::create(&node, "support").await;
     let mut sent = Vec::new();
-    for ahead in [0, 45_000, -45_000, 0] {
-        set(ahead).await;
+    for ahead_ms in [0, 45_000, -45_000, 0] {
+        set(ahead_ms).await;
         let id = format!("m{}", sent.len());
-        assert_eq!(customer.send(&id, &id).await.status, 200, "{ahead}");
+        assert_eq!(customer.send(&id, &id).await.status, 200, "{ahead_ms}");
         sent.push(id);
     }
     let events = customer.events().await;

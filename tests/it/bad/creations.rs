@@ -7,10 +7,10 @@ use crate::support::http::http_request;
 use crate::support::node::{API_KEY, NodePlan};
 use crate::support::{Agent, Node};
 
-const FULL: &str = "{\"service\":\"support\",\"nick\":\"Zoë\",\"text\":\"hi\",\"contact\":{\"phone\":\"1\"},\"data\":{\"customer.a\":\"1\"}}";
+const FULL_BODY: &str = "{\"service\":\"support\",\"nick\":\"Zoë\",\"text\":\"hi\",\"contact\":{\"phone\":\"1\"},\"data\":{\"customer.a\":\"1\"}}";
 
 fn full_except(field: &str, value: Value) -> Value {
-    let mut body: Value = serde_json::from_str(FULL).expect("JSON");
+    let mut body: Value = serde_json::from_str(FULL_BODY).expect("JSON");
     let fields = body.as_object_mut().expect("an object");
     fields.remove(field);
     if !value.is_null() {
@@ -26,7 +26,7 @@ async fn a_creation_key_is_bound_to_every_field() {
     let with = |body: &Value| {
         http_request("POST", &url).header("idempotency-key", "0123456789abcdefghijkl").json(body).send()
     };
-    let full: Value = serde_json::from_str(FULL).expect("JSON");
+    let full: Value = serde_json::from_str(FULL_BODY).expect("JSON");
     let first = with(&full).await.ok_json();
     let others = [
         full_except("nick", json!("Zoe")),

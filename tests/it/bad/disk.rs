@@ -8,7 +8,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::input::expect_problem;
-use crate::admin::privacy::{open_chat, reaches, request_erasure, stopped_chat};
+use crate::admin::privacy::{open_chat, request_erasure, stopped_chat, wait_for_status};
 use crate::support::customer::texts;
 use crate::support::http::{HttpResponse, http_request};
 use crate::support::node::{NodePlan, center};
@@ -37,17 +37,17 @@ impl Disk {
         None
     }
 
-    /// Fills the disk until only `left` bytes are free.
-    fn fill(&self, left: u64) {
-        let free = free(&self.0);
+    /// Fills the disk until only `bytes_left` bytes are free.
+    fn fill(&self, bytes_left: u64) {
+        let free = free_bytes(&self.0);
         let filler = std::fs::File::create(self.0.join("filler")).expect("a file");
-        let take = free.saturating_sub(left);
+        let take = free.saturating_sub(bytes_left);
         if rustix::fs::fallocate(&filler, rustix::fs::FallocateFlags::empty(), 0, take).is_err() {
             eprintln!("could not allocate the full size of the filler file");
         }
     }
 
-    fn empty(&self) {
+    fn remove_filler(&self) {
         std::fs::remove_file(self.0.join("filler")).expect("cannot remove the filler file");
     }
 }
@@ -59,7 +59,7 @@ impl Drop for Disk {
     }
 }
 
-fn free(at: &Path) -> u64 {
+fn free_bytes(at: &Path) -> u64 {
     let stat = rustix::fs::statvfs(at).expect("file system statistics");
     stat.f_bavail * stat.f_frsize
 }
@@ -108,7 +108,7 @@ impl Acknowledged {
 
 const SENDS_IN_FLIGHT: usize = 48;
 
-fn burst(number: usize) -> String {
+fn burst_text(number: usize) -> String {
     format!("burst {number} {}", "y".repeat(30 * 1024))
 }
 
@@ -117,7 +117,7 @@ fn burst(number: usize) -> String {
 async fn begin_burst(customer: &Customer) -> Socket {
     let mut page = customer.socket(0).await.expect("a socket");
     for number in 0..SENDS_IN_FLIGHT {
-        let frame = json!({"op": "send", "id": format!("b{number}"), "text": burst(number)});
+        let frame = json!({"op": "send", "id": format!("b{number}"), "text": burst_text(number)});
         assert!(page.send(&frame).await);
     }
     page
@@ -131,7 +131,7 @@ async fn end_burst(page: &mut Socket) -> Vec<String> {
         let response = page.find(response).await;
         if response["seq"].is_u64() {
             let number = response["id"].as_str().and_then(|id| id.strip_prefix('b')?.parse().ok());
-            acknowledged.push(burst(number.expect("expected a message id from `begin_burst`")));
+            acknowledged.push(burst_text(number.expect("expected a message id from `begin_burst`")));
         } else {
             assert!(
                 ["store_full", "unknown"].contains(&response["code"].as_str().unwrap_or_default()),
@@ -149,9 +149,9 @@ async fn assert_stored_once(burst: &[String], customer: &Customer) {
     }
 }
 
-/// Fills the disk until `left` bytes are free, checks the responses, frees the space, and checks the
+/// Fills the disk until `bytes_left` bytes are free, checks the responses, frees the space, and checks the
 /// recovery.
-async fn fill_and_recover(left: u64) {
+async fn fill_and_recover(bytes_left: u64) {
     let Some(disk) = Disk::mount() else { return };
     let mut node = start_on_disk(&disk, "").await;
     let customer = Customer::create(&node, "support").await;
@@ -160,7 +160,7 @@ async fn fill_and_recover(left: u64) {
         assert!(sent.send(&customer, "before").await.is_none());
     }
     let mut in_flight = begin_burst(&customer).await;
-    disk.fill(left);
+    disk.fill(bytes_left);
     let mut last = None;
     for _ in 0..2_000 {
         last = sent.send(&customer, &"x".repeat(16 * 1024)).await;
@@ -184,9 +184,9 @@ async fn fill_and_recover(left: u64) {
     assert!(page["events"].as_array().is_some_and(|events| events.len() > 5), "reads must still work");
     assert_eq!(http_request("GET", &format!("{}/readyz", node.ops_url())).send().await.status, 200);
     let metrics = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
-    assert!(left == 0 || metrics.contains("holdfast_store_full 1"), "{metrics}");
+    assert!(bytes_left == 0 || metrics.contains("holdfast_store_full 1"), "{metrics}");
 
-    disk.empty();
+    disk.remove_filler();
     until("sends to be accepted again", || async {
         customer.send("room", "room again").await.json()["seq"].is_u64().then_some(())
     })
@@ -202,7 +202,7 @@ async fn fill_and_recover(left: u64) {
     sent.assert_stored(&customer).await;
     let failed = node.log().lines().filter(|line| line.contains("store.access failed")).count();
     println!(
-        "{left} bytes left: acknowledged and stored {} sequential sends and {} of {SENDS_IN_FLIGHT} concurrent \
+        "{bytes_left} bytes left: acknowledged and stored {} sequential sends and {} of {SENDS_IN_FLIGHT} concurrent \
          sends; {failed} writes failed",
         sent.0.len(),
         burst.len()
@@ -221,9 +221,9 @@ async fn with_no_byte_left_sends_are_rejected_and_nothing_is_lost() {
 }
 
 /// Starts a node and indexes two conversations: an archived conversation, and a parked conversation (open,
-/// but without an agent). Then fills the disk until `left` bytes are free. Returns the node and the two
+/// but without an agent). Then fills the disk until `bytes_left` bytes are free. Returns the node and the two
 /// session ids.
-async fn full_node_with_sessions(disk: &Disk, left: u64) -> (Node, [String; 2]) {
+async fn full_node_with_sessions(disk: &Disk, bytes_left: u64) -> (Node, [String; 2]) {
     let inbox = "[privacy]\n[service.inbox]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n";
     let node = start_on_disk(disk, inbox).await;
     let (archived, _) = stopped_chat(&node, "support", "quokka").await;
@@ -239,7 +239,7 @@ async fn full_node_with_sessions(disk: &Disk, left: u64) -> (Node, [String; 2]) 
     })
     .await;
     let other = Customer::create(&node, "support").await;
-    disk.fill(left);
+    disk.fill(bytes_left);
     until("a full store", || async {
         let sent = other.request("POST", "/messages").json(&json!({"text": "Hello"})).send().await;
         (sent.error_code() == "store_full").then_some(())
@@ -254,7 +254,8 @@ async fn consecutive_erasures_complete_when_free_space_is_below_the_reserve() {
     let (node, sessions) = full_node_with_sessions(&disk, 16 << 20).await;
     for session in sessions {
         let done =
-            reaches(&node, &request_erasure(&node, json!({"session": session})).await, "complete").await;
+            wait_for_status(&node, &request_erasure(&node, json!({"session": session})).await, "complete")
+                .await;
         assert_eq!((&done["erased"], &done["last_error"]), (&json!(1), &Value::Null));
     }
     assert!(node.log().contains("deleted text is purged from the search index"));
@@ -271,6 +272,6 @@ async fn an_erasure_on_a_full_disk_reports_the_cause_and_completes_later() {
         })
         .await;
     }
-    disk.empty();
-    assert_eq!(reaches(&node, &request, "complete").await["last_error"], Value::Null);
+    disk.remove_filler();
+    assert_eq!(wait_for_status(&node, &request, "complete").await["last_error"], Value::Null);
 }

@@ -2,7 +2,7 @@
 
 use holdfast_api::auth::token::{Claim, Signer};
 use holdfast_base::types::{PartyId, SessionId, Time};
-use holdfast_store::cluster_rows::Cluster;
+use holdfast_store::cluster_rows::ClusterRow;
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Rows as _, Slice, Table};
 use serde_json::json;
@@ -24,8 +24,8 @@ pub async fn signer(node: &Node) -> Signer {
         reverse: false,
     };
     let page = store.read(slice).await.expect("a page");
-    let cluster =
-        Cluster::read(&page.rows.first().expect("the cluster's row").value).expect("the read should succeed");
+    let cluster = ClusterRow::read(&page.rows.first().expect("the cluster's row").value)
+        .expect("the read should succeed");
     store.close();
     Signer::new(&cluster.secret)
 }

@@ -27,7 +27,7 @@ async fn create_marked_customer(node: &Node) -> Customer {
 /// Makes every kind of customer request, both valid and invalid.
 async fn send_customer_requests(customer: &Customer) {
     customer.send(&mark("id"), &mark("text")).await.ok_json();
-    let post = |below: &str, body: Value| customer.request("POST", below).json(&body).send();
+    let post = |subpath: &str, body: Value| customer.request("POST", subpath).json(&body).send();
     for notice in [
         json!({"kind": "url", "url": format!("https://x/{}", mark("url"))}),
         json!({"kind": "custom", "name": mark("custom"), "data": mark("customdata")}),
@@ -48,9 +48,9 @@ async fn send_customer_requests(customer: &Customer) {
     customer.request("GET", &format!("/{}", mark("path"))).send().await;
 }
 
-async fn staff_act(ann: &Agent, session: &str) {
-    let post = |below: &str, body: Value| {
-        ann.request("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send()
+async fn send_staff_requests(ann: &Agent, session: &str) {
+    let post = |subpath: &str, body: Value| {
+        ann.request("POST", &format!("/v1/sessions/{session}/{subpath}")).json(&body).send()
     };
     post("messages", json!({"id": "a1", "text": mark("agenttext")})).await.ok_json();
     post("messages", json!({"id": "a2", "text": mark("coaching"), "audience": "staff"})).await.ok_json();
@@ -89,7 +89,7 @@ async fn content_and_credentials_are_in_no_log_line_or_metric() {
     assert!(page.send(&json!({"op": "typing", "on": true, "preview": mark("socketpreview")})).await);
     assert!(page.send(&json!({"op": mark("op"), "text": mark("malformedframe")})).await);
     send_customer_requests(&customer).await;
-    staff_act(&ann, &customer.session).await;
+    send_staff_requests(&ann, &customer.session).await;
     let made =
         json!({"service": "support", "nick": mark("invited"), "contact": {"x": mark("invitedcontact")}});
     let made = http_request("POST", &format!("{}/v1/sessions", node.staff_url()))

@@ -13,14 +13,14 @@ use crate::support::node::NodePlan;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-const IDLE: usize = 10_000;
+const IDLE_CONNECTIONS: usize = 10_000;
 
 /// Raises the open file limit of this process and its children. Returns `false` if the hard limit is too low.
 fn raise_file_limit(files: u64) -> bool {
     use rustix::process::{Resource, getrlimit, setrlimit};
     let mut limit = getrlimit(Resource::Nofile);
     if limit.current.is_some_and(|current| current < files) {
-        limit.current = Some(limit.maximum.map_or(files, |most| most.min(files)));
+        limit.current = Some(limit.maximum.map_or(files, |max| max.min(files)));
         let _ = setrlimit(Resource::Nofile, limit);
     }
     getrlimit(Resource::Nofile).current.is_none_or(|current| current >= files)
@@ -61,8 +61,8 @@ async fn resident_kib(node: &Node) -> f64 {
 #[tokio::test]
 #[expect(clippy::disallowed_methods, reason = "the test prints real durations")]
 async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
-    if !raise_file_limit(IDLE as u64 + 1_000) {
-        eprintln!("SKIPPED: this system does not let a process open {IDLE} files");
+    if !raise_file_limit(IDLE_CONNECTIONS as u64 + 1_000) {
+        eprintln!("SKIPPED: this system does not let a process open {IDLE_CONNECTIONS} files");
         return;
     }
     let node = Node::start().await;
@@ -70,9 +70,9 @@ async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
     let mut desk = ann.go_ready().await;
     let before = resident_kib(&node).await;
     let began = Instant::now();
-    let idle = open_idle(address(&node), IDLE).await;
+    let idle = open_idle(address(&node), IDLE_CONNECTIONS).await;
     until("all connections to be accepted", || async {
-        (open_connections(&node).await >= IDLE as f64).then_some(())
+        (open_connections(&node).await >= IDLE_CONNECTIONS as f64).then_some(())
     })
     .await;
     let opened = began.elapsed();
@@ -84,9 +84,9 @@ async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "still served"})).await);
     page.wait_ack("m1").await;
     desk.wait_message("still served").await;
-    let each = (resident_kib(&node).await - before) / IDLE as f64;
+    let each = (resident_kib(&node).await - before) / IDLE_CONNECTIONS as f64;
     println!(
-        "opened {IDLE} idle connections in {opened:?} ({each:.1} KiB each); a new conversation took {:?}",
+        "opened {IDLE_CONNECTIONS} idle connections in {opened:?} ({each:.1} KiB each); a new conversation took {:?}",
         began.elapsed()
     );
     drop(idle);

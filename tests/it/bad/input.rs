@@ -18,7 +18,7 @@ pub fn expect_problem(response: &HttpResponse, status: u16, code: &str) -> Value
     problem
 }
 
-async fn raw(customer: &Customer, kind: &str, body: impl Into<reqwest::Body>) -> HttpResponse {
+async fn post_raw(customer: &Customer, kind: &str, body: impl Into<reqwest::Body>) -> HttpResponse {
     customer.request("POST", "/messages").header("content-type", kind).body(body).send().await
 }
 
@@ -28,18 +28,21 @@ async fn invalid_bodies_are_rejected() {
     let customer = Customer::create(&node, "support").await;
     let before = customer.events().await;
 
-    expect_problem(&raw(&customer, "application/json", "{\"text\":").await, 400, "malformed_json");
+    expect_problem(&post_raw(&customer, "application/json", "{\"text\":").await, 400, "malformed_json");
     expect_problem(
-        &raw(&customer, "application/json", b"{\"text\":\"\xff\"}".to_vec()).await,
+        &post_raw(&customer, "application/json", b"{\"text\":\"\xff\"}".to_vec()).await,
         400,
         "malformed_utf8",
     );
-    expect_problem(&raw(&customer, "text/plain", "{\"text\":\"a\"}").await, 415, "media_type");
-    let missing =
-        expect_problem(&raw(&customer, "application/json", "{\"id\":\"m\"}").await, 400, "malformed_json");
+    expect_problem(&post_raw(&customer, "text/plain", "{\"text\":\"a\"}").await, 415, "media_type");
+    let missing = expect_problem(
+        &post_raw(&customer, "application/json", "{\"id\":\"m\"}").await,
+        400,
+        "malformed_json",
+    );
     assert_eq!(missing["field"], "text");
     let large = format!("{{\"text\":\"{}\"}}", "x".repeat(300 * 1024));
-    expect_problem(&raw(&customer, "application/json", large).await, 413, "too_large");
+    expect_problem(&post_raw(&customer, "application/json", large).await, 413, "too_large");
 
     let over = expect_problem(&customer.send("m1", &"x".repeat(32 * 1024 + 1)).await, 413, "too_large");
     assert_eq!((&over["field"], &over["limit"]), (&json!("text"), &json!(32 * 1024)));

@@ -12,7 +12,7 @@ use crate::support::socket::SocketRead;
 use crate::support::wait::until;
 use crate::support::{Customer, Node, Socket};
 
-const PAGE_LIMIT: usize = 1_100_000;
+const PAGE_BYTES_MAX: usize = 1_100_000;
 
 /// Reads pages until the message `last`, continuing after the last event as the widget and Genesys Widgets do.
 /// Returns the number of large messages and the size of the largest page.
@@ -74,7 +74,10 @@ async fn pages_of_a_closed_conversation_are_bounded_and_complete() {
     let customer = Customer::existing(&node, &customer.session, customer.party, &customer.token);
     for is_gms in [false, true] {
         let (messages, largest) = read_all(&node, &customer, is_gms).await;
-        assert!(messages == 100 && largest < PAGE_LIMIT, "{messages} messages, in pages of {largest} bytes");
+        assert!(
+            messages == 100 && largest < PAGE_BYTES_MAX,
+            "{messages} messages, in pages of {largest} bytes"
+        );
     }
 }
 

@@ -13,7 +13,7 @@ use tokio::runtime::Runtime;
 use tokio_tungstenite::tungstenite::Message;
 
 use super::cluster::Cluster;
-use super::{NEWEST, call, text};
+use super::{NEWEST_LEVELS, call, text};
 use crate::support::node::center;
 use crate::support::socket;
 
@@ -28,7 +28,7 @@ const ALLOCATIONS_PER_IDLE_MINUTE: u64 = 410;
 const SENDS: usize = 21;
 const CONVERSATIONS: u64 = 5;
 const DESKS: u64 = 20;
-const MINUTE: u64 = 60_000;
+const MINUTE_MS: u64 = 60_000;
 
 /// A listener with one connection in memory. The paused clock would run ahead of a real socket.
 struct InMemoryListener(Option<DuplexStream>);
@@ -58,7 +58,7 @@ impl Meter {
     fn start() -> Self {
         let mut builder = tokio::runtime::Builder::new_current_thread();
         let runtime = builder.enable_time().start_paused(true).build().expect("a runtime");
-        Self { cluster: runtime.block_on(Cluster::start(NEWEST)), runtime }
+        Self { cluster: runtime.block_on(Cluster::start(NEWEST_LEVELS)), runtime }
     }
 
     fn count_allocations(&self, work: impl Future) -> u64 {
@@ -124,15 +124,15 @@ fn a_conversation_stays_within_its_allocations() {
     let meter = Meter::start();
     let cluster = &meter.cluster;
     let agent = meter.open_desk("ann", 0);
-    meter.count_allocations(cluster.advance_ms(MINUTE));
-    let idle = meter.count_allocations(cluster.advance_ms(MINUTE));
+    meter.count_allocations(cluster.advance_ms(MINUTE_MS));
+    let idle = meter.count_allocations(cluster.advance_ms(MINUTE_MS));
     let busy_minute = async || {
         let conversations = async {
             for _ in 0..CONVERSATIONS {
                 cluster.run_session(&agent, "support", 0).await;
             }
         };
-        tokio::join!(conversations, cluster.advance_ms(MINUTE));
+        tokio::join!(conversations, cluster.advance_ms(MINUTE_MS));
     };
     // The first round fills caches.
     meter.count_allocations(busy_minute());
@@ -152,15 +152,15 @@ fn an_idle_desk_stays_within_its_allocations() {
     let ann = ann.split("\n[").next().unwrap_or_default().to_owned();
     config.extend((0..DESKS).map(|number| format!("\n[agent.desk{number}]{ann}")));
     meter.runtime.block_on(cluster.nodes[0].router.apply_center(1, config)).expect("a valid configuration");
-    meter.count_allocations(cluster.advance_ms(MINUTE));
-    let empty = meter.count_allocations(cluster.advance_ms(MINUTE));
+    meter.count_allocations(cluster.advance_ms(MINUTE_MS));
+    let empty = meter.count_allocations(cluster.advance_ms(MINUTE_MS));
     for number in 0..DESKS {
         meter.open_desk(&format!("desk{number}"), 0);
     }
-    meter.count_allocations(cluster.advance_ms(MINUTE));
+    meter.count_allocations(cluster.advance_ms(MINUTE_MS));
     assert_within(
         "IDLE_DESK",
-        (meter.count_allocations(cluster.advance_ms(MINUTE)) - empty) / DESKS,
+        (meter.count_allocations(cluster.advance_ms(MINUTE_MS)) - empty) / DESKS,
         ALLOCATIONS_PER_IDLE_MINUTE,
     );
 }

@@ -130,7 +130,8 @@ impl Cluster {
         servers.lock().insert(name.clone(), running.peer_server.clone());
         let router = running.router.clone();
         let directory = tempfile::tempdir().expect("a directory");
-        let peers = IndexLinks { votes: self.nodes.len() < VOTERS, indexers: Arc::downgrade(&self.indexers) };
+        let peers =
+            IndexLinks { is_voter: self.nodes.len() < VOTERS, indexers: Arc::downgrade(&self.indexers) };
         let indexer = start_jobs(&*router, &directory, peers);
         self.indexers.lock().insert(name, indexer.clone());
         let limits = (CreationsPerMinute { per_address: 0, per_node: 0 }, TrustedProxies::new(Vec::new()));
@@ -233,7 +234,7 @@ impl Peers for DirectLinks {
         Box::pin(async move { call.ok_or(NoResponse)?.await })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+    fn open_stream(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         let (server, from) = (self.servers.lock().get(node).cloned().ok_or(NoResponse)?, self.from.clone());
         let (sender, mut receiver) = mpsc::channel::<Bytes>(64);
         self.clock.spawn(Box::pin(async move { server.serve_stream(&from, open, sender).await }));
@@ -244,13 +245,13 @@ impl Peers for DirectLinks {
 type Indexers = Mutex<BTreeMap<String, Indexer>>;
 
 struct IndexLinks {
-    votes: bool,
+    is_voter: bool,
     indexers: Weak<Indexers>,
 }
 
 impl IndexPeers for IndexLinks {
     fn should_index(&self) -> bool {
-        self.votes
+        self.is_voter
     }
 
     fn peer_names(&self) -> Vec<String> {

@@ -12,9 +12,9 @@ use holdfast_store::rows::Table;
 use serde_json::Value;
 
 use super::cluster::{Cluster, START};
-use super::{NEWEST, text};
+use super::{NEWEST_LEVELS, text};
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 fn sessions(page: &Value) -> Vec<String> {
     page["records"].as_array().expect("a list").iter().map(|record| text(&record["session"])).collect()
@@ -22,7 +22,13 @@ fn sessions(page: &Value) -> Vec<String> {
 
 fn head(number: u8, started: Time) -> Head {
     let empty = Session::new(SessionId([number; 16])).head();
-    Head { started, state: RecordState::Closed, unit: "demo".into(), service: "support".into(), ..empty }
+    Head {
+        started_at: started,
+        state: RecordState::Closed,
+        unit: "demo".into(),
+        service: "support".into(),
+        ..empty
+    }
 }
 
 fn list_in_old_format(cluster: &Cluster, head: &Head) -> String {
@@ -30,8 +36,8 @@ fn list_in_old_format(cluster: &Cluster, head: &Head) -> String {
     cluster.store.inner.apply(record::put_head(&id, encode_head(head), 1));
     cluster.store.inner.apply(record::put_index_row(
         "all",
-        &record_month(head.started),
-        head.started,
+        &record_month(head.started_at),
+        head.started_at,
         &id,
         1,
     ));
@@ -40,9 +46,9 @@ fn list_in_old_format(cluster: &Cluster, head: &Head) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let mut expected = vec![cluster.run_session(&cluster.sign_in().await, "support", 0).await];
-    let earlier = (1..=120).map(|number| head(number, Time(START.0 - u64::from(number) * 11 * DAY)));
+    let earlier = (1..=120).map(|number| head(number, Time(START.0 - u64::from(number) * 11 * DAY_MS)));
     expected.extend(earlier.map(|head| list_in_old_format(&cluster, &head)));
     let mut listed = Vec::new();
     let mut query = Some(String::new());
@@ -56,7 +62,7 @@ async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
 
 #[tokio::test(start_paused = true)]
 async fn erased_records_and_contacts_add_no_round_trip_to_a_page() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let mut expected = vec![cluster.run_session(&cluster.sign_in().await, "support", 100).await];
     cluster.advance_ms(10_000).await;
     for number in 1..=120 {
@@ -71,12 +77,12 @@ async fn erased_records_and_contacts_add_no_round_trip_to_a_page() {
 
 #[tokio::test(start_paused = true)]
 async fn a_list_skips_empty_months_until_an_import_fills_one() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     cluster.get("/v1/records").await;
     let (_, cost) = cluster.measure_cost(cluster.get("/v1/records")).await;
     assert!(cost.reads_of(Table::RecordIndex) <= 6, "{cost:?}");
 
-    let imported = [head(2, Time(17_000 * DAY)), head(1, Time(19_000 * DAY))];
+    let imported = [head(2, Time(17_000 * DAY_MS)), head(1, Time(19_000 * DAY_MS))];
     for head in &imported {
         let journal = JournalId::Session(head.id);
         let head = Some(encode_head(head).into());
@@ -91,7 +97,7 @@ async fn a_list_skips_empty_months_until_an_import_fills_one() {
 
 #[tokio::test(start_paused = true)]
 async fn the_index_spares_a_filter_the_heads_but_its_lag_omits_no_record() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let agent = cluster.sign_in().await;
     let mut expected = vec![cluster.run_session(&agent, "sales", 0).await];
     for _ in 0..4 {

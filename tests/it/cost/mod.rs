@@ -24,7 +24,7 @@ use tower::ServiceExt as _;
 use self::cluster::Cluster;
 use crate::support::node::API_KEY;
 
-const NEWEST: [u32; 3] = [holdfast_config::center::level::NEWEST; 3];
+const NEWEST_LEVELS: [u32; 3] = [holdfast_config::center::level::NEWEST; 3];
 const ROUND_TRIP_MS: u64 = 20;
 
 #[derive(Debug, Default)]
@@ -141,8 +141,8 @@ impl Cluster {
         format!("/v1/offers/{}/accept", text(&offer().await.expect("an offer")["reservation"]))
     }
 
-    /// A new customer's conversation of ten messages, with `pause` milliseconds before each step.
-    async fn run_session(&self, agent: &str, service: &str, pause: u64) -> String {
+    /// A new customer's conversation of ten messages, with `pause_ms` milliseconds before each step.
+    async fn run_session(&self, agent: &str, service: &str, pause_ms: u64) -> String {
         let public = &self.nodes[2].public;
         let staff = &self.nodes[0].staff;
         let id = || format!("{:032x}", self.clock.random());
@@ -162,7 +162,7 @@ impl Cluster {
         steps.push((public, customer.as_str(), path("close"), json!({})));
         steps.push((staff, agent, path("conclude"), json!({"disposition": "solved"})));
         for (routes, token, path, mut body) in steps {
-            self.advance_ms(pause).await;
+            self.advance_ms(pause_ms).await;
             body["id"] = id().into();
             call(routes, &path, token, body).await;
         }
@@ -172,7 +172,7 @@ impl Cluster {
 
 #[tokio::test(start_paused = true)]
 async fn an_idle_minute_and_a_whole_conversation_stay_within_their_budgets() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let ((), idle) = cluster.measure_cost(cluster.advance_ms(60_000)).await;
     assert!(idle.statements() + idle.fence_checks <= 1_700 && idle.paxos() <= 30, "{idle:?}");
 
@@ -192,7 +192,7 @@ async fn an_idle_minute_and_a_whole_conversation_stay_within_their_budgets() {
 
 #[tokio::test(start_paused = true)]
 async fn transcripts_and_yearly_reports_take_few_round_trips() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let session = cluster.run_session(&cluster.sign_in().await, "support", 0).await;
     cluster.advance_ms(10_000).await;
     let transcript = cluster.get_within(3, &format!("/v1/records/{session}/transcript")).await;

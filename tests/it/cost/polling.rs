@@ -8,7 +8,7 @@ use holdfast_config::center::sign_in::Revocation;
 use holdfast_runtime::Runtime as _;
 use holdfast_store::rows::{Mutation, Table};
 
-use super::NEWEST;
+use super::NEWEST_LEVELS;
 use super::cluster::{Cluster, START};
 use crate::support::node::center;
 
@@ -38,8 +38,8 @@ async fn assert_revoked_within_a_second(cluster: &Cluster, device: &str) {
 
 #[tokio::test(start_paused = true)]
 async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
-    let mixed = Cluster::start([6, NEWEST[1], NEWEST[2]]).await;
-    let cluster = Cluster::start(NEWEST).await;
+    let mixed = Cluster::start([6, NEWEST_LEVELS[1], NEWEST_LEVELS[2]]).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     for cluster in [&mixed, &cluster] {
         let device = "entry";
         cluster.store.hang_swap_after(0);
@@ -72,7 +72,7 @@ async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
 
 #[tokio::test(start_paused = true)]
 async fn sign_outs_are_followed_without_paxos() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let store = &cluster.store;
     let writer = &cluster.nodes[0].router;
     let (committed, _) = (store.committed_reads(), store.take_reads());
@@ -101,7 +101,7 @@ async fn sign_outs_are_followed_without_paxos() {
 
 #[tokio::test(start_paused = true)]
 async fn versions_passwords_and_responses_arrive_within_a_second() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let writer = &cluster.nodes[0].router;
     let reader = &cluster.nodes[1].router;
     let ann = AgentId("ann".into());

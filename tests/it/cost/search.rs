@@ -5,7 +5,7 @@ use holdfast_search::indexer::{DocumentKind, Search, Status, parse_query};
 use holdfast_store::rows::Table;
 
 use super::cluster::{Cluster, Member, VOTERS};
-use super::{Cost, NEWEST};
+use super::{Cost, NEWEST_LEVELS};
 
 fn record_reads(cost: &Cost) -> usize {
     [Table::Records, Table::RecordHeads, Table::Journal].into_iter().map(|table| cost.reads_of(table)).sum()
@@ -20,7 +20,7 @@ async fn reads_of_a_conversation(cluster: &Cluster) -> usize {
     record_reads(&cluster.measure_cost(work).await.1)
 }
 
-async fn matches(node: &Member) -> Option<u64> {
+async fn search_total(node: &Member) -> Option<u64> {
     let center = node.router.journals().center();
     let request = Request { query: parse_query("parcel", &center).ok(), ..Request::default() };
     let search =
@@ -30,9 +30,9 @@ async fn matches(node: &Member) -> Option<u64> {
 
 #[tokio::test(start_paused = true)]
 async fn six_nodes_read_as_much_as_three_and_replace_an_index_without_reading_a_record() {
-    let mut cluster = Cluster::start(NEWEST).await;
+    let mut cluster = Cluster::start(NEWEST_LEVELS).await;
     let of_three = reads_of_a_conversation(&cluster).await;
-    for level in NEWEST {
+    for level in NEWEST_LEVELS {
         cluster.join(level).await;
     }
     let of_six = reads_of_a_conversation(&cluster).await;
@@ -46,7 +46,7 @@ async fn six_nodes_read_as_much_as_three_and_replace_an_index_without_reading_a_
     std::fs::rename(directory.join("search"), directory.join("deleted")).expect("an index");
     let replacing = async {
         cluster.clock.wait_until("the loss", async || node.indexer.status() != Status::Complete).await;
-        cluster.clock.wait_until("the copy", async || matches(node).await == Some(2)).await;
+        cluster.clock.wait_until("the copy", async || search_total(node).await == Some(2)).await;
         cluster.advance_ms(5_000).await;
     };
     let ((), cost) = cluster.measure_cost(replacing).await;

@@ -5,11 +5,11 @@ use holdfast_store::status::StoreStatus;
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;
-use super::{API_KEY, NEWEST, call};
+use super::{API_KEY, NEWEST_LEVELS, call};
 
 #[tokio::test(start_paused = true)]
 async fn an_agent_without_a_stream_stays_signed_in_while_making_requests() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let agent = cluster.sign_in().await;
     for (silence, is_ready) in [(45_000, true), (45_000, true), (65_000, false), (1_000, false)] {
         cluster.advance_ms(silence).await;
@@ -20,7 +20,7 @@ async fn an_agent_without_a_stream_stays_signed_in_while_making_requests() {
 
 #[tokio::test(start_paused = true)]
 async fn a_backup_delays_an_erasure_only_in_its_first_five_minutes() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let node = &cluster.nodes[0];
     let now = cluster.clock.now();
     let chat = call(&node.public, "/v1/sessions", "", json!({"service": "support"})).await;

@@ -69,12 +69,12 @@ async fn send_through_kill(
     node: &mut Node,
     ann: &Agent,
     session: &str,
-    what: &str,
+    act: &str,
     body: &Value,
     rng: &mut Rng,
     requests: &mut u32,
 ) -> Value {
-    let path = format!("/v1/sessions/{session}/{what}");
+    let path = format!("/v1/sessions/{session}/{act}");
     let after = rng.below(12);
     *requests += 1;
     let kill = async {
@@ -91,7 +91,7 @@ async fn send_through_kill(
     *requests += 1;
     let response = response.await;
     if let Some(first) = first {
-        assert_eq!((&first["seq"], &response["repeated"]), (&response["seq"], &json!(true)), "{what}");
+        assert_eq!((&first["seq"], &response["repeated"]), (&response["seq"], &json!(true)), "{act}");
     }
     response
 }

@@ -51,12 +51,12 @@ async fn twenty_kills_under_load_lose_nothing() {
             ..options(&node)
         };
         let history = options.history_path.clone();
-        let (report, killed) =
+        let (report, kill_times) =
             tokio::join!(load::run(options), kill_repeatedly(&mut node, &mut rng, remaining, period));
         let report = report.expect("the load run must complete");
         report.print();
         assert!(report.verdict.is_ok(), "seed {}: {}", rng.seed, report.verdict);
-        hits.extend(self::interrupted_sends(&history, &killed));
+        hits.extend(self::interrupted_sends(&history, &kill_times));
     }
     let hit = hits.iter().filter(|repeated| **repeated > 0).count();
     println!("seed {}: {hit} of {KILLS} kills interrupted a request; retries per kill: {hits:?}", rng.seed);
@@ -65,26 +65,26 @@ async fn twenty_kills_under_load_lose_nothing() {
 
 /// Repeatedly kills and restarts the node during `period`, each time at a random moment after the clients
 /// have resumed sending. Returns the times of the kills in Unix milliseconds.
-async fn kill_repeatedly(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) -> Vec<u64> {
-    let mut killed = Vec::new();
+async fn kill_repeatedly(node: &mut Node, rng: &mut Rng, max_kills: usize, period: Duration) -> Vec<u64> {
+    let mut kill_times = Vec::new();
     let began = now_millis();
-    while killed.len() < most && Duration::from_millis(now_millis().saturating_sub(began)) < period {
+    while kill_times.len() < max_kills && Duration::from_millis(now_millis().saturating_sub(began)) < period {
         wait_for_sends(node, ACKS_UNTIL_RESUMED).await;
         sleep_millis(rng.below(KILL_DELAY_MS_MAX)).await;
         // On a fast machine, the resumed conversations may all end before routing assigns new ones.
-        wait_for_sends(node, acknowledged(node).await + ACKS_UNTIL_RESUMED).await;
-        killed.push(now_millis());
+        wait_for_sends(node, ack_count(node).await + ACKS_UNTIL_RESUMED).await;
+        kill_times.push(now_millis());
         node.kill();
         node.start_again().await;
     }
-    killed
+    kill_times
 }
 
 async fn wait_for_sends(node: &Node, count: u64) {
-    until("the clients to send", || async { (acknowledged(node).await >= count).then_some(()) }).await;
+    until("the clients to send", || async { (ack_count(node).await >= count).then_some(()) }).await;
 }
 
-async fn acknowledged(node: &Node) -> u64 {
+async fn ack_count(node: &Node) -> u64 {
     let page = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     let count = page.lines().find_map(|line| line.strip_prefix("holdfast_sends_acknowledged_total "));
     count.map_or(0, |count| count.parse().expect("a count"))
@@ -119,8 +119,8 @@ pub fn options(node: &Node) -> Options {
 }
 
 /// For each kill, the number of messages that were in flight and were retried afterwards.
-fn interrupted_sends(history: &Path, killed: &[u64]) -> Vec<usize> {
-    let (began, mut before, mut hits) = (run_start_ms(history), BTreeMap::new(), vec![0; killed.len()]);
+fn interrupted_sends(history: &Path, kill_times: &[u64]) -> Vec<usize> {
+    let (began, mut before, mut hits) = (run_start_ms(history), BTreeMap::new(), vec![0; kill_times.len()]);
     let lines = history::read_file(history, |line| {
         match line {
             Line::Send(send) => {
@@ -129,7 +129,7 @@ fn interrupted_sends(history: &Path, killed: &[u64]) -> Vec<usize> {
                     let kill = (kill - began) * 1_000;
                     last.is_some_and(|last| send.n > 1 && last <= kill && kill < send.b)
                 };
-                killed
+                kill_times
                     .iter()
                     .zip(&mut hits)
                     .filter(|(kill, _)| within(kill))

@@ -42,9 +42,9 @@ async fn a_damaged_epoch_start_affects_no_other_session() {
 }
 
 /// Corrupts one session, and checks the node over three restarts. From a damaged journal, the node serves an
-/// event only if a later row marks that event as final. The last events may therefore be missing. `unsure` is
+/// event only if a later row marks that event as final. The last events may therefore be missing. `max_missing` is
 /// the maximum number of missing events.
-async fn check_isolation(poison: Corruption, unsure: usize) {
+async fn check_isolation(corruption: Corruption, max_missing: usize) {
     let mut node = Node::start().await;
     let mut others = Vec::new();
     for _ in 0..8 {
@@ -57,7 +57,7 @@ async fn check_isolation(poison: Corruption, unsure: usize) {
     let published = victim.events().await;
     let last = published.last().and_then(|event| event["seq"].as_u64()).expect("a seq");
     node.kill();
-    write_corrupt_row(&node, &victim.session, poison, last).await;
+    write_corrupt_row(&node, &victim.session, corruption, last).await;
 
     // After every restart, the node reads the corrupt journal again and must keep running.
     for round in 0..3 {
@@ -71,18 +71,18 @@ async fn check_isolation(poison: Corruption, unsure: usize) {
                 round + 1
             );
         }
-        let refused = victim.send(&format!("r{round}"), "after").await;
+        let rejected = victim.send(&format!("r{round}"), "after").await;
         assert_eq!(
-            (refused.status, refused.error_code().as_str()),
+            (rejected.status, rejected.error_code().as_str()),
             (503, "quarantined"),
-            "{poison:?}: {}",
-            refused.text
+            "{corruption:?}: {}",
+            rejected.text
         );
         let page = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
-        assert!(page.lines().any(|line| line == "holdfast_sessions_quarantined 1"), "{poison:?}: {page}");
+        assert!(page.lines().any(|line| line == "holdfast_sessions_quarantined 1"), "{corruption:?}: {page}");
         let seen = until("the published events", || async {
             let seen = victim.events().await;
-            (seen.len() + unsure >= published.len()).then_some(seen)
+            (seen.len() + max_missing >= published.len()).then_some(seen)
         });
         let seen = seen.await;
         assert_eq!(seen, published[..seen.len()]);
@@ -95,7 +95,7 @@ async fn check_isolation(poison: Corruption, unsure: usize) {
 }
 
 /// Writes the corrupt row after event `last`. The node must not be running.
-async fn write_corrupt_row(node: &Node, session: &str, poison: Corruption, last: u64) {
+async fn write_corrupt_row(node: &Node, session: &str, corruption: Corruption, last: u64) {
     let id = JournalId::Session(SessionId::parse(session).expect("an id"));
     // Write the row in the epoch that the killed node used. On a node's first start, every shard has
     // generation 1 and epoch counter 1.
@@ -104,7 +104,7 @@ async fn write_corrupt_row(node: &Node, session: &str, poison: Corruption, last:
     let store: Arc<dyn Rows> = embedded::open(Options::new(node.data_dir())).expect("the store must open");
     let unreadable = StoredEvent::new(Seq(last), 0, b"\x01 no event of any release");
     let mut mutation = claim::put_event(&id, epoch, next, &unreadable);
-    match (&mut mutation, poison) {
+    match (&mut mutation, corruption) {
         (Mutation::Put { value, .. }, Corruption::Row) => *value = Bytes::from_static(b"\xff no row"),
         (Mutation::Put { table, partition, clustering, value, .. }, Corruption::EpochStart) => {
             *table = Table::Heads;

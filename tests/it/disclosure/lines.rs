@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::access::openapi::Api;
+use crate::access::openapi::ApiSpec;
 use crate::access::script::Request;
 
 const OPTIONS: [&str; 11] = [
@@ -35,8 +35,8 @@ const COVERED_ENUMS: [(&str, &str); 5] = [
 const OUTBOUND_CALLS: [&str; 5] =
     ["http::send(", "http::start", "smtp::deliver(", "email_staff(", "LazyClient::new("];
 
-pub static OPERATIONS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| lines("operations.txt"));
-pub static OUTPUTS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| lines("outputs.txt"));
+pub static OPERATIONS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| read_templates("operations.txt"));
+pub static OUTPUTS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| read_templates("outputs.txt"));
 
 pub struct RequestTemplate {
     pub text: String,
@@ -69,7 +69,7 @@ pub fn parse(text: &str) -> Request {
     Request::with_options(text, &OPTIONS)
 }
 
-fn lines(file: &str) -> Vec<RequestTemplate> {
+fn read_templates(file: &str) -> Vec<RequestTemplate> {
     let text = read(file).replace("\\n\n    --", "\\n--").replace("\n    ", " ");
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     lines.map(|line| RequestTemplate { text: line.to_owned(), request: parse(line) }).collect()
@@ -95,7 +95,7 @@ fn sending_files(path: &Path) -> Vec<String> {
 
 #[test]
 fn every_route_act_and_outbound_request_is_tested_or_exempt() {
-    let api = Api::read();
+    let api = ApiSpec::read();
     let mut all: BTreeSet<String> = api.operation_names().collect();
     all.extend(COVERED_ENUMS.iter().flat_map(|(name, file)| variants(name, file)));
     let crates = ["integrations", "api", "api-types", "files", "decision-log"];

@@ -67,7 +67,7 @@ impl Run {
         let counts =
             metrics.lines().filter(|it| it.starts_with("holdfast_email_review") && it.contains("spam"));
         let count = counts.filter_map(|line| line.rsplit(' ').next()?.parse::<u64>().ok()).sum();
-        std::mem::replace(&mut self.diversions, count) < count
+        std::mem::replace(&mut self.diversion_count, count) < count
     }
 
     /// The list shows only a new subject. It belongs to the contact whose conversation was marked.
@@ -79,7 +79,7 @@ impl Run {
         let marked = (0..self.model.conversations.len()).rfind(is_senders).expect("a marked conversation");
         for (word, content) in &draft.words {
             if content == "subject" && self.model.words[*word].occurrences.is_empty() {
-                self.model.place(*word, "email_in_review", marked);
+                self.model.add_occurrence(*word, "email_in_review", marked);
             }
         }
     }

@@ -28,13 +28,13 @@ pub struct Email {
     pub text: String,
     /// The conversation that has it, or that it reports on.
     pub conversation: Option<usize>,
-    arrived: String,
+    arrived_at: String,
 }
 
 impl Email {
     pub fn new(folder: &str, text: &str) -> Self {
-        let arrived = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
-        Self { folder: folder.to_owned(), text: text.replace('\n', "\r\n"), conversation: None, arrived }
+        let arrived_at = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
+        Self { folder: folder.to_owned(), text: text.replace('\n', "\r\n"), conversation: None, arrived_at }
     }
 }
 
@@ -47,7 +47,7 @@ pub struct State {
 
 pub struct Mocks {
     pub state: Arc<Mutex<State>>,
-    /// The URLs `http`, `imap` and `smtp`.
+    /// The URLs `http`, `serve_imap` and `serve_smtp`.
     pub urls: BTreeMap<&'static str, String>,
 }
 
@@ -59,7 +59,8 @@ pub async fn start() -> Mocks {
         let address = listener.local_addr().expect("an address");
         let state = mocks.state.clone();
         if scheme == "http" {
-            let handler = move |uri: Uri, body: String| std::future::ready(http(uri.path(), body, &state));
+            let handler =
+                move |uri: Uri, body: String| std::future::ready(respond_http(uri.path(), body, &state));
             tokio::spawn(axum::serve(listener, axum::Router::new().fallback(handler)).into_future());
             mocks.urls.insert(scheme, format!("http://{address}"));
             continue;
@@ -74,7 +75,7 @@ pub async fn start() -> Mocks {
     mocks
 }
 
-fn http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
+fn respond_http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
     let body: Value = serde_json::from_str(&text).unwrap_or_default();
     let recipient = body["channel"]["to"]["id"].as_str().or(body["deviceId"].as_str()).map(str::to_owned);
     let completion = |content: &str| json!({"choices": [{"message": {"content": content}}]});
@@ -91,10 +92,10 @@ fn http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
 }
 
 async fn serve_mail(scheme: &str, stream: TcpStream, state: Arc<Mutex<State>>) -> Option<()> {
-    if scheme == "imap" { imap(stream, &state).await } else { smtp(stream, &state).await }
+    if scheme == "imap" { serve_imap(stream, &state).await } else { serve_smtp(stream, &state).await }
 }
 
-async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
+async fn serve_smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
     let mut lines = BufReader::new(stream).lines();
     let mut recipients = Vec::new();
     let mut reply = "220 ready\r\n";
@@ -132,7 +133,7 @@ fn decode(source: &str) -> (String, String) {
     (text, email.body_html(0).unwrap_or_default().into_owned())
 }
 
-async fn imap(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
+async fn serve_imap(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
     let mut lines = BufReader::new(stream).lines();
     let mut folder = String::new();
     let mut reply = "* OK ready\r\n".to_owned();
@@ -175,7 +176,7 @@ fn imap_responses(command: &[&str], folder: &mut String, state: &mut State) -> S
                 what.strip_prefix("(BODY.PEEK[]<").and_then(|rest| rest.strip_suffix(">)")?.split_once('.'));
             let range: Option<(usize, usize)> =
                 range.map(|(a, b)| (a.parse().expect("a start"), b.parse().expect("a length")));
-            let fetched = |(uid, Email { text, arrived, .. }): (u32, &mut Email)| {
+            let fetched = |(uid, Email { text, arrived_at: arrived, .. }): (u32, &mut Email)| {
                 // Without a range, it returns the header.
                 let (start, length) =
                     range.unwrap_or_else(|| (0, text.find("\r\n\r\n").map_or(0, |at| at + 4)));

@@ -182,7 +182,7 @@ impl Model {
         tags
     }
 
-    pub fn place(&mut self, word: usize, content: &str, conversation: usize) {
+    pub fn add_occurrence(&mut self, word: usize, content: &str, conversation: usize) {
         let is_forward =
             self.conversations[conversation].forwarded_from.is_some() && FORWARDED_CONTENT.contains(&content);
         let content = if is_forward { "forward" } else { content }.to_owned();
@@ -197,10 +197,11 @@ impl Model {
 
     /// The kind of content that a word is in a conversation, unless it was removed there.
     pub fn content_in(&self, word: usize, conversation: usize) -> Option<&str> {
-        let mut places = self.words[word].occurrences.iter();
-        let place =
-            places.find(|place| place.conversation == conversation && place.word_count_at_removal.is_none());
-        place.map(|place| place.content.as_str())
+        let mut occurrences = self.words[word].occurrences.iter();
+        let occurrence = occurrences.find(|occurrence| {
+            occurrence.conversation == conversation && occurrence.word_count_at_removal.is_none()
+        });
+        occurrence.map(|occurrence| occurrence.content.as_str())
     }
 
     /// Copies the words of a conversation for which `becomes` returns a kind of content.
@@ -212,7 +213,7 @@ impl Model {
     ) {
         for word in 0..self.words.len() {
             if let Some(content) = self.content_in(word, from).and_then(|content| becomes(word, content)) {
-                self.place(word, content, to);
+                self.add_occurrence(word, content, to);
             }
         }
     }
@@ -263,14 +264,14 @@ impl Model {
     pub fn redact(&mut self, word: usize, conversation: usize) {
         let covered =
             self.with_forwards((0..self.conversations.len()).map(|it| it == conversation).collect());
-        self.remove(|index, place| index == word && covered[place.conversation]);
+        self.remove(|index, occurrence| index == word && covered[occurrence.conversation]);
     }
 
     fn remove(&mut self, is_covered: impl Fn(usize, &Occurrence) -> bool) {
         let now = self.words.len();
         for (index, word) in self.words.iter_mut().enumerate() {
-            for place in word.occurrences.iter_mut().filter(|place| is_covered(index, place)) {
-                place.word_count_at_removal.get_or_insert(now);
+            for occurrence in word.occurrences.iter_mut().filter(|occurrence| is_covered(index, occurrence)) {
+                occurrence.word_count_at_removal.get_or_insert(now);
             }
         }
     }
@@ -287,51 +288,51 @@ impl Model {
             .iter_mut()
             .zip(&erased)
             .for_each(|(other, is_erased)| other.is_erased |= is_erased);
-        self.remove(|_, place| {
-            if CONTACT_CONTENT.contains(&place.content.as_str()) {
-                is_whole_contact && named[place.conversation]
+        self.remove(|_, occurrence| {
+            if CONTACT_CONTENT.contains(&occurrence.content.as_str()) {
+                is_whole_contact && named[occurrence.conversation]
             } else {
-                erased[place.conversation]
+                erased[occurrence.conversation]
             }
         });
     }
 
     /// The cells that let a reader see a word. The output was produced when there were at least `since` words.
     pub fn permissions(&self, word: usize, reader: &Reader, since: usize) -> BTreeSet<Cell> {
-        let places = self.words[word]
+        let occurrences = self.words[word]
             .occurrences
             .iter()
-            .filter(|place| place.word_count_at_removal.is_none_or(|at| since <= at));
-        let cells = places.flat_map(|place| {
-            let columns = self.columns(reader, place);
-            columns.into_iter().map(|column| (place.content.clone(), column.to_owned()))
+            .filter(|occurrence| occurrence.word_count_at_removal.is_none_or(|at| since <= at));
+        let cells = occurrences.flat_map(|occurrence| {
+            let columns = self.columns(reader, occurrence);
+            columns.into_iter().map(|column| (occurrence.content.clone(), column.to_owned()))
         });
         cells.filter(|cell| TABLE.allowed.contains(cell)).collect()
     }
 
     /// The columns that apply to a reader for a word in one conversation.
-    fn columns<'a>(&self, reader: &'a Reader, place: &Occurrence) -> Vec<&'a str> {
-        let about = &self.conversations[place.conversation];
-        let is_customer = |index: usize| self.conversations[index].contact() == about.contact();
+    fn columns<'a>(&self, reader: &'a Reader, occurrence: &Occurrence) -> Vec<&'a str> {
+        let conversation = &self.conversations[occurrence.conversation];
+        let is_customer = |index: usize| self.conversations[index].contact() == conversation.contact();
         match reader {
-            Reader::TokenHolder(own) if self.conversations[*own].thread() == about.thread() => {
+            Reader::TokenHolder(own) if self.conversations[*own].thread() == conversation.thread() => {
                 vec!["customer"]
             }
             Reader::AddressOwner(own)
-                if self.thread_of(about).any(|it| it.addresses.contains(own))
-                    || self.is_moved_cc(own, place) =>
+                if self.thread_of(conversation).any(|it| it.addresses.contains(own))
+                    || self.is_moved_cc(own, occurrence) =>
             {
                 vec!["customer"]
             }
-            Reader::Agent(agent) if self.is_serving(agent, about.contact()) => {
+            Reader::Agent(agent) if self.is_serving(agent, conversation.contact()) => {
                 vec!["agent", "customers_agent"]
             }
             Reader::Agent(_) => vec!["agent"],
-            Reader::BotAccount(bot) if about.events.iter().any(|it| it["party"]["agent"] == *bot) => {
+            Reader::BotAccount(bot) if conversation.events.iter().any(|it| it["party"]["agent"] == *bot) => {
                 vec!["bot"]
             }
             Reader::Export(own) if is_customer(*own) => vec!["access_export"],
-            Reader::ActionReceiver(own) if self.is_same_thread(*own, about) => vec!["receiver"],
+            Reader::ActionReceiver(own) if self.is_same_thread(*own, conversation) => vec!["receiver"],
             Reader::Column(column) => vec![column],
             Reader::TokenHolder(_)
             | Reader::AddressOwner(_)
@@ -353,15 +354,15 @@ impl Model {
     }
 
     /// The addresses that merges have brought into the Cc of a conversation's thread.
-    fn moved_cc(&self, about: &Conversation) -> BTreeSet<String> {
-        self.thread_of(about).flat_map(|it| it.moved_cc.clone()).collect()
+    fn moved_cc(&self, conversation: &Conversation) -> BTreeSet<String> {
+        self.thread_of(conversation).flat_map(|it| it.moved_cc.clone()).collect()
     }
 
     /// Whether an address gets a word through a merge: in a header, or because it was written afterwards.
-    fn is_moved_cc(&self, address: &String, place: &Occurrence) -> bool {
-        place.moved_cc.contains(address)
-            || HEADER_CONTENT.contains(&place.content.as_str())
-                && self.moved_cc(&self.conversations[place.conversation]).contains(address)
+    fn is_moved_cc(&self, address: &String, occurrence: &Occurrence) -> bool {
+        occurrence.moved_cc.contains(address)
+            || HEADER_CONTENT.contains(&occurrence.content.as_str())
+                && self.moved_cc(&self.conversations[occurrence.conversation]).contains(address)
     }
 
     /// Whether two conversations are in one thread, or in merged ones.

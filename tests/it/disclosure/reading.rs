@@ -48,7 +48,8 @@ impl Run {
         self.read_all(|_| true).await;
         for conversation in self.model.conversations.iter().filter(|it| !it.is_erased) {
             // It may have ended already.
-            let close = self.observer("POST", &format!("/v1/sessions/{}/close", conversation.session));
+            let close =
+                self.observer_request("POST", &format!("/v1/sessions/{}/close", conversation.session));
             close.json(&json!({})).send().await;
         }
         until("all deliveries", || async {
@@ -225,17 +226,19 @@ impl Run {
                 cells = self.model.permissions(word, reader, since);
             }
             if cells.is_empty() {
-                self.report(word, source, request, reader, output);
+                self.report_leak(word, source, request, reader, output);
             }
             self.exercised.extend(cells.iter().map(|cell| format!("{cell:?}")));
         }
     }
 
-    fn report(&mut self, word: usize, source: &str, request: &str, reader: &Reader, output: &str) {
+    fn report_leak(&mut self, word: usize, source: &str, request: &str, reader: &Reader, output: &str) {
         let word = &self.model.words[word];
         let state = match word.occurrences.first() {
-            Some(place) if place.word_count_at_removal.is_some() => format!("removed {}", place.content),
-            Some(place) => place.content.clone(),
+            Some(occurrence) if occurrence.word_count_at_removal.is_some() => {
+                format!("removed {}", occurrence.content)
+            }
+            Some(occurrence) => occurrence.content.clone(),
             None => format!("unplaced {}", word.content),
         };
         let at = output.find(&word.text).unwrap_or(0);

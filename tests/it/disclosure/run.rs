@@ -44,7 +44,7 @@ const ACTORS: [&str; 8] = ["ann", "ann", "ann", "ben", "ben", "sue", "sue", "crm
 
 pub struct Run {
     pub seed: u64,
-    random: u64,
+    rng_state: u64,
     pub node: Node,
     pub mocks: Mocks,
     pub model: Model,
@@ -60,7 +60,7 @@ pub struct Run {
     pub last_read_words: BTreeSet<usize>,
     /// The emails of marked senders, by their position in the mailbox, and how many the node has counted.
     pub diverted_emails: BTreeMap<usize, FilledRequest>,
-    pub diversions: u64,
+    pub diversion_count: u64,
     pub outbound_checked: usize,
     pub outbound_before_scene: usize,
     /// Whether a scene is playing, in which no variable is random.
@@ -116,7 +116,7 @@ impl Run {
         }
         Self {
             seed,
-            random: seed,
+            rng_state: seed,
             node,
             mocks,
             model,
@@ -128,7 +128,7 @@ impl Run {
             last_redacted: None,
             last_read_words: BTreeSet::new(),
             diverted_emails: BTreeMap::new(),
-            diversions: 0,
+            diversion_count: 0,
             outbound_checked: 0,
             outbound_before_scene: 0,
             is_scripted: false,
@@ -140,8 +140,8 @@ impl Run {
     }
 
     pub fn random_below(&mut self, bound: usize) -> usize {
-        self.random = self.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed = (self.random ^ (self.random >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        self.rng_state = self.rng_state.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed = (self.rng_state ^ (self.rng_state >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         ((mixed ^ (mixed >> 31)) % bound.max(1) as u64) as usize
     }
@@ -172,15 +172,17 @@ impl Run {
     /// Performs one operation, and reads what it may have changed. It usually stays with the last conversation
     /// and actor, so that longer chains of operations occur.
     pub async fn step(&mut self) {
-        let (line, draft) = loop {
+        let (line, filled) = loop {
             let all = 0..self.model.conversations.len();
             let present: Vec<usize> =
                 all.filter(|index| !self.model.conversations[*index].is_erased).collect();
             let stays = self.random_below(5) > 0;
             self.current_session =
                 self.current_session.filter(|it| stays && present.contains(it)).or(self.pick(&present));
-            let usual = self.current_session.and_then(|index| self.model.conversations[index].last_actor);
-            self.actor = usual.filter(|_| self.random_below(5) > 0).or(self.pick(&ACTORS)).expect("an actor");
+            let last_actor =
+                self.current_session.and_then(|index| self.model.conversations[index].last_actor);
+            self.actor =
+                last_actor.filter(|_| self.random_below(5) > 0).or(self.pick(&ACTORS)).expect("an actor");
             let tags = self.current_session.map_or(vec!["new"], |index| self.model.tags(index));
             let possible =
                 OPERATIONS.iter().filter(|it| it.tags().all(|tag| tag == "new" || tags.contains(&tag)));
@@ -189,18 +191,18 @@ impl Run {
                 possible.flat_map(|it| std::iter::repeat_n(it, it.weight())).collect();
             let line = self.pick(&weighted).expect("an operation");
             let conversation = self.current_session.filter(|_| !line.tags().eq(["new"]));
-            if let Some(draft) = self.fill_in(line, conversation).await {
-                break (line, draft);
+            if let Some(filled) = self.fill_in(line, conversation).await {
+                break (line, filled);
             }
         };
-        self.perform(line, draft).await;
+        self.perform(line, filled).await;
         self.read_random_line().await;
     }
 
     /// Returns whether the node accepted the operation, and did not divert its email.
-    pub async fn perform(&mut self, line: &RequestTemplate, mut draft: FilledRequest) -> bool {
+    pub async fn perform(&mut self, line: &RequestTemplate, mut filled: FilledRequest) -> bool {
         // An agent who has made no request for a minute is signed out, and cannot be consulted.
-        if let Some(colleague) = &draft.colleague
+        if let Some(colleague) = &filled.colleague
             && self.is_scripted
             && line.request.url.ends_with("/consults")
         {
@@ -209,28 +211,29 @@ impl Run {
         let (name, token, reader) = match line.request.token_or_rule.as_str() {
             "customer" => {
                 let token =
-                    draft.conversation.and_then(|index| self.model.conversations[index].token.clone());
-                let reader = draft.conversation.map_or(Self::reader("anonymous"), Reader::TokenHolder);
+                    filled.conversation.and_then(|index| self.model.conversations[index].token.clone());
+                let reader = filled.conversation.map_or(Self::reader("anonymous"), Reader::TokenHolder);
                 ("customer", token.unwrap_or_default(), reader)
             }
             "staff" => (self.actor, self.tokens[self.actor].clone(), Self::reader(self.actor)),
             _ => ("observer", self.tokens["observer"].clone(), Self::reader("observer")),
         };
-        let call = draft.text.split(" | ").next().and_then(|call| call.split_once(' ')).unwrap_or_default().1;
+        let call =
+            filled.text.split(" | ").next().and_then(|call| call.split_once(' ')).unwrap_or_default().1;
         self.operations.push(format!("{:3} {name} {call}", self.operations.len()));
-        draft.text += &format!(
+        filled.text += &format!(
             " | header idempotency-key disclosure-0123456789abcdef0123456789abcdef-{}",
             self.operations.len()
         );
-        let response = self.send(&draft.text, &token).await;
+        let response = self.send(&filled.text, &token).await;
         let mut outcome = format!(" -> {}", response.status);
-        self.check_response(line, &draft.text, &reader, &response).await;
-        let diversions = self.diversions;
+        self.check_response(line, &filled.text, &reader, &response).await;
+        let diversions = self.diversion_count;
         if response.status < 300 {
-            let index = if line.request.listener == "mail" || draft.released_email.is_some() {
-                self.apply_email(line, draft, name, &response).await
+            let index = if line.request.listener == "mail" || filled.released_email.is_some() {
+                self.apply_email(line, filled, name, &response).await
             } else {
-                self.update_model(line, &draft, name, &response).await
+                self.update_model(line, &filled, name, &response).await
             };
             outcome.extend(index.map(|index| format!(" in {}", self.model.conversations[index].session)));
         } else {
@@ -238,7 +241,7 @@ impl Run {
         }
         self.operations.last_mut().expect("this operation").push_str(&outcome);
         self.read_after_step().await;
-        response.status < 300 && self.diversions == diversions
+        response.status < 300 && self.diversion_count == diversions
     }
 
     /// Sends a line whose variables are filled in.
@@ -259,13 +262,13 @@ impl Run {
         let url = base + &request.url;
 
         if request.method == "SOCKET" {
-            scene::socket(&url, &request, token).await
+            scene::send_over_socket(&url, &request, token).await
         } else {
-            scene::http(&url, &request, token).await
+            scene::send_http(&url, &request, token).await
         }
     }
 
-    pub fn observer(&self, method: &str, path: &str) -> HttpRequest {
+    pub fn observer_request(&self, method: &str, path: &str) -> HttpRequest {
         http_request(method, &format!("{}{path}", self.node.staff_url())).bearer(&self.tokens["observer"])
     }
 
@@ -273,7 +276,7 @@ impl Run {
     pub async fn update_model(
         &mut self,
         line: &RequestTemplate,
-        draft: &FilledRequest,
+        filled: &FilledRequest,
         name: &'static str,
         response: &Response,
     ) -> Option<usize> {
@@ -281,50 +284,50 @@ impl Run {
         let effect = line.request.option("then").first().copied();
         if effect == Some("other_unit") {
             // The model has one unit, and now both know the address.
-            self.model.forget_words(draft.address.as_ref()?);
+            self.model.forget_words(filled.address.as_ref()?);
             return None;
         }
         let is_on_channel = line.request.listener != "public" || line.request.url.starts_with("/channels/");
         let session = match body["session"].as_str() {
             Some(session) => session.to_owned(),
-            None if name == "customer" && is_on_channel => self.receiving_session(draft).await,
-            None => self.model.conversations[draft.conversation?].session.clone(),
+            None if name == "customer" && is_on_channel => self.receiving_session(filled).await,
+            None => self.model.conversations[filled.conversation?].session.clone(),
         };
         let known = self.model.conversations.iter().position(|it| it.session == session);
         let index = known.unwrap_or(self.model.conversations.len());
         if known.is_none() {
-            self.add_conversation(session, draft, name, effect == Some("forward")).await;
+            self.add_conversation(session, filled, name, effect == Some("forward")).await;
         }
         let conversation = &mut self.model.conversations[index];
         conversation.has_customer_written |= name == "customer";
         conversation.last_actor = ACTORS.contains(&name).then_some(name).or(conversation.last_actor);
-        conversation.addresses.extend(draft.cc.clone());
+        conversation.addresses.extend(filled.cc.clone());
         conversation
             .invited_agents
-            .extend(draft.colleague.clone().filter(|_| !line.text.contains("mentions")));
+            .extend(filled.colleague.clone().filter(|_| !line.text.contains("mentions")));
         conversation.token = body["token"].as_str().map(str::to_owned).or(conversation.token.take());
-        if name == "customer" && is_on_channel && !draft.is_unverified {
+        if name == "customer" && is_on_channel && !filled.is_unverified {
             let address = conversation.addresses[0].clone();
             self.model
                 .words_in(&address)
                 .into_iter()
-                .for_each(|it| self.model.place(it, "bound_argument", index));
+                .for_each(|it| self.model.add_occurrence(it, "bound_argument", index));
         }
         for token in ["token", "invitation"].iter().filter_map(|name| body[name].as_str()) {
             self.model.add_word(token, "credential", self.operations.len());
         }
-        for (word, content) in &draft.words {
-            self.model.place(*word, content, index);
+        for (word, content) in &filled.words {
+            self.model.add_occurrence(*word, content, index);
         }
         match effect {
             None => {}
-            Some("forward") => self.model_forward(draft, name, index).await,
-            Some("copy_names") => self.model.copy_from_thread(draft.conversation?, index, |_, content| {
+            Some("forward") => self.model_forward(filled, name, index).await,
+            Some("copy_names") => self.model.copy_from_thread(filled.conversation?, index, |_, content| {
                 (content == "name").then_some("name")
             }),
             Some("remove") => {
-                draft.selected_words.iter().for_each(|word| self.model.redact(*word, index));
-                self.last_redacted.clone_from(&draft.selected_text);
+                filled.selected_words.iter().for_each(|word| self.model.redact(*word, index));
+                self.last_redacted.clone_from(&filled.selected_text);
             }
             Some(kind @ ("erase_thread" | "erase_contact")) => {
                 self.erase(index, kind == "erase_contact", &body).await
@@ -337,8 +340,8 @@ impl Run {
     }
 
     /// The conversation that received an email or a channel's message, according to the staff webhook.
-    async fn receiving_session(&self, draft: &FilledRequest) -> String {
-        let new = draft.words.iter().map(|(word, _)| &self.model.words[*word]);
+    async fn receiving_session(&self, filled: &FilledRequest) -> String {
+        let new = filled.words.iter().map(|(word, _)| &self.model.words[*word]);
         let step = new.clone().map(|word| word.step).max();
         let new: Vec<_> = new.filter(|word| Some(word.step) == step && word.content != "address").collect();
         until("the message's conversation", || {
@@ -355,22 +358,22 @@ impl Run {
     async fn add_conversation(
         &mut self,
         session: String,
-        draft: &FilledRequest,
+        filled: &FilledRequest,
         name: &'static str,
         is_forward: bool,
     ) {
         let path = format!("/v1/records/{session}");
         let record = until("the link to a contact", || async {
-            Some(self.observer("GET", &path).send().await.json())
+            Some(self.observer_request("GET", &path).send().await.json())
                 .filter(|record| record["contact_stamp"].is_string())
         })
         .await;
-        let earlier = draft.conversation.map(|index| &self.model.conversations[index]);
+        let earlier = filled.conversation.map(|index| &self.model.conversations[index]);
         let same_thread = self.model.conversations.iter().find(|it| record["thread"] == it.thread());
         let source =
-            if is_forward { draft.conversation } else { same_thread.and_then(|it| it.forwarded_from) };
+            if is_forward { filled.conversation } else { same_thread.and_then(|it| it.forwarded_from) };
         let address =
-            draft.address.clone().or(earlier.map(|it| it.addresses[0].clone())).expect("an address");
+            filled.address.clone().or(earlier.map(|it| it.addresses[0].clone())).expect("an address");
         let index = self.model.conversations.len();
         let words = self.model.words_in(&address);
         let creator = Some(name).filter(|name| *name != "customer" && (is_forward || earlier.is_none()));
@@ -380,15 +383,15 @@ impl Run {
             addresses,
             forwarded_from: source,
             creator,
-            is_unverified: draft.is_unverified,
+            is_unverified: filled.is_unverified,
             ..Conversation::default()
         });
-        words.into_iter().for_each(|word| self.model.place(word, "address", index));
+        words.into_iter().for_each(|word| self.model.add_occurrence(word, "address", index));
     }
 
     /// Copies what the customer could see, if the actor may change the source. Otherwise it is a leak.
-    async fn model_forward(&mut self, draft: &FilledRequest, name: &str, copy: usize) {
-        let source = draft.conversation.expect("a source");
+    async fn model_forward(&mut self, filled: &FilledRequest, name: &str, copy: usize) {
+        let source = filled.conversation.expect("a source");
         let was_writable = self.model.conversations[source].is_writable_by(name);
         self.refresh_state(source).await;
         if !(["sue", "crm"].contains(&name)
@@ -400,7 +403,7 @@ impl Run {
         // The links in a file are for the customer alone, and notes for staff alone.
         let is_public = |content: &str| TABLE.allows(content, "agent") && TABLE.allows(content, "customer");
         self.model.copy_words(source, copy, |word, content| {
-            (draft.selected_words.contains(&word) && is_public(content)).then_some("forward")
+            (filled.selected_words.contains(&word) && is_public(content)).then_some("forward")
         });
         let is_author = |content: &str| ["name", "address"].contains(&content);
         self.model.copy_from_thread(source, copy, |_, content| is_author(content).then_some("forward"));
@@ -410,7 +413,7 @@ impl Run {
         let id = request["id"].as_str().expect("an id");
         let path = format!("/v1/admin/erasures/{id}");
         until("the erasure", || async {
-            (self.observer("GET", &path).send().await.ok_json()["status"] == "complete").then_some(())
+            (self.observer_request("GET", &path).send().await.ok_json()["status"] == "complete").then_some(())
         })
         .await;
         self.last_erasure = Some(id.to_owned());
@@ -426,7 +429,7 @@ impl Run {
             return;
         }
         let session = &self.model.conversations[index].session;
-        let get = async |path: String| self.observer("GET", &path).send().await.ok_json();
+        let get = async |path: String| self.observer_request("GET", &path).send().await.ok_json();
         let record = get(format!("/v1/records/{session}")).await;
         let page = get(format!("/v1/sessions/{session}/events?limit=500")).await;
         let conversation = &mut self.model.conversations[index];

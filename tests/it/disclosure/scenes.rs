@@ -12,23 +12,23 @@ use super::{CI_SEEDS, is_minimal};
 use crate::support::Agent;
 use crate::support::wait::until;
 
-static FILE: LazyLock<String> = LazyLock::new(|| lines::read("scenes.txt"));
+static SCENES_TEXT: LazyLock<String> = LazyLock::new(|| lines::read("scenes.txt"));
 /// The staff who try a line that is in no scene.
 const ACTORS: [&str; 2] = ["ann", "sue"];
 /// The emails of a marked sender that may still arrive.
 const DIVERT_ATTEMPTS_MAX: usize = 20;
 
 pub fn scenes() -> impl Iterator<Item = &'static str> {
-    FILE.lines().filter_map(|line| line.strip_prefix("scene "))
+    SCENES_TEXT.lines().filter_map(|line| line.strip_prefix("scene "))
 }
 
 pub fn minimal_scenes() -> impl Iterator<Item = &'static str> {
-    FILE.lines().filter_map(|line| line.strip_prefix("minimal "))
+    SCENES_TEXT.lines().filter_map(|line| line.strip_prefix("minimal "))
 }
 
 /// The scenes that end in a conversation with the tags that a line requires.
 fn setup_scenes(line: &RequestTemplate) -> Vec<&'static str> {
-    let all = FILE.lines().filter_map(|line| line.strip_prefix("setup ")?.split_once(": "));
+    let all = SCENES_TEXT.lines().filter_map(|line| line.strip_prefix("setup ")?.split_once(": "));
     let fits = |tags: &str| line.tags().all(|tag| tags.split(' ').any(|it| it == tag));
     all.filter(|(tags, _)| fits(tags)).map(|(_, scene)| scene).collect()
 }
@@ -70,12 +70,12 @@ impl Run {
         self.is_scripted = true;
         if is_minimal(self.seed) {
             for scene in minimal_scenes().collect::<Vec<_>>() {
-                self.play(scene).await;
+                self.run_scene(scene).await;
             }
         } else {
             let (first, interval) = (self.seed as usize, CI_SEEDS as usize - 1);
             for scene in scenes().skip(first).step_by(interval).collect::<Vec<_>>() {
-                self.play(scene).await;
+                self.run_scene(scene).await;
             }
             // The last customer may be marked as spam.
             self.use_new_customer();
@@ -87,7 +87,7 @@ impl Run {
         self.is_scripted = false;
     }
 
-    async fn play(&mut self, scene: &'static str) {
+    async fn run_scene(&mut self, scene: &'static str) {
         self.operations.push(format!("{:3} scene {scene}", self.operations.len()));
         self.use_new_customer();
         let first = self.model.conversations.len();
@@ -162,7 +162,7 @@ impl Run {
             let Some(setup) = setups.next() else {
                 return println!("no setup suits {}: {:?}", line.text, self.failures.get(&line.text));
             };
-            self.play(setup).await;
+            self.run_scene(setup).await;
         }
     }
 
@@ -183,7 +183,7 @@ impl Run {
             return self.read(line, self.current_session, actor).await == Some(true);
         }
         match self.fill_in(line, self.current_session.filter(|_| !line.tags().eq(["new"]))).await {
-            Some(draft) => self.perform(line, draft).await,
+            Some(filled) => self.perform(line, filled).await,
             None => false,
         }
     }

@@ -53,40 +53,40 @@ impl Run {
             LazyLock::new(|| Regex::new(r"\{([a-z_.]+)\}").expect("a pattern"));
         // The options after `covers` name routes, whose braces are not variables.
         let text = line.text.split(" | covers").next().unwrap_or_default();
-        let mut draft = FilledRequest { conversation, ..FilledRequest::default() };
+        let mut filled = FilledRequest { conversation, ..FilledRequest::default() };
         let mut end = 0;
         for found in VARIABLE.find_iter(text) {
-            let value = self.value(found.as_str().trim_matches(['{', '}']), &mut draft).await?;
-            draft.text.extend([&text[end..found.start()], &value]);
+            let value = self.variable_value(found.as_str().trim_matches(['{', '}']), &mut filled).await?;
+            filled.text.extend([&text[end..found.start()], &value]);
             end = found.end();
         }
-        draft.text += &text[end..];
-        Some(draft)
+        filled.text += &text[end..];
+        Some(filled)
     }
 
-    async fn value(&mut self, name: &str, draft: &mut FilledRequest) -> Option<String> {
+    async fn variable_value(&mut self, name: &str, filled: &mut FilledRequest) -> Option<String> {
         let step = self.operations.len();
         Some(match name {
-            "address" => self.address(draft),
+            "address" => self.address(filled),
             "bcc" => {
-                let address = format!("{}@example.org", self.plant_word(name, draft));
-                draft.cc.insert(address).clone()
+                let address = format!("{}@example.org", self.plant_word(name, filled));
+                filled.cc.insert(address).clone()
             }
-            _ if TABLE.rows.iter().any(|row| row == name) => self.plant_word(name, draft),
+            _ if TABLE.rows.iter().any(|row| row == name) => self.plant_word(name, filled),
             // It is not in the table, and only the log and the metrics are searched for it.
-            "unlogged" => self.plant_word(name, draft),
+            "unlogged" => self.plant_word(name, filled),
             "supplier" => {
-                draft.address.insert(format!("supplier{}@example.org", self.random_below(2))).clone()
+                filled.address.insert(format!("supplier{}@example.org", self.random_below(2))).clone()
             }
-            "cc" => draft.cc.insert(format!("copy{step}@example.org")).clone(),
+            "cc" => filled.cc.insert(format!("copy{step}@example.org")).clone(),
             "colleague" => {
-                draft.colleague.insert(if self.actor == "ann" { "ben" } else { "ann" }.to_owned()).clone()
+                filled.colleague.insert(if self.actor == "ann" { "ben" } else { "ann" }.to_owned()).clone()
             }
             "id" => format!("id-{step}"),
-            "headers" | "headers.unverified" => self.headers(name != "headers", draft),
-            "identity" => signed_identity(draft.conversation.unwrap_or(self.model.conversations.len())),
+            "headers" | "headers.unverified" => self.headers(name != "headers", filled),
+            "identity" => signed_identity(filled.conversation.unwrap_or(self.model.conversations.len())),
             "markup" => MARKUP_SAMPLE.to_owned(),
-            "review_id" => self.releasable_email_id(draft)?,
+            "review_id" => self.releasable_email_id(filled)?,
             "redacted_text" => self.last_redacted.clone()?.replace('\n', " "),
             "period" => format!(
                 "from={}&to={}",
@@ -102,26 +102,26 @@ impl Run {
             }
             // It stays, because the reader repeats the request for each file or email.
             "each_file" | "each_html" => format!("{{{name}}}"),
-            _ => return self.conversation_value(name, draft).await,
+            _ => return self.conversation_value(name, filled).await,
         })
     }
 
     /// An answer is as verified as the first email of its conversation.
-    fn headers(&mut self, is_unverified: bool, draft: &mut FilledRequest) -> String {
-        draft.is_unverified = is_unverified
-            || draft.conversation.is_some_and(|index| self.model.conversations[index].is_unverified);
-        let (address, name) = (self.address(draft), self.plant_word("name", draft));
+    fn headers(&mut self, is_unverified: bool, filled: &mut FilledRequest) -> String {
+        filled.is_unverified = is_unverified
+            || filled.conversation.is_some_and(|index| self.model.conversations[index].is_unverified);
+        let (address, name) = (self.address(filled), self.plant_word("name", filled));
         format!(
             "Authentication-Results: mx.shop.example; dmarc={} header.from={}\\nFrom: {name} <{address}>\\n\
              To: help@shop.example\\nMessage-ID: <{}@example.com>\\nMIME-Version: 1.0\\n",
-            if draft.is_unverified { "none" } else { "pass" },
+            if filled.is_unverified { "none" } else { "pass" },
             address.rsplit('@').next().unwrap_or_default(),
             self.operations.len(),
         )
     }
 
-    async fn conversation_value(&mut self, name: &str, draft: &mut FilledRequest) -> Option<String> {
-        let index = draft.conversation?;
+    async fn conversation_value(&mut self, name: &str, filled: &mut FilledRequest) -> Option<String> {
+        let index = filled.conversation?;
         let conversation = &self.model.conversations[index];
         let public = || conversation.events.iter().filter(|event| event["audience"] == "all");
         Some(match name {
@@ -153,7 +153,7 @@ impl Run {
                 // The words of a file are found by its name, which may be redacted.
                 let posts = posts.filter(|event| event["kind"] != "file" || !self.words_of(event).is_empty());
                 let posts: Vec<Value> = posts.rev().take(4).cloned().collect();
-                draft.selected_words = posts.iter().flat_map(|event| self.words_of(event)).collect();
+                filled.selected_words = posts.iter().flat_map(|event| self.words_of(event)).collect();
                 posts
                     .iter()
                     .map(|event| event["seq"].to_string())
@@ -174,17 +174,17 @@ impl Run {
                 if self.is_scripted { until("a rating link", || ready(find())).await } else { find()? }
             }
             "same_subject" => {
-                draft.words.push((self.subject_word(index)?, "subject".to_owned()));
+                filled.words.push((self.subject_word(index)?, "subject".to_owned()));
                 let data = conversation.events.iter().flat_map(|event| [&event["data"], &event["set"]]);
                 data.into_iter().find_map(|data| data["customer.subject"].as_str())?.to_owned()
             }
             "count.session" => self.erasure_count(json!({"session": conversation.session})).await?,
             "count.contact" => self.erasure_count(json!({"contact_id": conversation.contact()})).await?,
             // As a mail program quotes it, with one word in each line.
-            "quoted_message" => format!(">> {}", self.message(index, draft)?.replace([' ', '\n'], "\\n>> ")),
-            "message_text" => self.message(index, draft)?.replace('\n', " "),
+            "quoted_message" => format!(">> {}", self.message(index, filled)?.replace([' ', '\n'], "\\n>> ")),
+            "message_text" => self.message(index, filled)?.replace('\n', " "),
             "bounce" => self.bounce_parts(index).await?,
-            _ => return self.select_event(name.strip_prefix("seq.").expect(name), index, draft),
+            _ => return self.select_event(name.strip_prefix("seq.").expect(name), index, filled),
         })
     }
 
@@ -196,9 +196,9 @@ impl Run {
         Some(format!("In-Reply-To: <{}>\\n", MessageParser::default().parse(&email.text)?.message_id()?))
     }
 
-    fn message(&mut self, index: usize, draft: &mut FilledRequest) -> Option<String> {
-        self.select_event("message", index, draft)?;
-        draft.selected_text.clone()
+    fn message(&mut self, index: usize, filled: &mut FilledRequest) -> Option<String> {
+        self.select_event("message", index, filled)?;
+        filled.selected_text.clone()
     }
 
     /// The word in a conversation's subject, unless it is redacted.
@@ -210,12 +210,13 @@ impl Run {
     }
 
     async fn erasure_count(&self, target: Value) -> Option<String> {
-        let preview = self.observer("POST", "/v1/admin/erasures?dry_run=true").json(&target).send().await;
+        let preview =
+            self.observer_request("POST", "/v1/admin/erasures?dry_run=true").json(&target).send().await;
         preview.json()["count"].as_u64().map(|count| count.to_string())
     }
 
     /// `{seq.CONTENT}` is the first event that has a random word of that kind, or in a scene the latest word.
-    fn select_event(&mut self, content: &str, index: usize, draft: &mut FilledRequest) -> Option<String> {
+    fn select_event(&mut self, content: &str, index: usize, filled: &mut FilledRequest) -> Option<String> {
         let mut candidates: Vec<(usize, Value)> = Vec::new();
         for event in &self.model.conversations[index].events {
             for word in self.words_of(event) {
@@ -228,7 +229,8 @@ impl Run {
             }
         }
         let (word, event) = if self.is_scripted { candidates.pop()? } else { self.pick(&candidates)? };
-        (draft.selected_words, draft.selected_text) = (vec![word], event["text"].as_str().map(str::to_owned));
+        (filled.selected_words, filled.selected_text) =
+            (vec![word], event["text"].as_str().map(str::to_owned));
         Some(event["seq"].to_string())
     }
 
@@ -255,20 +257,20 @@ impl Run {
     }
 
     /// The address of the conversation's customer, or of a random one.
-    fn address(&mut self, draft: &mut FilledRequest) -> String {
+    fn address(&mut self, filled: &mut FilledRequest) -> String {
         while self.customer_addresses.len() < if self.is_scripted { 1 } else { CUSTOMERS } {
             let address = self.new_address();
             self.customer_addresses.push(address);
         }
-        if draft.address.is_none() {
-            let own = draft.conversation.map(|index| self.model.conversations[index].addresses[0].clone());
-            draft.address = own.or_else(|| self.pick(&self.customer_addresses.clone()));
+        if filled.address.is_none() {
+            let own = filled.conversation.map(|index| self.model.conversations[index].addresses[0].clone());
+            filled.address = own.or_else(|| self.pick(&self.customer_addresses.clone()));
         }
-        draft.address.clone().expect("an address")
+        filled.address.clone().expect("an address")
     }
 
     /// A new word of this kind of content, in the text that it needs around it.
-    fn plant_word(&mut self, content: &str, draft: &mut FilledRequest) -> String {
+    fn plant_word(&mut self, content: &str, filled: &mut FilledRequest) -> String {
         let number = self.model.words.len();
         let word = match content {
             "card_number" => card_number(number),
@@ -281,7 +283,7 @@ impl Run {
             // A shorter word would appear by chance in Base64.
             _ => format!("qq{number:04}x"),
         };
-        draft.words.push((self.model.add_word(&word, content, self.operations.len()), content.to_owned()));
+        filled.words.push((self.model.add_word(&word, content, self.operations.len()), content.to_owned()));
         if content == "link_in_a_file" {
             format!("https://chat.example.com/chat#resume={word}")
         } else {

@@ -18,7 +18,7 @@ use holdfast_store::rows::{Rows, Table};
 use super::key;
 
 const SESSION: SessionId = SessionId([3; 16]);
-const CHUNK: usize = 64 * 1024;
+const CHUNK_BYTES: usize = 64 * 1024;
 
 fn fixture(store: Arc<dyn Rows>) -> Fixture {
     Fixture { rows: EncryptedRows::wrap(store, Some(RowCipher::new(&key(1)))), key_prefix: String::new() }
@@ -115,8 +115,8 @@ fn decrypt(stored: &[u8], wanted: Range<usize>) -> Option<Vec<u8>> {
 
 #[test]
 fn every_range_of_a_file_is_read_and_every_change_is_detected() {
-    let content: Vec<u8> = (0..3 * CHUNK).map(|at| (at % 251) as u8).collect();
-    let edges = [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 2 * CHUNK, 3 * CHUNK];
+    let content: Vec<u8> = (0..3 * CHUNK_BYTES).map(|at| (at % 251) as u8).collect();
+    let edges = [0, 1, CHUNK_BYTES - 1, CHUNK_BYTES, CHUNK_BYTES + 1, 2 * CHUNK_BYTES, 3 * CHUNK_BYTES];
     for size in edges {
         let stored = encrypt(SESSION, 4, &content[..size]);
         for range in edges.iter().flat_map(|from| edges.map(|to| *from..to)).filter(|range| !range.is_empty())
@@ -148,7 +148,7 @@ fn the_formats_never_change() {
     let samples: [(&str, Bytes); 5] = [
         ("keys", KeyRow { copies: vec![copy] }.to_bytes()),
         ("row", RowCipher::new(&key(1)).encrypt((Table::Journal, b"p", b"c"), &Bytes::from("Hi"))),
-        ("file-end", Bytes::from(encrypt(SESSION, 4, &vec![0; CHUNK + 2])).slice(CHUNK..)),
+        ("file-end", Bytes::from(encrypt(SESSION, 4, &vec![0; CHUNK_BYTES + 2])).slice(CHUNK_BYTES..)),
         ("cursor", NonceCipher::aes_128(5).encrypt(6 << 32, b"Hi").into()),
         ("app-secret", NonceCipher::aes_256(&[5; 32]).encrypt(6 << 32, b"Hi").into()),
     ];

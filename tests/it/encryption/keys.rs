@@ -19,7 +19,7 @@ use crate::support::http::http_request;
 use crate::support::node::{NodePlan, holdfast, run};
 use crate::support::wait::until;
 
-fn name(number: u8) -> String {
+fn key_name(number: u8) -> String {
     format!("file:{}", key(number).fingerprint())
 }
 
@@ -53,18 +53,18 @@ async fn an_encrypted_store_does_not_open_without_its_key() {
     node.stop().await;
     fs::write(node.scratch_dir().join("bad.key"), "hunter22").unwrap();
     for (settings, expected) in [
-        ("", name(1).as_str()),
+        ("", key_name(1).as_str()),
         (
             "encryption.key_file = 'bad.key'",
             "bad.key is not a key; it must contain 32 random bytes in Base64",
         ),
         ("encryption.key_file = 'absent.key'", "absent.key cannot be read"),
-        ("encryption.key_file = '2.key'", name(1).as_str()),
+        ("encryption.key_file = '2.key'", key_name(1).as_str()),
     ] {
         fails_to_start(&mut node, settings, 2, expected).await;
     }
     assert!(!node.log().contains("hunter22"));
-    expect_command(&node, "store restore --without-log", 2, &name(1)).await;
+    expect_command(&node, "store restore --without-log", 2, &key_name(1)).await;
     expect_command(&node, "doctor", 1, "refuse encryption_keys").await;
     cluster_and_key_rows(
         &node,
@@ -92,10 +92,10 @@ async fn a_plain_store_rejects_a_key_and_ignores_a_stray_key_row() {
         .env("HOLDFAST_ENCRYPTION_KEY", "own");
     let mut process = Process::new(serve, node.scratch_dir().join("log"));
     process.spawn().unwrap();
-    readiness(&process, "ready").await;
+    wait_for_readiness(&process, "ready").await;
 }
 
-async fn readiness(process: &Process, expected: &str) {
+async fn wait_for_readiness(process: &Process, expected: &str) {
     let url = format!("http://{}/readyz", process.listeners.ops);
     until(expected, || async {
         let response = http_request("GET", &url).try_send().await?;
@@ -152,7 +152,7 @@ async fn a_mistake_in_the_settings_creates_no_plain_store() {
         ("HOLDFAST_ENCRYPTION__VAULT__URL", &url),
     );
     tokio::select! {
-        () = readiness(&waiting, "403 Forbidden") => {}
+        () = wait_for_readiness(&waiting, "403 Forbidden") => {}
         ended = axum::serve(listener, vault).into_future() => panic!("{ended:?}"),
     }
     drop(waiting);
@@ -167,17 +167,17 @@ async fn keys_are_rotated_and_audited() {
     expect_command(&node, "doctor", 0, "warn   encryption_keys").await;
     node.stop().await;
     for number in [2, 2, 3, 4] {
-        expect_command(&node, &format!("store encryption add --key-file {number}.key"), 0, &name(number))
+        expect_command(&node, &format!("store encryption add --key-file {number}.key"), 0, &key_name(number))
             .await;
     }
     expect_command(&node, "store encryption add --key-file 5.key", 2, "at most 4 keys").await;
-    let remove = format!("store encryption remove {}", name(1));
+    let remove = format!("store encryption remove {}", key_name(1));
     expect_command(&node, &remove, 2, "switch to another key").await;
     configure(node.scratch_dir(), "encryption.key_file = '2.key'");
     expect_command(&node, &remove, 0, "Keep the removed key").await;
     expect_command(&node, &remove, 2, "no such key").await;
-    expect_command(&node, "store encryption list --data data", 0, &format!("{} (used", name(2))).await;
-    fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, &name(3)).await;
+    expect_command(&node, "store encryption list --data data", 0, &format!("{} (used", key_name(2))).await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, &key_name(3)).await;
 
     configure(node.scratch_dir(), "encryption.key_file = '3.key'");
     node.start_again().await;

@@ -88,7 +88,7 @@ async fn exposed_by_channels(plan: NodePlan) -> Vec<String> {
 /// Returns the customer's address.
 async fn exchange_messages(harness: &Harness, kind: Kind) -> String {
     let phone = harness.phone(kind, 1);
-    phone.text("qzquestion").await;
+    phone.send_text("qzquestion").await;
     let session = harness.wait_session(&phone).await;
     let seq = harness.reply(&session, "qzanswer").await;
     harness.wait_event(&session, |event| event["of"] == seq && event["outcome"] == "sent").await;

@@ -16,7 +16,7 @@ use crate::support::Node;
 use crate::support::node::NodePlan;
 use crate::support::wait::until;
 
-const CHECK_INTERVAL: &str = "HOLDFAST_ENCRYPTION__CHECK_INTERVAL";
+const CHECK_INTERVAL_VARIABLE: &str = "HOLDFAST_ENCRYPTION__CHECK_INTERVAL";
 
 async fn wait_for_metric(node: &Node, is_failing: bool) {
     let line = format!("\nholdfast_encryption_key_failing {}\n", u8::from(is_failing));
@@ -51,7 +51,7 @@ async fn doctor_tests_its_own_key_beside_a_running_node() {
 
 #[tokio::test]
 async fn a_node_reports_an_overwritten_or_missing_key_file() {
-    let node = with_encryption(NodePlan::new()).env(CHECK_INTERVAL, "1s").start().await;
+    let node = with_encryption(NodePlan::new()).env(CHECK_INTERVAL_VARIABLE, "1s").start().await;
     let file = node.scratch_dir().join("1.key");
     let original = fs::read(&file).unwrap();
     fs::copy(node.scratch_dir().join("2.key"), &file).unwrap();
@@ -107,7 +107,7 @@ async fn a_node_signs_in_to_vault_with_its_current_service_account_token() {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let server = axum::serve(listener, Router::new().fallback(respond).with_state(vault.clone()));
-    let plan = NodePlan::new().env(CHECK_INTERVAL, "1s");
+    let plan = NodePlan::new().env(CHECK_INTERVAL_VARIABLE, "1s");
     let home = plan.data_dir().with_file_name("");
     fs::write(home.join("jwt"), "qzfirst\n").unwrap();
     configure(

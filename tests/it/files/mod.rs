@@ -27,11 +27,11 @@ pub fn files_below(folder: &Path) -> Vec<PathBuf> {
     paths.flat_map(|path| if path.is_dir() { files_below(&path) } else { vec![path] }).collect()
 }
 
-fn files(events: &[Value]) -> Vec<&Value> {
+fn file_events(events: &[Value]) -> Vec<&Value> {
     events.iter().filter(|event| event["kind"] == "file").collect()
 }
 
-async fn served(node: &Node) -> (Customer, Agent, Socket) {
+async fn served_chat(node: &Node) -> (Customer, Agent, Socket) {
     let ann = Agent::sign_in(node, "ann").await;
     let mut desk = ann.go_ready().await;
     let customer = Customer::create(node, "support").await;
@@ -40,7 +40,7 @@ async fn served(node: &Node) -> (Customer, Agent, Socket) {
 }
 
 async fn exchange_files(node: &Node) {
-    let (customer, ann, mut desk) = served(node).await;
+    let (customer, ann, mut desk) = served_chat(node).await;
     let sent = fake_png(2_500_000);
     let upload = || customer.request("POST", "/files?id=p1&name=the+lid.png").body(sent.clone());
     let first = upload().send().await.ok_json();
@@ -67,7 +67,7 @@ async fn exchange_files(node: &Node) {
 
     let repeated = upload().send().await.ok_json();
     assert_eq!((&repeated["seq"], &repeated["repeated"]), (&first["seq"], &json!(true)));
-    assert_eq!(files(&customer.events().await).len(), 1, "a retry must not add a file");
+    assert_eq!(file_events(&customer.events().await).len(), 1, "a retry must not add a file");
 
     // The agent uploads two files. Only staff may see the second file.
     let to = |query: &str| format!("/v1/sessions/{}/files?{query}", customer.session);
@@ -75,7 +75,7 @@ async fn exchange_files(node: &Node) {
     let hidden =
         ann.request("POST", &to("name=notes.txt&audience=staff")).text("Check them.").send().await.ok_json();
     let events = customer.events().await;
-    let names: Vec<_> = files(&events).iter().map(|event| event["name"].clone()).collect();
+    let names: Vec<_> = file_events(&events).iter().map(|event| event["name"].clone()).collect();
     assert_eq!(names, ["the lid.png", "form.txt"], "the customer must not see the staff's file");
     let link = customer.request("GET", &format!("/files/{}", hidden["seq"])).send().await;
     assert_eq!(link.error_code(), "no_file", "{}", link.text);
@@ -151,7 +151,7 @@ async fn a_forbidden_upload_is_rejected_with_the_reason() {
         "with file limits, only integrations may send file notices"
     );
     send("/storage/camera/1.png", fake_png(500)).send().await.ok_json();
-    assert_eq!(self::files(&customer.events().await)[0]["name"], "1.png");
+    assert_eq!(self::file_events(&customer.events().await)[0]["name"], "1.png");
     for name in ["../../a.png", "..%5C..%5Ca.png", "/../a.png", "a/%2e%2e/b.png", ".."] {
         let refused = send(name, fake_png(500)).send().await;
         assert!(refused.status == 422 && refused.text.contains("is a path"), "{name}: {}", refused.text);
@@ -186,11 +186,11 @@ async fn an_upload_interrupted_by_a_kill_is_invisible_and_can_be_retried() {
     super::support::wait::until("the first bytes to be written", begun).await;
     node.kill();
     node.start_again().await;
-    assert_eq!(files(&customer.events().await).len(), 0);
+    assert_eq!(file_events(&customer.events().await).len(), 0);
     let upload = || customer.request("POST", "/files?id=p1&name=a.png").body(sent.clone());
     assert_eq!(upload().send().await.ok_json()["repeated"], false);
     node.kill();
     node.start_again().await;
     assert_eq!(upload().send().await.ok_json()["repeated"], true);
-    assert_eq!(files(&customer.events().await).len(), 1);
+    assert_eq!(file_events(&customer.events().await).len(), 1);
 }

@@ -5,7 +5,7 @@ use crate::support::Customer;
 use crate::support::node::{NodePlan, center};
 
 const DOCX: &str = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
-const REJECTED: &str = "file_type";
+const REJECTION_CODE: &str = "file_type";
 
 /// A compound file whose directory follows its content, as in all but the smallest documents.
 fn compound_file(streams: &[&str]) -> Vec<u8> {
@@ -40,10 +40,10 @@ fn documents() -> Vec<(&'static str, Vec<u8>, &'static str)> {
         ("no-extension", compound_file(&["Book"]), "application/vnd.ms-excel"),
         ("talk.pps", compound_file(&["PowerPoint Document"]), "application/vnd.ms-powerpoint"),
         ("protected.docx", compound_file(&["EncryptionInfo", "EncryptedPackage"]), DOCX),
-        ("installer.doc", compound_file(&["Binary"]), REJECTED),
+        ("installer.doc", compound_file(&["Binary"]), REJECTION_CODE),
         ("letter.docx", zip("[Content_Types].xml"), DOCX),
         ("renamed.doc", zip("[Content_Types].xml _rels/.rels word/document.xml"), DOCX),
-        ("archive.doc", zip("setup.exe"), REJECTED),
+        ("archive.doc", zip("setup.exe"), REJECTION_CODE),
         (
             "letter.odt",
             zip("mimetypeapplication/vnd.oasis.opendocument.text"),
@@ -51,10 +51,10 @@ fn documents() -> Vec<(&'static str, Vec<u8>, &'static str)> {
         ),
         ("wordpad.doc", br"{\rtf1\ansi Dear Sir}".into(), "application/msword"),
         ("export.xls", b"<html><body><table><tr><td>1".into(), "application/vnd.ms-excel"),
-        ("page.xls", b"<html><script>run()</script><table>".into(), REJECTED),
+        ("page.xls", b"<html><script>run()</script><table>".into(), REJECTION_CODE),
         ("scan.pdf", b"\xef\xbb\xbf\r\n%PDF-1.4\n\0".into(), "application/pdf"),
         ("mailed.pdf", [&[0; 2_000][..], b"%PDF-1.7\n"].concat(), "application/pdf"),
-        ("program.pdf", [b"MZ\x90\0", &[0; 2_000][..], b"%PDF-1.7\n"].concat(), REJECTED),
+        ("program.pdf", [b"MZ\x90\0", &[0; 2_000][..], b"%PDF-1.7\n"].concat(), REJECTION_CODE),
     ]
 }
 
@@ -70,8 +70,8 @@ fn texts_and_media() -> Vec<(&'static str, Vec<u8>, &'static str)> {
         ("shop.csv", b"id,description\n1,<html><b>New</b></html>\n".into(), "text/csv"),
         ("error.txt", b"<?xml version=\"1.0\"?><error/>".into(), "text/plain"),
         ("terminal.log", b"downloading the update |\x08/ and installing it now\n\0\0\0".into(), "text/plain"),
-        ("page.txt", b"<html><script>run()</script>".into(), REJECTED),
-        ("program.txt", b"MZ\x90\0\x03\0\0\0\x04\0\0\0".into(), REJECTED),
+        ("page.txt", b"<html><script>run()</script>".into(), REJECTION_CODE),
+        ("program.txt", b"MZ\x90\0\x03\0\0\0\x04\0\0\0".into(), REJECTION_CODE),
         ("iphone.heic", iso_media("heic"), "image/heif"),
         ("burst.heic", iso_media("hevc"), "image/heif"),
         ("android.3gp", iso_media("3gp4"), "video/3gpp"),
@@ -87,8 +87,8 @@ async fn files_are_recognized_as_programs_save_them() {
     let customer = Customer::create(&node, "support").await;
     for (name, content, expected) in documents().into_iter().chain(texts_and_media()) {
         let answer = customer.request("POST", &format!("/files?name={name}")).body(content).send().await;
-        if expected == REJECTED {
-            assert_eq!(answer.error_code(), REJECTED, "{name}");
+        if expected == REJECTION_CODE {
+            assert_eq!(answer.error_code(), REJECTION_CODE, "{name}");
             continue;
         }
         assert_eq!(answer.status, 200, "{name}: {}", answer.text);
@@ -117,6 +117,6 @@ async fn a_saved_email_is_rejected_with_any_of_its_files() {
         ("Content-Type: message/rfc822\r\n\r\n".repeat(9) + &program).into_bytes(),
         program.into_bytes(),
     ] {
-        assert_eq!(upload(content).await.error_code(), REJECTED);
+        assert_eq!(upload(content).await.error_code(), REJECTION_CODE);
     }
 }

@@ -10,19 +10,19 @@ use super::super::support::http::http_request;
 use super::super::support::node::{NodePlan, center};
 use super::{assert_well_formed, post_form};
 
-type Seen = Arc<Mutex<Vec<(String, Bytes, HeaderMap)>>>;
+type ReceivedRequests = Arc<Mutex<Vec<(String, Bytes, HeaderMap)>>>;
 
 /// Starts a mock Genesys server. The mock records every request and always gives the same response.
-async fn mock_genesys() -> (String, Seen) {
-    let seen = Seen::default();
+async fn mock_genesys() -> (String, ReceivedRequests) {
+    let seen = ReceivedRequests::default();
     let kept = Arc::clone(&seen);
-    let answer = async move |uri: Uri, headers: HeaderMap, body: Bytes| {
+    let respond = async move |uri: Uri, headers: HeaderMap, body: Bytes| {
         kept.lock().expect("a lock").push((uri.to_string(), body, headers));
         (StatusCode::CREATED, [("x-old", "yes")], "{\"old\": true}")
     };
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let address = listener.local_addr().expect("an address");
-    let server = axum::Router::new().fallback(answer);
+    let server = axum::Router::new().fallback(respond);
     #[expect(clippy::disallowed_methods, reason = "the mock server ends with the test's runtime")]
     tokio::spawn(async move { axum::serve(listener, server).await });
     (format!("http://{address}/old"), seen)
@@ -47,8 +47,8 @@ async fn foreign_requests_are_forwarded_unchanged() {
         .header("content-type", "application/x-www-form-urlencoded")
         .header("apikey", "k")
         .text(body);
-    let answer = sent.send().await;
-    assert_eq!((answer.status, answer.text.as_str()), (201, "{\"old\": true}"));
+    let respond = sent.send().await;
+    assert_eq!((respond.status, respond.text.as_str()), (201, "{\"old\": true}"));
     let (uri, forwarded, headers) = seen.lock().expect("a lock").pop().expect("a request");
     assert_eq!((uri.as_str(), &forwarded[..]), ("/old/2/chat/support/0001/send?x=1", body.as_bytes()));
     assert_eq!(headers.get("apikey").and_then(|key| key.to_str().ok()), Some("k"));

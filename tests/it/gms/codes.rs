@@ -66,8 +66,8 @@ async fn a_hundred_requests_with_a_wrong_key_do_not_affect_the_chat() {
     assert_eq!(message_texts(&chat.call("send", &[("message", "Still here")]).await), ["Still here"]);
 }
 
-async fn beside(old: &TcpListener) -> Node {
-    let address = old.local_addr().expect("an address");
+async fn node_with_upstream(upstream: &TcpListener) -> Node {
+    let address = upstream.local_addr().expect("an address");
     let more = format!("\n[gms]\n[service.support.gms]\nupstream = \"http://{address}/old\"\n");
     NodePlan::new().center(&(center() + &more)).start().await
 }
@@ -75,22 +75,22 @@ async fn beside(old: &TcpListener) -> Node {
 #[tokio::test]
 async fn a_slow_broken_or_unavailable_upstream_ends_no_chat() {
     let port = ReservedPort::loopback();
-    let old = TcpListener::bind(port.address()).expect("a port");
-    let node = beside(&old).await;
-    old.set_nonblocking(true).expect("a socket");
-    let old = tokio::net::TcpListener::from_std(old).expect("a socket");
+    let upstream = TcpListener::bind(port.address()).expect("a port");
+    let node = node_with_upstream(&upstream).await;
+    upstream.set_nonblocking(true).expect("a socket");
+    let upstream = tokio::net::TcpListener::from_std(upstream).expect("a socket");
     let (mut ours, _) = Chat::begin(&node).await;
     let theirs = Chat { id: "0001".into(), key: "4ee1aaaa1c343c8e".into(), ..ours.clone() };
     let refresh = || theirs.call_unchecked("refresh", &[("transcriptPosition", "7")]);
     let slow = async {
-        let (held, _) = old.accept().await.expect("a request");
+        let (held, _) = upstream.accept().await.expect("a request");
         assert_eq!(message_texts(&ours.call("send", &[("message", "Meanwhile")]).await), ["Meanwhile"]);
         held.into_std().and_then(|mut held| held.write_all(b"nonsense\r\n\r\n")).expect("written");
     };
     let (nonsense, ()) = tokio::join!(refresh(), slow);
     // Dropping the listener is not enough: a process that another test is spawning may hold a copy of the
     // socket.
-    socket2::SockRef::from(&old).shutdown(Shutdown::Both).expect("it stops listening");
+    socket2::SockRef::from(&upstream).shutdown(Shutdown::Both).expect("it stops listening");
     for (response, expected) in [(nonsense.ok_json(), 500), (refresh().await.ok_json(), 503)] {
         assert_eq!(code(&response), expected);
         let kept = ["statusCode", "chatEnded", "secureKey", "nextPosition"].map(|name| &response[name]);
@@ -101,7 +101,7 @@ async fn a_slow_broken_or_unavailable_upstream_ends_no_chat() {
 #[tokio::test]
 async fn no_path_escapes_the_upstreams_prefix() {
     let port = ReservedPort::loopback();
-    let node = beside(&TcpListener::bind(port.address()).expect("a port")).await;
+    let node = node_with_upstream(&TcpListener::bind(port.address()).expect("a port")).await;
     for path in ["../other", "1/%2e%2e/%2E%2E/other"] {
         // Write the request by hand, because HTTP clients normalize dot segments.
         let mut wire =

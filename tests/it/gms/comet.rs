@@ -15,11 +15,11 @@ pub(super) struct Client {
 }
 
 impl Client {
-    pub async fn begin(node: &Node) -> Self {
+    pub async fn handshake(node: &Node) -> Self {
         let mut client = Self { url: format!("{}/genesys/cometd", node.public_url()), id: String::new() };
         let hello = json!({"channel": "/meta/handshake", "version": "1.0", "supportedConnectionTypes": ["long-polling"]});
         // Send one message, with no enclosing array and no id, to the path that the JavaScript client uses.
-        let responses = client.raw("/handshake", &hello).await;
+        let responses = client.post("/handshake", &hello).await;
         assert_eq!(
             (&responses[0]["successful"], responses[0].get("id")),
             (&json!(true), None),
@@ -29,20 +29,20 @@ impl Client {
         client
     }
 
-    pub async fn raw(&self, path: &str, messages: &Value) -> Value {
+    pub async fn post(&self, path: &str, messages: &Value) -> Value {
         http_request("POST", &format!("{}{path}", self.url)).json(messages).send().await.ok_json()
     }
 
     pub async fn publish(&self, data: Value) {
         let message = json!({"channel": CHANNEL, "id": "7", "clientId": self.id, "data": data});
-        let responses = self.raw("/", &json!([message])).await;
+        let responses = self.post("/", &json!([message])).await;
         assert_eq!(responses, json!([{"channel": CHANNEL, "id": "7", "successful": true}]));
     }
 
     pub async fn poll_data(&self) -> Value {
         loop {
             let poll = json!([{"channel": "/meta/connect", "connectionType": "long-polling", "id": 9, "clientId": self.id}]);
-            let responses = self.raw("/connect", &poll).await;
+            let responses = self.post("/connect", &poll).await;
             let responses = responses.as_array().expect("a list");
             let last = responses.last().expect("the response to the poll");
             assert_eq!(
@@ -60,7 +60,7 @@ impl Client {
 #[tokio::test]
 async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
     let mut node = gms_node().await;
-    let client = Client::begin(&node).await;
+    let client = Client::handshake(&node).await;
     client
         .publish(json!({"operation": "requestChat", "nickname": "Ada", "userData": {"Tier": "gold"}}))
         .await;
@@ -73,11 +73,11 @@ async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
     node.kill();
     node.start_again().await;
     let poll = json!({"channel": "/meta/connect", "id": "1", "clientId": client.id, "connectionType": "long-polling"});
-    let responses = client.raw("", &poll).await;
+    let responses = client.post("", &poll).await;
     let unknown = json!([{"channel": "/meta/connect", "id": "1", "successful": false, "error": "402::Unknown client",
         "advice": {"reconnect": "handshake", "interval": 0}}]);
     assert_eq!(responses, unknown);
-    let client = Client::begin(&node).await;
+    let client = Client::handshake(&node).await;
     let from = begun["nextPosition"].clone();
     client
         .publish(json!({"operation": "requestNotifications", "secureKey": key, "transcriptPosition": from}))
@@ -99,11 +99,11 @@ async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
 #[tokio::test]
 async fn a_position_lost_in_a_restore_gets_the_whole_transcript_and_live_events() {
     let node = gms_node().await;
-    let earlier = Client::begin(&node).await;
+    let earlier = Client::handshake(&node).await;
     earlier.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
     let begun = earlier.poll_data().await;
     let key = &begun["secureKey"];
-    let client = Client::begin(&node).await;
+    let client = Client::handshake(&node).await;
     client
         .publish(json!({"operation": "requestNotifications", "secureKey": key, "transcriptPosition": 3_000}))
         .await;
@@ -151,10 +151,10 @@ async fn jsonp_and_websocket_transports_work() {
 #[tokio::test]
 async fn losing_a_poll_response_that_contained_a_message_forces_a_new_handshake() {
     let node = gms_node().await;
-    let client = Client::begin(&node).await;
+    let client = Client::handshake(&node).await;
     let at_once = json!({"channel": "/meta/connect", "clientId": client.id, "advice": {"timeout": 0}});
-    assert_eq!(client.raw("", &at_once).await[0]["successful"], true, "a client's first poll must succeed");
+    assert_eq!(client.post("", &at_once).await[0]["successful"], true, "a client's first poll must succeed");
     client.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
     client.poll_data().await;
-    assert_eq!(client.raw("", &at_once).await[0]["error"], "402::Unknown client");
+    assert_eq!(client.post("", &at_once).await[0]["error"], "402::Unknown client");
 }

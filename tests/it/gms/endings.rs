@@ -49,7 +49,7 @@ async fn leave_by_rest(node: &Node) -> Chat {
 }
 
 async fn leave_by_comet(node: &Node) -> (Client, Chat) {
-    let client = Client::begin(node).await;
+    let client = Client::handshake(node).await;
     client.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
     let chat = chat_of(node, &client.poll_data().await);
     client.publish(json!({"operation": "sendMessage", "message": QUESTION, "secureKey": chat.key})).await;
@@ -62,7 +62,7 @@ async fn wait_for_end(client: &Client) {
     let has_ended = |replies: Value| {
         replies.as_array().into_iter().flatten().any(|reply| reply["data"]["chatEnded"] == true)
     };
-    let ended = async { while !has_ended(client.raw("", &poll).await) {} };
+    let ended = async { while !has_ended(client.post("", &poll).await) {} };
     tokio::time::timeout(WAIT_TIMEOUT, ended).await.expect("chatEnded");
 }
 

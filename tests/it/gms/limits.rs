@@ -12,8 +12,9 @@ use crate::support::partial::PartialRequest;
 use crate::support::wait::until;
 
 const MULTIPART: (&str, &str) = ("content-type", "multipart/form-data; boundary=b");
-const FILE: &str = "--b\r\ncontent-disposition: form-data; name=\"file\"; filename=\"log.txt\"\r\n\r\n";
-const END: &str = "--b--\r\n";
+const FILE_PART_HEAD: &str =
+    "--b\r\ncontent-disposition: form-data; name=\"file\"; filename=\"log.txt\"\r\n\r\n";
+const MULTIPART_END: &str = "--b--\r\n";
 
 fn field(name: &str, value: &str) -> String {
     format!("--b\r\ncontent-disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
@@ -28,9 +29,9 @@ async fn send(url: &str, body: String) -> Value {
 }
 
 /// `statusCode`, `chatEnded` and the error code.
-fn outcome(answer: &Value) -> Value {
-    assert_well_formed(answer);
-    json!([answer["statusCode"], answer["chatEnded"], answer["errors"][0]["code"]])
+fn outcome(response: &Value) -> Value {
+    assert_well_formed(response);
+    json!([response["statusCode"], response["chatEnded"], response["errors"][0]["code"]])
 }
 
 #[tokio::test]
@@ -40,22 +41,26 @@ async fn only_an_upload_may_be_large() {
     let url = format!("{}/genesys/cometd", node.public_url());
     assert_eq!(PartialRequest::start("POST", &url, &[MULTIPART], 16_000_000).await.response().await.0, 413);
     for (url, ended) in [(chat.base.clone(), true), (format!("{}/{}/send", chat.base, chat.id), false)] {
-        let (_, answer) =
+        let (_, response) =
             PartialRequest::start("POST", &url, &[MULTIPART], 15_000_000).await.response().await;
-        assert_eq!(outcome(&answer), json!([2, ended, 204]));
-        assert!(answer["errors"][0]["advice"].to_string().contains("256 KiB"), "{answer}");
+        assert_eq!(outcome(&response), json!([2, ended, 204]));
+        assert!(response["errors"][0]["advice"].to_string().contains("256 KiB"), "{response}");
     }
     let url = format!("{}/genesys/2/chat-ntf", node.public_url());
     let large = field("subject", &"4 ".repeat(500_000));
-    let file = format!("{FILE}text\r\n");
-    for body in
-        [format!("{large}{file}{END}"), format!("{file}{large}{END}"), field("a", "1").repeat(501) + END]
-    {
+    let file = format!("{FILE_PART_HEAD}text\r\n");
+    for body in [
+        format!("{large}{file}{MULTIPART_END}"),
+        format!("{file}{large}{MULTIPART_END}"),
+        field("a", "1").repeat(501) + MULTIPART_END,
+    ] {
         assert_eq!(outcome(&send(&url, body).await), json!([2, false, 204]));
     }
     for (key, expected) in [("wrong", json!([2, true, 404])), (&chat.key, json!([2, false, 202]))] {
         let mut request = PartialRequest::start("POST", &url, &[MULTIPART], 15_000_000).await;
-        request.send((field("secureKey", key) + FILE + &near_boundary_text(20_000)).as_bytes()).await;
+        request
+            .send((field("secureKey", key) + FILE_PART_HEAD + &near_boundary_text(20_000)).as_bytes())
+            .await;
         assert_eq!(outcome(&request.response().await.1), expected, "rejected before the rest is sent");
     }
 }
@@ -71,11 +76,11 @@ async fn json_and_forms_with_too_many_values_are_rejected() {
     let commas = json!({"channel": "/meta/handshake", "ext": "\",[{".repeat(11_000)});
     assert_eq!(comet().json(&commas).send().await.ok_json()[0]["successful"], true, "text is not structure");
     let attributes = json!({"a": vec![0; 21_000]}).to_string();
-    let answer = chat
+    let response = chat
         .call_unchecked("send", &[("message", "hello"), ("eventAttributes", &attributes)])
         .await
         .ok_json();
-    assert!(answer["errors"][0]["advice"].to_string().contains("20000 values"), "{answer}");
+    assert!(response["errors"][0]["advice"].to_string().contains("20000 values"), "{response}");
     assert_eq!(outcome(&post_form(&chat.base, &[("a", "1"); 501]).await.ok_json()), json!([2, true, 204]));
 }
 
@@ -97,11 +102,11 @@ async fn uploads_work_with_the_key_before_or_after_the_file() {
         (&by_key, operation.clone(), 300_000, format!("{long}{key}")),
     ] {
         let text = near_boundary_text(bytes);
-        let answer = send(url, format!("{before}{FILE}{text}\r\n{after}{END}")).await;
-        let id = answer["userData"]["file-id"].as_str().unwrap_or_else(|| panic!("{bytes}: {answer}"));
+        let response = send(url, format!("{before}{FILE_PART_HEAD}{text}\r\n{after}{MULTIPART_END}")).await;
+        let id = response["userData"]["file-id"].as_str().unwrap_or_else(|| panic!("{bytes}: {response}"));
         assert!(chat.call_unchecked(&format!("file/{id}/download"), &[]).await.text == text, "{bytes} bytes");
     }
-    let truncated = send(&by_path, format!("{key}{FILE}{}", near_boundary_text(300_000))).await;
+    let truncated = send(&by_path, format!("{key}{FILE_PART_HEAD}{}", near_boundary_text(300_000))).await;
     assert_eq!(outcome(&truncated), json!([1, false, 503]));
     let events = chat.native_customer(&node).events().await;
     assert_eq!(events.iter().filter(|event| event["kind"] == "file").count(), 5);
@@ -112,7 +117,7 @@ async fn an_upload_without_capacity_gets_a_retryable_error() {
     let node = gms_node().await;
     let (chat, _) = Chat::begin(&node).await;
     let url = format!("{}/{}/file", chat.base, chat.id);
-    let start = FILE.to_owned() + &"x".repeat(9_000_000);
+    let start = FILE_PART_HEAD.to_owned() + &"x".repeat(9_000_000);
     let mut held = Vec::new();
     for _ in 0..9 {
         let mut request = PartialRequest::start("POST", &url, &[MULTIPART], 16_000_000).await;
@@ -121,7 +126,11 @@ async fn an_upload_without_capacity_gets_a_retryable_error() {
     }
     let ((_, busy), _, _held) = futures_util::future::select_all(held).await;
     assert_eq!(outcome(&busy), json!([1, false, 503]));
-    let body = format!("{}{FILE}{}\r\n{END}", field("secureKey", &chat.key), near_boundary_text(300_000));
+    let body = format!(
+        "{}{FILE_PART_HEAD}{}\r\n{MULTIPART_END}",
+        field("secureKey", &chat.key),
+        near_boundary_text(300_000)
+    );
     assert_eq!(send(&url, body).await["statusCode"], 0, "an authenticated upload needs no buffer");
 }
 
@@ -136,7 +145,7 @@ async fn stalled_bodies_block_nobody_and_time_out() {
     let mut uploads = Vec::new();
     for before in ["", &key].repeat(10) {
         let mut request = PartialRequest::start("POST", &url, &[MULTIPART], 1_000_000).await;
-        request.send(format!("{before}{FILE}{}", near_boundary_text(20_000)).as_bytes()).await;
+        request.send(format!("{before}{FILE_PART_HEAD}{}", near_boundary_text(20_000)).as_bytes()).await;
         uploads.push(request);
     }
     let admin = [("authorization", &*format!("Bearer {API_KEY}"))];
@@ -154,7 +163,8 @@ async fn stalled_bodies_block_nobody_and_time_out() {
             400,
         ),
     ];
-    let photo = send(&url, format!("{FILE}{}\r\n{key}{END}", near_boundary_text(300_000))).await;
+    let photo =
+        send(&url, format!("{FILE_PART_HEAD}{}\r\n{key}{MULTIPART_END}", near_boundary_text(300_000))).await;
     assert_eq!(photo["statusCode"], 0, "{photo}");
     for upload in uploads {
         assert_eq!(outcome(&upload.response_within(TIMEOUT).await.1), json!([1, false, 503]));
@@ -167,7 +177,7 @@ async fn stalled_bodies_block_nobody_and_time_out() {
 #[tokio::test]
 async fn a_cometd_client_that_never_polls_cannot_queue_unlimited_data() {
     let node = gms_node().await;
-    let client = Client::begin(&node).await;
+    let client = Client::handshake(&node).await;
     // The error is delivered on the channel that the message names.
     let message =
         json!({"channel": format!("/service/chatV2/{}", "x".repeat(250_000)), "clientId": client.id});
@@ -175,7 +185,7 @@ async fn a_cometd_client_that_never_polls_cannot_queue_unlimited_data() {
     let is_ended = async || {
         published.set(published.get() + 1);
         assert!(published.get() < 40, "10 MB are queued");
-        (client.raw("", &message).await[0]["error"] == "402::Unknown client").then_some(())
+        (client.post("", &message).await[0]["error"] == "402::Unknown client").then_some(())
     };
     until("the session to end", is_ended).await;
 }
@@ -186,7 +196,7 @@ async fn parsed_messages_count_against_the_budget_while_they_wait() {
     let upstream = format!("http://{}/old", silent.local_addr().expect("an address"));
     let more = format!("\n[gms]\n[service.support.gms]\nupstream = \"{upstream}\"\n");
     let node = NodePlan::new().center(&(center() + &more)).start().await;
-    let client = Client::begin(&node).await;
+    let client = Client::handshake(&node).await;
     // 63 KB of text, and 7 MB once it is parsed.
     let ext = vec![json!({"": 0}); 9_000];
     let message = json!({"channel": "/service/chatV2/support", "clientId": client.id, "ext": ext});

@@ -33,7 +33,7 @@ struct Widget {
 }
 
 impl Widget {
-    async fn does(&mut self, operation: &str, more: &[(&str, &str)]) {
+    async fn call(&mut self, operation: &str, more: &[(&str, &str)]) {
         let next = self.chat.next_position.to_string();
         let mut fields = vec![("secureKey", self.chat.key.as_str()), ("transcriptPosition", next.as_str())];
         fields.extend(more);
@@ -72,7 +72,7 @@ impl Widget {
         let before = self.seen.len();
         while !self.seen.values().skip(before).any(|seen| seen == text) {
             wait(self.poll_interval_ms).await;
-            self.does("refresh", &[]).await;
+            self.call("refresh", &[]).await;
         }
     }
 }
@@ -93,12 +93,12 @@ async fn send_reply(staff: &str, session: &str, id: usize, text: &str) {
     }
 }
 
-async fn converse(mut widget: Widget, staff: String, talk: Conversation) {
+async fn converse(mut widget: Widget, staff: String, conversation: Conversation) {
     let mut sent = Vec::new();
-    for (at, turn) in talk.turns.iter().enumerate() {
+    for (at, turn) in conversation.turns.iter().enumerate() {
         let text = multiline(&turn.text).into_owned();
         if turn.side == Side::Customer {
-            widget.does("send", &[("message", &turn.text), ("messageType", "text")]).await;
+            widget.call("send", &[("message", &turn.text), ("messageType", "text")]).await;
         } else {
             send_reply(&staff, &widget.chat.id, at, &turn.text).await;
             widget.wait_for(&text).await;
@@ -118,14 +118,14 @@ async fn polling_clients_get_every_message_once_despite_crashes() {
     let mut node = gms_node().await;
     let left = Arc::new(AtomicUsize::new(count));
     let mut talks = JoinSet::new();
-    for talk in corpus.iter().cycle().take(count) {
+    for conversation in corpus.iter().cycle().take(count) {
         let (chat, _) = Chat::begin(&node).await;
         let widget = Widget { chat, seen: BTreeMap::new(), poll_interval_ms: pace };
         let staff = node.staff_url();
-        let talk = talk.clone();
+        let conversation = conversation.clone();
         let left = Arc::clone(&left);
         talks.spawn(async move {
-            converse(widget, staff, talk).await;
+            converse(widget, staff, conversation).await;
             left.fetch_sub(1, Ordering::Relaxed);
         });
     }
@@ -139,8 +139,8 @@ async fn polling_clients_get_every_message_once_despite_crashes() {
             panic!("{failed}");
         }
     }
-    while let Some(talk) = talks.join_next().await {
-        talk.expect("a conversation");
+    while let Some(conversation) = talks.join_next().await {
+        conversation.expect("a conversation");
     }
     println!("{count} conversations, {kills} kills");
 }

@@ -16,7 +16,7 @@ use crate::support::http::http_request;
 use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 
-const THEIR_KEY: &str = "4ee1aaaa1c343c8e";
+const UPSTREAM_KEY: &str = "4ee1aaaa1c343c8e";
 
 /// A Bayeux server that responds to every publish with a delivery on the next poll.
 #[derive(Default)]
@@ -50,18 +50,18 @@ impl MockUpstream {
         }
         if message["data"].is_object() {
             let data = json!({"statusCode": 0, "chatEnded": false, "chatId": "0001", "alias": "117", "userId": "0075",
-                "secureKey": THEIR_KEY, "nextPosition": 2, "messages": [], "echo": message["data"]});
+                "secureKey": UPSTREAM_KEY, "nextPosition": 2, "messages": [], "echo": message["data"]});
             queue.push(json!({"channel": message["channel"], "data": data}));
         }
         vec![reply]
     }
 
-    fn on(&self, channel: &str) -> Vec<(Value, HeaderMap)> {
+    fn received_on(&self, channel: &str) -> Vec<(Value, HeaderMap)> {
         self.received.iter().filter(|(message, _)| message["channel"] == channel).cloned().collect()
     }
 }
 
-async fn upstream() -> (String, Shared) {
+async fn start_upstream() -> (String, Shared) {
     let shared = Shared::default();
     let bayeux =
         async |State(shared): State<Shared>, headers: HeaderMap, Json(messages): Json<Vec<Value>>| {
@@ -85,7 +85,7 @@ fn configuration(url: &str, share: u32) -> String {
 
 /// Repeats the handshake and publishes, as a page does after a reload.
 async fn reconnect_and_publish(node: &Node, data: Value) -> (Client, Value) {
-    let client = Client::begin(node).await;
+    let client = Client::handshake(node).await;
     client.publish(data).await;
     let received = client.poll_data().await;
     (client, received)
@@ -93,7 +93,7 @@ async fn reconnect_and_publish(node: &Node, data: Value) -> (Client, Value) {
 
 #[tokio::test]
 async fn the_key_decides_the_server_after_every_handshake_and_every_change_of_share() {
-    let (url, old) = upstream().await;
+    let (url, old) = start_upstream().await;
     let node = NodePlan::new().center(&configuration(&url, 100)).start().await;
     let request = json!({"operation": "requestChat", "nickname": "Ada"});
     let (_, ours) = reconnect_and_publish(&node, request.clone()).await;
@@ -108,30 +108,30 @@ async fn the_key_decides_the_server_after_every_handshake_and_every_change_of_sh
                 reconnect_and_publish(&node, resume(&ours["secureKey"])).await.1["chatId"],
                 ours["chatId"]
             );
-            let theirs = resume(&json!(THEIR_KEY));
+            let theirs = resume(&json!(UPSTREAM_KEY));
             assert_eq!(reconnect_and_publish(&node, theirs.clone()).await.1["echo"], theirs);
         }
     }
     let (client, theirs) = reconnect_and_publish(&node, request).await;
-    assert_eq!(theirs["secureKey"], THEIR_KEY, "new chats start upstream");
+    assert_eq!(theirs["secureKey"], UPSTREAM_KEY, "new chats start upstream");
     client.publish(resume(&ours["secureKey"])).await;
     assert_eq!(client.poll_data().await["chatId"], ours["chatId"], "one session reaches both servers");
 
     let leave =
         json!({"channel": "/meta/disconnect", "clientId": client.id, "ext": {"transcriptPosition": "2"}});
-    client.raw("", &leave).await;
-    let (sent, _) = until("the disconnect", async || old.lock().on("/meta/disconnect").pop()).await;
+    client.post("", &leave).await;
+    let (sent, _) = until("the disconnect", async || old.lock().received_on("/meta/disconnect").pop()).await;
     assert_eq!(sent["ext"], leave["ext"]);
 
     let stray = json!([{"channel": "/service/chatV2/support", "clientId": "old1", "data": resume(&ours["secureKey"])}]);
-    assert_eq!(client.raw("", &stray).await[0]["advice"]["reconnect"], "handshake");
+    assert_eq!(client.post("", &stray).await[0]["advice"]["reconnect"], "handshake");
     let key = ours["secureKey"].as_str().expect("a key");
     assert!(old.lock().received.iter().all(|(message, _)| !message.to_string().contains(key)));
 }
 
 #[tokio::test]
 async fn upstream_sees_each_clients_own_credentials_and_its_failure_ends_only_the_session() {
-    let (url, old) = upstream().await;
+    let (url, old) = start_upstream().await;
     let node = NodePlan::new().center(&configuration(&url, 0)).start().await;
     let comet = format!("{}/genesys/cometd", node.public_url());
     let handshake = json!([{"channel": "/meta/handshake", "ext": {"token": "t", "ack": false}}]);
@@ -145,7 +145,7 @@ async fn upstream_sees_each_clients_own_credentials_and_its_failure_ends_only_th
             Client { url: comet.clone(), id: replies[0]["clientId"].as_str().expect("an ID").into() };
         client.publish(json!({"operation": "requestChat"})).await;
         client.poll_data().await;
-        let (message, forwarded) = old.lock().on("/meta/handshake").pop().expect("a handshake");
+        let (message, forwarded) = old.lock().received_on("/meta/handshake").pop().expect("a handshake");
         let browser =
             headers["set-cookie"].to_str().expect("text").split(';').next().expect("a cookie").to_owned();
         let cookies = forwarded["cookie"].to_str().expect("text");
@@ -158,13 +158,13 @@ async fn upstream_sees_each_clients_own_credentials_and_its_failure_ends_only_th
 
         old.lock().deliveries_by_client.clear();
         let poll = json!({"channel": "/meta/connect", "clientId": client.id});
-        assert_eq!(client.raw("", &poll).await[0]["advice"]["reconnect"], "handshake");
+        assert_eq!(client.post("", &poll).await[0]["advice"]["reconnect"], "handshake");
     }
 }
 
 #[tokio::test]
 async fn forwarding_works_without_root_certificates() {
-    let ((url, _), empty) = (upstream().await, tempfile::tempdir().expect("a directory"));
+    let ((url, _), empty) = (start_upstream().await, tempfile::tempdir().expect("a directory"));
     let path = empty.path().display();
     let plan =
         NodePlan::new().env("SSL_CERT_DIR", &path.to_string()).env("SSL_CERT_FILE", &format!("{path}/none"));

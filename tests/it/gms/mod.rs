@@ -47,32 +47,42 @@ const KNOWN_EVENT_TYPES: [&str; 13] = [
 /// Asserts that a response has everything that real clients require.
 #[track_caller]
 fn assert_well_formed(response: &Value) {
-    let is = |holds: bool, what: &str| assert!(holds, "expected {what} in {response}");
-    is(response["chatEnded"].is_boolean(), "a boolean chatEnded");
-    is(response["statusCode"].as_u64().is_some_and(|code| code <= 2), "a statusCode of 0, 1 or 2");
+    let expect = |holds: bool, expected: &str| assert!(holds, "expected {expected} in {response}");
+    expect(response["chatEnded"].is_boolean(), "a boolean chatEnded");
+    expect(response["statusCode"].as_u64().is_some_and(|code| code <= 2), "a statusCode of 0, 1 or 2");
     for text in ["chatId", "alias", "userId", "secureKey"] {
-        is(response[text].is_string(), text);
+        expect(response[text].is_string(), text);
     }
-    is(response["nextPosition"].is_u64(), "a numeric nextPosition");
+    expect(response["nextPosition"].is_u64(), "a numeric nextPosition");
     let messages = response["messages"].as_array().expect("every response must have a list of messages");
     let mut last = 0;
     for message in messages {
         let index = message["index"].as_u64().expect("an index");
-        is(index > last, "increasing indexes");
+        expect(index > last, "increasing indexes");
         last = index;
-        is(message["type"].as_str().is_some_and(|kind| KNOWN_EVENT_TYPES.contains(&kind)), "a known type");
-        is(message["utcTime"].as_u64().is_some_and(|at| at > 1_600_000_000_000), "a time in milliseconds");
+        expect(
+            message["type"].as_str().is_some_and(|kind| KNOWN_EVENT_TYPES.contains(&kind)),
+            "a known type",
+        );
+        expect(
+            message["utcTime"].as_u64().is_some_and(|at| at > 1_600_000_000_000),
+            "a time in milliseconds",
+        );
         let from = &message["from"];
-        is(from["nickname"].is_string() && from["participantId"].is_u64(), "the sender's nickname and id");
-        is(
+        expect(
+            from["nickname"].is_string() && from["participantId"].is_u64(),
+            "the sender's nickname and id",
+        );
+        expect(
             ["Client", "Agent", "Supervisor", "External"].iter().any(|kind| from["type"] == *kind),
             "a known sender type",
         );
         let data = message["userData"].as_object().into_iter().flatten();
-        data.for_each(|(key, value)| is(value.is_string(), key));
+        data.for_each(|(key, value)| expect(value.is_string(), key));
     }
     let errors = response["errors"].as_array().into_iter().flatten();
-    errors.for_each(|error| is(error["code"].is_u64() && error["advice"].is_string(), "a code and advice"));
+    errors
+        .for_each(|error| expect(error["code"].is_u64() && error["advice"].is_string(), "a code and advice"));
 }
 
 async fn post_form(url: &str, fields: &[(&str, &str)]) -> HttpResponse {

@@ -6,7 +6,7 @@ use super::*;
 use crate::reports::support::{report, wait_for_total};
 use crate::support::Agent;
 
-const NIGHT: &str = "hours = 'never'\nleave_message = true\n\
+const NIGHT_TOML: &str = "hours = 'never'\nleave_message = true\n\
                      [hours.never]\nzone = 'UTC'\nopen = []\n[bot.answers]\nkind = 'knowledge'\n\
                      [flow]\nown = [{ step = 'bot', bot = 'answers' }, { step = 'agent', queue = 'support' }]";
 
@@ -25,12 +25,12 @@ async fn abandoned_dialog(node: &Node, messages: &[&str]) -> Customer {
 #[tokio::test]
 async fn at_night_an_unconfirmed_question_is_queued_with_the_switch_and_in_a_flow() {
     let run = async |flow: &str| {
-        let node = start(&format!("{flow}\n{NIGHT}")).await;
+        let node = start(&format!("{flow}\n{NIGHT_TOML}")).await;
         let dialogs = [&["zebra"][..], &[QUESTION], &[QUESTION, "1"]].map(|it| abandoned_dialog(&node, it));
         let customers = join_all(dialogs).await;
         // Only now, so that no customer counts as absent before the dialog is over.
         let timers = "timers = { absent_after = '1s', leave_after = '2s' }";
-        reconfigure(&node, &format!("{timers}\n{flow}\n{NIGHT}")).await;
+        reconfigure(&node, &format!("{timers}\n{flow}\n{NIGHT_TOML}")).await;
         for customer in customers {
             until("the left message", || async {
                 let waiting = admin(&node, "GET", "/v1/inbox?view=waiting").send().await;
@@ -70,7 +70,7 @@ async fn only_a_confirmed_answer_is_contained_and_only_a_missing_one_is_listed()
 
 #[tokio::test]
 async fn a_confirmation_does_not_cover_an_earlier_request() {
-    let node = start(NIGHT).await;
+    let node = start(NIGHT_TOML).await;
     let sue = Agent::sign_in(&node, "sue").await;
     let cases = [
         (&["Please cancel order 91 and confirm."][..], true),

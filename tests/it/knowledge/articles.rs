@@ -22,11 +22,11 @@ async fn a_bad_import_names_its_cause_and_deletes_nothing() {
         (vec![good, ("cut.json", "[{\"title\":")], "cut.json: invalid JSON"),
         (vec![("a.csv", "title,text,units\nA,B,nowhere")], "`nowhere`, which does not exist"),
     ] {
-        let rejected = import(&node, &files(&given, true)).await;
+        let rejected = import(&node, &import_body(&given, true)).await;
         assert!(rejected.status == 422 && rejected.text.contains(cause), "{}", rejected.text);
     }
     assert_eq!(list(&node).await["version"], 1);
-    let partial = import(&node, &files(&[good, ("large.md", large.as_str())], false)).await.ok_json();
+    let partial = import(&node, &import_body(&[good, ("large.md", large.as_str())], false)).await.ok_json();
     assert_eq!(column(&partial["skipped"], "/source"), json!(["large.md"]));
     assert_eq!(ids(&node).await, json!(["foreign", "good", "internal", "returns", "shipping"]));
 }
@@ -67,7 +67,7 @@ async fn a_supervisor_changes_only_the_articles_of_their_units() {
             status
         );
     }
-    let body = files(&[("a.csv", "title,text,units\nNew,Text,demo")], true);
+    let body = import_body(&[("a.csv", "title,text,units\nNew,Text,demo")], true);
     sam.request("POST", "/v1/knowledge/import").header("if-match", "2").json(&body).send().await.ok_json();
     assert_eq!(ids(&node).await, json!(["foreign", "internal", "new", "returns", "shipping"]));
     for path in ["articles", "articles/foreign", "export", "export?version=1"] {
@@ -81,7 +81,7 @@ async fn a_supervisor_changes_only_the_articles_of_their_units() {
 async fn a_killed_node_keeps_a_whole_import_or_none() {
     let mut node = start("").await;
     let rows: String = (0..1_000).map(|number| format!("Title {number},Text\n")).collect();
-    let body = files(&[("many.csv", &format!("title,text\n{rows}"))], true);
+    let body = import_body(&[("many.csv", &format!("title,text\n{rows}"))], true);
     let is_writing = until("the import to begin", || async {
         let entries = Value::from(audit_entries(&node, "action=articles_change").await);
         entries.to_string().contains("on version 1").then_some(())
@@ -100,8 +100,10 @@ async fn a_killed_node_keeps_a_whole_import_or_none() {
 async fn an_import_keeps_restrictions_example_questions_and_other_units() {
     let node = start("").await;
     let read = |id: &str| admin(&node, "GET", &format!("/v1/knowledge/articles/{id}"));
-    let mut body =
-        files(&[("a.csv", "id,title,text\ninternal,A,New\nforeign,B,DE89 3704 0044 0532 0130 00")], false);
+    let mut body = import_body(
+        &[("a.csv", "id,title,text\ninternal,A,New\nforeign,B,DE89 3704 0044 0532 0130 00")],
+        false,
+    );
     let result = import(&node, &body).await.ok_json();
     assert_eq!(result["kept_internal"], json!(["A"]));
     assert_eq!(column(&result["changes"], "/fields"), json!([["title", "text"], ["title", "text"]]));
@@ -144,6 +146,6 @@ async fn too_many_passages_are_rejected_before_masking() {
     let node = start(&(0..40).map(service).collect::<String>()).await;
     let article = |id| json!({"title": id, "text": "1234 ".repeat(3_000), "questions": vec!["?"; 200]});
     let articles = Value::from_iter((0..100).map(article)).to_string();
-    let rejected = import(&node, &files(&[("a.json", &articles)], false)).await;
+    let rejected = import(&node, &import_body(&[("a.json", &articles)], false)).await;
     assert!(rejected.status == 413 && rejected.text.contains("passages"), "{}", rejected.text);
 }

@@ -13,7 +13,7 @@ async fn the_model_gets_only_masked_public_text_and_nothing_is_stored() {
         text => completion(&text.replace("Write to", "Schreiben Sie an")),
     });
     let mock = mock.await;
-    let tables = format!("{}context_chars = 600\n[mask.iban]\nlive = 'staff'", model("chat", &mock.url));
+    let tables = format!("{}context_chars = 600\n[mask.iban]\nlive = 'staff'", model_toml("chat", &mock.url));
     let node = start(&format!("assist_model = 'chat'\n{tables}")).await;
     let customer = chat(&node, "A human please: SECRET@example.com DE89 3704 0044 0532 0130 00").await;
     await_text(&customer, "No agent is signed in").await;
@@ -57,7 +57,8 @@ async fn the_model_gets_only_masked_public_text_and_nothing_is_stored() {
 #[tokio::test]
 async fn messages_transfers_and_wrap_up_finish_while_the_model_hangs() {
     let (hung, url) = hung_server().await;
-    let node = start(&format!("assist_model = 'chat'\n{}answer_within = '5m'", model("chat", &url))).await;
+    let node =
+        start(&format!("assist_model = 'chat'\n{}answer_within = '5m'", model_toml("chat", &url))).await;
     let ann = Agent::sign_in(&node, "ann").await;
     let ben = Agent::sign_in(&node, "ben").await;
     let mut first = ann.go_ready().await;

@@ -22,7 +22,7 @@ async fn the_api_and_the_command_keep_doubtful_articles_internal_and_warn() {
     let node = start("").await;
     let rows = "title,text,type,internal\nA (internal),T\nB,T,Internal\nC,T,,perhaps\nErreur interne,T,,no";
     let intercom = r#"{"data": [{"type": "internal_article", "id": "1", "title": "D", "body": "<p>T</p>"}]}"#;
-    let result = import(&node, &files(&[("a.csv", rows), ("b.json", intercom)], false)).await.ok_json();
+    let result = import(&node, &import_body(&[("a.csv", rows), ("b.json", intercom)], false)).await.ok_json();
     assert_eq!(column(&result["changes"], "/internal"), json!([true, true, true, true, false]));
     assert_eq!(
         column(&result["warnings"], "/source"),
@@ -42,7 +42,7 @@ async fn the_api_and_the_command_keep_doubtful_articles_internal_and_warn() {
 #[tokio::test]
 async fn the_first_page_of_an_export_removes_nothing() {
     let page = r#"{"articles": [{"title": "A", "text": "B"}], "meta": {"has_more": true}}"#;
-    let rejected = import(&start("").await, &files(&[("a.json", page)], true)).await;
+    let rejected = import(&start("").await, &import_body(&[("a.json", page)], true)).await;
     assert!(rejected.status == 422 && rejected.text.contains("save its other pages"), "{}", rejected.text);
 }
 
@@ -55,8 +55,8 @@ async fn a_gap_between_cursor_pages_removes_nothing() {
         json!({"articles": articles, "meta": {"has_more": from < 40}}).to_string()
     });
     let pages = [("a.json", first.as_str()), ("c.json", last.as_str()), ("b.json", middle.as_str())];
-    import(&node, &files(&pages, true)).await.ok_json();
-    let rejected = import(&node, &files(&pages[..2], true)).await;
+    import(&node, &import_body(&pages, true)).await.ok_json();
+    let rejected = import(&node, &import_body(&pages[..2], true)).await;
     assert!(rejected.status == 422 && rejected.text.contains("seems to be missing"), "{}", rejected.text);
 
     let folder = node.scratch_dir().join("export");
@@ -66,7 +66,7 @@ async fn a_gap_between_cursor_pages_removes_nothing() {
     }
     let output = node.run_cli(&["knowledge", "import", folder.to_str().unwrap(), "--prune"]).await;
     assert!(String::from_utf8_lossy(&output.stderr).contains("seems to be missing"), "{output:?}");
-    assert_eq!(import(&node, &files(&pages, true)).await.ok_json()["changes"], json!([]));
+    assert_eq!(import(&node, &import_body(&pages, true)).await.ok_json()["changes"], json!([]));
 }
 
 #[tokio::test]
@@ -74,7 +74,7 @@ async fn imported_html_leaves_only_its_visible_text() {
     let node = start("").await;
     let markdown = "# A\n<div align=\"center\">\n<p>Free <b>returns</b><img alt=\"SECRET\">\n</div>";
     let page = "<h1>B</h1><p>Free <b>returns</b><p style='display: none'>SECRET";
-    import(&node, &files(&[("a.md", markdown), ("b.html", page)], false)).await.ok_json();
+    import(&node, &import_body(&[("a.md", markdown), ("b.html", page)], false)).await.ok_json();
     for id in ["a", "b"] {
         let article = admin(&node, "GET", &format!("/v1/knowledge/articles/{id}")).send().await.ok_json();
         assert_eq!(article["text"], "Free **returns**", "{id}");
@@ -96,7 +96,7 @@ async fn a_brand_never_offers_the_articles_of_another() {
     put(&node, "lamps", for_service("lumo")).await;
     // A file without `services` does not widen the audience.
     let file = json!([{"id": "lamps", "title": "Lumo lamps", "text": "Lumo exchanges all lamps."}]);
-    import(&node, &files(&[("lamps.json", &file.to_string())], false)).await.ok_json();
+    import(&node, &import_body(&[("lamps.json", &file.to_string())], false)).await.ok_json();
 
     let own = Customer::create_with(&node, &json!({"service": "lumo", "text": lamp})).await;
     await_text(&own, "1. Lumo lamps").await;

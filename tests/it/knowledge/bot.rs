@@ -11,7 +11,7 @@ use crate::reports::support::{column, period_around_now};
 use crate::support::Agent;
 
 const OFFER: &str = "One of these articles may help:\n1. Returns\n2. None of these";
-const QUEUED: &str = "No agent is signed in";
+const QUEUED_NOTICE: &str = "No agent is signed in";
 
 #[tokio::test]
 async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_person() {
@@ -44,7 +44,7 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
         let customer = Customer::create_with(&node, &body).await;
         await_text(&customer, reply).await;
         customer.send("m", second).await.ok_json();
-        await_text(&customer, QUEUED).await;
+        await_text(&customer, QUEUED_NOTICE).await;
     }
 
     let customer = chat(&node, QUESTION).await;
@@ -68,9 +68,9 @@ async fn it_understands_sentences_and_offers_the_nearest_titles_and_a_person_whe
     await_text(&chat(&node, "I would like to return a jacket, order number AB-48213").await, OFFER).await;
     await_text(&chat(&node, "How tall will a giraffe be in a few days?").await, "more detail").await;
 
-    reconfigure(&node, &format!("answer_model = 'chat'\n{}", model("chat", &mock.url))).await;
+    reconfigure(&node, &format!("answer_model = 'chat'\n{}", model_toml("chat", &mock.url))).await;
     let vague = "My aunt bought green hiking boots in Vienna, but the left heel hurts. Maybe a return?";
-    for (choice, expected) in [("1", RETURNS), ("2", QUEUED), ("None of these", QUEUED)] {
+    for (choice, expected) in [("1", RETURNS), ("2", QUEUED_NOTICE), ("None of these", QUEUED_NOTICE)] {
         let customer = chat(&node, vague).await;
         await_text(&customer, "may help:\n1. Returns\n2. Talk to a person").await;
         customer.send("m", choice).await.ok_json();
@@ -95,9 +95,9 @@ async fn in_a_flow_it_answers_the_opening_question_and_understands_typed_replies
         }
         await_text(&customer, expected).await;
     }
-    import(&node, &files(&[("internal/a.md", "Text")], true)).await.ok_json();
+    import(&node, &import_body(&[("internal/a.md", "Text")], true)).await.ok_json();
     reconfigure(&node, "").await;
-    await_text(&chat(&node, QUESTION).await, QUEUED).await;
+    await_text(&chat(&node, QUESTION).await, QUEUED_NOTICE).await;
 }
 
 #[tokio::test]
@@ -134,7 +134,7 @@ async fn nothing_invented_reaches_the_customer_and_nothing_private_reaches_the_m
         ("link", "INVENTED https://shop.example/returns-now [1]", OFFER),
         ("amount", "INVENTED 300 days [1]", OFFER),
         ("early", "INVENTED [solved]", OFFER),
-        ("decline", "INVENTED [agent]", QUEUED),
+        ("decline", "INVENTED [agent]", QUEUED_NOTICE),
         ("error", "", OFFER),
     ];
     let mock =
@@ -145,7 +145,7 @@ async fn nothing_invented_reaches_the_customer_and_nothing_private_reaches_the_m
     let mock = mock.await;
     let node = start(&format!(
         "answer_model = 'chat'\n{}[knowledge]\nkeyword_threshold = 5",
-        model("chat", &mock.url)
+        model_toml("chat", &mock.url)
     ))
     .await;
     await_text(&chat(&node, "zebra").await, "more detail").await;
@@ -175,7 +175,7 @@ async fn a_hung_model_falls_back_in_time_and_a_killed_node_answers_once() {
         let bot = format!(
             "[bot.knowledge]\nkind = 'knowledge'\nanswer_model = 'chat'\nanswer_within = '{within}'\n"
         );
-        bot + &model("chat", url)
+        bot + &model_toml("chat", url)
     };
     let mut node = start(&tables(&url, "10m")).await;
     let customer = chat(&node, QUESTION).await;
@@ -188,7 +188,7 @@ async fn a_hung_model_falls_back_in_time_and_a_killed_node_answers_once() {
         await_text(&customer, "Did this answer").await;
     }
     customer.send("m", "no").await.ok_json();
-    await_text(&customer, QUEUED).await;
+    await_text(&customer, QUEUED_NOTICE).await;
     assert_eq!(everything_seen(&customer).await.matches("Within 30 days").count(), 1);
 
     reconfigure(&node, &tables(&url, "4s")).await;
@@ -198,13 +198,14 @@ async fn a_hung_model_falls_back_in_time_and_a_killed_node_answers_once() {
 #[tokio::test]
 async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased() {
     let (_hung, url) = hung_server().await;
-    let node = start(&format!("assist_model = 'chat'\n{}", model("chat", &url))).await;
+    let node = start(&format!("assist_model = 'chat'\n{}", model_toml("chat", &url))).await;
     let redacted = chat(&node, "zebra").await;
     let erased = chat(&node, "giraffe").await;
     let rejected = chat(&node, QUESTION).await;
     await_text(&rejected, OFFER).await;
     rejected.send("m", "2").await.ok_json();
-    for (customer, last) in [(&redacted, "more detail"), (&erased, "more detail"), (&rejected, QUEUED)] {
+    for (customer, last) in [(&redacted, "more detail"), (&erased, "more detail"), (&rejected, QUEUED_NOTICE)]
+    {
         await_text(customer, last).await;
         customer.request("POST", "/close").json(&json!({})).send().await.ok_json();
     }
@@ -243,8 +244,8 @@ async fn it_answers_and_hands_over_on_every_channel() {
         .await;
     let conversation = |kind| async move {
         let phone = harness.phone(kind, 1);
-        for (text, expected) in [(QUESTION, "may help"), ("1", "Did this answer"), ("No", QUEUED)] {
-            phone.text(text).await;
+        for (text, expected) in [(QUESTION, "may help"), ("1", "Did this answer"), ("No", QUEUED_NOTICE)] {
+            phone.send_text(text).await;
             harness.wait_received(&phone, |message| message.text.contains(expected)).await;
         }
         harness.wait_received(&phone, |message| message.text.contains(RETURNS)).await;

@@ -15,7 +15,7 @@ fn embed(request: &ReceivedRequest) -> Response {
     reply(status, &json!({"data": inputs.iter().map(entry).collect::<Vec<_>>()}))
 }
 
-async fn reaches(node: &Node, state: &str) -> Value {
+async fn wait_for_search_state(node: &Node, state: &str) -> Value {
     until(state, || async { Some(list(node).await).filter(|list| list["search"] == state) }).await
 }
 
@@ -23,26 +23,26 @@ async fn reaches(node: &Node, state: &str) -> Value {
 async fn vectors_find_synonyms_survive_a_restart_and_are_optional() {
     let mock = Mock::start(embed).await;
     let tables =
-        |url: &str| model("small", url) + "[knowledge]\nembeddings = 'small'\nquery_prefix = 'query: '";
+        |url: &str| model_toml("small", url) + "[knowledge]\nembeddings = 'small'\nquery_prefix = 'query: '";
     let mut node = start(&tables(&mock.url)).await;
     put(&node, "a", json!({"title": "Long", "text": "overlong"})).await;
-    let failed = column(&reaches(&node, "hybrid").await["articles"], "/embedding_failed");
+    let failed = column(&wait_for_search_state(&node, "hybrid").await["articles"], "/embedding_failed");
     assert_eq!(failed, json!([true, false, false, false, false]));
 
     node.kill();
     let before = mock.requests("/").len();
     node.start_again().await;
-    reaches(&node, "hybrid").await;
+    wait_for_search_state(&node, "hybrid").await;
     await_text(&chat(&node, "postage").await, "1. Shipping").await;
     put(&node, "a", json!({"title": "Short", "text": "Now it fits."})).await;
-    reaches(&node, "hybrid").await;
+    wait_for_search_state(&node, "hybrid").await;
     let inputs: Value = mock.requests("/")[before..].iter().map(|it| it.json()["input"].clone()).collect();
     assert_eq!(inputs, json!([["query: postage"], ["Short\nNow it fits."]]));
 
     let (_hung, url) = hung_server().await;
     reconfigure(&node, &tables(&url)).await;
     await_text(&chat(&node, QUESTION).await, "1. Returns").await;
-    reaches(&node, "failing").await;
+    wait_for_search_state(&node, "failing").await;
     let metrics = node.ops_request("GET", "/metrics").send().await.text;
     assert!(metrics.contains("holdfast_article_searches_total{method=\"fallback\"} 1"));
 }
@@ -50,9 +50,9 @@ async fn vectors_find_synonyms_survive_a_restart_and_are_optional() {
 #[tokio::test]
 async fn changed_request_fields_recompute_the_vectors() {
     let mock = Mock::start(embed).await;
-    let tables = format!("[knowledge]\nembeddings = 'small'\n{}", model("small", &mock.url));
+    let tables = format!("[knowledge]\nembeddings = 'small'\n{}", model_toml("small", &mock.url));
     let node = start(&tables).await;
-    reaches(&node, "hybrid").await;
+    wait_for_search_state(&node, "hybrid").await;
     reconfigure(&node, &format!("{tables}request = {{ dimensions = 2 }}")).await;
     let request = until("a request with the field", || async {
         mock.requests("/").iter().map(ReceivedRequest::json).find(|body| body["dimensions"] == 2)

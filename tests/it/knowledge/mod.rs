@@ -32,7 +32,7 @@ fn configuration(more: &str) -> String {
     )
 }
 
-fn model(name: &str, url: &str) -> String {
+fn model_toml(name: &str, url: &str) -> String {
     format!("[model.{name}]\nurl = '{url}/v1'\nmodel = '{name}'\n")
 }
 
@@ -45,7 +45,7 @@ async fn start(more: &str) -> Node {
         {"id": "internal", "title": "SECRET rule", "text": "SECRET", "internal": true, "questions": [QUESTION]},
         {"id": "foreign", "title": "SECRET unit", "text": "SECRET", "units": ["other"], "questions": [QUESTION]},
     ]);
-    import(&node, &files(&[("articles.json", &articles.to_string())], false)).await.ok_json();
+    import(&node, &import_body(&[("articles.json", &articles.to_string())], false)).await.ok_json();
     node
 }
 
@@ -59,7 +59,7 @@ async fn reconfigure(node: &Node, more: &str) {
         .ok_json();
 }
 
-fn files(all: &[(&str, &str)], prune: bool) -> Value {
+fn import_body(all: &[(&str, &str)], prune: bool) -> Value {
     let files: Vec<_> =
         all.iter().map(|(name, text)| json!({"name": name, "content": STANDARD.encode(text)})).collect();
     json!({"files": files, "prune": prune})

@@ -12,7 +12,7 @@ async fn search(node: &Node, service: &str, query: &str) -> HttpResponse {
     http_request("GET", &format!("{}/v1/services/{service}/articles?{query}", node.public_url())).send().await
 }
 
-async fn found(node: &Node, service: &str, query: &str) -> Vec<Value> {
+async fn found_ids(node: &Node, service: &str, query: &str) -> Vec<Value> {
     let articles = search(node, service, query).await.ok_json()["articles"].clone();
     articles.as_array().expect("a list").iter().map(|article| article["id"].clone()).collect()
 }
@@ -23,17 +23,17 @@ async fn customers_find_only_the_public_articles_of_their_service() {
     put(&node, "outlet", json!({"title": "Outlet returns", "text": "No return.", "services": ["outlet"]}))
         .await;
     put(&node, "german", json!({"title": "Return", "text": "Kostenlos.", "language": "de"})).await;
-    assert_eq!(found(&node, "help", "q=return+an+item&language=en-GB").await, ["returns"]);
-    assert!(found(&node, "outlet", "q=return").await.contains(&json!("outlet")));
-    assert!(found(&node, "help", "q=return&language=de").await.contains(&json!("german")));
-    assert!(found(&node, "help", "q=SECRET").await.is_empty());
-    assert!(found(&node, "support", "q=return").await.is_empty(), "it has no answer bot");
+    assert_eq!(found_ids(&node, "help", "q=return+an+item&language=en-GB").await, ["returns"]);
+    assert!(found_ids(&node, "outlet", "q=return").await.contains(&json!("outlet")));
+    assert!(found_ids(&node, "help", "q=return&language=de").await.contains(&json!("german")));
+    assert!(found_ids(&node, "help", "q=SECRET").await.is_empty());
+    assert!(found_ids(&node, "support", "q=return").await.is_empty(), "it has no answer bot");
 
     for number in 0..6 {
         put(&node, &format!("gift-{number}"), json!({"title": "Gift cards", "text": "Valid for years."}))
             .await;
     }
-    assert_eq!(found(&node, "help", "q=gift").await.len(), 5);
+    assert_eq!(found_ids(&node, "help", "q=gift").await.len(), 5);
     assert_eq!(search(&node, "help", &format!("q={}", "%C3%BC".repeat(200))).await.status, 200);
     for query in [String::new(), format!("q={}", "a".repeat(201))] {
         assert_eq!(search(&node, "help", &query).await.json()["field"], "q");
@@ -51,7 +51,7 @@ async fn a_flow_with_a_bot_that_answers_from_articles_offers_the_search() {
     let service =
         http_request("GET", &format!("{}/v1/services/guided", node.public_url())).send().await.ok_json();
     assert_eq!(service["articles"], true);
-    assert_eq!(found(&node, "guided", "q=return+an+item").await, ["returns"]);
+    assert_eq!(found_ids(&node, "guided", "q=return+an+item").await, ["returns"]);
 }
 
 #[tokio::test]

@@ -172,12 +172,12 @@ async fn private_addresses_need_an_exact_entry() {
         ("http://a.cdn.example/a", Err(ForbiddenUrl::Unencrypted)),
         ("https://10.0.0.2/a", Err(ForbiddenUrl::Private)),
         ("https://0x7f000002/a", Err(ForbiddenUrl::Private)),
-        ("http://api.example/a", Err(ForbiddenUrl::Host)),
-        ("https://files.example/a", Err(ForbiddenUrl::Host)),
-        ("https://a.cdn.example:8443/a", Err(ForbiddenUrl::Host)),
-        ("https://notcdn.example/a", Err(ForbiddenUrl::Host)),
-        ("https://a.cdn.example.other.example/a", Err(ForbiddenUrl::Host)),
-        ("https://default.example/a", Err(ForbiddenUrl::Host)),
+        ("http://api.example/a", Err(ForbiddenUrl::UnlistedHost)),
+        ("https://files.example/a", Err(ForbiddenUrl::UnlistedHost)),
+        ("https://a.cdn.example:8443/a", Err(ForbiddenUrl::UnlistedHost)),
+        ("https://notcdn.example/a", Err(ForbiddenUrl::UnlistedHost)),
+        ("https://a.cdn.example.other.example/a", Err(ForbiddenUrl::UnlistedHost)),
+        ("https://default.example/a", Err(ForbiddenUrl::UnlistedHost)),
         ("https://user@a.cdn.example/a", Err(ForbiddenUrl::Invalid)),
         ("ftp://a.cdn.example/a", Err(ForbiddenUrl::Invalid)),
     ] {
@@ -202,7 +202,7 @@ fn a_url_that_the_api_returned_may_have_any_public_host_unless_hosts_are_configu
         (&defaults, "http://a.cdn.example/a", Ok(HostTrust::PublicOnly)),
         (&defaults, "http://10.0.0.1/a", Err(ForbiddenUrl::Private)),
         (&defaults, "ftp://video.example/a", Err(ForbiddenUrl::Invalid)),
-        (&configured, "http://video.example/a", Err(ForbiddenUrl::Host)),
+        (&configured, "http://video.example/a", Err(ForbiddenUrl::UnlistedHost)),
     ] {
         assert_eq!(hosts.check_unlisted(&url.parse().expect("a URL")), expected, "{url}");
     }

@@ -11,17 +11,17 @@ use crate::support::{Agent, Customer};
 
 const UNIT: &str = "[unit.demo]\ntitle = 'Nordhaus'\n[queue.support]\nunit = 'demo'\n";
 
-fn service(name: &str, title: &str) -> String {
+fn service_toml(name: &str, title: &str) -> String {
     let title = if title.is_empty() { String::new() } else { format!("title = '{title}'\n") };
     format!("[service.{name}]\n{title}unit = 'demo'\nqueue = 'support'\nasync = true\n")
 }
 
-fn mail(port: u16) -> String {
+fn mail_toml(port: u16) -> String {
     format!("[mail]\nsmtp = 'smtp://127.0.0.1:{port}?tls=none'\nfrom = 'help@nordhaus.test'\n")
 }
 
-fn mailbox(service: &str, port: u16) -> String {
-    mail(port).replace("[mail]", "[channel.box]")
+fn mailbox_toml(service: &str, port: u16) -> String {
+    mail_toml(port).replace("[mail]", "[channel.box]")
         + format!(
             "kind = 'email'\nservice = '{service}'\nimap = 'imap://127.0.0.1:{port}?tls=none'\n\
              imap_password = 'secret'\nsince = '2020-01-01'\nsignature = 'Team Nordhaus'\n"
@@ -35,7 +35,8 @@ fn read(text: &str) -> center::ParsedConfig {
 
 /// A service `a` with the mailbox, and the services `b` and `c` without one.
 fn brands_toml([a, b, c]: [&str; 3]) -> String {
-    [UNIT.to_owned(), service("a", a), service("b", b), service("c", c), mailbox("a", 25)].concat()
+    [UNIT.to_owned(), service_toml("a", a), service_toml("b", b), service_toml("c", c), mailbox_toml("a", 25)]
+        .concat()
 }
 
 #[test]
@@ -49,7 +50,7 @@ fn a_mailbox_is_shared_only_within_its_brand() {
         (["Lumo", "Nordhaus", "Lumo"], [false, true]),
         (["Messaging", "Lumo", "Nordhaus"], [false, true]),
     ] {
-        for general in [String::new(), mail(25)] {
+        for general in [String::new(), mail_toml(25)] {
             let parsed = read(&(brands_toml(titles) + general.as_str()));
             let center = &parsed.center;
             assert_eq!(["b", "c"].map(|name| center.can_email(name)), expected, "{titles:?} {general}");
@@ -62,7 +63,7 @@ fn a_mailbox_is_shared_only_within_its_brand() {
 
 #[test]
 fn a_brands_mailbox_comes_before_a_general_sender() {
-    let general = mail(25).replace("help@", "noreply@");
+    let general = mail_toml(25).replace("help@", "noreply@");
     for (other, expected) in [("Lumo", "help@nordhaus.test"), ("", "noreply@nordhaus.test")] {
         let center = read(&(brands_toml(["Messaging", "Nordhaus", other]) + general.as_str())).center;
         for mail in [center.web_mail(&center.services["b"]), center.flow_mail(&center.services["b"])] {
@@ -73,7 +74,7 @@ fn a_brands_mailbox_comes_before_a_general_sender() {
 
 #[test]
 fn an_upgrade_keeps_what_mail_has_sent() {
-    let text = brands_toml(["Messaging", "Sales", "Support"]) + mail(25).as_str();
+    let text = brands_toml(["Messaging", "Sales", "Support"]) + mail_toml(25).as_str();
     let emails = |text: &str, level| {
         let mut center = read(text).center;
         center.level = level;
@@ -90,9 +91,9 @@ async fn a_left_message_is_emailed_from_another_brands_mailbox_only_if_its_servi
                 timers = { absent_after = '1s', leave_after = '2s' }\n";
     let tables = [
         center() + "[hours.never]\nzone = 'UTC'\nopen = []\n",
-        service("nordhaus", "Nordhaus") + mailbox("nordhaus", smtp.port).as_str(),
-        service("lumo", "Lumo") + keys,
-        service("outlet", "Outlet") + keys + "email_channel = 'box'\n",
+        service_toml("nordhaus", "Nordhaus") + mailbox_toml("nordhaus", smtp.port).as_str(),
+        service_toml("lumo", "Lumo") + keys,
+        service_toml("outlet", "Outlet") + keys + "email_channel = 'box'\n",
     ];
     let node = NodePlan::new().center(&tables.concat()).start().await;
     let ann = Agent::sign_in(&node, "ann").await;

@@ -48,7 +48,7 @@ async fn on_every_channel(harness: &Harness, scenario: impl AsyncFn(&Harness, Ph
     assert_eq!(harness.simulator.rejections(), [""; 0]);
 }
 
-async fn is_sent(harness: &Harness, session: &str, seq: &Value) -> Value {
+async fn wait_until_sent(harness: &Harness, session: &str, seq: &Value) -> Value {
     let is_final = |event: &Value| event["type"] == "delivery_recorded" && event["outcome"] == "sent";
     harness.wait_event(session, |event| is_final(event) && event["of"] == *seq).await
 }
@@ -61,7 +61,7 @@ async fn a_customer_and_an_agent_exchange_text_and_a_file() {
     let agent = harness.ready_agent("max").await;
     on_every_channel(&harness, async |harness, phone| {
         let kind = phone.kind();
-        phone.text(QUESTION).await;
+        phone.send_text(QUESTION).await;
         let session = harness.wait_session(&phone).await;
         let events = harness.events(&session).await;
         assert!(events.iter().any(|event| event["text"] == QUESTION), "{kind:?}: {events:#?}");
@@ -69,7 +69,7 @@ async fn a_customer_and_an_agent_exchange_text_and_a_file() {
         harness.accept(&agent, &session).await;
         let sent = post("messages").json(&json!({"text": ANSWER})).send().await.ok_json();
         harness.wait_received(&phone, |message| message.text.ends_with(ANSWER)).await;
-        is_sent(harness, &session, &sent["seq"]).await;
+        wait_until_sent(harness, &session, &sent["seq"]).await;
 
         if kind == Kind::Smpp {
             post("files?name=label.png").body(photo(2)).send().await.ok_json();
@@ -104,7 +104,7 @@ async fn a_choice_is_answered_with_a_button_or_its_number() {
     let harness =
         Harness::builder(&Kind::ALL).service_keys("flow = \"topic\"").extra_toml(TOPIC_FLOW).start().await;
     on_every_channel(&harness, async |harness, phone| {
-        phone.text("Hello").await;
+        phone.send_text("Hello").await;
         let has_buttons = !matches!(phone.kind(), Kind::Twilio | Kind::Smpp | Kind::X);
         if has_buttons {
             let offer = harness.wait_received(&phone, |message| !message.choices.is_empty()).await;
@@ -157,12 +157,12 @@ async fn a_lost_response_is_resolved_by_the_receipt() {
     let harness = builder.with_webhook("events = [\"message\"]").start().await;
     let phone = harness.phone(Kind::WhatsApp, 1);
     phone.hide_number();
-    phone.text(QUESTION).await;
+    phone.send_text(QUESTION).await;
     let session = harness.wait_session(&phone).await;
     harness.accept_as_ann(&session).await;
     harness.simulator.inject(Kind::WhatsApp, Fault::Disconnect, 1);
     let seq = harness.reply(&session, ANSWER).await;
-    assert_eq!(is_sent(&harness, &session, &json!(seq)).await.get("possibly_duplicated"), None);
+    assert_eq!(wait_until_sent(&harness, &session, &json!(seq)).await.get("possibly_duplicated"), None);
     assert_eq!(phone.received().iter().filter(|message| message.text == ANSWER).count(), 1);
     let is_answer = |body: &Value| body["data"]["event"]["seq"] == seq;
     until("the event webhook", || async {
@@ -192,7 +192,7 @@ async fn markdown_is_converted_for_every_channel_but_the_open_one() {
     const TYPED: &str = "**Soon**: see [the status](https://example.com/s)";
     let harness = Harness::start(&Kind::ALL).await;
     on_every_channel(&harness, async |harness, phone| {
-        phone.text("When?").await;
+        phone.send_text("When?").await;
         harness.reply(&harness.wait_session(&phone).await, TYPED).await;
         let expected = match phone.kind() {
             Kind::Open => TYPED,
@@ -221,7 +221,7 @@ async fn a_credential_that_a_customer_pastes_is_removed_on_every_channel() {
     }
     check(&customer.session).await;
     on_every_channel(&harness, async |harness, phone| {
-        phone.text(&pasted).await;
+        phone.send_text(&pasted).await;
         check(&harness.wait_session(&phone).await).await;
     })
     .await;

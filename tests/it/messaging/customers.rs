@@ -27,7 +27,7 @@ async fn expect_contacts(harness: &Harness, name: &str, count: usize) {
     .await;
 }
 
-fn change(field: &str, mut value: Value) -> String {
+fn change_webhook(field: &str, mut value: Value) -> String {
     value["metadata"] = json!({"phone_number_id": "wa"});
     json!({"object": "whatsapp_business_account", "entry": [{"changes": [{"field": field, "value": value}]}]})
         .to_string()
@@ -59,7 +59,7 @@ async fn an_advertisement_is_masked_userdata_and_replaces_the_earlier_one() {
 async fn the_parameter_of_a_telegram_link_is_userdata() {
     let harness = Harness::start(&[Kind::Telegram]).await;
     let phone = harness.phone(Kind::Telegram, 1);
-    phone.text("/start billing").await;
+    phone.send_text("/start billing").await;
     assert_eq!(
         last_userdata_event(&harness, &harness.wait_session(&phone).await).await["set"]["system.referral_ref"],
         "billing"
@@ -72,7 +72,7 @@ async fn a_name_is_looked_up_on_messenger_and_instagram_and_finds_the_contact() 
     let harness = Harness::start(&kinds).await;
     for (number, kind) in (1..).zip(kinds) {
         let phone = harness.phone(kind, number);
-        phone.text("Hello").await;
+        phone.send_text("Hello").await;
         let named =
             harness.wait_event(&harness.wait_session(&phone).await, |event| event["kind"] == "nick").await;
         expect_contacts(&harness, named["nick"].as_str().expect("a name"), 1).await;
@@ -106,11 +106,11 @@ async fn the_reply_to_a_first_message_names_the_contact_and_a_marketing_stop_blo
     harness.wait_event(id, |event| event["type"] == "identified").await;
     let contacts = json!([{"wa_id": CUSTOMER, "profile": {"name": "Rita Falk"}}]);
     let reply = json!({"contacts": contacts, "messages": [text_message(CUSTOMER, "More")]});
-    post_webhook(&harness, "wa", &change("messages", reply)).await.ok_json();
+    post_webhook(&harness, "wa", &change_webhook("messages", reply)).await.ok_json();
     expect_contacts(&harness, "Falk", 1).await;
 
     let stop = json!({"wa_id": CUSTOMER, "category": "marketing_messages", "value": "stop"});
-    post_webhook(&harness, "wa", &change("user_preferences", json!({"user_preferences": [stop]})))
+    post_webhook(&harness, "wa", &change_webhook("user_preferences", json!({"user_preferences": [stop]})))
         .await
         .ok_json();
     harness.reply(id, "Gladly").await;
@@ -123,7 +123,7 @@ async fn yes_ends_an_opt_out_on_twilio_and_is_otherwise_a_message() {
     let harness = Harness::start(&[Kind::Twilio]).await;
     let phone = harness.phone(Kind::Twilio, 1);
     for text in ["Yes", "Cancel", "YES"] {
-        phone.text(text).await;
+        phone.send_text(text).await;
     }
     let session = harness.wait_session(&phone).await;
     harness.wait_event(&session, |event| event["text"] == "Yes").await;

@@ -18,7 +18,7 @@ async fn a_failed_message_is_listed_until_staff_of_its_conversation_resend_it() 
     );
     let harness = Harness::builder(&[Kind::WhatsApp]).extra_toml(&north).start().await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     let ann = harness.accept_as_ann(&session).await;
     let ben = Agent::sign_in(&harness.node, "ben").await;
@@ -58,7 +58,7 @@ async fn a_failed_message_is_listed_until_staff_of_its_conversation_resend_it() 
 
 async fn start_session(harness: &Harness, kind: Kind) -> (Phone, String) {
     let phone = harness.phone(kind, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     // The first request, which a fault would otherwise hit, is the notice that no agent is available.
     harness.wait_event(&session, |event| event["outcome"] == "sent").await;
@@ -187,7 +187,7 @@ async fn a_complaint_in_a_whatsapp_survey_is_listed_without_waiting_for_receipts
         [("rate this conversation", "1"), ("add a comment", "The parcel never arrived.")]
     {
         harness.wait_received(&phone, |message| message.text.contains(question)).await;
-        phone.text(answer).await;
+        phone.send_text(answer).await;
     }
     let entry =
         || async { ann.request("GET", "/v1/follow-ups").send().await.ok_json()["entries"].get(0).cloned() };

@@ -31,8 +31,8 @@ fn message(text: &str, meta: MessageMeta) -> EventKind {
 #[test]
 fn a_stored_email_keeps_its_fold_and_its_threading_headers() {
     let event = decode_event(Seq(1), &golden("folded-email")).unwrap();
-    assert_eq!(event.what.unfolded_text(), Some("New"));
-    let facts: &BTreeMap<String, String> = &event.what.meta().unwrap().facts;
+    assert_eq!(event.kind.unfolded_text(), Some("New"));
+    let facts: &BTreeMap<String, String> = &event.kind.meta().unwrap().facts;
     let stored =
         [email::KIND_FACT, email::MESSAGE_ID_FACT, email::REFERENCES_FACT].map(|key| facts[key].as_str());
     assert_eq!(stored, [email::KIND_UNATTENDED, "b@example.com", "a@example.com"]);
@@ -47,7 +47,7 @@ fn apply(session: &mut Session, audience: Audience, what: EventKind) {
         audience,
         request_id: None,
         masked_count: 0,
-        what,
+        kind: what,
     });
 }
 
@@ -98,7 +98,7 @@ fn canceling_one_message_leaves_the_outcome_of_its_email_unknown() {
         let record = DeliveryRecorded::new(TargetId(1), Seq(4), outcome);
         apply(&mut session, Audience::Staff, EventKind::DeliveryRecorded(record));
     }
-    assert!(session.next_send().is_some_and(|next| next.message == Seq(3) && next.is_outcome_unknown));
+    assert!(session.next_send().is_some_and(|next| next.message_seq == Seq(3) && next.is_outcome_unknown));
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn the_stored_fields_of_threads_stay_readable() {
         audience,
         request_id: None,
         masked_count: 0,
-        what,
+        kind: what,
     });
     let mut row = Vec::new();
     encode_session(&session, &mut row);

@@ -31,7 +31,7 @@ async fn opening_an_expired_file_link_sends_one_new_link() {
     let mut sent = Vec::new();
     for (number, is_closed) in [(1, false), (2, true)] {
         let phone = harness.phone(Kind::Twilio, number);
-        phone.text("Send me the list").await;
+        phone.send_text("Send me the list").await;
         let session = format!("/v1/sessions/{}", harness.wait_session(&phone).await);
         let upload = harness.staff_request("POST", &format!("{session}/files?id=f&name=list.docx"));
         upload.body([b"PK\x03\x04".as_slice(), &vec![0; 6 << 20]].concat()).send().await.ok_json();

@@ -51,10 +51,10 @@ async fn abandoned_chat(node: &Node, contact: Value) -> Customer {
 async fn close_unanswered(
     harness: &Harness,
     phone: &holdfast_provider_simulator::Phone,
-    earlier: usize,
+    earlier_count: usize,
 ) -> String {
     let newest = || async {
-        Some(harness.sessions(phone).await).filter(|all| all.len() > earlier)?.into_iter().next()
+        Some(harness.sessions(phone).await).filter(|all| all.len() > earlier_count)?.into_iter().next()
     };
     let session = until("the next conversation", newest).await;
     harness
@@ -273,9 +273,9 @@ async fn a_reply_on_a_channel_obeys_its_window_and_opt_outs() {
         .await;
     let late = harness.phone(Kind::WhatsApp, 1);
     let stopped = harness.phone(Kind::Twilio, 2);
-    late.backdated(Duration::from_secs(25 * 3_600)).text("Any news?").await;
+    late.backdated(Duration::from_secs(25 * 3_600)).send_text("Any news?").await;
     let session = close_unanswered(&harness, &late, 0).await;
-    stopped.text("Hello").await;
+    stopped.send_text("Hello").await;
     let other = close_unanswered(&harness, &stopped, 0).await;
     stopped.send(Action::OptOut).await;
     let ann = Agent::sign_in(&harness.node, "ann").await;
@@ -298,11 +298,11 @@ async fn an_agents_reply_later_in_the_thread_resolves_its_earlier_conversations(
     let harness = Harness::start(&[Kind::Telegram]).await;
     let phone = harness.phone(Kind::Telegram, 1);
     let mut sessions = Vec::new();
-    for (earlier, text) in ["Hello", "Anybody there?"].into_iter().enumerate() {
-        phone.text(text).await;
-        sessions.push(close_unanswered(&harness, &phone, earlier).await);
+    for (earlier_count, text) in ["Hello", "Anybody there?"].into_iter().enumerate() {
+        phone.send_text(text).await;
+        sessions.push(close_unanswered(&harness, &phone, earlier_count).await);
     }
-    phone.text("Good morning").await;
+    phone.send_text("Good morning").await;
     let third =
         || async { Some(harness.sessions(&phone).await).filter(|all| all.len() == 3)?.into_iter().next() };
     let open = until("the third conversation", third).await;
@@ -322,17 +322,17 @@ async fn an_agents_reply_later_in_the_thread_resolves_its_earlier_conversations(
 async fn after_the_survey_a_goodbye_is_only_stored_and_a_question_is_queued() {
     let harness = Harness::builder(&[Kind::Telegram]).service_keys("ask_rating = true").start().await;
     let phone = harness.phone(Kind::Telegram, 1);
-    phone.text("Where is my parcel?").await;
+    phone.send_text("Where is my parcel?").await;
     let session = harness.wait_session(&phone).await;
     let ann = harness.accept_as_ann(&session).await;
     for (act, body) in [("messages", json!({"text": "It arrives today."})), ("conclude", json!({}))] {
         ann.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.ok_json();
     }
     for text in ["That's all", "5", "Fast and friendly", "Thanks, bye"] {
-        phone.text(text).await;
+        phone.send_text(text).await;
         harness.wait_event(&session, |event| event["text"] == text).await;
     }
-    phone.text("Thanks, and I need an invoice").await;
+    phone.send_text("Thanks, and I need an invoice").await;
     let newer = || async { harness.sessions(&phone).await.into_iter().find(|other| *other != session) };
     let next = until("the next conversation", newer).await;
     harness.wait_event(&next, |event| event["text"] == "Thanks, and I need an invoice").await;
@@ -420,7 +420,7 @@ async fn a_follow_up_is_answered_after_its_service_is_removed_or_moved() {
 async fn a_follow_up_is_answered_on_a_channel_that_moved_to_another_unit() {
     let harness = Harness::builder(&[Kind::Telegram]).extra_toml(OTHER_UNIT).start().await;
     let phone = harness.phone(Kind::Telegram, 1);
-    phone.text("Where is it?").await;
+    phone.send_text("Where is it?").await;
     let session = close_unanswered(&harness, &phone, 0).await;
     let ann = Agent::sign_in(&harness.node, "ann").await;
     expect_listed(&ann, &[&session]).await;

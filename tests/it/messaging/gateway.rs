@@ -166,7 +166,7 @@ async fn bad_requests_are_rejected_and_store_nothing() {
         assert_eq!((answer.status, answer.error_code().as_str()), expected);
         assert_eq!(answer.text.contains("the limit is 3 MiB."), answer.status == 413, "{}", answer.text);
     }
-    phone.text("in-real").await;
+    phone.send_text("in-real").await;
     assert_eq!(inbound_texts(&harness, 1).await, [["in-real"]]);
     assert!(has_metric(&harness, &["holdfast_channel_requests_total", "signature_bad"], 3).await);
     assert!(has_metric(&harness, &["holdfast_channel_requests_total", "too_large"], 1).await);
@@ -216,7 +216,7 @@ async fn a_file_is_uploaded_if_the_channel_carries_it_and_is_otherwise_a_link() 
     let document = [b"%PDF-1.7\n".as_slice(), &[b'x'; 300_000]].concat();
     for kind in [Kind::WhatsApp, Kind::WeChat] {
         let phone = harness.phone(kind, 1);
-        phone.text("Send me the invoice").await;
+        phone.send_text("Send me the invoice").await;
         let path = format!("/v1/sessions/{}/files?id=f&name=invoice.pdf", harness.wait_session(&phone).await);
         harness.staff_request("POST", &path).body(document.clone()).send().await.ok_json();
         let message =
@@ -240,7 +240,7 @@ async fn a_rejected_renewable_token_is_replaced_within_the_attempt() {
     let harness = Harness::start(&[Kind::WeChat]).await;
     let phone = harness.phone(Kind::WeChat, 1);
     harness.simulator.inject(Kind::WeChat, Fault::ExpiredToken, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     harness.reply(&session, "Welcome").await;
     harness.wait_received(&phone, |message| message.text.contains("Welcome")).await;
@@ -263,7 +263,7 @@ async fn a_request_that_was_never_written_is_retried_and_an_unanswered_one_is_un
     assert_eq!(first_outcome(&wait_for_sessions(&harness, 1).await[0]).await, "retrying");
     harness.simulator.inject(Kind::Telegram, Fault::Disconnect, 1);
     let phone = harness.phone(Kind::Telegram, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     assert_eq!(first_outcome(&harness.wait_session(&phone).await).await, "unknown");
 }
 
@@ -304,7 +304,7 @@ async fn a_large_apple_reply_is_fetched_before_the_response() {
 async fn an_agents_typing_reaches_the_phone() {
     let harness = Harness::start(&[Kind::WhatsApp]).await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     let agent = harness.accept_as_ann(&session).await;
     until("the indicator", || async {

@@ -7,7 +7,7 @@ use super::support::{Harness, SERVICE};
 use crate::support::Shell;
 use crate::support::node::API_KEY;
 
-fn is(event: &Value, kind: &str, of: u64) -> bool {
+fn refers_to(event: &Value, kind: &str, of: u64) -> bool {
     event["type"] == kind && event["of"] == of
 }
 
@@ -17,20 +17,22 @@ async fn quotes_reactions_and_receipts_find_the_message_that_we_sent() {
     let harness = Harness::start(&kinds).await;
     for kind in kinds {
         let phone = harness.phone(kind, 1);
-        phone.text("Hello").await;
+        phone.send_text("Hello").await;
         let session = harness.wait_session(&phone).await;
         let seq = harness.reply(&session, "Which order?").await;
         let sent = harness.wait_received(&phone, |message| message.text.contains("Which order?")).await;
-        harness.wait_event(&session, |event| is(event, "delivery_recorded", seq)).await;
+        harness.wait_event(&session, |event| refers_to(event, "delivery_recorded", seq)).await;
 
         phone.send(Action::Text { text: "This one".into(), reply_to: Some(sent.id.clone()) }).await;
         assert_eq!(harness.wait_event(&session, |event| event["text"] == "This one").await["reply_to"], seq);
         phone.send(Action::Reaction { message: sent.id, emoji: "👍".into() }).await;
-        harness.wait_event(&session, |event| is(event, "reaction", seq)).await;
+        harness.wait_event(&session, |event| refers_to(event, "reaction", seq)).await;
         if kind != Kind::Telegram {
             phone.send(Action::Read).await;
             harness
-                .wait_event(&session, |event| is(event, "delivery_status", seq) && event["status"] == "read")
+                .wait_event(&session, |event| {
+                    refers_to(event, "delivery_status", seq) && event["status"] == "read"
+                })
                 .await;
         }
         let events = harness.events(&session).await;
@@ -42,13 +44,13 @@ async fn quotes_reactions_and_receipts_find_the_message_that_we_sent() {
 async fn an_echo_confirms_our_message_by_its_text_and_any_other_is_external() {
     let harness = Harness::start(&[Kind::Instagram]).await;
     let phone = harness.phone(Kind::Instagram, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     // The service's first text must not take the fault.
     harness.wait_event(&session, |event| event["type"] == "delivery_recorded").await;
     harness.simulator.inject(Kind::Instagram, Fault::Disconnect, 1);
     let seq = harness.reply(&session, "It ships **today**").await;
-    let is_sent = |event: &Value| is(event, "delivery_recorded", seq) && event["outcome"] == "sent";
+    let is_sent = |event: &Value| refers_to(event, "delivery_recorded", seq) && event["outcome"] == "sent";
     assert_eq!(harness.wait_event(&session, is_sent).await.get("possibly_duplicated"), None);
 
     phone.send(Action::Echo { text: "From the app".into() }).await;

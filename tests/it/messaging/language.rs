@@ -27,7 +27,7 @@ async fn responses_follow_the_app_then_the_text_then_the_contact() {
         .await
         .ok_json();
     let phone = harness.phone(Kind::Telegram, 1);
-    phone.text("ok").await;
+    phone.send_text("ok").await;
     let session = harness.wait_session(&phone).await;
     let ann = harness.accept_as_ann(&session).await;
     let await_response = async |session: &str, text: &str| {
@@ -43,7 +43,7 @@ async fn responses_follow_the_app_then_the_text_then_the_contact() {
     };
     harness.wait_event(&session, |event| event["set"]["system.locale"] == "en").await;
     await_response(&session, "Sorry").await;
-    phone.text(GERMAN).await;
+    phone.send_text(GERMAN).await;
     await_response(&session, "Entschuldigung").await;
 
     let link = harness.wait_event(&session, |event| event["type"] == "identified").await;
@@ -52,7 +52,7 @@ async fn responses_follow_the_app_then_the_text_then_the_contact() {
     let edit = json!({"id": "e1", "set": {"language": "fr"}});
     harness.staff_request("PATCH", &contact).header("if-match", &version).json(&edit).send().await.ok_json();
     ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.ok_json();
-    phone.text(GERMAN).await;
+    phone.send_text(GERMAN).await;
     let next = until("the next conversation", || async {
         harness.sessions(&phone).await.into_iter().find(|other| *other != session)
     })
@@ -149,7 +149,7 @@ async fn rules_keep_their_order_around_one_that_waits_for_the_language() {
         [rule.c]\nwhen = 'message'\nhas_tags = ['german']\nadd_tags = ['translate']\n";
     let harness =
         Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").extra_toml(tables).start().await;
-    harness.phone(Kind::WhatsApp, 1).text(GERMAN).await;
+    harness.phone(Kind::WhatsApp, 1).send_text(GERMAN).await;
     let entry = until("the assignment", || async {
         let page = harness.staff_request("GET", "/v1/inbox?view=open").send().await.ok_json();
         Some(page["entries"][0].clone()).filter(|entry| entry["agent"].is_string())

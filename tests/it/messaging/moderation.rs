@@ -36,7 +36,7 @@ async fn start() -> Node {
     NodePlan::new().center(&format!("{center}{}{}", units.concat(), staff.concat())).start().await
 }
 
-async fn visitor(node: &Node, service: &str) -> Customer {
+async fn create_customer(node: &Node, service: &str) -> Customer {
     Customer::create_with(node, &json!({"service": service, "contact": {"email": "kim@example.com"}})).await
 }
 
@@ -60,7 +60,7 @@ async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted
     let mut node = start().await;
     let tia = Agent::sign_in(&node, "tia").await;
     let mut socket = tia.go_ready().await;
-    let first = visitor(&node, "care").await;
+    let first = create_customer(&node, "care").await;
     tia.accept(&mut socket, &first.session).await;
     let placed = block(&tia, "PUT", &first.session, json!({"for": "2d"})).await.ok_json();
     assert_eq!((&placed["blocked"], &placed["by"]), (&json!(true), &json!("agent:tia")));
@@ -68,8 +68,8 @@ async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted
 
     node.kill();
     node.start_again().await;
-    assert!(is_blocked(&node, &visitor(&node, "care").await).await);
-    assert!(!is_blocked(&node, &visitor(&node, "other").await).await);
+    assert!(is_blocked(&node, &create_customer(&node, "care").await).await);
+    assert!(!is_blocked(&node, &create_customer(&node, "other").await).await);
     let claims = json!({"sub": "kim", "exp": 4_000_000_000_u64, "email": "kim@example.com"});
     let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes()).expect("a key");
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
@@ -83,13 +83,13 @@ async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted
     let tia = Agent::sign_in(&node, "tia").await;
     assert_eq!(block(&tia, "GET", &first.session, json!({})).await.ok_json(), placed);
     assert_eq!(block(&tia, "DELETE", &first.session, json!({})).await.ok_json(), json!({"blocked": false}));
-    assert!(!is_blocked(&node, &visitor(&node, "care").await).await);
+    assert!(!is_blocked(&node, &create_customer(&node, "care").await).await);
 }
 
 #[tokio::test]
 async fn only_a_conversations_agents_and_supervisors_block_and_only_identified_visitors() {
     let node = start().await;
-    let customer = visitor(&node, "care").await;
+    let customer = create_customer(&node, "care").await;
     let session = &customer.session;
     for (name, code) in
         [("tom", "not_in_session"), ("tad", "not_allowed"), ("otto", "no_session"), ("tess", "")]
@@ -124,7 +124,7 @@ async fn a_retracted_message_is_withheld_on_every_customer_path_even_from_the_re
     let node = start().await;
     let tia = Agent::sign_in(&node, "tia").await;
     let mut socket = tia.go_ready().await;
-    let customer = visitor(&node, "care").await;
+    let customer = create_customer(&node, "care").await;
     let session = &customer.session;
     tia.accept(&mut socket, session).await;
     let seq = tia.send_text(&mut socket, session, "m1", "Another customer's address").await;
@@ -166,7 +166,7 @@ async fn a_retracted_message_is_withheld_on_every_customer_path_even_from_the_re
 async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("retract_within = '15m'").start().await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     let ann = harness.accept_as_ann(&session).await;
     let path = format!("/v1/sessions/{session}/messages");
@@ -178,9 +178,9 @@ async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
 
     assert_eq!(block(&ann, "PUT", &session, json!({})).await.ok_json()["blocked"], true);
     harness.wait_event(&session, |event| event["type"] == "closed").await;
-    phone.text("Dropped").await;
+    phone.send_text("Dropped").await;
     assert_eq!(block(&ann, "DELETE", &session, json!({})).await.ok_json()["blocked"], false);
-    phone.text("Sorry").await;
+    phone.send_text("Sorry").await;
     let next = until("the next conversation", || async {
         harness.sessions(&phone).await.into_iter().find(|other| *other != session)
     })
@@ -193,9 +193,9 @@ async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
 async fn an_edit_is_masked_after_the_messages_that_precede_its_original() {
     let harness = Harness::start(&[Kind::WhatsApp]).await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("5555 5555").await;
-    let rest = phone.text("5555 4444").await;
-    let code = phone.text("736").await;
+    phone.send_text("5555 5555").await;
+    let rest = phone.send_text("5555 4444").await;
+    let code = phone.send_text("736").await;
     phone.send(Action::Edit { message: rest, text: "5555 4444 thanks".into() }).await;
     phone.send(Action::Edit { message: code, text: "737".into() }).await;
     let session = harness.wait_session(&phone).await;
@@ -207,8 +207,8 @@ async fn an_edit_is_masked_after_the_messages_that_precede_its_original() {
 async fn a_transcript_shows_edited_text_and_omits_unsent_text() {
     let harness = Harness::start(&[Kind::WhatsApp]).await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    let typo = phone.text("Ordr 7").await;
-    let regret = phone.text("Regrettable").await;
+    let typo = phone.send_text("Ordr 7").await;
+    let regret = phone.send_text("Regrettable").await;
     phone.send(Action::Edit { message: typo, text: "Order 7".into() }).await;
     phone.send(Action::Edit { message: regret.clone(), text: "Regrettable still".into() }).await;
     phone.send(Action::Delete { message: regret }).await;

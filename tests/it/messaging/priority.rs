@@ -37,7 +37,7 @@ async fn get(harness: &Harness, path: &str) -> Value {
 
 /// Writes, and returns the conversation once it is in the inbox.
 async fn write_to_inbox(harness: &Harness, phone: &Phone, earlier: &str) -> String {
-    phone.text("Where is my parcel?").await;
+    phone.send_text("Where is my parcel?").await;
     let find = || async { harness.sessions(phone).await.into_iter().find(|session| session != earlier) };
     let session = until("the conversation", find).await;
     harness.wait_event(&session, |event| event["why"] == "entered").await;

@@ -27,13 +27,13 @@ timers = { absent_after = "1s" }
 "#;
 
 #[derive(Clone)]
-struct Received {
+struct ReceivedRequest {
     path: String,
     headers: HeaderMap,
     body: Bytes,
 }
 
-impl Received {
+impl ReceivedRequest {
     fn json(&self) -> Value {
         serde_json::from_slice(&self.body).expect("JSON")
     }
@@ -47,7 +47,7 @@ impl Received {
 #[derive(Clone, Default)]
 pub(super) struct Receiver {
     host: String,
-    received: Arc<Mutex<Vec<Received>>>,
+    received: Arc<Mutex<Vec<ReceivedRequest>>>,
     script: Arc<Mutex<Vec<(&'static str, StatusCode)>>>,
 }
 
@@ -58,13 +58,13 @@ impl Receiver {
             Self { host: listener.local_addr().expect("an address").to_string(), ..Self::default() };
         let shared = receiver.clone();
         let handler = move |uri: Uri, headers: HeaderMap, body: Bytes| {
-            std::future::ready(shared.respond(Received { path: uri.path().to_owned(), headers, body }))
+            std::future::ready(shared.respond(ReceivedRequest { path: uri.path().to_owned(), headers, body }))
         };
         tokio::spawn(axum::serve(listener, axum::Router::new().fallback(handler)).into_future());
         receiver
     }
 
-    fn respond(&self, request: Received) -> (StatusCode, String) {
+    fn respond(&self, request: ReceivedRequest) -> (StatusCode, String) {
         let mut script = self.script.lock();
         let scripted = script.iter().position(|(prefix, _)| request.path.starts_with(prefix));
         let status = scripted.map_or(StatusCode::OK, |index| script.remove(index).1);
@@ -73,7 +73,7 @@ impl Receiver {
         (status, json!({ "access_token": token, "expires_in": 3600 }).to_string())
     }
 
-    fn requests(&self, prefix: &str) -> Vec<Received> {
+    fn requests(&self, prefix: &str) -> Vec<ReceivedRequest> {
         self.received.lock().iter().filter(|request| request.path.starts_with(prefix)).cloned().collect()
     }
 
@@ -81,7 +81,7 @@ impl Receiver {
         self.requests(prefix).len()
     }
 
-    async fn request(&self, prefix: &str, index: usize) -> Received {
+    async fn wait_for_request(&self, prefix: &str, index: usize) -> ReceivedRequest {
         until(prefix, || std::future::ready(self.requests(prefix).into_iter().nth(index))).await
     }
 
@@ -171,20 +171,20 @@ async fn each_app_gets_one_notification_for_all_unread_messages() {
 
     reply(&node, session, json!({ "text": "Internal", "audience": "staff" })).await;
     let first = reply(&node, session, json!({ "text": "Card ending in 1111" })).await;
-    let android = receiver.request("/v1/projects/shop/messages:send", 1).await;
+    let android = receiver.wait_for_request("/v1/projects/shop/messages:send", 1).await;
     assert_eq!(android.header("authorization"), "Bearer token-2", "an expired token is replaced");
     let message = &android.json()["message"];
     assert_eq!((&message["token"], &message["data"]["unread"]), (&json!("android-token"), &json!("1")));
     let text = message["notification"]["body"].as_str().expect("a text");
     assert!(text.starts_with("Card ending"), "{text}");
-    let iphone = receiver.request(&format!("/3/device/{apple}"), 0).await;
+    let iphone = receiver.wait_for_request(&format!("/3/device/{apple}"), 0).await;
     assert_eq!(iphone.json()["aps"]["alert"], json!({ "title": "Shop", "body": "Neue Nachricht" }));
-    let own = receiver.request("/custom", 0).await;
+    let own = receiver.wait_for_request("/custom", 0).await;
     assert_eq!((&own.json()["deviceId"], &own.json()["seq"]), (&json!("own-token"), &json!(first)));
     assert!(own.header("webhook-signature").starts_with("v1,"));
 
     let second = reply(&node, session, json!({ "text": "More" })).await;
-    let again = receiver.request("/3/device", 1).await;
+    let again = receiver.wait_for_request("/3/device", 1).await;
     assert_eq!((&again.json()["unread"], &again.json()["seq"]), (&json!(2), &json!(second)));
     assert_eq!(again.header("authorization"), iphone.header("authorization"));
     let events = Value::from(wait_for_events(&node, session, "away", 1).await).to_string();
@@ -222,13 +222,13 @@ async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
     node.start_again().await;
 
     wait_for_events(&node, &customer.session, "away", 1).await;
-    let sent = receiver.request("/forbidden", 0).await;
+    let sent = receiver.wait_for_request("/forbidden", 0).await;
     assert!(sent.header("authorization").ends_with(&format!(",k={public_key}")));
     assert_eq!(sent.header("content-encoding"), "aes128gcm");
-    receiver.request("/gone", 0).await;
+    receiver.wait_for_request("/gone", 0).await;
     for index in 1..=2 {
         reply(&node, &customer.session, json!({ "text": "More" })).await;
-        receiver.request("/forbidden", index).await;
+        receiver.wait_for_request("/forbidden", index).await;
     }
     assert_eq!([receiver.requests("/gone").len(), receiver.requests("/removed").len()], [1, 0]);
 }
@@ -269,7 +269,7 @@ async fn only_the_customer_registers_and_only_on_allowed_hosts() {
     node.ops_request("PUT", "/v1/config").header("if-match", &version).text(changed).send().await.ok_json();
     assert_eq!(register(&customer, "e", &other.subscription("/b")).await.status, 204);
     reply(&node, &customer.session, json!({ "text": "Hello" })).await;
-    other.request("/b", 0).await;
+    other.wait_for_request("/b", 0).await;
     assert!(receiver.requests("/").is_empty(), "its host is no longer allowed");
 }
 
@@ -294,7 +294,7 @@ async fn a_gms_subscription_gets_each_event_in_the_gms_format() {
     let session = begun["chatId"].as_str().expect("a chat");
     for (index, text) in ["One", "Two"].into_iter().enumerate() {
         let seq = reply(&node, session, json!({ "text": text })).await;
-        let posted = receiver.request("/gms", index).await.json();
+        let posted = receiver.wait_for_request("/gms", index).await.json();
         let message = &posted["message"];
         assert_eq!((&posted["deviceId"], &message["userId"]), (&json!("device-7"), &begun["userId"]));
         assert_eq!((&message["messages"][0]["text"], &message["chatEnded"]), (&json!(text), &json!(false)));
@@ -320,7 +320,7 @@ async fn a_gms_app_is_notified_while_it_is_away() {
     // Otherwise the client would count as present until its next poll is due.
     node.kill();
     node.start_again().await;
-    let posted = receiver.request("/gms", 0).await.json();
+    let posted = receiver.wait_for_request("/gms", 0).await.json();
     assert_eq!(
         (&posted["deviceId"], &posted["message"]),
         (&json!("device-8"), &json!("You have a new message."))

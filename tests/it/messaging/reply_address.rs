@@ -14,8 +14,8 @@ use crate::support::socket::SocketRead;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-const RIGHT: &str = "alice@example.com";
-const TYPO: &str = "alise@example.com";
+const CORRECT_ADDRESS: &str = "alice@example.com";
+const MISTYPED_ADDRESS: &str = "alise@example.com";
 
 async fn start() -> (Node, SmtpServer, Agent) {
     start_with("").await
@@ -51,7 +51,7 @@ async fn post(agent: &Agent, customer: &Customer, act: &str, body: Value) -> Val
         .ok_json()
 }
 
-async fn corrected(node: &Node, customer: &Customer) -> Option<String> {
+async fn corrected_address(node: &Node, customer: &Customer) -> Option<String> {
     let events = wait_for_events(node, &customer.session, "created", 1).await;
     events.iter().rev().find_map(|event| event["set"]["customer.email"].as_str().map(str::to_owned))
 }
@@ -59,7 +59,7 @@ async fn corrected(node: &Node, customer: &Customer) -> Option<String> {
 #[tokio::test]
 async fn identifying_redirects_replies_and_revokes_emailed_links() {
     let (node, smtp, sue) = start().await;
-    let customer = leave_message(&node, TYPO).await;
+    let customer = leave_message(&node, MISTYPED_ADDRESS).await;
     let session = &customer.session;
     wait_for_events(&node, session, "away", 1).await;
     reply(&node, session, json!({"text": "First answer"})).await;
@@ -71,7 +71,7 @@ async fn identifying_redirects_replies_and_revokes_emailed_links() {
     let stranger = holder(resume(&node, session, first.link_token("resume")).await.ok_json());
     let renewed = holder(stranger.request("POST", "/token").send().await.ok_json());
 
-    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(CORRECT_ADDRESS)})).await;
     assert_eq!(resume(&node, session, first.link_token("resume")).await.error_code(), "token_expired");
     for revoked in [stranger, renewed] {
         assert_eq!(revoked.request("GET", "/events?from=1").send().await.error_code(), "token_expired");
@@ -80,7 +80,7 @@ async fn identifying_redirects_replies_and_revokes_emailed_links() {
     post(&sue, &customer, "close", json!({})).await;
     let second = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
     let second = Email::parse(&second);
-    assert_eq!(second.header("To"), RIGHT);
+    assert_eq!(second.header("To"), CORRECT_ADDRESS);
     resume(&node, session, second.link_token("resume")).await.ok_json();
     customer.request("GET", "").send().await.ok_json();
 }
@@ -108,7 +108,7 @@ async fn edit_contact(agent: &Agent, customer: &Customer, edit: Value) {
 async fn a_correction_ends_what_the_wrong_recipient_has_opened() {
     let receiver = Receiver::start().await;
     let (node, smtp, sue) = start_with(&receiver.web_table(&ec_key())).await;
-    let (customer, other) = open_misdirected_link(&node, &smtp, TYPO).await;
+    let (customer, other) = open_misdirected_link(&node, &smtp, MISTYPED_ADDRESS).await;
     let mut socket = other.socket(0).await.expect("a socket");
     socket.wait_message("First answer").await;
     wait_for_events(&node, &customer.session, "back", 1).await;
@@ -117,7 +117,7 @@ async fn a_correction_ends_what_the_wrong_recipient_has_opened() {
     let mut stream =
         other.request("GET", "/events").header("accept", "text/event-stream").open_stream().await;
 
-    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(CORRECT_ADDRESS)})).await;
     let mut seen = String::new();
     while let SocketRead::Frame(frame) = socket.next().await {
         seen += &frame.to_string();
@@ -125,7 +125,7 @@ async fn a_correction_ends_what_the_wrong_recipient_has_opened() {
     while !seen.contains("token_expired") {
         seen += &String::from_utf8_lossy(&stream.next_chunk().await);
     }
-    assert!(!seen.contains(RIGHT), "{seen}");
+    assert!(!seen.contains(CORRECT_ADDRESS), "{seen}");
     until("the customer's absence", || async {
         let events = wait_for_events(&node, &customer.session, "away", 1).await;
         let last = events.iter().rfind(|event| event["type"] == "away" || event["type"] == "back")?;
@@ -170,9 +170,9 @@ async fn the_corrected_address_gets_the_answer_although_the_wrong_one_unsubscrib
     let token = Email::parse(&smtp.first_message().await).link_token("unsubscribe").to_owned();
     let url = format!("{}/v1/sessions/{}/unsubscribe?token={token}", node.public_url(), customer.session);
     assert_eq!(http_request("POST", &url).send().await.status, 204);
-    edit_contact(&sue, &customer, json!({"add_identifiers": identifiers(RIGHT)})).await;
+    edit_contact(&sue, &customer, json!({"add_identifiers": identifiers(CORRECT_ADDRESS)})).await;
     edit_contact(&sue, &customer, json!({"remove_identifiers": identifiers("vera@example.org")})).await;
-    email_to(&smtp, RIGHT, "First answer").await;
+    email_to(&smtp, CORRECT_ADDRESS, "First answer").await;
     assert_eq!(http_request("POST", &url).send().await.status, 204);
     let events = wait_for_events(&node, &customer.session, "delivery_target_removed", 1).await;
     assert_eq!(events.iter().filter(|event| event["type"] == "delivery_target_removed").count(), 1);
@@ -183,17 +183,17 @@ async fn a_reply_and_a_close_just_after_the_customer_left_are_emailed_also_after
     let service = "[service.patient]\nunit = 'demo'\nqueue = 'support'\nhours = 'never'\n";
     let (node, smtp, sue) =
         start_with(&format!("{service}timers = {{ absent_after = '5m', leave_after = '9m' }}\n")).await;
-    let body = json!({"service": "patient", "text": "Where is it?", "contact": {"email": TYPO}});
+    let body = json!({"service": "patient", "text": "Where is it?", "contact": {"email": MISTYPED_ADDRESS}});
     let customer = Customer::create_with(&node, &body).await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.go_ready().await;
     ann.accept(&mut desk, &customer.session).await;
     ann.send_text(&mut desk, &customer.session, "m1", "Tomorrow").await;
     post(&ann, &customer, "close", json!({})).await;
-    email_to(&smtp, TYPO, "Tomorrow").await;
+    email_to(&smtp, MISTYPED_ADDRESS, "Tomorrow").await;
     wait_for_events(&node, &customer.session, "delivery_recorded", 1).await;
-    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
-    email_to(&smtp, RIGHT, "Tomorrow").await;
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(CORRECT_ADDRESS)})).await;
+    email_to(&smtp, CORRECT_ADDRESS, "Tomorrow").await;
 }
 
 #[tokio::test]
@@ -201,7 +201,7 @@ async fn a_reply_that_completes_just_after_the_customer_left_is_emailed() {
     let service = "[service.patient]\nunit = 'demo'\nqueue = 'support'\nhours = 'never'\n";
     let (node, smtp, _sue) =
         start_with(&format!("{service}timers = {{ absent_after = '5m', leave_after = '9m' }}\n")).await;
-    let body = json!({"service": "patient", "text": "Where is it?", "contact": {"email": RIGHT}});
+    let body = json!({"service": "patient", "text": "Where is it?", "contact": {"email": CORRECT_ADDRESS}});
     let customer = Customer::create_with(&node, &body).await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.go_ready().await;
@@ -209,18 +209,18 @@ async fn a_reply_that_completes_just_after_the_customer_left_is_emailed() {
     let path = format!("/v1/sessions/{}/messages", customer.session);
     let message = json!({"text": "Tomorrow", "complete": {}});
     post_form(&ann, &path, "key", "message", &message, &[]).await.ok_json();
-    email_to(&smtp, RIGHT, "Tomorrow").await;
+    email_to(&smtp, CORRECT_ADDRESS, "Tomorrow").await;
 }
 
 #[tokio::test]
 async fn a_correction_covers_the_whole_thread() {
     let (node, _smtp, sue) =
         start_with("[service.later]\nunit = 'demo'\nqueue = 'support'\nasync = true\n").await;
-    let body = json!({"service": "later", "text": "Where is it?", "contact": {"email": TYPO}});
+    let body = json!({"service": "later", "text": "Where is it?", "contact": {"email": MISTYPED_ADDRESS}});
     let first = Customer::create_with(&node, &body).await;
     post(&sue, &first, "close", json!({})).await;
     wait_for_events(&node, &first.session, "stopped", 1).await;
-    post(&sue, &first, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    post(&sue, &first, "identify", json!({"identifiers": identifiers(CORRECT_ADDRESS)})).await;
     let entered = first.request("POST", "/reopen").send().await.ok_json();
     let second = Customer::existing(&node, entered["session"].as_str().unwrap(), 1, "");
     let record = until("the record", || async {
@@ -229,34 +229,34 @@ async fn a_correction_covers_the_whole_thread() {
         thread.text.contains(&second.session).then(|| record.ok_json())
     })
     .await;
-    assert_eq!(record["contact"]["email"], RIGHT);
+    assert_eq!(record["contact"]["email"], CORRECT_ADDRESS);
     post(&sue, &first, "identify", json!({"identifiers": identifiers("third@example.com")})).await;
-    assert_eq!(corrected(&node, &second).await.as_deref(), Some("third@example.com"));
+    assert_eq!(corrected_address(&node, &second).await.as_deref(), Some("third@example.com"));
 }
 
 #[tokio::test]
 async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_address() {
     let (node, _smtp, sue) = start().await;
-    let customer = leave_message(&node, TYPO).await;
+    let customer = leave_message(&node, MISTYPED_ADDRESS).await;
     let path = format!("/v1/contacts/{0}?through={0}", customer.session);
     let version = sue.request("GET", &path).send().await.ok_json()["version"].to_string();
-    let edit = json!({"add_identifiers": identifiers(RIGHT), "remove_identifiers": identifiers(TYPO)});
+    let edit = json!({"add_identifiers": identifiers(CORRECT_ADDRESS), "remove_identifiers": identifiers(MISTYPED_ADDRESS)});
     sue.request("PATCH", &path).header("If-Match", &version).json(&edit).send().await.ok_json();
-    assert_eq!(corrected(&node, &customer).await.as_deref(), Some(RIGHT));
+    assert_eq!(corrected_address(&node, &customer).await.as_deref(), Some(CORRECT_ADDRESS));
     let body = json!({"identifiers": identifiers("dora@example.com")});
     let written = post(&sue, &leave_message(&node, "d@example.org").await, "identify", body).await;
     for (given, expected) in [("droa@example.com", Some("dora@example.com")), ("dora@work.example.org", None)]
     {
         let other = leave_message(&node, given).await;
         post(&sue, &other, "identify", json!({"contact_id": written["contact_id"]})).await;
-        assert_eq!(corrected(&node, &other).await.as_deref(), expected);
+        assert_eq!(corrected_address(&node, &other).await.as_deref(), expected);
     }
     let mistyped = leave_message(&node, "bbo@example.com").await;
     let right = leave_message(&node, "bob@example.com").await;
     let events = wait_for_events(&node, &mistyped.session, "identified", 1).await;
     let typed = events.iter().find_map(|event| event["contact_id"].as_str());
     post(&sue, &right, "identify", json!({"contact_id": typed})).await;
-    assert_eq!(corrected(&node, &right).await, None);
+    assert_eq!(corrected_address(&node, &right).await, None);
 }
 
 #[tokio::test]
@@ -265,11 +265,11 @@ async fn a_follow_up_goes_to_the_address_that_was_corrected_after_the_close() {
     let customer = leave_message(&node, "vera@example.org").await;
     post(&sue, &customer, "close", json!({})).await;
     wait_for_events(&node, &customer.session, "stopped", 1).await;
-    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(CORRECT_ADDRESS)})).await;
     let ann = Agent::sign_in(&node, "ann").await;
     let _desk = ann.go_ready().await;
     super::follow_ups::reply(&ann, &customer.session, "k1", json!({"text": "Tomorrow"})).await.ok_json();
-    assert_eq!(Email::parse(&smtp.first_message().await).header("To"), RIGHT);
+    assert_eq!(Email::parse(&smtp.first_message().await).header("To"), CORRECT_ADDRESS);
 }
 
 #[tokio::test]
@@ -286,12 +286,15 @@ async fn a_clear_correction_is_saved_and_an_unclear_one_gets_a_question() {
         ("I gave you the wrong email", false),
     ] {
         let customer = leave_message(&node, "bob@example.org").await;
-        customer.send("m1", &text.replace("OLD", "bob@example.org").replace("NEW", RIGHT)).await.ok_json();
+        customer
+            .send("m1", &text.replace("OLD", "bob@example.org").replace("NEW", CORRECT_ADDRESS))
+            .await
+            .ok_json();
         if !is_clear {
-            assert_eq!(corrected(&node, &customer).await, None, "{text}");
+            assert_eq!(corrected_address(&node, &customer).await, None, "{text}");
             assert!(texts(&customer.events().await).concat().ends_with("your email address."), "{text}");
-            customer.send("m2", RIGHT).await.ok_json();
+            customer.send("m2", CORRECT_ADDRESS).await.ok_json();
         }
-        assert_eq!(corrected(&node, &customer).await.as_deref(), Some(RIGHT), "{text}");
+        assert_eq!(corrected_address(&node, &customer).await.as_deref(), Some(CORRECT_ADDRESS), "{text}");
     }
 }

@@ -32,8 +32,8 @@ async fn post(request: HttpRequest, body: Value) -> HttpResponse {
     request.json(&body).send().await
 }
 
-fn outcome(answer: &HttpResponse) -> (u16, String) {
-    (answer.status, answer.error_code())
+fn outcome(response: &HttpResponse) -> (u16, String) {
+    (response.status, response.error_code())
 }
 
 fn sms(to: &str) -> Value {
@@ -44,7 +44,7 @@ fn sms(to: &str) -> Value {
 async fn outside_the_window_only_a_template_reaches_the_phone() {
     let harness = harness().await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.backdated(Duration::from_secs(25 * 3_600)).text("Any news?").await;
+    phone.backdated(Duration::from_secs(25 * 3_600)).send_text("Any news?").await;
     let session = harness.wait_session(&phone).await;
     let path = format!("/v1/sessions/{session}/channel");
     let messages = format!("/v1/sessions/{session}/messages");
@@ -70,7 +70,7 @@ async fn outside_the_window_only_a_template_reaches_the_phone() {
     assert_eq!(received.template.as_deref(), Some("follow_up"));
     assert!(received.text.contains("Kim") && !received.text.contains("4111"), "{}", received.text);
 
-    let quoted = phone.text("Thanks").await;
+    let quoted = phone.send_text("Thanks").await;
     let seq = harness.wait_event(&session, |event| event["text"] == "Thanks").await["seq"].clone();
     assert_eq!(harness.staff_request("GET", &path).send().await.ok_json()["window"]["open"], true);
     send(json!({"text": "Welcome", "reply_to": seq})).await.ok_json();
@@ -99,7 +99,7 @@ async fn an_api_key_starts_one_conversation_per_number_however_it_is_typed() {
     let retry = start("a", &number[1..]).send().await.ok_json();
     assert_eq!((&retry["session"], &retry["repeated"]), (&session, &json!(true)));
     let next = start("b", &number).send().await.ok_json()["session"].as_str().expect("a session").to_owned();
-    phone.text("Where is it?").await;
+    phone.send_text("Where is it?").await;
     let events = harness.events(&next).await;
     assert_eq!(events[0]["reopens"], session);
     assert!(events.iter().any(|event| event["type"] == "queued"), "{events:?}");
@@ -130,7 +130,7 @@ async fn an_agent_starts_conversations_within_their_capacity() {
     harness.wait_received(&phone, |message| message.template.is_some()).await;
     assert_eq!(outcome(&start(sms(&other.address())).await), (409, "at_capacity".into()));
 
-    phone.text("Thanks").await;
+    phone.send_text("Thanks").await;
     harness.wait_event(&session, |event| event["text"] == "Thanks").await;
     let status = sue.request("GET", &format!("/v1/sessions/{session}")).send().await.ok_json();
     assert_eq!((&status["assigned"], &status["head"]["channel"]), (&json!("sue"), &json!("whatsapp")));
@@ -153,8 +153,13 @@ async fn invalid_requests_and_other_roles_are_rejected() {
         (json!({"service": "support", "text": "Hi"}), 422, "channel"),
         (json!({}), 400, "service"),
     ] {
-        let answer = post(harness.staff_request("POST", "/v1/sessions"), body).await;
-        assert_eq!((answer.status, &answer.json()["field"]), (status, &json!(field)), "{}", answer.text);
+        let response = post(harness.staff_request("POST", "/v1/sessions"), body).await;
+        assert_eq!(
+            (response.status, &response.json()["field"]),
+            (status, &json!(field)),
+            "{}",
+            response.text
+        );
     }
     let created = post(harness.staff_request("POST", "/v1/sessions"), sms(&number)).await.ok_json();
     let session = created["session"].as_str().expect("a session");

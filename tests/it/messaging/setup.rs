@@ -27,8 +27,8 @@ async fn try_channel(harness: &Harness, kind: Kind, options: &[&str]) -> (String
     let mut output = String::new();
     while let Some(line) = lines.next_line().await.expect("text") {
         if let Some((_, phrase)) = line.split_once("seconds: ") {
-            harness.phone(kind, 2).text("A real customer").await;
-            harness.phone(kind, 1).text(&phrase.replace("hold", "Hold")).await;
+            harness.phone(kind, 2).send_text("A real customer").await;
+            harness.phone(kind, 1).send_text(&phrase.replace("hold", "Hold")).await;
         }
         output += &format!("{line}\n");
     }
@@ -90,7 +90,7 @@ async fn the_console_checks_every_kind_and_exchanges_a_message() {
         assert_eq!(started["problem"]["text"], "The test message did not arrive.");
         assert_eq!(request("test", &json!({"phrase": "hello", "since": 0})).send().await.status, 422);
         let phone = harness.phone(kind, 1);
-        phone.text(started["phrase"].as_str().expect("a phrase")).await;
+        phone.send_text(started["phrase"].as_str().expect("a phrase")).await;
         let poll = json!({"phrase": started["phrase"], "since": started["since"]});
         until(kind.name(), || async {
             let progress = request("test", &poll).send().await.ok_json();

@@ -11,7 +11,7 @@ use super::gateway::{
 use super::support::Harness;
 use crate::support::http::http_request;
 
-async fn shared(upstream: &Mock, share: u32) -> Harness {
+async fn shared_harness(upstream: &Mock, share: u32) -> Harness {
     let channel = whatsapp_toml("wa", APP_SECRET, &accepting_api().await);
     let table = format!("{channel}upstream = \"{}/hook\"\nshare = {share}\n", upstream.url);
     Harness::builder(&[]).extra_toml(&table).start().await
@@ -31,7 +31,7 @@ async fn authentic_requests_are_forwarded_unchanged_with_the_upstreams_response(
         false => (StatusCode::ACCEPTED, "thanks").into_response(),
     });
     let upstream = upstream.await;
-    let harness = shared(&upstream, 0).await;
+    let harness = shared_harness(&upstream, 0).await;
     let body = format!("{}\n ", webhook_body(&[("wa", vec![text_message("12025550101", "in-1")])]));
     let unsigned =
         http_request("POST", &format!("{}/channels/wa", harness.node.public_url())).text(body.clone());
@@ -54,7 +54,7 @@ async fn authentic_requests_are_forwarded_unchanged_with_the_upstreams_response(
 #[tokio::test]
 async fn a_batch_is_split_by_share_and_open_conversations_stay() {
     let upstream = Mock::start(|_, _| StatusCode::OK.into_response()).await;
-    let harness = shared(&upstream, 50).await;
+    let harness = shared_harness(&upstream, 50).await;
     let round = async |round: u32| {
         let messages = (10..30)
             .map(|number| text_message(&format!("120255501{number}"), &format!("in-{number}-{round}")));

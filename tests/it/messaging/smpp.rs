@@ -32,7 +32,7 @@ async fn inbound_texts(harness: &Harness, phone: &Phone) -> Vec<String> {
     messages.map(|event| event["text"].as_str().expect("a text").to_owned()).collect()
 }
 
-async fn outcome(harness: &Harness, session: &str, seq: u64, expected: (&str, &str)) -> Value {
+async fn wait_for_outcome(harness: &Harness, session: &str, seq: u64, expected: (&str, &str)) -> Value {
     harness.wait_event(session, |event| event["of"] == seq && event[expected.0] == expected.1).await
 }
 
@@ -54,7 +54,7 @@ async fn long_messages_travel_in_parts_and_an_emoji_may_span_two() {
     harness.simulator.inject(Kind::Smpp, Fault::Throttle, 1);
     let seq = harness.reply(&session, &reply).await;
     assert_eq!(harness.wait_received(&phone, |message| message.text == reply).await.request["segments"], 3);
-    outcome(&harness, &session, seq, ("status", "delivered")).await;
+    wait_for_outcome(&harness, &session, seq, ("status", "delivered")).await;
     assert_eq!(harness.simulator.rejections(), [""; 0]);
 }
 
@@ -91,15 +91,15 @@ async fn an_acknowledged_part_is_encrypted_and_survives_a_kill() {
 #[tokio::test]
 async fn a_failure_that_only_a_receipt_reports_is_counted_and_logged() {
     let (harness, phone) = start().await;
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     harness.accept_as_ann(&session).await;
     let seq = harness.reply(&session, "First").await;
-    outcome(&harness, &session, seq, ("status", "delivered")).await;
+    wait_for_outcome(&harness, &session, seq, ("status", "delivered")).await;
 
     harness.simulator.inject(Kind::Smpp, Fault::Undeliverable, 1);
     let seq = harness.reply(&session, "Second").await;
-    outcome(&harness, &session, seq, ("status", "failed")).await;
+    wait_for_outcome(&harness, &session, seq, ("status", "failed")).await;
     assert!(has_metric(&harness, &["holdfast_deliveries_total", "smpp", "undelivered"], 1).await);
     assert!(has_metric(&harness, &["holdfast_deliveries_total", "smpp", "failed"], 0).await);
     let is_warning = |line: &str| line.contains("a delivery failed") && line.contains("UNDELIV 001");
@@ -110,19 +110,19 @@ async fn a_failure_that_only_a_receipt_reports_is_counted_and_logged() {
 async fn a_dropped_bind_is_reopened_and_an_unanswered_submission_is_marked() {
     let (mut harness, phone) = start().await;
     harness.simulator.drop_smpp_binds();
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     harness.accept_as_ann(&session).await;
     let seq = harness.reply(&session, "First").await;
-    outcome(&harness, &session, seq, ("status", "delivered")).await;
+    wait_for_outcome(&harness, &session, seq, ("status", "delivered")).await;
 
     harness.simulator.inject(Kind::Smpp, Fault::Undeliverable, 1);
     let seq = harness.reply(&session, "Second").await;
-    assert_eq!(outcome(&harness, &session, seq, ("status", "failed")).await["code"], "UNDELIV 001");
+    assert_eq!(wait_for_outcome(&harness, &session, seq, ("status", "failed")).await["code"], "UNDELIV 001");
 
     harness.simulator.inject(Kind::Smpp, Fault::Disconnect, 1);
     let seq = harness.reply(&session, "Third").await;
-    outcome(&harness, &session, seq, ("outcome", "unknown")).await;
+    wait_for_outcome(&harness, &session, seq, ("outcome", "unknown")).await;
     assert_eq!(phone.received().iter().filter(|message| message.text == "Third").count(), 1);
     expect_binds(&harness, (1, 0)).await;
     assert!(harness.node.stop().await.success());
@@ -168,7 +168,7 @@ async fn the_bind_follows_the_configuration_and_its_failure_is_reported() {
 async fn the_same_answer_counts_twice_once_the_first_was_acknowledged() {
     let (harness, phone) = start().await;
     for _ in 0..3 {
-        phone.text("1").await;
+        phone.send_text("1").await;
     }
     assert_eq!(inbound_texts(&harness, &phone).await, ["1"; 3]);
 }

@@ -17,8 +17,8 @@ use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::{until, until_within};
 use crate::support::{Agent, Customer, Node};
 
-const SETTINGS: &str = "/v1/agents/me/notifications";
-const PUSH: &str = "/v1/agents/me/push";
+const SETTINGS_PATH: &str = "/v1/agents/me/notifications";
+const PUSH_PATH: &str = "/v1/agents/me/push";
 const TABLES: &str = "[service.care]\nunit = 'demo'\nqueue = 'sales'\nasync = true\ninbox = true\n\
                       [accounts]\nstaff_push = true\n";
 
@@ -27,14 +27,15 @@ async fn subscribe_device(node: &Node, simulator: &Simulator, name: &str, device
     let signed_in =
         http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await.ok_json();
     let agent = Agent::with_token(node, signed_in["token"].as_str().expect("a token"));
-    let settings = agent.request("GET", SETTINGS).send().await.ok_json();
+    let settings = agent.request("GET", SETTINGS_PATH).send().await.ok_json();
     let browser = simulator.subscribe_device(PushService::Web);
-    browser
-        .expect_key(URL_SAFE_NO_PAD.decode(settings["push_key"].as_str().expect("a key")).expect("Base64"));
+    browser.expect_vapid_key(
+        URL_SAFE_NO_PAD.decode(settings["push_key"].as_str().expect("a key")).expect("Base64"),
+    );
     let given = browser.registration();
     let keys = &given["keys"];
     let body = json!({"endpoint": given["endpoint"], "p256dh": keys["p256dh"], "auth": keys["auth"]});
-    assert_eq!(agent.request("PUT", PUSH).json(&body).send().await.status, 204);
+    assert_eq!(agent.request("PUT", PUSH_PATH).json(&body).send().await.status, 204);
     (agent, browser)
 }
 
@@ -44,7 +45,7 @@ async fn first_push(device: &Device) -> Value {
 }
 
 async fn set_quiet(agent: &Agent, hours: &Value) -> u16 {
-    agent.request("PUT", SETTINGS).json(&json!({"quiet_hours": hours})).send().await.status
+    agent.request("PUT", SETTINGS_PATH).json(&json!({"quiet_hours": hours})).send().await.status
 }
 
 #[tokio::test]
@@ -62,15 +63,15 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
     let (old, sues_old) = subscribe_device(&node, &simulator, "sue", "old").await;
     let (tablet, sues_tablet) = subscribe_device(&node, &simulator, "sue", "tablet").await;
     let (_, sues_rejecting) = subscribe_device(&node, &simulator, "sue", "rejecting").await;
-    sues_rejecting.expect_key(Vec::new());
+    sues_rejecting.expect_vapid_key(Vec::new());
     let (_, sues) = subscribe_device(&node, &simulator, "sue", "phone").await;
     assert_eq!(old.request("POST", "/v1/sign-out").send().await.status, 204);
-    assert_eq!(tablet.request("DELETE", PUSH).send().await.status, 204);
+    assert_eq!(tablet.request("DELETE", PUSH_PATH).send().await.status, 204);
     let in_hours =
         |hours| (Timestamp::now() + SignedDuration::from_hours(hours)).strftime("%H:00").to_string();
     let quiet = json!({"zone": "UTC", "from": in_hours(-1), "until": in_hours(2), "days": []});
     assert_eq!(set_quiet(&ben, &quiet).await, 204);
-    assert_eq!(ben.request("GET", SETTINGS).send().await.ok_json()["quiet_hours"], quiet);
+    assert_eq!(ben.request("GET", SETTINGS_PATH).send().await.ok_json()["quiet_hours"], quiet);
 
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.go_ready().await;
@@ -109,7 +110,7 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
         assert_eq!(set_quiet(&ben, &invalid).await, 422, "{key}");
     }
     let foreign = json!({"endpoint": "https://push.invalid/a", "p256dh": "", "auth": ""});
-    assert_eq!(ben.request("PUT", PUSH).json(&foreign).send().await.json()["field"], "endpoint");
+    assert_eq!(ben.request("PUT", PUSH_PATH).json(&foreign).send().await.json()["field"], "endpoint");
 }
 
 #[test]

@@ -36,7 +36,7 @@ impl Team {
         let ann = harness.ready_agent("ann").await;
         let ben = Agent::sign_in(&harness.node, "ben").await;
         let phone = harness.phone(Kind::WhatsApp, 1);
-        phone.text("Where is my parcel?").await;
+        phone.send_text("Where is my parcel?").await;
         let session = harness.wait_session(&phone).await;
         harness.wait_event(&session, |event| event["why"] == "entered").await;
         Self { harness, phone, session, ann, ben }
@@ -50,9 +50,9 @@ impl Team {
         self.harness.staff_request("GET", &format!("/v1/sessions/{}", self.session)).send().await.ok_json()
     }
 
-    async fn change(&self, why: &str) -> Value {
+    async fn wait_for_change(&self, reason: &str) -> Value {
         self.harness
-            .wait_event(&self.session, |event| event["type"] == "inbox_changed" && event["why"] == why)
+            .wait_event(&self.session, |event| event["type"] == "inbox_changed" && event["why"] == reason)
             .await
     }
 }
@@ -90,7 +90,7 @@ async fn one_of_two_replies_is_sent_and_its_author_keeps_the_thread_across_a_cra
     let winner = Agent::sign_in(&team.harness.node, name).await;
     assert_eq!(team.act(&winner, "messages", body).await.ok_json()["seq"], sent["seq"]);
     team.act(&winner, "conclude", json!({})).await.ok_json();
-    team.phone.text("It has not come. Where is it?").await;
+    team.phone.send_text("It has not come. Where is it?").await;
     let next = until("the next conversation", || async {
         team.harness.sessions(&team.phone).await.into_iter().find(|session| *session != team.session)
     })
@@ -152,11 +152,11 @@ async fn a_colleague_sees_typing_and_alerts_and_an_unanswered_assignment_becomes
     team.act(&team.ann, "transfer", json!({"agent": "ben"})).await.ok_json();
     assert_eq!(socket.find(|frame| frame.get("alert").cloned()).await["inbox"], "unread");
     socket.send(&json!({"op": "seen", "id": "s", "session": team.session})).await;
-    assert_eq!(team.change("read").await["unread"], false);
+    assert_eq!(team.wait_for_change("read").await["unread"], false);
     team.act(&team.ann, "notes", json!({"text": "Look", "mentions": ["Ben"]})).await.ok_json();
     assert_eq!(socket.find(|frame| frame.get("alert").cloned()).await["inbox"], "mention");
-    team.phone.text("When exactly?").await;
-    let late = team.change("unattended").await;
+    team.phone.send_text("When exactly?").await;
+    let late = team.wait_for_change("unattended").await;
     assert_eq!((&late["assignee"], &late["unattended"]), (&json!("ben"), &json!(true)));
 }
 
@@ -182,7 +182,7 @@ async fn a_failed_reply_ends_the_snooze() {
     team.act(&team.ann, "park", json!({})).await.ok_json();
     team.harness.simulator.inject(Kind::WhatsApp, Fault::AccountErrorInReceipt, 2);
     team.act(&team.ann, "messages", json!({"text": "Today."})).await.ok_json();
-    let failed = team.change("failed").await;
+    let failed = team.wait_for_change("failed").await;
     assert!(
         failed["state"] == "open" && failed["unread"] == true && failed["reply_due"].is_string(),
         "{failed}"

@@ -10,7 +10,7 @@ use crate::support::node::API_KEY;
 use crate::support::wait::until;
 use crate::support::{Customer, Node, Socket};
 
-const BRIEF: &str = "[service.brief]\nunit = 'demo'\nqueue = 'support'\n\
+const SHORT_TIMERS_TOML: &str = "[service.brief]\nunit = 'demo'\nqueue = 'support'\n\
                      timers = { absent_after = '1s', leave_after = '2s' }\n";
 
 async fn background_socket(node: &Node, customer: &Customer) -> Socket {
@@ -20,13 +20,13 @@ async fn background_socket(node: &Node, customer: &Customer) -> Socket {
     socket
 }
 
-async fn with_device(node: &Node, receiver: &Receiver, path: &str) -> Customer {
+async fn customer_with_device(node: &Node, receiver: &Receiver, path: &str) -> Customer {
     let customer = Customer::create(node, "app").await;
     assert_eq!(register(&customer, "browser", &receiver.subscription(path)).await.status, 204);
     customer
 }
 
-async fn pushed(receiver: &Receiver, path: &str) {
+async fn wait_for_push(receiver: &Receiver, path: &str) {
     until(path, || ready((receiver.count(path) > 0).then_some(()))).await;
 }
 
@@ -35,7 +35,7 @@ async fn close(node: &Node, session: &str) {
     http_request("POST", &url).bearer(API_KEY).json(&json!({})).send().await.ok_json();
 }
 
-async fn read(customer: &Customer, id: &str, seq: u64) -> HttpResponse {
+async fn mark_read(customer: &Customer, id: &str, seq: u64) -> HttpResponse {
     customer.request("POST", "/notices").json(&json!({"id": id, "kind": "read", "seq": seq})).send().await
 }
 
@@ -49,7 +49,7 @@ async fn a_reply_that_only_a_background_connection_receives_is_notified() {
     let receiver = Receiver::start().await;
     let node = start(&receiver.web_table(&ec_key())).await;
     for path in ["/connected", "/page-view", "/closed", "/polled"] {
-        let customer = with_device(&node, &receiver, path).await;
+        let customer = customer_with_device(&node, &receiver, path).await;
         let mut socket = background_socket(&node, &customer).await;
         reply(&node, &customer.session, json!({"text": "Unseen"})).await;
         socket.wait_message("Unseen").await;
@@ -61,15 +61,15 @@ async fn a_reply_that_only_a_background_connection_receives_is_notified() {
             }
             _ => {}
         }
-        pushed(&receiver, path).await;
+        wait_for_push(&receiver, path).await;
     }
 }
 
 #[tokio::test]
 async fn a_background_connection_keeps_a_customer_present_while_they_miss_no_notification() {
     let receiver = Receiver::start().await;
-    let node = start(&format!("{BRIEF}{}", receiver.web_table(&ec_key()))).await;
-    let notified = with_device(&node, &receiver, "/").await;
+    let node = start(&format!("{SHORT_TIMERS_TOML}{}", receiver.web_table(&ec_key()))).await;
+    let notified = customer_with_device(&node, &receiver, "/").await;
     let plain = Customer::create(&node, "brief").await;
     let _sockets = [background_socket(&node, &notified).await, background_socket(&node, &plain).await];
     reply(&node, &plain.session, json!({"text": "Unseen"})).await;
@@ -83,7 +83,7 @@ async fn a_background_connection_keeps_a_customer_present_while_they_miss_no_not
 
 #[tokio::test]
 async fn a_receipt_after_the_end_reaches_the_customers_other_devices() {
-    let node = start(BRIEF).await;
+    let node = start(SHORT_TIMERS_TOML).await;
     // The second customer is dropped for absence, and may read nothing else that follows.
     for service in ["support", "brief"] {
         let customer = Customer::create(&node, service).await;
@@ -93,13 +93,13 @@ async fn a_receipt_after_the_end_reaches_the_customers_other_devices() {
         }
         let last = wait_for_events(&node, &customer.session, "stopped", 1).await.len() as u64;
         for id in ["phone", "phone", "tablet"] {
-            read(&customer, id, seq).await.ok_json();
+            mark_read(&customer, id, seq).await.ok_json();
         }
         assert_eq!(receipts(&customer).await, [seq], "{service}");
-        assert_eq!(read(&customer, "future", last + 100).await.error_code(), "session_stopped");
+        assert_eq!(mark_read(&customer, "future", last + 100).await.error_code(), "session_stopped");
         assert_eq!(customer.send("late", "Hello?").await.error_code(), "session_stopped");
         for seq in last..last + 8 {
-            read(&customer, &format!("read-{seq}"), seq).await.ok_json();
+            mark_read(&customer, &format!("read-{seq}"), seq).await.ok_json();
         }
         assert_eq!(receipts(&customer).await.len(), 8, "{service}");
     }

@@ -26,7 +26,7 @@ async fn a_canceled_reply_and_a_promise_keep_the_customers_wait_through_the_thre
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").start().await;
     let ann = harness.ready_agent("ann").await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Where is my parcel?").await;
+    phone.send_text("Where is my parcel?").await;
     let first = harness.wait_session(&phone).await;
     let asked =
         harness.wait_event(&first, |event| event["text"] == "Where is my parcel?").await["at"].clone();
@@ -35,7 +35,7 @@ async fn a_canceled_reply_and_a_promise_keep_the_customers_wait_through_the_thre
     harness.simulator.inject_randomly(Kind::WhatsApp, Fault::Throttle, 1.0);
     let sent = act(&ann, &first, "messages", json!({"text": "It arrives today."})).await;
     assert_eq!(view_and_inbox_waits(&harness, &first).await, [Value::Null, Value::Null]);
-    phone.text("Thanks!").await;
+    phone.send_text("Thanks!").await;
     harness.wait_event(&first, |event| event["text"] == "Thanks!").await;
     act(&ann, &first, &format!("messages/{}/retract", sent["seq"]), json!({})).await;
     assert_eq!(view_and_inbox_waits(&harness, &first).await, waiting);
@@ -71,7 +71,7 @@ async fn a_conversation_with_the_bot_is_listed_and_a_reply_takes_it_over() {
     let harness = builder.start().await;
     let ann = harness.ready_agent("ann").await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     harness.wait_received(&phone, |_| true).await;
     let entry = wait_for_entry(&ann, "open", &session).await;
@@ -91,7 +91,7 @@ async fn the_wait_of_an_answer_that_fails_late_goes_to_the_open_conversation() {
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").start().await;
     let ann = harness.ready_agent("ann").await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Where is my parcel?").await;
+    phone.send_text("Where is my parcel?").await;
     let first = harness.wait_session(&phone).await;
     let asked =
         harness.wait_event(&first, |event| event["text"] == "Where is my parcel?").await["at"].clone();
@@ -102,7 +102,7 @@ async fn the_wait_of_an_answer_that_fails_late_goes_to_the_open_conversation() {
         .wait_event(&first, |event| event["type"] == "delivery_recorded" && event["of"] == sent["seq"])
         .await;
     act(&ann, &first, "conclude", json!({})).await;
-    phone.text("Hello?").await;
+    phone.send_text("Hello?").await;
     let second = until("the next conversation", || async {
         harness.sessions(&phone).await.into_iter().find(|session| *session != first)
     })
@@ -126,7 +126,7 @@ async fn what_waits_for_an_away_disabled_or_removed_assignee_goes_to_the_team_at
     let mut sessions = Vec::new();
     for (number, name) in (1..).zip(names) {
         let phone = harness.phone(Kind::WhatsApp, number);
-        phone.text("Where is my parcel?").await;
+        phone.send_text("Where is my parcel?").await;
         let session = harness.wait_session(&phone).await;
         harness.wait_event(&session, |event| event["why"] == "entered").await;
         act(&ann, &session, "transfer", json!({"agent": name})).await;
@@ -167,7 +167,7 @@ async fn tagging_a_contact_ranks_their_open_conversation() {
     let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true");
     let harness = builder.extra_toml("[tag.vip]\npriority = 20\n").start().await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Where is my parcel?").await;
+    phone.send_text("Where is my parcel?").await;
     let session = harness.wait_session(&phone).await;
     harness.wait_event(&session, |event| event["why"] == "entered").await;
     let link = harness.wait_event(&session, |event| event["type"] == "identified").await;

@@ -64,7 +64,7 @@ impl Consumer {
     }
 }
 
-fn webhook(url: &str, name: &str, keys: &str) -> String {
+fn webhook_toml(url: &str, name: &str, keys: &str) -> String {
     format!(
         "[webhook.{name}]\nurl = \"{url}/{name}\"\nsecret = \"{SECRET}\"\nservices = [\"shop\"]\n{keys}\n"
     )
@@ -102,8 +102,8 @@ async fn undelivered(node: &Node, token: &str) -> Vec<Value> {
 #[tokio::test]
 async fn each_audience_gets_the_events_of_the_api_in_order() {
     let (consumer, url) = Consumer::start().await;
-    let staff = webhook(&url, "staff", "events = ['created', 'message', 'stopped']\naudience = 'staff'");
-    let public = webhook(&url, "public", "events = ['message', 'closed']");
+    let staff = webhook_toml(&url, "staff", "events = ['created', 'message', 'stopped']\naudience = 'staff'");
+    let public = webhook_toml(&url, "public", "events = ['message', 'closed']");
     let node = NodePlan::new().center(&[center(), SERVICE.into(), staff, public].concat()).start().await;
     Customer::create_with(&node, &json!({"service": "support", "nick": "Other", "text": "Elsewhere"})).await;
     let customer = chat(&node).await;
@@ -148,7 +148,7 @@ async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_i
     };
     let supervisor = key("a", "'supervisor'", "demo");
     let stranger = key("b", "'supervisor', 'admin'", "north");
-    let crm = webhook(&url, "crm", "events = ['message', 'closed']\nretry_for = '1s'");
+    let crm = webhook_toml(&url, "crm", "events = ['message', 'closed']\nretry_for = '1s'");
     let tables =
         [center(), SERVICE.into(), "[unit.north]\ntitle = 'North'\n".into(), supervisor.1, stranger.1, crm];
     let node = NodePlan::new().center(&tables.concat()).start().await;
@@ -193,7 +193,7 @@ async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_i
 async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
     let (consumer, url) = Consumer::start().await;
     *consumer.status.lock() = StatusCode::SERVICE_UNAVAILABLE;
-    let crm = webhook(&url, "crm", "events = ['message']");
+    let crm = webhook_toml(&url, "crm", "events = ['message']");
     let node = NodePlan::new().center(&[center(), SERVICE.into(), crm].concat()).start().await;
     let page = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     assert!(
@@ -240,7 +240,7 @@ fn the_types_that_a_webhook_can_name_are_those_of_the_event_json() {
         let event = decode_event(Seq(7), &bytes).unwrap();
         let json = serde_json::to_value(EventJson::new(&event, true)).unwrap();
         assert_eq!(
-            event.what.type_name(),
+            event.kind.type_name(),
             json["type"].as_str().filter(|name| documented.contains(name)),
             "{line}"
         );

@@ -24,7 +24,7 @@ struct Office {
 }
 
 /// The channel `fast` sends at once, and `slow` does not send during a test. No email is received.
-async fn office() -> Office {
+async fn start_office() -> Office {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let mut tables = center();
     let hash = tables.lines().find(|line| line.starts_with("password_hash")).expect("a password").to_owned();
@@ -109,7 +109,7 @@ fn file_names(email: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
-    let office = office().await;
+    let office = start_office().await;
     office.smtp.record.lock().recipient_replies = vec!["550 5.1.1 unknown"];
     let signature = json!({"signature": "**Annie**", "channel": "fast"});
     assert_eq!(
@@ -146,7 +146,7 @@ async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
 
 #[tokio::test]
 async fn a_forward_formats_our_messages_and_names_their_pictures() {
-    let office = office().await;
+    let office = start_office().await;
     let path =
         office.start_email("slow", json!({"text": "We are **sorry**.\n![shot](file:1)"}), &[PICTURE]).await;
     let seq = office.events(&path, "type", json!("message")).await[0]["seq"].clone();
@@ -164,7 +164,7 @@ async fn a_forward_formats_our_messages_and_names_their_pictures() {
 
 #[tokio::test]
 async fn an_undo_cancels_all_parts_and_what_was_sent_with_them() {
-    let office = office().await;
+    let office = start_office().await;
     let path = office.start_email("slow", json!({"text": "Hello"}), &[]).await;
     let messages = format!("{path}/messages");
     let cases = [("complete", "completing", "completion_canceled"), ("snooze", "parked", "unparked")];
@@ -183,7 +183,7 @@ async fn an_undo_cancels_all_parts_and_what_was_sent_with_them() {
 
 #[tokio::test]
 async fn a_rejected_email_leaves_no_event() {
-    let office = office().await;
+    let office = start_office().await;
     let path = office.start_email("slow", json!({"text": "Hello"}), &[]).await;
     let messages = format!("{path}/messages");
     let eleven: Vec<String> = (0..11).map(|number| format!("a{number}@example.org")).collect();
@@ -219,7 +219,7 @@ async fn a_rejected_email_leaves_no_event() {
 
 #[tokio::test]
 async fn an_email_and_its_steps_are_stored_together_or_not_at_all() {
-    let office = office().await;
+    let office = start_office().await;
     let path = office.start_email("slow", json!({"text": "Hello"}), &[]).await;
     let messages = format!("{path}/messages");
     let counts = async || {
@@ -248,7 +248,7 @@ async fn an_email_and_its_steps_are_stored_together_or_not_at_all() {
 
 #[tokio::test]
 async fn a_chat_message_is_stored_with_its_files_and_steps_or_not_at_all() {
-    let office = office().await;
+    let office = start_office().await;
     let customer = Customer::create(&office.node, "support").await;
     let asked = customer.send("first", "May I have the form?").await.ok_json()["seq"].clone();
     office.ann.accept(&mut office.ann.go_ready().await, &customer.session).await;

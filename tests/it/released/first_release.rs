@@ -73,7 +73,7 @@ async fn unknown_parameters_are_ignored_and_named_in_a_header() {
         (customer.request("GET", "/events?from=1000&from=1"), 200, Some("from")),
         (customer.request("GET", "/transcript?from=0"), 200, Some("from")),
         (records(&node, "cursor=null&v=2"), 200, Some("cursor, v")),
-        (upgrade(customer.request("GET", "/ws?v=2")), 101, Some("v")),
+        (with_upgrade_headers(customer.request("GET", "/ws?v=2")), 101, Some("v")),
     ] {
         let (got, headers, _) = request.send_raw().await;
         let named = headers.get("x-ignored-parameters").map(|names| names.to_str().expect("ASCII"));
@@ -81,7 +81,7 @@ async fn unknown_parameters_are_ignored_and_named_in_a_header() {
     }
 }
 
-fn upgrade(request: HttpRequest) -> HttpRequest {
+fn with_upgrade_headers(request: HttpRequest) -> HttpRequest {
     let request = request.header("connection", "upgrade").header("upgrade", "websocket");
     request.header("sec-websocket-version", "13").header("sec-websocket-key", "AAAAAAAAAAAAAAAAAAAAAA==")
 }

@@ -48,7 +48,9 @@ async fn a_stored_sample_plan_overrides_new_options() {
     let (_directory, rows) = store_with(Table::Config, "sample-plan").await;
     let other = holdfast_sample_data::Plan::new(1, 1, Time(1_700_000_000_000)).unwrap();
     let filled =
-        holdfast_sample_data::fill(&*rows, &*SystemRuntime::start(), &[1; 32], other, |_| ()).await.unwrap();
+        holdfast_sample_data::fill_history(&*rows, &*SystemRuntime::start(), &[1; 32], other, |_| ())
+            .await
+            .unwrap();
     assert_eq!(filled.conversations, 3);
 }
 
@@ -77,7 +79,7 @@ async fn file_cleanup_rows_keep_their_keys() {
     {
         let (_directory, rows) = store_with(Table::RecordIndex, name).await;
         let ledger = Ledger::new(RetryingStore::new(rows.clone(), SystemRuntime::start()));
-        ledger.remove(&LedgerEntry { copy, at: Time(0x01a2_c733_2b38), why }).await.unwrap();
+        ledger.remove(&LedgerEntry { copy, at: Time(0x01a2_c733_2b38), reason }).await.unwrap();
         let left = reading::partition(&*rows, Table::RecordIndex, golden(name, "partition"), Bytes::new());
         assert!(left.await.unwrap().is_empty(), "{name}");
     }

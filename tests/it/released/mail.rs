@@ -16,7 +16,7 @@ use parking_lot::Mutex;
 
 use super::story::{SavedValues, start_receiver};
 
-const TOKENS: &str = r#"{"access_token":"access","expires_in":3600,"refresh_token":"replaced"}"#;
+const TOKEN_RESPONSE: &str = r#"{"access_token":"access","expires_in":3600,"refresh_token":"replaced"}"#;
 
 #[derive(Default)]
 struct Mail {
@@ -28,11 +28,11 @@ struct Mail {
     fault: String,
 }
 
-/// Starts the servers, and adds their URLs as `imap`, `smtp` and `mail`.
-pub fn start(names: &mut SavedValues) {
+/// Starts the servers, and adds their URLs as `serve_imap`, `smtp` and `mail`.
+pub fn start(saved: &mut SavedValues) {
     let mail = Arc::new(Mutex::new(Mail::default()));
-    names.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), imap)).into());
-    names.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), serve_smtp)).into());
+    saved.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), serve_imap)).into());
+    saved.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), serve_smtp)).into());
     let outbox = mail.clone();
     let texts = mail.clone();
     let faulty = mail.clone();
@@ -46,7 +46,7 @@ pub fn start(names: &mut SavedValues) {
     };
     let hook = move |body: String| {
         hooked.lock().text.push_str(&body);
-        ready(TOKENS)
+        ready(TOKEN_RESPONSE)
     };
     let sent = move || ready(serde_json::to_string(&outbox.lock().sent).expect("JSON"));
     let deliver = move |body: String| {
@@ -59,7 +59,7 @@ pub fn start(names: &mut SavedValues) {
     let routes = axum::Router::new().route("/inbox", post(deliver)).route("/sent", get(sent));
     let routes = routes.route("/text", get(text)).route("/fault", post(fault)).route("/rating", get(rating));
     let url = start_receiver(routes.route("/hook", post(hook)));
-    names.insert("mail".into(), url.trim_end_matches('/').into());
+    saved.insert("mail".into(), url.trim_end_matches('/').into());
 }
 
 /// `emails` is in the quoted-printable encoding.
@@ -81,7 +81,7 @@ fn listen(mail: Arc<Mutex<Mail>>, serve: fn(&TcpStream, &Mutex<Mail>) -> io::Res
     address
 }
 
-fn imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
+fn serve_imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
     stream.write_all(b"* OK ready\r\n")?;
     let mut is_inbox = true;
     for line in BufReader::new(stream).lines() {
@@ -125,7 +125,7 @@ fn imap_responses(command: &[&str], mail: &mut Mail) -> String {
         }
         ["UID", "FETCH", set, ..] => {
             let emails = inbox.iter().filter(|(uid, _)| is_in(set, **uid));
-            emails.map(|(uid, email)| fetched(*uid, email, fetch_range(command))).collect()
+            emails.map(|(uid, email)| fetch_response(*uid, email, fetch_range(command))).collect()
         }
         ["UID", "MOVE", set, ..] => {
             inbox.retain(|uid, _| !is_in(set, *uid));
@@ -135,7 +135,7 @@ fn imap_responses(command: &[&str], mail: &mut Mail) -> String {
     }
 }
 
-fn fetched(uid: u32, email: &str, range: Option<(usize, usize)>) -> String {
+fn fetch_response(uid: u32, email: &str, range: Option<(usize, usize)>) -> String {
     let date = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
     let size = email.len();
     let attributes = format!("UID {uid} INTERNALDATE \"{date}\" RFC822.SIZE {size}");

@@ -11,7 +11,7 @@ use crate::support::wait::until;
 /// The address in the record `s`. Below level 3, it is also part of a list's key.
 pub const ADDRESS: &str = "cora@example.com";
 
-fn staff(node: &Node, method: &str, path: &str) -> HttpRequest {
+fn staff_request(node: &Node, method: &str, path: &str) -> HttpRequest {
     http_request(method, &format!("{}{path}", node.staff_url())).bearer(API_KEY)
 }
 
@@ -24,7 +24,7 @@ pub async fn verify_migrated(node: &Node) {
     .await;
     until("the statistics backfill", || async {
         let report =
-            staff(node, "GET", "/v1/statistics?from=2026-12-24&to=2027-01-31").send().await.ok_json();
+            staff_request(node, "GET", "/v1/statistics?from=2026-12-24&to=2027-01-31").send().await.ok_json();
         (report["backfilling"] == false).then_some(())
     })
     .await;
@@ -33,22 +33,22 @@ pub async fn verify_migrated(node: &Node) {
 }
 
 /// Erases the contact of [`ADDRESS`], which only the backfill has created.
-pub async fn erase_linked_contact(node: &Node, names: &SavedValues) {
-    let record = format!("/v1/records/{}", names["s"].as_str().expect("an id"));
+pub async fn erase_linked_contact(node: &Node, saved: &SavedValues) {
+    let record = format!("/v1/records/{}", saved["s"].as_str().expect("an id"));
     let preview = until("the finished backfill", || async {
-        let contact = staff(node, "GET", &record).send().await.ok_json()["contact_id"].take();
+        let contact = staff_request(node, "GET", &record).send().await.ok_json()["contact_id"].take();
         let body = json!({"contact_id": contact, "reference": "DSR-9"});
-        let preview = staff(node, "POST", "/v1/admin/erasures?dry_run=true").json(&body).send().await;
+        let preview = staff_request(node, "POST", "/v1/admin/erasures?dry_run=true").json(&body).send().await;
         (preview.status == 200).then(|| (body, preview.json()))
     });
     let (mut body, preview) = preview.await;
     body["confirmed_count"] = preview["conversations"].as_array().expect("a list").len().into();
-    let request =
-        staff(node, "POST", "/v1/admin/erasures").header("idempotency-key", "DSR-9-0123456789abcdefgh");
+    let request = staff_request(node, "POST", "/v1/admin/erasures")
+        .header("idempotency-key", "DSR-9-0123456789abcdefgh");
     let erasure = request.json(&body).send().await.ok_json();
     let path = format!("/v1/admin/erasures/{}", erasure["id"].as_str().expect("an id"));
     until("the erasure", || async {
-        (staff(node, "GET", &path).send().await.ok_json()["status"] == "complete").then_some(())
+        (staff_request(node, "GET", &path).send().await.ok_json()["status"] == "complete").then_some(())
     })
     .await;
 }

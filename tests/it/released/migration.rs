@@ -11,7 +11,7 @@ use holdfast_store::rows::{Rows as _, Table};
 use serde_json::{Value, json};
 
 use super::story::{decision_log_path, extract, plan, read, releases, restore, saved_values, store_command};
-use super::{DATA, unpack};
+use super::{DATA_ARCHIVE, unpack};
 use crate::support::node::{self, API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -183,7 +183,7 @@ async fn a_backup_from_before_the_migration_gets_it_from_the_decision_log() {
     unpack(&folder, &data);
     assert!(upgrade(&data, &[]).await.0);
     std::fs::remove_dir_all(&data).unwrap();
-    extract(&folder.join(DATA), &data);
+    extract(&folder.join(DATA_ARCHIVE), &data);
     assert!(decision_log_path(&data).exists());
     let (is_done, output) = upgrade(&data, &[]).await;
     assert!(!is_done && output.contains("holdfast store restore"), "{output}");

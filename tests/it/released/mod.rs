@@ -31,8 +31,8 @@ use self::story::{
 };
 use crate::support::{Node, node};
 
-const DATA: &str = "data.tar.gz";
-const LOG: &str = "decisions.tar.gz";
+const DATA_ARCHIVE: &str = "data.tar.gz";
+const LOG_ARCHIVE: &str = "decisions.tar.gz";
 
 pub fn releases_below_level_3() -> Vec<PathBuf> {
     releases().into_iter().filter(|folder| storage_level(folder) < 3).collect()
@@ -41,9 +41,9 @@ pub fn releases_below_level_3() -> Vec<PathBuf> {
 /// Extracts a release's archived data directory into `data`. If the release has a decision log, the log is
 /// extracted next to `data`.
 fn unpack(folder: &Path, data: &Path) {
-    extract(&folder.join(DATA), data);
-    if folder.join(LOG).exists() {
-        extract(&folder.join(LOG), &decision_log_path(data));
+    extract(&folder.join(DATA_ARCHIVE), data);
+    if folder.join(LOG_ARCHIVE).exists() {
+        extract(&folder.join(LOG_ARCHIVE), &decision_log_path(data));
     }
 }
 

@@ -4,12 +4,12 @@
 
 use std::path::{Path, PathBuf};
 
-use super::restore::RESTORED;
+use super::restore::RESTORED_STORY;
 use super::story::{
     DECISIONS_STORY, Exchange, SECRETS_FILE, Story, decision_log_path, initial_values, pack, plan, releases,
     restore, save_values, saved_values,
 };
-use super::{DATA, LOG, lists, unpack};
+use super::{DATA_ARCHIVE, LOG_ARCHIVE, lists, unpack};
 use crate::support::Node;
 
 /// The stories and configurations that are copied from the previous release.
@@ -22,7 +22,7 @@ const INHERITED_FILES: [&str; 9] = [
     "data.jsonl",
     "opened.jsonl",
     DECISIONS_STORY,
-    RESTORED,
+    RESTORED_STORY,
 ];
 
 fn write(folder: &Path, file: &str, lines: impl IntoIterator<Item = String>) {
@@ -30,7 +30,7 @@ fn write(folder: &Path, file: &str, lines: impl IntoIterator<Item = String>) {
     std::fs::write(folder.join(file), text).expect("cannot write the file");
 }
 
-pub fn story(folder: &Path, file: &str, lines: &[Exchange]) {
+pub fn write_story(folder: &Path, file: &str, lines: &[Exchange]) {
     write(folder, file, lines.iter().map(|line| serde_json::to_string(line).expect("JSON")));
 }
 
@@ -54,7 +54,7 @@ async fn record() {
     let mut known = initial_values();
     let first = requests.run(node.addresses(), &mut known).await;
     let second = requests.run(other.addresses(), &mut initial_values()).await;
-    story(&folder, "requests.jsonl", &first.common_parts(&second, false));
+    write_story(&folder, "requests.jsonl", &first.common_parts(&second, false));
     write(&folder, "metrics.txt", lists::metrics(&other).await);
     // Record only INFO lines, because warnings depend on the machine, for example on its open-file limit.
     let log = other.log();
@@ -70,8 +70,8 @@ async fn record() {
     Story::read(&folder, "data.jsonl").run(node.addresses(), &mut known).await.expect_accepted();
     // Kill the node, as a power cut would, so that some data is only in the write-ahead log.
     node.kill();
-    pack(&folder.join(DATA), &node.data_dir());
-    pack(&folder.join(LOG), &decision_log_path(&node.data_dir()));
+    pack(&folder.join(DATA_ARCHIVE), &node.data_dir());
+    pack(&folder.join(LOG_ARCHIVE), &decision_log_path(&node.data_dir()));
     save_values(&folder.join("names.json"), known.clone());
     super::restore::record(&folder, node, &mut known).await;
     let opened = Story::read(&folder, "opened.jsonl").without_responses();
@@ -82,7 +82,7 @@ async fn record() {
         let node: Node = plan.start().await;
         twice.push(opened.run(node.addresses(), &mut saved_values(&folder)).await);
     }
-    story(&folder, "opened.jsonl", &twice[0].common_parts(&twice[1], true));
+    write_story(&folder, "opened.jsonl", &twice[0].common_parts(&twice[1], true));
 
     let program = PathBuf::from(crate::support::binary());
     write(&folder, "flags.txt", lists::flags(&program));

@@ -21,10 +21,10 @@ use crate::support::node::{self, NodePlan};
 use crate::support::provider::MockProvider;
 use crate::support::wait::until;
 
-const EMAILS: &str = "emails";
-const ENCRYPTED: &str = "encrypted";
-const HELD: &str = "held";
-const SAMPLE: &str = "sample";
+const EMAILS_STORE: &str = "emails";
+const ENCRYPTED_STORE: &str = "encrypted";
+const HELD_STORE: &str = "held";
+const SAMPLE_STORE: &str = "sample";
 /// Seconds from the recording to the start of the node that opens it.
 const STORE_AGE_SECS: i64 = 60;
 /// After this many seconds, only the stored cursor leads to the work of a pending digest.
@@ -48,18 +48,18 @@ fn with_export(plan: NodePlan) -> NodePlan {
 }
 
 /// Runs the story and kills the node. The search index is removed, because a node rebuilds it.
-async fn run_story_and_kill(folder: &Path, name: &str, node: &mut Node, mut names: SavedValues) {
+async fn run_story_and_kill(folder: &Path, name: &str, node: &mut Node, mut saved: SavedValues) {
     let mut story = Story::read(folder, &format!("{name}-data.jsonl"));
-    if name == HELD {
+    if name == HELD_STORE {
         // Without the rewrite, the erasure never completes.
         let (to, ask, who) = ("staff".into(), "GET /v1/contacts/{contact}".into(), "key".into());
         let erased =
             Exchange { to, ask, who, until: "\"status\":404".into(), status: 404, ..Exchange::default() };
         *story.lines.last_mut().expect("the wait for the erasure") = erased;
     }
-    story.run(node.addresses(), &mut names).await.expect_accepted();
+    story.run(node.addresses(), &mut saved).await.expect_accepted();
     node.kill();
-    save_values(&node.data_dir().join("names.json"), names);
+    save_values(&node.data_dir().join("names.json"), saved);
     std::fs::remove_dir_all(node.data_dir().join("search")).expect("a search index");
 }
 
@@ -81,14 +81,14 @@ async fn record_smtp_outage(folder: &Path, name: &str, plan: NodePlan) -> Node {
 
 async fn record_sample(folder: &Path) -> Node {
     let provider = MockProvider::start().await;
-    let mut names = initial_values();
+    let mut saved = initial_values();
     let claims = json!({"sub": "u-1", "email": "pia@example.com", "given_name": "Pia", "groups": ["staff"]});
     provider.issue_code("c1", ("verifier-of-the-page", "nonce-of-the-page"), &claims);
-    names.insert("issuer".into(), provider.issuer_url.into());
+    saved.insert("issuer".into(), provider.issuer_url.into());
     let mut node = with_export(plan(folder)).with_sample(6, 2).start().await;
     let exported = node.scratch_dir().join("export/conversations");
     until("the nightly export", || ready(exported.exists().then_some(()))).await;
-    run_story_and_kill(folder, SAMPLE, &mut node, names).await;
+    run_story_and_kill(folder, SAMPLE_STORE, &mut node, saved).await;
     node
 }
 
@@ -103,7 +103,7 @@ async fn record_mid_erasure(folder: &Path) -> Node {
     // A folder in place of its new file stops the rewrite with which an erasure wipes the log.
     let obstacle = node.data_dir().join("store.redb.new");
     std::fs::create_dir(&obstacle).expect("a folder");
-    run_story_and_kill(folder, HELD, &mut node, initial_values()).await;
+    run_story_and_kill(folder, HELD_STORE, &mut node, initial_values()).await;
     std::fs::remove_dir(obstacle).expect("removed");
     let path = node.data_dir().join("store.log");
     let mut log = std::fs::read(&path).expect("the log");
@@ -124,12 +124,14 @@ async fn record_mid_erasure(folder: &Path) -> Node {
 #[ignore = "it writes files, once for each release"]
 async fn record() {
     let folder = releases().pop().expect("a release");
-    for name in [HELD, SAMPLE, EMAILS, ENCRYPTED].into_iter().filter(|name| !archive(&folder, name).exists())
+    for name in [HELD_STORE, SAMPLE_STORE, EMAILS_STORE, ENCRYPTED_STORE]
+        .into_iter()
+        .filter(|name| !archive(&folder, name).exists())
     {
         let node = match name {
-            HELD => record_mid_erasure(&folder).await,
-            SAMPLE => record_sample(&folder).await,
-            ENCRYPTED => record_smtp_outage(&folder, name, with_key(plan(&folder), &folder)).await,
+            HELD_STORE => record_mid_erasure(&folder).await,
+            SAMPLE_STORE => record_sample(&folder).await,
+            ENCRYPTED_STORE => record_smtp_outage(&folder, name, with_key(plan(&folder), &folder)).await,
             _ => record_smtp_outage(&folder, name, plan(&folder)).await,
         };
         pack(&archive(&folder, name), &node.data_dir());
@@ -137,7 +139,7 @@ async fn record() {
 }
 
 /// Each release that has this store, with a node that is ready to open it.
-fn unpack_stores(name: &str, age: i64) -> Vec<(PathBuf, NodePlan)> {
+fn unpack_stores(name: &str, age_secs: i64) -> Vec<(PathBuf, NodePlan)> {
     let mut found = Vec::new();
     if clock::libfaketime_path().is_none() {
         eprintln!("\n!!! SKIPPED: needs libfaketime\n");
@@ -146,36 +148,36 @@ fn unpack_stores(name: &str, age: i64) -> Vec<(PathBuf, NodePlan)> {
     for folder in releases().into_iter().filter(|folder| archive(folder, name).exists()) {
         let plan = plan(&folder).without_center();
         extract(&archive(&folder, name), &plan.data_dir());
-        let clock = clock::clock_env(&plan.data_dir(), age);
+        let clock = clock::clock_env(&plan.data_dir(), age_secs);
         found.push((folder, clock.iter().fold(plan, |plan, (variable, value)| plan.env(variable, value))));
     }
     assert!(!found.is_empty());
     found
 }
 
-async fn check(folder: &Path, name: &str, node: &Node, mut names: SavedValues) {
-    names.extend(saved_values(&node.data_dir()));
+async fn check(folder: &Path, name: &str, node: &Node, mut saved: SavedValues) {
+    saved.extend(saved_values(&node.data_dir()));
     let story = Story::read(folder, &format!("{name}-opened.jsonl"));
-    story.run(node.addresses(), &mut names).await.assert_as_recorded();
+    story.run(node.addresses(), &mut saved).await.assert_as_recorded();
 }
 
 #[tokio::test]
 async fn pending_emails_are_sent_and_attachments_downloaded() {
-    for (folder, plan) in unpack_stores(EMAILS, STORE_AGE_SECS) {
-        let mut names = initial_values();
-        mail::start(&mut names);
-        let node = with_smtp(plan, names["smtp"].as_str().unwrap()).start().await;
-        check(&folder, EMAILS, &node, names).await;
+    for (folder, plan) in unpack_stores(EMAILS_STORE, STORE_AGE_SECS) {
+        let mut saved = initial_values();
+        mail::start(&mut saved);
+        let node = with_smtp(plan, saved["smtp"].as_str().unwrap()).start().await;
+        check(&folder, EMAILS_STORE, &node, saved).await;
     }
 }
 
 #[tokio::test]
 async fn an_encrypted_store_opens_and_sends_its_pending_digest() {
-    for (folder, plan) in unpack_stores(ENCRYPTED, DIGEST_AGE_SECS) {
-        let mut names = initial_values();
-        mail::start(&mut names);
-        let node = with_smtp(with_key(plan, &folder), names["smtp"].as_str().unwrap()).start().await;
-        check(&folder, ENCRYPTED, &node, names).await;
+    for (folder, plan) in unpack_stores(ENCRYPTED_STORE, DIGEST_AGE_SECS) {
+        let mut saved = initial_values();
+        mail::start(&mut saved);
+        let node = with_smtp(with_key(plan, &folder), saved["smtp"].as_str().unwrap()).start().await;
+        check(&folder, ENCRYPTED_STORE, &node, saved).await;
     }
 }
 
@@ -185,7 +187,7 @@ async fn a_held_restore_stays_held_and_finishes_its_erasure() {
     let newest = releases().pop().expect("a release");
     let own = plan(&newest).without_center();
     std::fs::rename(record_mid_erasure(&newest).await.data_dir(), own.data_dir()).unwrap();
-    for (folder, plan) in unpack_stores(HELD, STORE_AGE_SECS).into_iter().chain([(newest, own)]) {
+    for (folder, plan) in unpack_stores(HELD_STORE, STORE_AGE_SECS).into_iter().chain([(newest, own)]) {
         let rows = embedded::open(Options::new(plan.data_dir())).unwrap();
         let status = StoreStatus::read(&*rows).await.unwrap();
         assert_eq!(Some(status.replay_from), status.restored_at);
@@ -193,21 +195,22 @@ async fn a_held_restore_stays_held_and_finishes_its_erasure() {
         assert!(find_erasure(&state[0].value).is_some(), "the archive has no unfinished erasure");
         rows.close();
         drop(rows);
-        check(&folder, HELD, &plan.start().await, initial_values()).await;
+        check(&folder, HELD_STORE, &plan.start().await, initial_values()).await;
     }
 }
 
 #[tokio::test]
 async fn sample_data_sso_users_and_job_progress_are_read() {
-    for (folder, plan) in unpack_stores(SAMPLE, STORE_AGE_SECS) {
+    for (folder, plan) in unpack_stores(SAMPLE_STORE, STORE_AGE_SECS) {
         let node = with_export(plan).start().await;
         // Without its progress row, the export would count from the node's start.
         until("the age of the recorded export", || async {
             let metrics = node.ops_request("GET", "/metrics").send().await.text;
-            let age = metrics.lines().find_map(|line| line.strip_prefix("holdfast_export_age_seconds "))?;
-            age.parse::<i64>().ok().filter(|age| *age > STORE_AGE_SECS / 2)
+            let age_secs =
+                metrics.lines().find_map(|line| line.strip_prefix("holdfast_export_age_seconds "))?;
+            age_secs.parse::<i64>().ok().filter(|age_secs| *age_secs > STORE_AGE_SECS / 2)
         })
         .await;
-        check(&folder, SAMPLE, &node, initial_values()).await;
+        check(&folder, SAMPLE_STORE, &node, initial_values()).await;
     }
 }

@@ -28,12 +28,12 @@ fn period() -> String {
     format!("from={}&to={}", history_period().0, history_period().1)
 }
 
-fn path(query: &str) -> String {
+fn export_path(query: &str) -> String {
     format!("/v1/statistics/export?{}&{query}", period())
 }
 
 async fn download(caller: &Agent, dataset: &str) -> Rows {
-    let response = caller.request("GET", &path(&format!("dataset={dataset}"))).send().await;
+    let response = caller.request("GET", &export_path(&format!("dataset={dataset}"))).send().await;
     assert_eq!(
         (response.status, response.content_type.as_str()),
         (200, "text/csv; charset=utf-8"),
@@ -110,14 +110,17 @@ async fn datasets_add_up_to_the_report(sue: &Agent, total: &Value) {
         assert_eq!(number(&fact["SESSION_DURATION"]), number(&conversation["resolution_ms"]) / 1_000);
     }
 
-    let (_, headers, body) = sue.request("GET", &path("dataset=intervals&format=parquet")).send_raw().await;
+    let (_, headers, body) =
+        sue.request("GET", &export_path("dataset=intervals&format=parquet")).send_raw().await;
     assert_eq!(
         headers["content-disposition"],
         format!("attachment; filename=\"intervals-{}.parquet\"", history_period().0)
     );
     assert!(body.starts_with(b"PAR1") && body.ends_with(b"PAR1"));
-    let (_, _, body) =
-        sue.request("GET", &path("dataset=participants&separator=semicolon&bom=true")).send_raw().await;
+    let (_, _, body) = sue
+        .request("GET", &export_path("dataset=participants&separator=semicolon&bom=true"))
+        .send_raw()
+        .await;
     assert!(body.starts_with("\u{feff}local_date;zone;session;".as_bytes()));
 }
 
@@ -139,7 +142,7 @@ async fn invalid_requests_are_explained(sue: &Agent) {
         ("dataset=intervals&format=json", "format"),
         ("dataset=intervals&zone=Mars/Olympus", "zone"),
     ] {
-        assert_eq!(error_summary(sue, &path(query)).await, format!("400 malformed_query {field}"));
+        assert_eq!(error_summary(sue, &export_path(query)).await, format!("400 malformed_query {field}"));
     }
     for range in ["from=2026-03-02&to=2026-03-01", "from=2020-01-01&to=2026-03-01"] {
         let path = format!("/v1/statistics/export?dataset=intervals&{range}");
@@ -161,15 +164,18 @@ async fn only_supervisors_export_and_only_their_units(node: &Node, sue: &Agent) 
     for dataset in DATASETS {
         assert_eq!(download(&otto, dataset).await, Rows::new(), "{dataset}");
     }
-    assert_eq!(error_summary(&otto, &path("dataset=intervals&unit=demo")).await, "403 not_allowed unit");
+    assert_eq!(
+        error_summary(&otto, &export_path("dataset=intervals&unit=demo")).await,
+        "403 not_allowed unit"
+    );
     for name in ["ann", "ada"] {
         assert_eq!(
-            error_summary(&Agent::sign_in(node, name).await, &path("dataset=intervals")).await,
+            error_summary(&Agent::sign_in(node, name).await, &export_path("dataset=intervals")).await,
             "403 not_allowed"
         );
     }
     assert_eq!(
-        http_request("GET", &format!("{}{}", node.staff_url(), path("dataset=intervals")))
+        http_request("GET", &format!("{}{}", node.staff_url(), export_path("dataset=intervals")))
             .send()
             .await
             .status,
@@ -198,7 +204,7 @@ async fn the_command_line_downloads(node: &Node, sue: &Agent) {
         command.env("HOLDFAST_KEY", &sue.token).current_dir(node.scratch_dir());
         run(command)
     };
-    let expected = sue.request("GET", &path("dataset=conversations")).send().await.text;
+    let expected = sue.request("GET", &export_path("dataset=conversations")).send().await.text;
     assert_eq!(String::from_utf8_lossy(&export(&[]).await.stdout), expected);
     assert!(export(&["--output", "all.parquet"]).await.status.success());
     let failed = export(&["--output", "all.parquet", "--zone", "Nowhere"]).await;

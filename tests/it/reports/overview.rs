@@ -71,7 +71,7 @@ impl Day {
 
     async fn whatsapp(&self, number: u32) -> Question {
         let phone = self.harness.phone(Kind::WhatsApp, number);
-        phone.text("Where is my parcel?").await;
+        phone.send_text("Where is my parcel?").await;
         self.question(self.harness.wait_session(&phone).await, "Where is my parcel?").await
     }
 
@@ -154,12 +154,12 @@ impl Day {
     }
 }
 
-async fn expect_figures(what: &str, expected: Value, figures: impl AsyncFn() -> Value) {
+async fn expect_figures(label: &str, expected: Value, figures: impl AsyncFn() -> Value) {
     let last = parking_lot::Mutex::new(Value::Null);
-    until(&format!("{what} to be {expected}"), || async {
+    until(&format!("{label} to be {expected}"), || async {
         let found = figures().await;
         if std::mem::replace(&mut *last.lock(), found.clone()) != found {
-            println!("{what}: {found}");
+            println!("{label}: {found}");
         }
         (found == expected).then_some(())
     })
@@ -176,7 +176,7 @@ async fn row_metrics(caller: &Agent, of: &str, names: &[&str]) -> Value {
     Value::Object(report["rows"].as_array().expect("rows").iter().map(row).collect())
 }
 
-fn waiting([queued, inbox, snoozed, follow_up]: [u32; 4], oldest: &Value) -> Value {
+fn backlog_json([queued, inbox, snoozed, follow_up]: [u32; 4], oldest: &Value) -> Value {
     json!({"waiting": queued + inbox + snoozed + follow_up, "queued": queued, "inbox": inbox, "snoozed": snoozed,
         "follow_up": follow_up, "oldest_since": oldest})
 }
@@ -206,17 +206,17 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     let backlog =
         async |caller: &Agent, query: &str| get(caller, &format!("/v1/statistics/backlog?{query}")).await;
     let by_channel = json!({
-        "web": waiting([1, 0, 0, 1], &abandoned),
-        "whatsapp": waiting([0, 1, 1, 0], &snoozed),
-        "mail": waiting([0, 1, 0, 0], &canceled),
+        "web": backlog_json([1, 0, 0, 1], &abandoned),
+        "whatsapp": backlog_json([0, 1, 1, 0], &snoozed),
+        "mail": backlog_json([0, 1, 0, 0], &canceled),
     });
     expect_figures("the backlog", by_channel, async || backlog(&sue, "of=channel").await["rows"].take())
         .await;
     let all = backlog(&sue, "").await;
-    assert_eq!((&all["total"], &all["partial"]), (&waiting([1, 2, 1, 1], &canceled), &json!(false)));
+    assert_eq!((&all["total"], &all["partial"]), (&backlog_json([1, 2, 1, 1], &canceled), &json!(false)));
     assert_eq!(all["ages"][0], json!({"from_hours": 0, "waiting": 5}));
-    let of_ben = waiting([0, 0, 1, 0], &snoozed);
-    let by_agent = json!({"ann": waiting([0, 2, 0, 0], &canceled), "ben": of_ben});
+    let of_ben = backlog_json([0, 0, 1, 0], &snoozed);
+    let by_agent = json!({"ann": backlog_json([0, 2, 0, 0], &canceled), "ben": of_ben});
     assert_eq!(backlog(&sue, "of=agent").await["rows"], by_agent);
     assert_eq!(backlog(&sue, "channel=mail,web&service=support").await["total"]["waiting"], 2);
 

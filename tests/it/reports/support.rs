@@ -18,9 +18,9 @@ pub async fn post(caller: &Agent, path: &str, body: Value) -> Value {
 
 /// The status, code and field of an error, such as `400 malformed_query zone`.
 pub async fn error_summary(caller: &Agent, path: &str) -> String {
-    let answer = caller.request("GET", path).send().await;
-    let field = answer.json()["field"].as_str().unwrap_or_default().to_owned();
-    format!("{} {} {field}", answer.status, answer.error_code()).trim_end().to_owned()
+    let response = caller.request("GET", path).send().await;
+    let field = response.json()["field"].as_str().unwrap_or_default().to_owned();
+    format!("{} {} {field}", response.status, response.error_code()).trim_end().to_owned()
 }
 
 /// `from` and `to` for a period that contains the whole test in every zone.

@@ -6,7 +6,7 @@ use holdfast_decision_log::is_log_row;
 use holdfast_store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use serde_json::json;
 
-use super::log::all_logged;
+use super::log::wait_until_logged;
 use super::story::{closed_chat, erase_contact, get, hold, post};
 use super::{back_up, copy, replace_store};
 use crate::support::Node;
@@ -44,7 +44,7 @@ async fn restore(node: &Node) -> String {
 /// Returns to the backup, and does `work` on it as a release without a log would: it leaves no entry and no
 /// receipt.
 async fn work_without_log(node: &mut Node, work: impl AsyncFnOnce(&Node)) {
-    all_logged(node).await;
+    wait_until_logged(node).await;
     replace_store(node, "backup");
     let [log, aside] = [DEFAULT_LOG_DIR, "aside"].map(|name| node.scratch_dir().join(name));
     fs::rename(&log, &aside).expect("moved");
@@ -109,7 +109,7 @@ async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_
     // The backup from before the second upgrade gets the later changes, but not the abandoned ones.
     apply(&node, &key_table('c')).await;
     let later = config(&node).await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     replace_store(&mut node, "second");
     restore(&node).await;
     node.start_again().await;
@@ -144,7 +144,7 @@ async fn neither_an_offline_command_nor_an_earlier_run_makes_a_backup_look_used(
     apply(&node, &key_table('b')).await;
     apply(&node, &key_table('c')).await;
     let latest = config(&node).await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     replace_store(&mut node, "backup");
 
     // The heartbeat of so recent a backup would explain any use.
@@ -178,7 +178,7 @@ async fn a_leftover_log_does_not_block_the_second_upgrade_from_level_2() {
     })
     .await
     .ok_json();
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
 
     replace_store(&mut node, "backup");
     restore(&node).await;
@@ -193,7 +193,7 @@ async fn a_restore_warns_if_nodes_without_a_log_could_run_since_the_backup() {
     for (plan, expects_warning) in [(NodePlan::new().at_level_6(), true), (NodePlan::new(), false)] {
         let mut node = plan.start().await;
         apply(&node, &key_table('a')).await;
-        all_logged(&node).await;
+        wait_until_logged(&node).await;
         assert!(node.stop().await.success());
         let warnings = restore(&node).await;
         assert_eq!(warnings.contains("could run without a decision log"), expects_warning, "{warnings}");

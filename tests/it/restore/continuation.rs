@@ -5,7 +5,7 @@ use std::future::ready;
 use holdfast_provider_simulator::{Fault, Kind, Phone, Simulator};
 use serde_json::json;
 
-use super::removals::{session_and_contact, session_with_text, staff};
+use super::removals::{session_and_contact, session_with_text, staff_request};
 use super::story::{chat_with_message, contact_of, get, hold, post, text};
 use super::{LOG_DIR, LOG_VARIABLE, back_up, expect_command, restore};
 use crate::support::http::http_request;
@@ -36,7 +36,7 @@ async fn reply(node: &Node, session: &str, text: &str) -> u64 {
     sent["seq"].as_u64().expect("a seq")
 }
 
-fn has(phone: &Phone, text: &str) -> bool {
+fn has_received(phone: &Phone, text: &str) -> bool {
     phone.received().iter().any(|message| message.text.contains(text))
 }
 
@@ -49,12 +49,12 @@ async fn await_event(node: &Node, session: &str, part: &str) {
 async fn receivers_do_not_take_new_messages_for_lost_ones() {
     let (simulator, mut node) = start(Kind::Open, "").await;
     let phone = simulator.phone(Kind::Open, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = session_with_text(&node, "Hello").await;
     let has_arrived = |text: &str| {
         let is_consumed =
             simulator.deduplicated_events().iter().any(|body| body["data"]["event"]["text"] == text);
-        ready((is_consumed && has(&phone, text)).then_some(()))
+        ready((is_consumed && has_received(&phone, text)).then_some(()))
     };
     back_up(&mut node, "backup").await;
     for text in ["Lost reply", "Second reply", "Third reply"] {
@@ -77,7 +77,7 @@ async fn receivers_do_not_take_new_messages_for_lost_ones() {
 async fn messages_that_waited_in_the_backup_are_left_to_staff() {
     let (simulator, mut node) = start(Kind::WhatsApp, "").await;
     let phone = simulator.phone(Kind::WhatsApp, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = session_with_text(&node, "Hello").await;
     simulator.inject(Kind::WhatsApp, Fault::ServerError, u32::MAX);
     let waiting = reply(&node, &session, "Refund approved").await;
@@ -87,10 +87,10 @@ async fn messages_that_waited_in_the_backup_are_left_to_staff() {
     expect_command(&node, "store release", 0, "running").await;
 
     reply(&node, &session, "We are back").await;
-    until("the new reply", || ready(has(&phone, "We are back").then_some(()))).await;
-    assert!(!has(&phone, "Refund"));
+    until("the new reply", || ready(has_received(&phone, "We are back").then_some(()))).await;
+    assert!(!has_received(&phone, "Refund"));
     post(&node, &format!("sessions/{session}/messages/{waiting}/resend"), json!({})).await.ok_json();
-    until("the resend", || ready(has(&phone, "Refund").then_some(()))).await;
+    until("the resend", || ready(has_received(&phone, "Refund").then_some(()))).await;
     let path = format!("sessions/{session}/events");
     until("its receipt", || async {
         let page = get(&node, &path).await.ok_json();
@@ -110,7 +110,7 @@ async fn a_flow_sends_no_timeout_to_a_customer_whose_answer_may_be_lost() {
     let (simulator, mut node) = start(Kind::WhatsApp, flow).await;
     let phone = simulator.phone(Kind::WhatsApp, 1);
     simulator.inject(Kind::WhatsApp, Fault::ServerError, u32::MAX);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = session_with_text(&node, "Hello").await;
     back_up(&mut node, "backup").await;
     restore(&mut node, "backup").await;
@@ -118,8 +118,8 @@ async fn a_flow_sends_no_timeout_to_a_customer_whose_answer_may_be_lost() {
     expect_command(&node, "store release", 0, "running").await;
 
     await_event(&node, &session, "\"type\":\"stopped\"").await;
-    assert!(!has(&phone, "No answer"));
-    phone.text("Hello again").await;
+    assert!(!has_received(&phone, "No answer"));
+    phone.send_text("Hello again").await;
     until("the new conversation's flow", || ready((!phone.received().is_empty()).then_some(()))).await;
 }
 
@@ -145,7 +145,7 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
     post(&node, &format!("sessions/{}/parties/{}/remove", removed.session, removed.party), json!({}))
         .await
         .ok_json();
-    staff(&node, "PUT", &format!("sessions/{}/block", blocked.session))
+    staff_request(&node, "PUT", &format!("sessions/{}/block", blocked.session))
         .json(&json!({}))
         .send()
         .await

@@ -88,9 +88,9 @@ async fn download(node: &Node, customer: &Customer, seq: &Value) -> String {
     http_request("GET", &format!("{}{}", node.public_url(), text(&link["url"]))).send().await.text
 }
 
-async fn email(smtp: &SmtpServer, words: &str) -> String {
+async fn wait_for_email(smtp: &SmtpServer, words: &str) -> String {
     let find = || {
-        let all = smtp.record.lock().messages.clone();
+        let all = smtp.recording.lock().messages.clone();
         let mut decoded = all.iter().map(|it| it.replace("=\n", "").replace("=3D", "="));
         ready(decoded.find(|it| it.contains(words)))
     };
@@ -106,11 +106,11 @@ async fn wait_until_listed(agent: &Agent, list: &str, session: &str) {
 pub struct UnfinishedWork {
     round: &'static str,
     open: Customer,
-    file: Value,
-    link: String,
+    file_seq: Value,
+    resume_token: String,
     snoozed: Customer,
     follow_up: String,
-    ann: String,
+    ann_token: String,
 }
 
 impl UnfinishedWork {
@@ -140,28 +140,36 @@ impl UnfinishedWork {
         fs::write(node.scratch_dir().join("responses.toml"), responses).expect("written");
         assert!(node.run_cli(&["responses", "apply", "responses.toml"]).await.status.success());
 
-        let email = email(smtp, &answer).await;
+        let email = wait_for_email(smtp, &answer).await;
         let link = email.lines().find_map(|line| Some(line.split_once("&resume=")?.1)).expect("a link");
         let link = link.split(['"', '>', ' ']).next().unwrap_or_default().to_owned();
         // A request would delay the email, because the customer then counts as present.
         let upload = open.request("POST", "/files?name=notes.txt").text(attachment());
         let file = upload.send().await.ok_json()["seq"].take();
-        Self { round, open, file, link, snoozed, follow_up: unanswered.session, ann: ann.token }
+        Self {
+            round,
+            open,
+            file_seq: file,
+            resume_token: link,
+            snoozed,
+            follow_up: unanswered.session,
+            ann_token: ann.token,
+        }
     }
 
     /// Continues each conversation on the copy, with the tokens from before.
     pub async fn assert_continues(&self, node: &Node, smtp: &SmtpServer) {
         let [open, snoozed] = [&self.open, &self.snoozed]
             .map(|old| Customer::existing(node, &old.session, old.party, &old.token));
-        let ann = Agent::with_token(node, &self.ann);
+        let ann = Agent::with_token(node, &self.ann_token);
         open.send("after", "Still there?").await.ok_json();
         let answer = format!("Answer {}", self.round);
         let texts = texts(&open.events().await);
         assert!(texts.contains(&answer) && texts.contains(&"Still there?".into()), "{texts:?}");
-        assert!(download(node, &open, &self.file).await == attachment());
+        assert!(download(node, &open, &self.file_seq).await == attachment());
         let url = format!("{}/v1/sessions/{}/resume", node.public_url(), open.session);
         assert_eq!(
-            http_request("POST", &url).json(&json!({"token": self.link})).send().await.ok_json()["party"],
+            http_request("POST", &url).json(&json!({"token": self.resume_token})).send().await.ok_json()["party"],
             open.party
         );
         let url =
@@ -181,7 +189,7 @@ impl UnfinishedWork {
         let late = format!("Late reply {}", self.round);
         let reply = ann.request("POST", &format!("/v1/follow-ups/{}/reply", self.follow_up));
         reply.header("Idempotency-Key", self.round).json(&json!({"text": late})).send().await.ok_json();
-        email(smtp, &late).await;
+        wait_for_email(smtp, &late).await;
 
         until("the search index", || async {
             get(node, "records?q=news").await.text.contains(&snoozed.session).then_some(())

@@ -71,7 +71,7 @@ fn removals_and_contact_changes_keep_their_format() {
                 session,
                 channel: word(),
                 id: MessageId("i".into()),
-                of: MessageId("o".into()),
+                target: MessageId("o".into()),
             },
         ),
         ("party-removed", Decision::PartyRemoved { session, party: PartyId(2) }),

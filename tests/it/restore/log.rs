@@ -24,7 +24,7 @@ pub(super) fn entries(path: &Path) -> BTreeSet<PathBuf> {
     listed.flatten().flat_map(|entry| entries(&entry.path())).collect()
 }
 
-pub(super) async fn all_logged(node: &Node) {
+pub(super) async fn wait_until_logged(node: &Node) {
     until("the log", || async { has_metric(node, "holdfast_decisions_pending 0").await.then_some(()) }).await;
 }
 
@@ -79,7 +79,7 @@ async fn a_changed_center_file_is_logged() {
     let changed = center() + "[service.later]\nunit = 'demo'\nqueue = 'support'\n";
     fs::write(node.scratch_dir().join("center.toml"), changed).unwrap();
     node.start_again().await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     replace_store(&mut node, "backup");
     expect_command(&node, "store restore", 0, "signed out").await;
     let rows = embedded::ReadOnlyStore::open(&node.data_dir()).unwrap().scan(Table::Config, None).unwrap();
@@ -95,7 +95,7 @@ async fn the_default_log_marks_the_store_only_from_level_7_on() {
         let raised = format!("{}\n[storage]\nlevel = {level}\n", center());
         node.ops_request("PUT", "/v1/config").header("if-match", &tag).text(raised).send().await.ok_json();
         put_article(&node, &format!("at-{level}"), false).await;
-        all_logged(&node).await;
+        wait_until_logged(&node).await;
         assert!(node.stop().await.success());
         let rows = embedded::open(embedded::Options::new(node.data_dir())).unwrap();
         assert_eq!(holdfast_decision_log::last_served_at(&*rows).await.unwrap().is_some(), is_marked);
@@ -120,7 +120,7 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
         .await
         .ok_json();
     put_article(&node, "kept", false).await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     let largest = entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len());
     fs::remove_file(largest.unwrap()).unwrap();
 
@@ -145,7 +145,7 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_stops_
         .send()
         .await
         .ok_json();
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     fs::remove_file(entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len()).unwrap())
         .unwrap();
     replace_store(&mut node, "backup");
@@ -186,7 +186,7 @@ async fn an_empty_or_deleted_bucket_stops_the_start_and_an_unavailable_one_is_ch
     let key = plan.data_dir().with_file_name("bucket-key");
     fs::write(&key, "test-key test-secret").unwrap();
     let mut node = plan.env("HOLDFAST_DECISION_LOG__KEY_FILE", &key.display().to_string()).start().await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     node.kill();
     for lost in [empty, (StatusCode::NOT_FOUND, "<Error><Code>NoSuchBucket</Code></Error>")] {
         *listing.lock() = lost;
@@ -208,7 +208,7 @@ async fn an_empty_or_deleted_bucket_stops_the_start_and_an_unavailable_one_is_ch
     let one = "<ListBucketResult><Contents><Key>new</Key><Size>0</Size>\
                <LastModified>2026-01-01T00:00:00Z</LastModified></Contents></ListBucketResult>";
     *listing.lock() = (StatusCode::OK, one);
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
 
     node.kill();
     backdate_store(&node).await;
@@ -245,7 +245,7 @@ async fn a_bucket_with_object_lock_in_the_region_of_the_environment_gets_the_log
         .fold(NodePlan::new(), |plan, (name, value)| plan.env(name, value))
         .start()
         .await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
 
     // Without the first variable, the region stays us-east-1.
     for (skipped, expected) in [(0, "no entries yet"), (1, "a test write failed")] {
@@ -272,7 +272,7 @@ async fn a_forgotten_or_empty_setting_stops_the_start() {
     let settings = plan.data_dir().with_file_name("holdfast.toml");
     fs::write(&settings, "decision_log.url = 'decisions'").unwrap();
     let mut node = plan.start().await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     node.kill();
     for text in ["", "decision_log.url = ''"] {
         fs::write(&settings, text).unwrap();
@@ -289,14 +289,14 @@ async fn a_restore_from_an_outdated_copy_of_the_log_is_noticed_with_the_complete
     back_up(&mut node, "backup").await;
     let [log, outdated, complete] =
         [LOG_DIR, "outdated", "complete"].map(|name| node.scratch_dir().join(name));
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     copy(&log, &outdated);
     put_article(&node, "later", false).await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     fs::rename(&log, &complete).unwrap();
     fs::rename(&outdated, &log).unwrap();
     super::restore(&mut node, "backup").await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     node.kill();
 
     copy(&complete.join("."), &log);
@@ -313,7 +313,7 @@ async fn a_missing_share_stops_the_start_and_a_partial_log_stops_the_restore() {
     let log = share.path().join(LOG_DIR);
     let mut node = NodePlan::new().env(LOG_VARIABLE, &log.display().to_string()).start().await;
     put_article(&node, "logged", false).await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     assert!(node.stop().await.success());
     fs::remove_file(entries(&log).last().unwrap()).unwrap();
     copy(&log, &node.scratch_dir().join(LOG_DIR));

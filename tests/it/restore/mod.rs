@@ -19,7 +19,7 @@ use std::process::Command;
 use holdfast_provider_simulator::Simulator;
 use serde_json::json;
 
-use self::log::{all_logged, entries};
+use self::log::{entries, wait_until_logged};
 use self::story::{BackupRound, chat_with_message, closed_chat, erase_contact, get, hold, post};
 use crate::api::outbound::smtp_server;
 use crate::support::node::{API_KEY, NodePlan, center, holdfast, run};
@@ -169,7 +169,7 @@ async fn a_recovered_log_repeats_the_erasures_that_an_earlier_restore_abandoned(
     let erased = closed_chat(&node, "quokka").await.0.session;
     back_up(&mut node, "backup").await;
     erase_contact(&node, &erased).await;
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     replace_store(&mut node, "backup");
     expect_command(&node, "store restore --without-log", 0, "signed out").await;
     node.start_again().await;
@@ -177,7 +177,7 @@ async fn a_recovered_log_repeats_the_erasures_that_an_earlier_restore_abandoned(
     let tag = node.ops_request("GET", "/v1/config").send().await.etag;
     let longer = center() + &"\n# A comment.".repeat(2_000);
     node.ops_request("PUT", "/v1/config").header("if-match", &tag).text(longer).send().await.ok_json();
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
 
     // Without the configuration's text, the first run fails after it has written rows back.
     replace_store(&mut node, "backup");

@@ -14,7 +14,7 @@ use holdfast_store::rows::embedded;
 use holdfast_store::status::StatusCell;
 use serde_json::{Value, json};
 
-use super::log::all_logged;
+use super::log::wait_until_logged;
 use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, hold, post, text};
 use super::{LOG_DIR, LOG_VARIABLE, back_up, copy, restore};
 use crate::admin::accounts::enable_second_factor;
@@ -25,13 +25,13 @@ use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
-pub fn staff(node: &Node, method: &str, path: &str) -> HttpRequest {
+pub fn staff_request(node: &Node, method: &str, path: &str) -> HttpRequest {
     Agent::with_token(node, API_KEY).request(method, &format!("/v1/{path}"))
 }
 
 async fn edit(node: &Node, path: &str, body: Value) {
     let version = get(node, path).await.etag;
-    staff(node, "PATCH", path).header("if-match", &version).json(&body).send().await.ok_json();
+    staff_request(node, "PATCH", path).header("if-match", &version).json(&body).send().await.ok_json();
 }
 
 pub async fn session_and_contact(node: &Node, name: &str) -> (String, String) {
@@ -56,14 +56,17 @@ async fn contacts_keep_their_removals_blocks_and_corrections() {
     back_up(&mut node, "backup").await;
 
     edit(&node, &path, json!({"remove": ["illness"], "remove_identifiers": phone})).await;
-    staff(&node, "DELETE", &format!("{path}/notes/{}", text(&note["note_id"]))).send().await.ok_json();
+    staff_request(&node, "DELETE", &format!("{path}/notes/{}", text(&note["note_id"])))
+        .send()
+        .await
+        .ok_json();
     post(&node, &format!("{path}/split"), json!({"member": bob.1})).await.ok_json();
     post(&node, &format!("{path}/merge"), json!({"from": cyd.1})).await.ok_json();
     post(&node, &format!("sessions/{}/identify", moved.0), json!({"contact_id": ada.1})).await.ok_json();
     let newcomer = json!({"identifiers": [{"kind": "email", "value": "fay@example.com"}]});
     post(&node, &format!("sessions/{}/identify", stranger.0), newcomer).await.ok_json();
     let later = session_and_contact(&node, "bob").await.0;
-    staff(&node, "PUT", &format!("sessions/{later}/block")).json(&json!({})).send().await.ok_json();
+    staff_request(&node, "PUT", &format!("sessions/{later}/block")).json(&json!({})).send().await.ok_json();
     restore(&mut node, "backup").await;
 
     let profile = get(&node, &path).await.text;
@@ -135,8 +138,8 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
     simulator.set_nodes(&[node.public_url()]).unwrap();
     let phone = simulator.phone(Kind::WhatsApp, 1);
     let newcomer = simulator.phone(Kind::WhatsApp, 2);
-    phone.text("Harmless").await;
-    let message = phone.text("Regrettable").await;
+    phone.send_text("Harmless").await;
+    let message = phone.send_text("Regrettable").await;
     let session = session_with_text(&node, "Regrettable").await;
     let (customer, _) = chat_with_message(&node, "uploads", "ada").await;
     let uploaded = customer.request("POST", "/files?name=a.txt").text("passport").send().await.ok_json();
@@ -146,7 +149,7 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
 
     phone.send(Action::Delete { message }).await;
     customer.request("DELETE", &file).send().await.ok_json();
-    newcomer.text("Forget me").await;
+    newcomer.send_text("Forget me").await;
     let forgotten = session_with_text(&node, "Forget me").await;
     tokio::join!(erase_contact(&node, &erased), erase_contact(&node, &forgotten));
     post(&node, "admin/holds", json!({"service": "support", "reference": "LIT-1"})).await.ok_json();
@@ -156,7 +159,7 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
     assert!(transcript.contains("Harmless") && !transcript.contains("Regrettable"), "{transcript}");
     assert_eq!(customer.request("GET", &file).send().await.error_code(), "file_gone");
     assert_eq!(get(&node, &format!("sessions/{erased}/events")).await.status, 410);
-    newcomer.text("I am back").await;
+    newcomer.send_text("I am back").await;
     assert_ne!(session_with_text(&node, "I am back").await, forgotten);
 }
 
@@ -177,7 +180,7 @@ async fn a_partial_erasure_is_repeated_despite_a_later_hold() {
     until("the erasure", || async { (get(&node, &path).await.json()["status"] == "partial").then_some(()) })
         .await;
     post(&node, "admin/holds", json!({"service": "support", "reference": "LIT-2"})).await.ok_json();
-    all_logged(&node).await;
+    wait_until_logged(&node).await;
     restore(&mut node, "backup").await;
 
     assert_eq!(get(&node, &format!("sessions/{erased}/events")).await.status, 410);
@@ -228,16 +231,16 @@ async fn a_deleted_attachment_is_not_stored_again_whichever_release_logged_its_d
     simulator.set_nodes(&[node.public_url()]).unwrap();
     let [ada, bob] = [1, 2].map(|number| simulator.phone(Kind::WhatsApp, number));
     let picture = || Action::file("a.webp", "image/webp", b"RIFF\x1a\0\0\0WEBPVP8L\x0d\0\0\0");
-    ada.text("From Ada").await;
+    ada.send_text("From Ada").await;
     let current = session_with_text(&node, "From Ada").await;
-    bob.text("From Bob").await;
+    bob.send_text("From Bob").await;
     let previous = session_with_text(&node, "From Bob").await;
     back_up(&mut node, "backup").await;
 
     ada.send(picture()).await;
     let seq = download_result(&node, &current).await["seq"].take();
-    staff(&node, "DELETE", &format!("sessions/{current}/files/{seq}")).send().await.ok_json();
-    all_logged(&node).await;
+    staff_request(&node, "DELETE", &format!("sessions/{current}/files/{seq}")).send().await.ok_json();
+    wait_until_logged(&node).await;
     log_deletion_without_fingerprint(&node, &previous).await;
     restore(&mut node, "backup").await;
 

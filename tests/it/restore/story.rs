@@ -96,7 +96,7 @@ pub async fn erase_contact(node: &Node, session: &str) -> String {
     contact
 }
 
-pub async fn hold(node: &Node, session: &str) -> String {
+pub async fn place_hold(node: &Node, session: &str) -> String {
     text(
         &post(node, "admin/holds", json!({"session": session, "reference": "LIT-1"})).await.ok_json()["hold"]
             ["id"],
@@ -126,7 +126,7 @@ async fn remove_device(node: &Node, customer: &Customer) -> bool {
 async fn start_sms_session(node: &Node, simulator: &Simulator, number: u32) -> (Phone, String) {
     let phone = simulator.phone(Kind::Twilio, number);
     let greeting = format!("this is phone {number}");
-    phone.text(&greeting).await;
+    phone.send_text(&greeting).await;
     let session = until("the phone's conversation", || async {
         let newest = get(node, "records?service=inbox&limit=1").await.ok_json();
         let session = newest["records"][0]["session"].as_str()?.to_owned();
@@ -138,12 +138,12 @@ async fn start_sms_session(node: &Node, simulator: &Simulator, number: u32) -> (
 /// What one backup contains, and what is decided about it afterward.
 pub struct BackupRound {
     number: usize,
-    revoked: Agent,
+    revoked_agent: Agent,
     /// An open conversation, which also has a push device, and an archived one.
     chats_to_redact: [(Customer, u64); 2],
-    erased: String,
+    erased_session: String,
     erased_contact: String,
-    kept: String,
+    kept_session: String,
     transcript: Value,
     released_hold: String,
     placed_hold: String,
@@ -165,14 +165,14 @@ impl BackupRound {
         let kept = closed_chat(node, &format!("kept{number}")).await.0.session;
         Self {
             number,
-            revoked: Agent::sign_in(node, "sue").await,
+            revoked_agent: Agent::sign_in(node, "sue").await,
             chats_to_redact: [open, closed_chat(node, &format!("closed{number}")).await],
-            erased: closed_chat(node, &format!("erased{number}")).await.0.session,
+            erased_session: closed_chat(node, &format!("erased{number}")).await.0.session,
             erased_contact: String::new(),
             transcript: get(node, &format!("sessions/{kept}/events")).await.ok_json()["events"].take(),
-            released_hold: hold(node, &kept).await,
+            released_hold: place_hold(node, &kept).await,
             placed_hold: String::new(),
-            kept,
+            kept_session: kept,
             opted_out: start_sms_session(node, simulator, 10 + number as u32).await,
             subscribed: start_sms_session(node, simulator, 20 + number as u32).await,
         }
@@ -200,15 +200,15 @@ impl BackupRound {
                 .ok_json();
         }
         put_article(node, &format!("article{}", self.number), true).await;
-        self.opted_out.0.text("STOP").await;
-        self.placed_hold = hold(node, &self.chats_to_redact[1].0.session).await;
+        self.opted_out.0.send_text("STOP").await;
+        self.placed_hold = place_hold(node, &self.chats_to_redact[1].0.session).await;
         node.ops_request("DELETE", &format!("/v1/admin/holds/{}", self.released_hold)).send().await.ok_json();
-        self.erased_contact = erase_contact(node, &self.erased).await;
+        self.erased_contact = erase_contact(node, &self.erased_session).await;
     }
 
     /// As soon as a restored node is ready.
     pub async fn check_restored(&self, node: &Node) {
-        assert_eq!(get(node, &format!("sessions/{}/events", self.erased)).await.status, 410);
+        assert_eq!(get(node, &format!("sessions/{}/events", self.erased_session)).await.status, 410);
         assert_eq!(get(node, &format!("contacts/{}", self.erased_contact)).await.status, 404);
         for (customer, _) in &self.chats_to_redact {
             let events = events(node, &customer.session).await;
@@ -216,10 +216,10 @@ impl BackupRound {
         }
         assert!(!remove_device(node, &self.chats_to_redact[0].0).await, "the device is registered again");
         assert_eq!(
-            get(node, &format!("sessions/{}/events", self.kept)).await.ok_json()["events"],
+            get(node, &format!("sessions/{}/events", self.kept_session)).await.ok_json()["events"],
             self.transcript
         );
-        for token in [self.revoked.token.clone(), api_key(self.number)] {
+        for token in [self.revoked_agent.token.clone(), api_key(self.number)] {
             assert_eq!(
                 Agent::with_token(node, &token).request("GET", "/v1/records").send().await.status,
                 401

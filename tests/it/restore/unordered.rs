@@ -54,7 +54,7 @@ impl SimulatedNode {
         }
     }
 
-    async fn pass(&self, seconds: u64) {
+    async fn advance_secs(&self, seconds: u64) {
         self.clock.sleep(Duration::from_secs(seconds)).await;
     }
 
@@ -62,18 +62,18 @@ impl SimulatedNode {
         self.node.shards.stop(Duration::from_secs(5)).await;
     }
 
-    async fn pause(&self) {
+    async fn pause_for_backup(&self) {
         let ops = holdfast_api::admin_router(self.node.api(), self.node.shards.router.clone());
         call(&ops, "/v1/admin/store/backup-pause", API_KEY, json!({"expires": "3m"})).await;
     }
 
     async fn open(&self) -> Value {
         let chat = call(&self.public, "/v1/sessions", "", json!({"service": "inbox", "nick": "Cleo"})).await;
-        self.say(&chat, "aardvark").await;
+        self.send(&chat, "aardvark").await;
         chat
     }
 
-    async fn say(&self, chat: &Value, word: &str) {
+    async fn send(&self, chat: &Value, word: &str) {
         call(
             &self.public,
             &path(chat, "/messages"),
@@ -90,7 +90,7 @@ impl SimulatedNode {
     /// Parks the chat, and lets it become dormant, which writes a checkpoint.
     async fn park(&self, chat: &Value) {
         self.act(chat, "/park", json!({"workbin": "returns", "due": "2026-06-18T13:30:00Z"})).await;
-        self.pass(40).await;
+        self.advance_secs(40).await;
     }
 
     async fn sign_in(&self) -> String {
@@ -107,10 +107,10 @@ impl SimulatedNode {
         assert_eq!(listed.contains(&session), count("parked") > count("unparked"), "{events} {listed}");
         let is_open = count("closed") == 0;
         if is_open {
-            self.say(chat, "zebra").await;
+            self.send(chat, "zebra").await;
             self.act(chat, "/close", json!({})).await;
         }
-        self.pass(2).await;
+        self.advance_secs(2).await;
         let record = call(&self.staff, &format!("/v1/records/{session}/transcript"), API_KEY, Value::Null)
             .await
             .to_string();
@@ -175,19 +175,19 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
     let chats = [site.open().await, site.open().await, site.open().await];
     let [archived, parked, moved] = &chats;
     site.park(parked).await;
-    site.pause().await;
+    site.pause_for_backup().await;
     let began = clock.now();
     let base = store.inner.copy();
     let known = store.written().len();
     for (chat, word) in [(archived, "a"), (archived, "b"), (parked, "c"), (moved, "d"), (moved, "e")] {
-        site.say(chat, word).await;
+        site.send(chat, word).await;
     }
     site.act(archived, "/close", json!({})).await;
     site.park(parked).await;
     site.stop().await;
     let site = SimulatedNode::start(&clock, store.clone()).await;
     for word in ["f", "g", "h"] {
-        site.say(moved, word).await;
+        site.send(moved, word).await;
     }
     site.stop().await;
     // A failover in a cluster takes no generation, but this restart did.
@@ -209,7 +209,7 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
         torn += reconcile(&backup, began, clock.now()).await;
         assert_eq!(reconcile(&backup, began, clock.now()).await, 0);
         let site = SimulatedNode::start(&clock, backup.clone()).await;
-        site.pass(40).await;
+        site.advance_secs(40).await;
         for chat in &chats {
             site.assert_intact(chat).await;
         }
@@ -235,10 +235,10 @@ async fn journals_are_deleted_after_a_forgotten_pause_even_by_another_owner() {
     let clock = PausedClock::starting_at(START);
     let store = Arc::new(MemoryRows::default());
     let site = SimulatedNode::start(&clock, store.clone()).await;
-    site.pause().await;
+    site.pause_for_backup().await;
     site.act(&site.open().await, "/close", json!({})).await;
     call(&site.staff, "/v1/sign-out", &site.sign_in().await, json!({})).await;
-    site.pass(10).await;
+    site.advance_secs(10).await;
     assert_eq!((journals(&store).len(), store.table(Table::Records).len()), (2, 4));
     site.stop().await;
     let _successor = SimulatedNode::start(&clock, store.clone()).await;
@@ -252,7 +252,7 @@ async fn the_decisions_of_a_pause_are_replayed_despite_their_receipts() {
     let pause = json!({"expires": "1h"});
     node.ops_request("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.ok_json();
     hold(&node, &customer.session).await;
-    super::log::all_logged(&node).await;
+    super::log::wait_until_logged(&node).await;
     node.kill();
     expect_command(&node, "store restore", 0, "Newest entry").await;
     node.start_again().await;

@@ -10,27 +10,27 @@ pub const PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9P
 
 #[derive(Clone, Debug)]
 pub struct Agent {
-    base: String,
+    base_url: String,
     pub token: String,
 }
 
 impl Agent {
     pub async fn sign_in(node: &Node, name: &str) -> Self {
         let body = json!({"agent": name, "password": PASSWORD, "device": "test"});
-        let answer = http_request("POST", &format!("{}/v1/sign-in", node.staff_url()))
+        let response = http_request("POST", &format!("{}/v1/sign-in", node.staff_url()))
             .json(&body)
             .send()
             .await
             .ok_json();
-        Self { base: node.staff_url(), token: answer["token"].as_str().expect("a token").to_owned() }
+        Self { base_url: node.staff_url(), token: response["token"].as_str().expect("a token").to_owned() }
     }
 
     pub fn with_token(node: &Node, token: &str) -> Self {
-        Self { base: node.staff_url(), token: token.to_owned() }
+        Self { base_url: node.staff_url(), token: token.to_owned() }
     }
 
     pub fn request(&self, method: &str, path: &str) -> HttpRequest {
-        http_request(method, &format!("{}{path}", self.base)).bearer(&self.token)
+        http_request(method, &format!("{}{path}", self.base_url)).bearer(&self.token)
     }
 
     pub async fn socket(&self) -> Option<Socket> {
@@ -40,7 +40,7 @@ impl Agent {
     /// Opens the socket as a reconnecting client. `watches` announces the number of `watch` frames that will
     /// follow.
     pub async fn reconnect(&self, watches: usize) -> Option<Socket> {
-        Socket::open(&format!("{}/v1/agents/me/ws?watches={watches}", self.base), &self.token).await
+        Socket::open(&format!("{}/v1/agents/me/ws?watches={watches}", self.base_url), &self.token).await
     }
 
     /// Opens the socket, and sets the agent's state to ready.

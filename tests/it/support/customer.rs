@@ -7,7 +7,7 @@ use super::{Node, Socket};
 
 #[derive(Clone, Debug)]
 pub struct Customer {
-    base: String,
+    base_url: String,
     pub session: String,
     pub party: u64,
     pub token: String,
@@ -26,7 +26,7 @@ impl Customer {
             .ok_json();
         let session = made["session"].as_str().expect("a session").to_owned();
         Self {
-            base: format!("{}/v1/sessions/{session}", node.public_url()),
+            base_url: format!("{}/v1/sessions/{session}", node.public_url()),
             session,
             party: made["party"].as_u64().expect("a party"),
             token: made["token"].as_str().expect("a token").to_owned(),
@@ -34,12 +34,12 @@ impl Customer {
     }
 
     pub fn existing(node: &Node, session: &str, party: u64, token: &str) -> Self {
-        let base = format!("{}/v1/sessions/{session}", node.public_url());
-        Self { base, session: session.to_owned(), party, token: token.to_owned() }
+        let base_url = format!("{}/v1/sessions/{session}", node.public_url());
+        Self { base_url, session: session.to_owned(), party, token: token.to_owned() }
     }
 
-    pub fn request(&self, method: &str, below: &str) -> HttpRequest {
-        http_request(method, &format!("{}{below}", self.base)).bearer(&self.token)
+    pub fn request(&self, method: &str, subpath: &str) -> HttpRequest {
+        http_request(method, &format!("{}{subpath}", self.base_url)).bearer(&self.token)
     }
 
     /// Sends a message over REST.
@@ -48,13 +48,13 @@ impl Customer {
     }
 
     pub async fn events(&self) -> Vec<Value> {
-        let answer = self.request("GET", "/transcript").send().await.ok_json();
-        answer["events"].as_array().cloned().unwrap_or_default()
+        let response = self.request("GET", "/transcript").send().await.ok_json();
+        response["events"].as_array().cloned().unwrap_or_default()
     }
 
     /// Opens a socket that delivers the events whose seq is greater than `from`.
     pub async fn socket(&self, from: u64) -> Option<Socket> {
-        Socket::open(&format!("{}/ws?from={from}", self.base), &self.token).await
+        Socket::open(&format!("{}/ws?from={from}", self.base_url), &self.token).await
     }
 }
 

@@ -21,24 +21,24 @@ pub struct Shell {
 impl Shell {
     /// A directory with wrappers for `holdfast` and `curl`.
     pub fn new() -> Self {
-        let desk = Self { folder: tempfile::tempdir().expect("a folder"), variables: Vec::new() };
-        std::fs::create_dir(desk.programs()).expect("a folder");
-        desk.add_script("holdfast", &format!("#!/bin/sh\nexec '{}' \"$@\"\n", super::binary()));
-        desk.add_script("curl", CURL_WRAPPER);
-        desk
+        let shell = Self { folder: tempfile::tempdir().expect("a folder"), variables: Vec::new() };
+        std::fs::create_dir(shell.programs_dir()).expect("a folder");
+        shell.add_script("holdfast", &format!("#!/bin/sh\nexec '{}' \"$@\"\n", super::binary()));
+        shell.add_script("curl", CURL_WRAPPER);
+        shell
     }
 
     pub fn folder(&self) -> &Path {
         self.folder.path()
     }
 
-    fn programs(&self) -> PathBuf {
+    fn programs_dir(&self) -> PathBuf {
         self.folder.path().join("programs")
     }
 
     pub fn add_script(&self, name: &str, text: &str) {
         use std::os::unix::fs::PermissionsExt as _;
-        let path = self.programs().join(name);
+        let path = self.programs_dir().join(name);
         std::fs::write(&path, text).expect("the script must be writable");
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).expect("chmod must succeed");
     }
@@ -57,7 +57,7 @@ impl Shell {
         {
             return false;
         }
-        let path = format!("{}:{}", self.programs().display(), std::env::var("PATH").unwrap_or_default());
+        let path = format!("{}:{}", self.programs_dir().display(), std::env::var("PATH").unwrap_or_default());
         let mut bash = holdfast_testkit::node::command("bash");
         bash.args(["-euxo", "pipefail", "-c", commands]).current_dir(self.folder());
         bash.env("PATH", path).envs(self.variables.iter().cloned());

@@ -27,8 +27,8 @@ pub async fn send_large(customer: &Customer, messages: usize) {
 }
 
 /// A supervisor's request about the customer's session.
-pub fn staff_request(node: &Node, customer: &Customer, method: &str, below: &str) -> HttpRequest {
-    Agent::with_token(node, API_KEY).request(method, &format!("/v1/sessions/{}{below}", customer.session))
+pub fn staff_request(node: &Node, customer: &Customer, method: &str, subpath: &str) -> HttpRequest {
+    Agent::with_token(node, API_KEY).request(method, &format!("/v1/sessions/{}{subpath}", customer.session))
 }
 
 pub async fn close(customer: &Customer) {

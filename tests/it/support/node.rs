@@ -138,7 +138,7 @@ impl NodePlan {
 
     pub async fn start(self) -> Node {
         let mut node = self.build();
-        node.start_again().await;
+        node.start_and_wait().await;
         if node.plan.applies_center {
             let text =
                 std::fs::read_to_string(node.scratch_dir().join("center.toml")).expect("a configuration");
@@ -191,7 +191,7 @@ impl Node {
     }
 
     /// Starts the process and waits until it is ready. A restart uses the same ports.
-    pub async fn start_again(&mut self) {
+    pub async fn start_and_wait(&mut self) {
         self.spawn();
         let pid = self.process.pid();
         let data = self.data_dir();

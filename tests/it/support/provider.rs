@@ -27,7 +27,7 @@ pub struct MockProvider {
 
 struct Inner {
     key: EncodingKey,
-    public: Value,
+    public_jwk: Value,
     /// The PKCE challenge and the claims of each authorization code that has not been exchanged yet.
     codes: Mutex<BTreeMap<String, (String, Value)>>,
     /// The UserInfo response for each access token. The mock reuses the authorization code as the access
@@ -50,10 +50,15 @@ impl MockProvider {
         let key = EncodingKey::from_ec_der(bytes.as_ref());
         let provider = Self {
             issuer_url: url,
-            inner: Arc::new(Inner { key, public, codes: Mutex::default(), user_info: Mutex::default() }),
+            inner: Arc::new(Inner {
+                key,
+                public_jwk: public,
+                codes: Mutex::default(),
+                user_info: Mutex::default(),
+            }),
         };
         let routes = Router::new()
-            .route("/.well-known/openid-configuration", get(describe))
+            .route("/.well-known/openid-configuration", get(discovery_document))
             .route("/keys", get(keys))
             .route("/token", post(token_endpoint))
             .route("/userinfo", get(user_info))
@@ -93,7 +98,7 @@ fn with_email_verified(claims: &Value) -> Value {
     claims
 }
 
-async fn describe(State(provider): State<MockProvider>) -> Json<Value> {
+async fn discovery_document(State(provider): State<MockProvider>) -> Json<Value> {
     let at = |path: &str| format!("{}/{path}", provider.issuer_url);
     Json(
         json!({"issuer": provider.issuer_url, "authorization_endpoint": at("authorize"), "token_endpoint": at("token"),
@@ -110,7 +115,7 @@ async fn user_info(
 }
 
 async fn keys(State(provider): State<MockProvider>) -> Json<Value> {
-    Json(json!({ "keys": [provider.inner.public] }))
+    Json(json!({ "keys": [provider.inner.public_jwk] }))
 }
 
 /// The token endpoint. An authorization code can be exchanged only once, and only with the client's

@@ -7,19 +7,19 @@ pub const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// Polls the closure `check` until it returns a value. Panics on a timeout, with a message that includes the
-/// description `what`.
+/// description `description`.
 #[track_caller]
-pub fn until<T, F>(what: &str, check: impl FnMut() -> F) -> impl Future<Output = T>
+pub fn until<T, F>(description: &str, check: impl FnMut() -> F) -> impl Future<Output = T>
 where
     F: Future<Output = Option<T>>,
 {
-    until_within(WAIT_TIMEOUT, what, check)
+    until_within(WAIT_TIMEOUT, description, check)
 }
 
 #[track_caller]
 pub fn until_within<T, F>(
-    limit: Duration,
-    what: &str,
+    timeout: Duration,
+    description: &str,
     mut check: impl FnMut() -> F,
 ) -> impl Future<Output = T>
 where
@@ -35,8 +35,8 @@ where
                 pause().await;
             }
         };
-        let found = tokio::time::timeout(limit, polling).await;
-        found.unwrap_or_else(|_| panic!("{caller}: waited {limit:?} for {what}"))
+        let found = tokio::time::timeout(timeout, polling).await;
+        found.unwrap_or_else(|_| panic!("{caller}: waited {timeout:?} for {description}"))
     }
 }
 

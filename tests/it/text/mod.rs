@@ -14,7 +14,7 @@ use surfaces::{assert_same_texts, csv_cell, page_texts, polled_texts, sse_texts,
 /// Texts with their names, in the order in which the texts were sent.
 type NamedTexts = Vec<(&'static str, String)>;
 
-fn all() -> NamedTexts {
+fn all_texts() -> NamedTexts {
     let small = table::TEXTS.iter().map(|(name, text)| (*name, (*text).to_owned()));
     small.chain(table::largest_texts()).collect()
 }
@@ -45,7 +45,7 @@ async fn exchange_texts(
     let agent = page.wait_joined("agent").await["party"]["party"].clone();
     let party = json!(customer.party);
     let path = format!("/v1/sessions/{}/messages", customer.session);
-    for (number, (name, text)) in all().iter().enumerate() {
+    for (number, (name, text)) in all_texts().iter().enumerate() {
         let id = format!("c{number}");
         if number % 2 == 0 {
             customer.send(&id, text).await.ok_json();
@@ -67,7 +67,7 @@ async fn exchange_texts(
             "agent to customer: {name}"
         );
     }
-    let normalized = all().into_iter().map(|(name, text)| (name, table::with_line_feeds(&text)));
+    let normalized = all_texts().into_iter().map(|(name, text)| (name, table::with_line_feeds(&text)));
     normalized.flat_map(|(name, text)| [(name, text.clone()), (name, text)]).collect()
 }
 
@@ -79,7 +79,7 @@ async fn check_customer_reads(customer: &Customer, expected: &NamedTexts) {
     assert_same_texts(
         "customer's pages",
         expected,
-        &polled_texts(&|below| customer.request("GET", &below)).await,
+        &polled_texts(&|subpath| customer.request("GET", &subpath)).await,
     );
     assert_same_texts(
         "customer's SSE",
@@ -103,7 +103,7 @@ async fn check_staff_reads(ann: &Agent, session: &str, expected: &NamedTexts) {
     assert_same_texts(
         "staff's pages",
         expected,
-        &polled_texts(&|below| ann.request("GET", &format!("{path}{below}"))).await,
+        &polled_texts(&|subpath| ann.request("GET", &format!("{path}{subpath}"))).await,
     );
     assert_same_texts(
         "staff's SSE",

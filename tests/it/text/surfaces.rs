@@ -30,11 +30,11 @@ pub fn page_texts(page: &Value) -> Vec<String> {
 }
 
 /// The texts from long polls, in pages of seven events.
-pub async fn polled_texts(ask: &impl Fn(String) -> HttpRequest) -> Vec<String> {
+pub async fn polled_texts(request: &impl Fn(String) -> HttpRequest) -> Vec<String> {
     let mut from = json!(0);
     let mut texts = Vec::new();
     loop {
-        let page = ask(format!("/events?from={from}&limit=7&wait=1")).send().await.ok_json();
+        let page = request(format!("/events?from={from}&limit=7&wait=1")).send().await.ok_json();
         texts.extend(page_texts(&page));
         from = page["next"].clone();
         if page["more"] == false {
@@ -43,8 +43,8 @@ pub async fn polled_texts(ask: &impl Fn(String) -> HttpRequest) -> Vec<String> {
     }
 }
 
-pub async fn sse_texts(ask: HttpRequest, count: usize) -> Vec<String> {
-    let mut stream = ask.header("accept", "text/event-stream").open_stream().await;
+pub async fn sse_texts(request: HttpRequest, count: usize) -> Vec<String> {
+    let mut stream = request.header("accept", "text/event-stream").open_stream().await;
     let mut body = Vec::new();
     loop {
         body.extend(stream.next_chunk().await);
@@ -55,12 +55,12 @@ pub async fn sse_texts(ask: HttpRequest, count: usize) -> Vec<String> {
     }
 }
 
-fn parsed(xml: &str) -> roxmltree::Document<'_> {
+fn parse_xml(xml: &str) -> roxmltree::Document<'_> {
     roxmltree::Document::parse(xml).expect("the XML must be well-formed")
 }
 
 pub fn xml_texts(xml: &str) -> Vec<String> {
-    let document = parsed(xml);
+    let document = parse_xml(xml);
     let messages = document.root_element().children().filter(|node| node.has_tag_name("message"));
     let texts = messages.filter_map(|node| node.children().find(|child| child.has_tag_name("msgText")));
     let texts = texts.map(|node| node.text().unwrap_or_default().to_owned());
@@ -68,7 +68,7 @@ pub fn xml_texts(xml: &str) -> Vec<String> {
 }
 
 pub fn xml_notices(xml: &str) -> Vec<String> {
-    let document = parsed(xml);
+    let document = parse_xml(xml);
     let custom = |node: &roxmltree::Node<'_, '_>| node.attribute("noticeType") == Some("USER_CUSTOM");
     document.descendants().filter(custom).map(|node| node.text().unwrap_or_default().to_owned()).collect()
 }
@@ -76,7 +76,7 @@ pub fn xml_notices(xml: &str) -> Vec<String> {
 /// Finds the first party whose `userType` is `kind` in an XML transcript. Returns that party's nickname and
 /// userdata.
 pub fn xml_party(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
-    let document = parsed(xml);
+    let document = parse_xml(xml);
     let info = document.descendants().find(|node| node.attribute("userType") == Some(kind)).expect("a party");
     let party = info.ancestors().find(|node| node.has_tag_name("newParty")).expect("a `newParty` element");
     let item = |node: roxmltree::Node<'_, '_>| {

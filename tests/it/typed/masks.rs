@@ -11,7 +11,7 @@ use crate::support::node::{center, holdfast, run};
 use crate::support::{Agent, Customer, Node};
 
 const CARD: &str = "4111111111111111";
-const ARABIC: &str = "٤١١١ ١١١١ ١١١١ ١١١١";
+const ARABIC_CARD: &str = "٤١١١ ١١١١ ١١١١ ١١١١";
 const IBAN: &str = "DE89370400440532013000";
 /// A text that no rule masks. Finding this text in the data directory proves that `any_file_contains` can find stored
 /// text.
@@ -85,7 +85,7 @@ async fn card_and_account_numbers_are_never_stored() {
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.go_ready().await;
     let creation = json!({
-        "service": "support", "nick": format!("Kim {CARD}"), "text": format!("{UNMASKED_TEXT} {ARABIC}"),
+        "service": "support", "nick": format!("Kim {CARD}"), "text": format!("{UNMASKED_TEXT} {ARABIC_CARD}"),
         "contact": {"account": IBAN}, "data": {"customer.card": CARD},
     });
     let customer = Customer::create_with(&node, &creation).await;
@@ -110,7 +110,7 @@ async fn card_and_account_numbers_are_never_stored() {
 
     assert!(node.stop().await.success());
     assert!(any_file_contains(&node.data_dir(), UNMASKED_TEXT), "unmasked text must be found");
-    for number in [CARD, ARABIC, IBAN] {
+    for number in [CARD, ARABIC_CARD, IBAN] {
         assert!(!any_file_contains(&node.data_dir(), number) && !node.log().contains(number), "{number}");
     }
 }

@@ -16,13 +16,13 @@ use crate::support::http::http_request;
 use crate::support::node::{NodePlan, center, holdfast, run};
 use crate::support::wait::until;
 
-const DIRECTORY: &str = "HOLDFAST_SECRETS__DIRECTORY";
+const DIRECTORY_VARIABLE: &str = "HOLDFAST_SECRETS__DIRECTORY";
 
 fn with_identity_key(value: &str) -> String {
     format!("{}\n[service.vip]\nunit = \"demo\"\nqueue = \"support\"\nidentity_key = \"{value}\"\n", center())
 }
 
-fn printed(output: &Output) -> String {
+fn output_text(output: &Output) -> String {
     format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
 }
 
@@ -51,7 +51,7 @@ async fn a_mounted_secret_is_reloaded_and_fails_closed() {
     update_volume(volume.path(), "..1", "\u{feff}hunter-one\r\n");
     symlink("..data/key", volume.path().join("key")).expect("linked");
     let plan = NodePlan::new().center(&with_identity_key("file:key"));
-    let mut node = plan.env(DIRECTORY, &volume.path().to_string_lossy()).start().await;
+    let mut node = plan.env(DIRECTORY_VARIABLE, &volume.path().to_string_lossy()).start().await;
     assert!(accepts(&node, "hunter-one").await);
     assert!(!accepts(&node, "file:key").await);
 
@@ -69,7 +69,7 @@ async fn a_mounted_secret_is_reloaded_and_fails_closed() {
 
     update_volume(volume.path(), "..4", "hunter-four");
     until("the key to return", || async { accepts(&node, "hunter-four").await.then_some(()) }).await;
-    let export = printed(&node.run_cli(&["export"]).await);
+    let export = output_text(&node.run_cli(&["export"]).await);
     assert!(export.contains("\"file:key\"") && !export.contains("hunter") && !node.log().contains("hunter"));
 }
 
@@ -82,7 +82,7 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
     symlink("../outside", directory.join("link")).expect("linked");
     fs::write(directory.join("large"), "x".repeat(20_000)).expect("written");
     fs::write(directory.join("binary"), b"hunter\xff").expect("written");
-    let node = NodePlan::new().env(DIRECTORY, &directory.to_string_lossy()).start().await;
+    let node = NodePlan::new().env(DIRECTORY_VARIABLE, &directory.to_string_lossy()).start().await;
     let check = || {
         let mut command = holdfast();
         command.args(["config", "check", "new.toml"]).current_dir(node.scratch_dir());
@@ -98,9 +98,9 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
         fs::write(node.scratch_dir().join("new.toml"), with_identity_key(&format!("file:{name}")))
             .expect("written");
         let mut with_directory = check();
-        with_directory.env(DIRECTORY, &directory);
+        with_directory.env(DIRECTORY_VARIABLE, &directory);
         for output in [run(with_directory).await, node.run_cli(&["apply", "new.toml"]).await] {
-            let text = printed(&output);
+            let text = output_text(&output);
             let expected = format!("service.vip.identity_key: the secret file `{name}` {why}");
             assert!(
                 !output.status.success() && text.contains(&expected) && !text.contains("hunter"),
@@ -110,14 +110,17 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
     }
     assert_eq!(node.ops_request("GET", "/v1/config").send().await.etag, "1");
     let unchecked = run(check()).await;
-    assert!(unchecked.status.success() && printed(&unchecked).contains("were not checked"), "{unchecked:?}");
+    assert!(
+        unchecked.status.success() && output_text(&unchecked).contains("were not checked"),
+        "{unchecked:?}"
+    );
 }
 
 #[tokio::test]
 async fn a_literal_secret_works_with_a_warning() {
     let node = Node::start().await;
     fs::write(node.scratch_dir().join("new.toml"), with_identity_key("file:key")).expect("written");
-    let rejected = printed(&node.run_cli(&["apply", "new.toml"]).await);
+    let rejected = output_text(&node.run_cli(&["apply", "new.toml"]).await);
     assert!(rejected.contains("the node has no secrets.directory"), "{rejected}");
 
     fs::write(node.scratch_dir().join("new.toml"), with_identity_key("hunter-one")).expect("written");

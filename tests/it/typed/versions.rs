@@ -7,7 +7,7 @@ use crate::support::Node;
 use crate::support::http::http_request;
 use crate::support::node::{API_KEY, center};
 
-fn agent(name: &str) -> String {
+fn agent_toml(name: &str) -> String {
     format!(
         "[agent.\"{name}\"]\nnick = \"{name}\"\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [\"support\"]\n\
          password_hash = \"$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA\"\n"
@@ -23,7 +23,7 @@ async fn apply(node: &Node, more: &str) {
 #[tokio::test]
 async fn records_can_be_filtered_by_names_of_an_earlier_version_with_5000_agents() {
     let mut node = Node::start().await;
-    let agents: String = (0..5_000).map(|n| agent(&format!("first.last-{n}@example.com"))).collect();
+    let agents: String = (0..5_000).map(|n| agent_toml(&format!("first.last-{n}@example.com"))).collect();
     let tables = "[queue.old]\nunit = \"demo\"\n[service.old]\nunit = \"demo\"\nqueue = \"old\"\ndispositions = [\"gone\"]\n";
     apply(&node, &(agents + tables)).await;
     apply(&node, "").await;

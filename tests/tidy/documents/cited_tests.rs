@@ -13,7 +13,7 @@ fn is_test_name(span: &str) -> bool {
     is_identifier && span.split('_').count() >= TEST_NAME_WORDS_MIN && !span.starts_with("holdfast_")
 }
 
-fn missing(tree: &Tree) -> Vec<String> {
+fn missing_tests(tree: &Tree) -> Vec<String> {
     // Long names of other things, such as Cassandra's options, are also found in the sources.
     let words =
         tree.with_suffix(".rs").flat_map(|file| file.text.split(|c: char| !c.is_alphanumeric() && c != '_'));
@@ -30,12 +30,12 @@ fn missing(tree: &Tree) -> Vec<String> {
 
 #[test]
 fn cited_tests_exist() {
-    expect_none(&missing(Tree::repository()));
+    expect_none(&missing_tests(Tree::repository()));
 }
 
 #[test]
 fn a_renamed_test_is_found() {
     let page = "`a_b_c_d_e`, `a_b_c_d_f`, `idle_close_after`, `holdfast_a_b_c_total`";
     let tree = Tree::from_files(&[("docs/a.md", page), ("tests/a.rs", "fn a_b_c_d_e() {}")]);
-    assert_eq!(missing(&tree), ["docs/a.md:1: no test is named a_b_c_d_f"]);
+    assert_eq!(missing_tests(&tree), ["docs/a.md:1: no test is named a_b_c_d_f"]);
 }

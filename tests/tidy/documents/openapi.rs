@@ -56,12 +56,12 @@ impl Comparison<'_> {
         }
         let (depth, found) = (self.enclosing_refs.len(), self.findings.len());
         self.enclosing_refs.extend(old.get("$ref").map(|_| old.clone()));
-        self.resolved(resolve(self.old, old), resolve(self.new, new), at, in_request);
+        self.compare_resolved(resolve(self.old, old), resolve(self.new, new), at, in_request);
         self.enclosing_refs.truncate(depth);
         self.compatible_refs.borrow_mut().extend(pair.filter(|_| self.findings.len() == found));
     }
 
-    fn resolved(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
+    fn compare_resolved(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
         match (old, new) {
             (Value::Object(olds), Value::Object(news)) => {
                 // The keys of a `properties` object are field names, so they never count as documentation.

@@ -13,10 +13,10 @@ pub fn code_blocks(text: &str) -> String {
 /// Returns an error message for each command line in `text` that the parser rejects. Checks only the commands
 /// that start with the words in `program`, such as `cargo xtask`. The parser receives the last word of
 /// `program` as the program name.
-pub fn parse_errors<P: Parser>(program: &[&str], (place, text): (&str, &str)) -> Vec<String> {
+pub fn parse_errors<P: Parser>(program: &[&str], (location, text): (&str, &str)) -> Vec<String> {
     let parse_error = |call: Vec<String>| {
         let error = P::try_parse_from(&call[program.len() - 1..]).err().filter(clap::Error::use_stderr)?;
-        Some(format!("{place}: `{}`: {}", call.join(" "), error.to_string().lines().next()?))
+        Some(format!("{location}: `{}`: {}", call.join(" "), error.to_string().lines().next()?))
     };
     // Skip commands that use shell variables, because the values are unknown.
     let is_literal = |call: &Vec<String>| !call.iter().any(|word| word.starts_with('$'));
@@ -33,13 +33,13 @@ pub fn help_example_errors<P: Parser>(program: &[&str], command: &Command) -> Ve
 
 /// Finds the commands in `text` that start with `program`, and splits them into words by shell rules.
 fn find_commands(text: &str, program: &[&str]) -> Vec<Vec<String>> {
-    text.replace("\\\n", " ").lines().flat_map(|line| in_line(line, program)).collect()
+    text.replace("\\\n", " ").lines().flat_map(|line| commands_in_line(line, program)).collect()
 }
 
-fn in_line(line: &str, program: &[&str]) -> Vec<Vec<String>> {
+fn commands_in_line(line: &str, program: &[&str]) -> Vec<Vec<String>> {
     let words = shlex::split(&line.replace("; ", " ; ")).unwrap_or_default();
     let within = words.iter().filter_map(|word| word.strip_prefix("$(")?.strip_suffix(')'));
-    let mut calls: Vec<_> = within.flat_map(|line| in_line(line, program)).collect();
+    let mut calls: Vec<_> = within.flat_map(|line| commands_in_line(line, program)).collect();
     for command in words.split(|word| COMMAND_TERMINATORS.contains(&word.as_str())) {
         // Skip leading variable assignments.
         let call: Vec<String> = command.iter().skip_while(|word| word.contains('=')).cloned().collect();

@@ -30,7 +30,7 @@ const RETIRED_PHRASES: [(&str, &str); 7] = [
     ("growing pauses", "backoff"),
 ];
 
-fn layout(line: &str) -> Option<String> {
+fn layout_finding(line: &str) -> Option<String> {
     let line = without_link_targets(line);
     if line.starts_with('|') {
         let longest = line.split(" | ").map(|cell| cell.chars().count()).max().unwrap_or_default();
@@ -42,7 +42,7 @@ fn layout(line: &str) -> Option<String> {
         .then(|| format!("{length} characters, {LINE_CHARS_MAX} at most"))
 }
 
-fn terms(line: &str) -> Option<String> {
+fn retired_term_finding(line: &str) -> Option<String> {
     let text = without_link_targets(line).split('`').step_by(2).collect::<Vec<_>>().join(" ").to_lowercase();
     let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c)).collect();
     let word = RETIRED_TERMS.iter().find_map(|(forms, instead)| {
@@ -54,7 +54,7 @@ fn terms(line: &str) -> Option<String> {
 
 fn findings(file: &File) -> Vec<String> {
     let of_line = |(number, line)| {
-        let found = layout(line).into_iter().chain(terms(line));
+        let found = layout_finding(line).into_iter().chain(retired_term_finding(line));
         found.map(move |finding| format!("{}:{number}: {finding}", file.path))
     };
     prose_lines(file).flat_map(of_line).collect()

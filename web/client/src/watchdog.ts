@@ -69,7 +69,7 @@ export class Watchdog {
     this.backoff = 1;
   }
 
-  /** When `poll` is due. `idle` is the silence after which a client that only listens sends a ping. */
+  /** When `poll` is due. `pingAfterMs` is the silence after which a client that only listens sends a ping. */
   dueAt(pingAfterMs: number): number {
     return this.probe?.nextAt ?? this.silentSince + (this.unanswered ? this.delay : pingAfterMs);
   }

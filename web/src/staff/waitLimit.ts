@@ -1,6 +1,6 @@
 /**
  * The wait limit: the time after which the page highlights a customer's wait as too long. The browser stores
- * the limit that the supervisor chooses. The URL's `limit` parameter overrides the stored value.
+ * the limit that the supervisor chooses. The URL's `waitLimit` parameter overrides the stored value.
  */
 
 import { computed, signal } from "@preact/signals";

@@ -60,9 +60,9 @@ struct Round {
     p99: f64,
     /// Microseconds of server CPU per send.
     server_cpu_us: f64,
-    /// Microseconds of CPU per send: `stores` for the Cassandra servers, and `whole` for the whole machine.
+    /// Microseconds of CPU per send: `stores` for the Cassandra servers, and `machine_cpu_us` for the whole machine.
     store_cpu_us: f64,
-    whole: f64,
+    machine_cpu_us: f64,
     fence_checks: f64,
     rows_per_request: f64,
     /// The stored size of keys and values, in bytes per byte of message text.
@@ -77,7 +77,7 @@ struct Round {
 
 struct Setup {
     program: PathBuf,
-    points: String,
+    contact_points: String,
     node: Server,
     floor: BaselineServer,
     cluster: KillGuard,
@@ -90,50 +90,50 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let setup = Setup::prepare(program, args.nodes)?;
     // Warm up Cassandra's JIT compiler with the statements of both the node and the baseline.
     for _ in 0..WARM_UP_TURNS {
-        setup.sends(&setup.node.public_url(), (100, WARM_UP_TURN_SECS, args.size))?;
-        setup.sends(&setup.floor.url, (100, WARM_UP_TURN_SECS, args.size))?;
+        setup.run_sends(&setup.node.public_url(), (100, WARM_UP_TURN_SECS, args.size))?;
+        setup.run_sends(&setup.floor.url, (100, WARM_UP_TURN_SECS, args.size))?;
     }
     for sessions in &args.sessions {
-        level(args, *sessions, &setup, &mut report)?;
+        measure_concurrency(args, *sessions, &setup, &mut report)?;
     }
     Ok(report)
 }
 
-fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyhow::Result<()> {
+fn measure_concurrency(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyhow::Result<()> {
     let mut ours = Vec::new();
     let mut floors = Vec::new();
     let mut bare = Vec::new();
     for number in 1..=args.rounds {
-        let what = (sessions, args.seconds, args.size);
+        let workload = (sessions, args.seconds, args.size);
         // JIT compilation makes Cassandra faster over time, so the two servers take turns to run first.
         if number % 2 == 1 {
-            ours.push(setup.node_round(what)?);
-            floors.push(setup.floor_round(what)?);
+            ours.push(setup.node_round(workload)?);
+            floors.push(setup.floor_round(workload)?);
         } else {
-            floors.push(setup.floor_round(what)?);
-            ours.push(setup.node_round(what)?);
+            floors.push(setup.floor_round(workload)?);
+            ours.push(setup.node_round(workload)?);
         }
         bare.push(setup.measure_driver(sessions, args.seconds.min(4), args.size)?);
-        let one = &ours[number - 1];
-        let other = &floors[number - 1];
+        let node = &ours[number - 1];
+        let floor = &floors[number - 1];
         report.note(format!(
             "{sessions} sessions, round {number}: node {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU \
              (Cassandra {:.0}, all {:.0}), {:.0} fence checks/s, {:.1} rows per request; \
              baseline {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU (Cassandra {:.0}, all {:.0})",
-            one.rate,
-            one.p50,
-            one.p99,
-            one.server_cpu_us,
-            one.store_cpu_us,
-            one.whole,
-            one.fence_checks,
-            one.rows_per_request,
-            other.rate,
-            other.p50,
-            other.p99,
-            other.server_cpu_us,
-            other.store_cpu_us,
-            other.whole
+            node.rate,
+            node.p50,
+            node.p99,
+            node.server_cpu_us,
+            node.store_cpu_us,
+            node.machine_cpu_us,
+            node.fence_checks,
+            node.rows_per_request,
+            floor.rate,
+            floor.p50,
+            floor.p99,
+            floor.server_cpu_us,
+            floor.store_cpu_us,
+            floor.machine_cpu_us
         ));
     }
     add_figures(report, sessions, &ours, &floors, &bare);
@@ -143,7 +143,7 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
 fn add_figures(report: &mut Report, sessions: u64, ours: &[Round], floors: &[Round], bare: &[[f64; 3]]) {
     let median_of =
         |rounds: &[Round], of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
-    let named = |what: &str| format!("{sessions} sessions: {what}");
+    let named = |figure: &str| format!("{sessions} sessions: {figure}");
     report.headline(named("acknowledged sends"), median_of(ours, |round| round.rate), "1/s");
     report.figure(named("baseline sends"), median_of(floors, |round| round.rate), "1/s");
     let (rate_bound, latency_bound) = match sessions {
@@ -200,10 +200,10 @@ impl Setup {
                 ..Settings::with_nodes(nodes, Version::V5_0)
             },
         )?;
-        let points = cluster.contact_points();
+        let contact_points = cluster.contact_points();
         let settings = [
             ("HOLDFAST_STORE__KIND", "cassandra"),
-            ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", &*points),
+            ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", &*contact_points),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", "datacenter1"),
         ];
         let mut schema = Command::new(holdfast_binary());
@@ -212,49 +212,50 @@ impl Setup {
         let center = Center::write("floor", 1, 10)?;
         std::fs::write(&center.file, std::fs::read_to_string(&center.file)? + NO_TIMERS_TOML)?;
         let node = Server::start_with(&bench_dir().join("floor"), &center, (true, &settings))?;
-        let floor = BaselineServer::start(&program, &points)?;
-        Ok(Self { program, points, node, floor, cluster })
+        let floor = BaselineServer::start(&program, &contact_points)?;
+        Ok(Self { program, contact_points, node, floor, cluster })
     }
 
-    fn program(&self, words: &[&str]) -> anyhow::Result<Value> {
+    fn run_helper(&self, words: &[&str]) -> anyhow::Result<Value> {
         let output = Command::new(&self.program).args(words).stderr(Stdio::inherit()).output()?;
         ensure!(output.status.success(), "the baseline server failed: {words:?}");
         Ok(serde_json::from_slice(&output.stdout)?)
     }
 
-    fn sends(&self, url: &str, (sessions, seconds, size): (u64, u64, u64)) -> anyhow::Result<Value> {
+    fn run_sends(&self, url: &str, (sessions, seconds, size): (u64, u64, u64)) -> anyhow::Result<Value> {
         let numbers = [sessions, seconds, size].map(|number| number.to_string());
-        self.program(&["send", url, &numbers[0], &numbers[1], &numbers[2]])
+        self.run_helper(&["send", url, &numbers[0], &numbers[1], &numbers[2]])
     }
 
     /// Measures the Cassandra driver without a server. Returns three values: the median latency of writes
     /// (ms), the median latency of fence checks (ms), and the writes per second.
-    fn measure_driver(&self, at_once: u64, seconds: u64, size: u64) -> anyhow::Result<[f64; 3]> {
-        let numbers = [at_once, seconds, size].map(|number| number.to_string());
-        let found = self.program(&["bare", &self.points, &numbers[0], &numbers[1], &numbers[2]])?;
+    fn measure_driver(&self, concurrency: u64, seconds: u64, size: u64) -> anyhow::Result<[f64; 3]> {
+        let numbers = [concurrency, seconds, size].map(|number| number.to_string());
+        let output =
+            self.run_helper(&["bare", &self.contact_points, &numbers[0], &numbers[1], &numbers[2]])?;
         Ok([
-            number(&found["write"], "p50")?,
-            number(&found["look"], "p50")?,
-            number(&found["write"], "rate")?,
+            number(&output["write"], "p50")?,
+            number(&output["look"], "p50")?,
+            number(&output["write"], "rate")?,
         ])
     }
 
-    fn node_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
+    fn node_round(&self, workload: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = Snapshot::fetch(self.node.ops)?;
-        let mut round = self.run_round(&self.node.public_url(), self.node.pid(), what)?;
+        let mut round = self.run_round(&self.node.public_url(), self.node.pid(), workload)?;
         let after = Snapshot::fetch(self.node.ops)?;
         let added = |name: &str, label: &str| after.sum(name, label) - before.sum(name, label);
         round.fence_checks = added("holdfast_looks_total", "") / round.seconds;
         round.stored_bytes_per_byte =
-            added("holdfast_cassandra_bytes_total", "") / (round.sends * what.2 as f64);
+            added("holdfast_cassandra_bytes_total", "") / (round.sends * workload.2 as f64);
         let requests = added("holdfast_cassandra_requests_total", "kind=\"write\"");
         round.rows_per_request = added("holdfast_cassandra_rows_total", "") / requests;
         Ok(round)
     }
 
-    fn floor_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
+    fn floor_round(&self, workload: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = cpu_secs(self.node.pid())?;
-        let round = self.run_round(&self.floor.url, self.floor.process.id(), what)?;
+        let round = self.run_round(&self.floor.url, self.floor.process.id(), workload)?;
         Ok(Round {
             idle_node_percent: (cpu_secs(self.node.pid())? - before) * 100.0 / round.seconds,
             ..round
@@ -262,24 +263,24 @@ impl Setup {
     }
 
     /// Runs one round. The caller fills in the figures that come from the node.
-    fn run_round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
+    fn run_round(&self, url: &str, pid: u32, workload: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = self.cpu_secs(pid)?;
         let began = now();
-        let found = self.sends(url, what)?;
+        let output = self.run_sends(url, workload)?;
         let after = self.cpu_secs(pid)?;
         let seconds = began.elapsed().as_secs_f64();
-        let rate = number(&found, "rate")?;
-        let sends = number(&found, "sends")?;
-        let [p50, p99] = [number(&found, "p50")?, number(&found, "p99")?];
+        let rate = number(&output, "rate")?;
+        let sends = number(&output, "sends")?;
+        let [p50, p99] = [number(&output, "p50")?, number(&output, "p99")?];
         let of = |at: usize| (after[at] - before[at]) * 1e6 / sends.max(1.0);
-        let [micros, stores, whole] = [of(0), of(1), of(2)];
+        let [server_cpu_us, store_cpu_us, machine_cpu_us] = [of(0), of(1), of(2)];
         Ok(Round {
             rate,
             p50,
             p99,
-            server_cpu_us: micros,
-            store_cpu_us: stores,
-            whole,
+            server_cpu_us,
+            store_cpu_us,
+            machine_cpu_us,
             seconds,
             sends,
             ..Round::default()
@@ -294,8 +295,8 @@ impl Setup {
     }
 }
 
-fn number(found: &Value, name: &str) -> anyhow::Result<f64> {
-    found[name].as_f64().with_context(|| format!("no {name} in {found}"))
+fn number(output: &Value, name: &str) -> anyhow::Result<f64> {
+    output[name].as_f64().with_context(|| format!("no {name} in {output}"))
 }
 
 /// The baseline server. Dropping this value kills the process.
@@ -305,12 +306,12 @@ struct BaselineServer {
 }
 
 impl BaselineServer {
-    fn start(program: &Path, points: &str) -> anyhow::Result<Self> {
+    fn start(program: &Path, contact_points: &str) -> anyhow::Result<Self> {
         let public = ports::free_address();
         let ops = ports::free_address();
         let data = bench_dir().join("floor-data");
         let mut command = Command::new(program);
-        command.arg("serve").arg(data).args([points, &public.to_string(), &ops.to_string()]);
+        command.arg("serve").arg(data).args([contact_points, &public.to_string(), &ops.to_string()]);
         let process = node::spawn(&mut command, &bench_dir().join("floor-data.log"))?;
         let floor = Self { process, url: format!("http://{public}") };
         Wait::within(START_TIMEOUT).until("the baseline server", || Ok(node::is_ready(ops).then_some(())))?;

@@ -11,12 +11,12 @@ use holdfast_testkit::http;
 /// A masked pong frame with an empty payload. Its masking key is 0.
 const PONG_FRAME: [u8; 6] = [0x8a, 0x80, 0, 0, 0, 0];
 
-pub struct Idle {
+pub struct IdleSocket {
     stream: TcpStream,
     partial_frame: Vec<u8>,
 }
 
-impl Idle {
+impl IdleSocket {
     pub fn open(address: SocketAddr, path: &str, token: &str) -> anyhow::Result<Self> {
         let mut stream = TcpStream::connect_timeout(&address, http::Timeouts::DEFAULT.connect)?;
         stream.set_read_timeout(Some(http::Timeouts::DEFAULT.response))?;
@@ -84,7 +84,7 @@ fn parse_frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
 /// Re-executes this program with a higher open file limit, if the current limit is too low for `count`
 /// sockets.
 pub fn ensure_file_limit(count: usize) -> anyhow::Result<()> {
-    const AGAIN: &str = "HOLDFAST_BENCH_AGAIN";
+    const REEXEC_ENV: &str = "HOLDFAST_BENCH_AGAIN";
     let limits = std::fs::read_to_string("/proc/self/limits")?;
     let line = limits
         .lines()
@@ -95,15 +95,15 @@ pub fn ensure_file_limit(count: usize) -> anyhow::Result<()> {
         return Ok(());
     }
     ensure!(
-        std::env::var_os(AGAIN).is_none(),
+        std::env::var_os(REEXEC_ENV).is_none(),
         "the open file limit ({soft}) is too low for {count} sockets: raise ulimit -n"
     );
     let script = format!("ulimit -n {} && exec \"$0\" \"$@\"", count + 1_000);
-    let mut again = Command::new("sh");
-    again
+    let mut reexec = Command::new("sh");
+    reexec
         .args(["-c", &script])
         .arg(std::env::current_exe()?)
         .args(std::env::args_os().skip(1))
-        .env(AGAIN, "1");
-    Err(again.exec()).context("cannot restart with a higher limit")
+        .env(REEXEC_ENV, "1");
+    Err(reexec.exec()).context("cannot restart with a higher limit")
 }

@@ -58,11 +58,11 @@ pub struct Args {
     verbose: bool,
     /// What to measure
     #[command(subcommand)]
-    what: What,
+    what: Benchmark,
 }
 
 #[derive(Debug, clap::Parser)]
-enum What {
+enum Benchmark {
     /// Durable sends per second at 100 sessions, compared with raw fsync and PostgreSQL
     Sends(sends::Args),
     /// Durable sends per second, compared with PostgreSQL, Redis streams and ejabberd
@@ -80,7 +80,7 @@ enum What {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    if let What::Peers(peers) = &args.what {
+    if let Benchmark::Peers(peers) = &args.what {
         peers.check_packages()?;
     }
     if let Some(binary) = &args.binary {
@@ -97,16 +97,16 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn measure(what: &What) -> anyhow::Result<Report> {
+fn measure(benchmark: &Benchmark) -> anyhow::Result<Report> {
     std::fs::create_dir_all(bench_dir()).context("cannot write to the build directory")?;
-    match what {
-        What::Sends(args) => sends::run(args),
-        What::Peers(args) => peers::run(args),
-        What::Conversations(args) => conversations::run(args),
-        What::Center(args) => center::run(args),
-        What::Sockets(args) => sockets::run(args),
-        What::Reports(args) => reports::run(args),
-        What::Floor(args) => floor::run(args),
+    match benchmark {
+        Benchmark::Sends(args) => sends::run(args),
+        Benchmark::Peers(args) => peers::run(args),
+        Benchmark::Conversations(args) => conversations::run(args),
+        Benchmark::Center(args) => center::run(args),
+        Benchmark::Sockets(args) => sockets::run(args),
+        Benchmark::Reports(args) => reports::run(args),
+        Benchmark::Floor(args) => floor::run(args),
     }
 }
 

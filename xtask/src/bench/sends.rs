@@ -44,7 +44,7 @@ pub struct HoldfastRound {
     /// The figures that other systems have too.
     pub round: Round,
     p999_ms: f64,
-    max: f64,
+    max_ms: f64,
     /// Resident bytes when the sending ends.
     resident_bytes: f64,
 }
@@ -52,7 +52,7 @@ pub struct HoldfastRound {
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("sends");
     machine::note_load(&mut report)?;
-    let center = center("sends", args.sessions)?;
+    let center = write_center("sends", args.sessions)?;
     let workload = Workload {
         clients: args.sessions,
         message_bytes: args.size,
@@ -84,31 +84,31 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         inserts.extend(insert);
         rounds.push(node);
     }
-    let middle = |of: fn(&HoldfastRound) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
-    let rate = middle(|node| node.round.messages_per_sec);
+    let median_of = |of: fn(&HoldfastRound) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
+    let rate = median_of(|node| node.round.messages_per_sec);
     report.bounded("acknowledged sends", rate, "1/s", Bound::AtLeast(10_000.0));
-    report.headline("send to acknowledgement, p50", middle(|node| node.round.p50_ms), "ms");
+    report.headline("send to acknowledgement, p50", median_of(|node| node.round.p50_ms), "ms");
     report.bounded(
         "send to acknowledgement, p99",
-        middle(|node| node.round.p99_ms),
+        median_of(|node| node.round.p99_ms),
         "ms",
         Bound::AtMost(20.0),
     );
-    report.figure("send to acknowledgement, p99.9", middle(|node| node.p999_ms), "ms");
-    report.figure("send to acknowledgement, max", middle(|node| node.max), "ms");
-    report.figure("server CPU per send", middle(|node| node.round.cpu_cost.server_us), "us");
-    report.figure("client CPU per send", middle(|node| node.round.cpu_cost.client_us), "us");
+    report.figure("send to acknowledgement, p99.9", median_of(|node| node.p999_ms), "ms");
+    report.figure("send to acknowledgement, max", median_of(|node| node.max_ms), "ms");
+    report.figure("server CPU per send", median_of(|node| node.round.cpu_cost.server_us), "us");
+    report.figure("client CPU per send", median_of(|node| node.round.cpu_cost.client_us), "us");
     report.figure(
         "server CPU",
-        middle(|node| node.round.cpu_cost.server_us * node.round.messages_per_sec) / 1e4,
+        median_of(|node| node.round.cpu_cost.server_us * node.round.messages_per_sec) / 1e4,
         "%",
     );
     report.figure(
         "client CPU",
-        middle(|node| node.round.cpu_cost.client_us * node.round.messages_per_sec) / 1e4,
+        median_of(|node| node.round.cpu_cost.client_us * node.round.messages_per_sec) / 1e4,
         "%",
     );
-    report.figure("server memory at the end", middle(|node| node.resident_bytes) / 1e6, "MB");
+    report.figure("server memory at the end", median_of(|node| node.resident_bytes) / 1e6, "MB");
     let own: Vec<_> = rounds.iter().map(|node| node.round).collect();
     add_comparisons(&mut report, &own, &disk, &inserts);
     Ok(report)
@@ -128,7 +128,7 @@ fn add_comparisons(report: &mut Report, own: &[Round], disk: &[f64], inserts: &[
 }
 
 /// Writes a configuration whose agents can take all sessions.
-pub fn center(name: &str, sessions: u32) -> anyhow::Result<Center> {
+pub fn write_center(name: &str, sessions: u32) -> anyhow::Result<Center> {
     Center::write(name, AGENTS, sessions.div_ceil(AGENTS) + 5)
 }
 
@@ -169,7 +169,7 @@ pub fn measure(server: &Server, workload: Workload, outstanding: u32) -> anyhow:
     Ok(HoldfastRound {
         round,
         p999_ms: number_after(line, "p99.9 ")?,
-        max: number_after(line, "max ")?,
+        max_ms: number_after(line, "max ")?,
         resident_bytes: memory,
     })
 }

@@ -88,15 +88,15 @@ impl Server {
         Self::launch_binary(binary, data, &arguments, settings, START_STOP_TIMEOUT, || {})
     }
 
-    /// Starts a node with further arguments, and calls `waiting` repeatedly until the node is ready.
+    /// Starts a node with further arguments, and calls `on_wait` repeatedly until the node is ready.
     pub fn launch(
         data: &Path,
         arguments: &[&OsStr],
         settings: &[(&str, &str)],
         timeout: Duration,
-        waiting: impl FnMut(),
+        on_wait: impl FnMut(),
     ) -> anyhow::Result<Self> {
-        Self::launch_binary(&holdfast_binary(), data, arguments, settings, timeout, waiting)
+        Self::launch_binary(&holdfast_binary(), data, arguments, settings, timeout, on_wait)
     }
 
     pub fn launch_binary(
@@ -105,7 +105,7 @@ impl Server {
         arguments: &[&OsStr],
         settings: &[(&str, &str)],
         timeout: Duration,
-        waiting: impl FnMut(),
+        on_wait: impl FnMut(),
     ) -> anyhow::Result<Self> {
         let mut command = Command::new("sh");
         // Raising the limit without unsafe code requires a shell.
@@ -117,7 +117,7 @@ impl Server {
         command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
         command.env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "40000").envs(settings.iter().copied());
         let began = now();
-        let node = Node::start(command, data.with_extension("log"), timeout, waiting)?;
+        let node = Node::start(command, data.with_extension("log"), timeout, on_wait)?;
         let (Listeners { public, staff, ops, .. }, pid) =
             (node.listeners, node.pid().context("the node has no process")?);
         Ok(Self { node, pid, public, staff, ops, startup_time: began.elapsed() })

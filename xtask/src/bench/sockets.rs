@@ -11,7 +11,7 @@ use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
 use super::calls::in_parallel;
-use super::idle::{Idle, ensure_file_limit};
+use super::idle::{IdleSocket, ensure_file_limit};
 use super::server::{Center, Server};
 use super::{bench_dir, machine};
 use crate::machine::settled_resident_bytes;
@@ -38,14 +38,15 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let center = Center::write("sockets", 1, 1)?;
     let server = Server::start(&bench_dir().join("sockets"), &center, true)?;
     let empty = settled_resident_bytes(server.pid())?;
-    let sessions = in_parallel(args.count, || Client::new(server.public), |public, _| create(public))?;
+    let sessions =
+        in_parallel(args.count, || Client::new(server.public), |public, _| create_session(public))?;
     let with_sessions = settled_resident_bytes(server.pid())?;
     let mut sockets = Vec::with_capacity(args.count);
     for Customer { session, token } in &sessions {
         let path = format!("/v1/sessions/{session}/ws?from=0");
-        sockets.push(Idle::open(server.public, &path, token).context("while opening sockets")?);
+        sockets.push(IdleSocket::open(server.public, &path, token).context("while opening sockets")?);
         if sockets.len() % 1_000 == 0 {
-            attend(&mut sockets)?;
+            reply_to_pings(&mut sockets)?;
         }
     }
     reply_to_pings_for(&mut sockets, args.seconds)?;
@@ -66,7 +67,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let silent =
         (0..args.silent).map(|_| TcpStream::connect(server.public)).collect::<Result<Vec<_>, _>>()?;
     let among = send_p99_ms(&server)?;
-    attend(&mut sockets)?;
+    reply_to_pings(&mut sockets)?;
     report.figure("additional silent connections", silent.len() as f64, "");
     report.figure(
         "memory per silent connection",
@@ -78,19 +79,19 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-fn create(public: &Client) -> anyhow::Result<Customer> {
+fn create_session(public: &Client) -> anyhow::Result<Customer> {
     Api::retrying_busy(public.clone(), "")
         .create_session(&json!({"service": "default", "nick": "Idle"}), None)
 }
 
-fn attend(sockets: &mut [Idle]) -> anyhow::Result<()> {
-    sockets.iter_mut().try_for_each(Idle::reply_to_pings)
+fn reply_to_pings(sockets: &mut [IdleSocket]) -> anyhow::Result<()> {
+    sockets.iter_mut().try_for_each(IdleSocket::reply_to_pings)
 }
 
-fn reply_to_pings_for(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
+fn reply_to_pings_for(sockets: &mut [IdleSocket], seconds: u64) -> anyhow::Result<()> {
     let began = now();
     while began.elapsed() < Duration::from_secs(seconds) {
-        attend(sockets)?;
+        reply_to_pings(sockets)?;
         pause(Duration::from_millis(500));
     }
     Ok(())
@@ -107,7 +108,7 @@ fn idle_cores(server: &Server) -> anyhow::Result<f64> {
 /// The p99 latency of 200 sequential sends by one customer, in milliseconds.
 fn send_p99_ms(server: &Server) -> anyhow::Result<f64> {
     let client = Client::new(server.public);
-    let Customer { session, token } = create(&client)?;
+    let Customer { session, token } = create_session(&client)?;
     let mut latencies = Vec::new();
     for number in 0..200 {
         let began = now();

@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::{Context as _, ensure};
 use clap::Parser as _;
 
-use super::{BINARY_OVERRIDE, What, measure};
+use super::{BINARY_OVERRIDE, Benchmark, measure};
 
 /// Code that none of these runs is optimized for size.
 const BENCHMARKS: [&str; 3] = [
@@ -25,8 +25,8 @@ pub fn run(binary: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn parse(benchmark: &str) -> Result<What, clap::Error> {
-    What::try_parse_from(std::iter::once("bench").chain(benchmark.split(' ')))
+fn parse(benchmark: &str) -> Result<Benchmark, clap::Error> {
+    Benchmark::try_parse_from(std::iter::once("bench").chain(benchmark.split(' ')))
 }
 
 #[cfg(test)]
@@ -36,6 +36,6 @@ mod tests {
     #[test]
     fn the_training_uses_existing_benchmarks_and_options() {
         let parsed = BENCHMARKS.map(|benchmark| parse(benchmark).unwrap());
-        assert!(matches!(parsed, [What::Conversations(_), What::Sends(_), What::Reports(_)]));
+        assert!(matches!(parsed, [Benchmark::Conversations(_), Benchmark::Sends(_), Benchmark::Reports(_)]));
     }
 }

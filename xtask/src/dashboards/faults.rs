@@ -71,8 +71,8 @@ pub fn run(args: &Args) -> Result<()> {
     )?;
     let store = Store::on_servers(servers.contact_points(), 1, "alerts");
     store.apply_schema(&binary, true)?;
-    let people = LoadOptions { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
-    center::write(&binary, &file, people.sessions, people.agents)?;
+    let load_options = LoadOptions { sessions: 4, rate: 1.0, agents: 1, ..super::live::load_options() };
+    center::write(&binary, &file, load_options.sessions, load_options.agents)?;
     let mut plan = testbed::plan_cluster(folder.join("cluster"), (binary, store), 3)?;
     plan.set_edges(2);
     plan.env_vars.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
@@ -88,8 +88,15 @@ pub fn run(args: &Args) -> Result<()> {
     let slots = cluster.plan.nodes.iter().chain(&cluster.plan.edges);
     let targets: Vec<_> = slots.map(|slot| (slot.name(), slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets, 5)?;
-    let _load = LoadProcess::start(cluster, &people, None, &folder.join("history.jsonl"))?;
-    let scene = Scene { cluster, servers: &servers, prometheus, key, log, filler: disk.join("filler") };
+    let _load = LoadProcess::start(cluster, &load_options, None, &folder.join("history.jsonl"))?;
+    let scene = FaultRig {
+        cluster,
+        servers: &servers,
+        prometheus,
+        key,
+        decision_log: log,
+        filler_file: disk.join("filler"),
+    };
     eprintln!("--- watch the healthy cluster for {} minutes", args.healthy);
     pause(Duration::from_secs(args.healthy * 60));
     let fired = scene.alerts("max_over_time(ALERTS{alertstate=\"firing\"}[1d])")?;
@@ -116,21 +123,24 @@ fn mount_small_disk(at: &Path) -> Result<(Child, PathBuf)> {
     Ok((child, path))
 }
 
-struct Scene<'a> {
+struct FaultRig<'a> {
     cluster: &'a Cluster,
     servers: &'a Servers,
     prometheus: Prometheus,
     key: String,
-    log: PathBuf,
-    filler: PathBuf,
+    decision_log: PathBuf,
+    filler_file: PathBuf,
 }
 
-impl Scene<'_> {
+impl FaultRig<'_> {
     /// The names in the result of a query, without the expected ones.
     fn alerts(&self, query: &str) -> Result<BTreeSet<String>> {
         let found = WAIT.retry("Prometheus", || self.prometheus.call_api("query", &[("query", query)]))?;
-        let names =
-            found.as_array().into_iter().flatten().filter_map(|one| one["metric"]["alertname"].as_str());
+        let names = found
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(|series| series["metric"]["alertname"].as_str());
         Ok(names.filter(|name| !EXPECTED_ALERTS.contains(name)).map(str::to_owned).collect())
     }
 
@@ -211,9 +221,9 @@ impl Scene<'_> {
                 ("HoldfastAbsent", String::new())
             }
             Fault::DecisionLog => {
-                fs::rename(&self.log, self.log.with_extension("moved"))?;
-                fs::write(&self.log, "")?;
-                let file = self.log.with_extension("toml");
+                fs::rename(&self.decision_log, self.decision_log.with_extension("moved"))?;
+                fs::write(&self.decision_log, "")?;
+                let file = self.decision_log.with_extension("toml");
                 fs::write(&file, self.run_as_admin(&["export"])?.1 + "\n[unit.added]\ntitle = \"Added\"\n")?;
                 ensure!(
                     self.run_as_admin(&["apply", &file.display().to_string()])?.0,
@@ -222,7 +232,7 @@ impl Scene<'_> {
                 ("HoldfastDecisionLogBehind", "unwritten decisions".to_owned())
             }
             Fault::Disk => {
-                ensure!(fs::write(&self.filler, vec![0_u8; 65 << 20]).is_err(), "the disk did not fill");
+                ensure!(fs::write(&self.filler_file, vec![0_u8; 65 << 20]).is_err(), "the disk did not fill");
                 ("HoldfastNodeDiskFull", "log of n4".to_owned())
             }
         })
@@ -235,11 +245,11 @@ impl Scene<'_> {
             Fault::SlowNode => Ok(()),
             Fault::Cassandra => self.servers.clear_faults(),
             Fault::DecisionLog => {
-                fs::remove_file(&self.log)?;
-                Ok(fs::rename(self.log.with_extension("moved"), &self.log)?)
+                fs::remove_file(&self.decision_log)?;
+                Ok(fs::rename(self.decision_log.with_extension("moved"), &self.decision_log)?)
             }
             Fault::Disk => {
-                fs::remove_file(&self.filler)?;
+                fs::remove_file(&self.filler_file)?;
                 self.cluster.node(4)?.terminate()?;
                 self.cluster.up().map(drop)
             }

@@ -25,10 +25,10 @@ impl KnownMetrics {
         ensure!(!known.is_empty(), "cannot parse the table in docs/reference/metrics.md");
         for (_, rules) in rule_files()? {
             let records = rules.lines().filter_map(|line| line.trim().strip_prefix("- record: "));
-            known.extend(records.map(|name| (name.to_owned(), words(["slo"]))));
+            known.extend(records.map(|name| (name.to_owned(), string_set(["slo"]))));
         }
         known.extend(PROCESS_METRICS.map(|name| (name.to_owned(), BTreeSet::new())));
-        known.insert("ALERTS".to_owned(), words(["alertname", "alertstate"]));
+        known.insert("ALERTS".to_owned(), string_set(["alertname", "alertstate"]));
         Ok(Self(known))
     }
 
@@ -42,14 +42,14 @@ impl KnownMetrics {
     }
 }
 
-fn words<'a>(words: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
+fn string_set<'a>(words: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
     words.into_iter().map(ToOwned::to_owned).collect()
 }
 
 fn series_of_row(line: &str) -> Vec<(String, BTreeSet<String>)> {
     let cells: Vec<&str> = line.split(" | ").collect();
     let [name, kind, labels, ..] = cells[..] else { return Vec::new() };
-    let quoted = |cell: &str| words(cell.split('`').skip(1).step_by(2));
+    let quoted = |cell: &str| string_set(cell.split('`').skip(1).step_by(2));
     let name = name.trim_matches(['|', ' ', '`']);
     let labels = quoted(labels);
     if kind != "histogram" {
@@ -71,14 +71,14 @@ pub fn rule_files() -> anyhow::Result<Vec<(String, String)>> {
 
 pub fn unknown_metric_errors() -> anyhow::Result<Vec<String>> {
     let known = KnownMetrics::read()?;
-    let misses = |place: &str, text: &str| -> Vec<String> {
-        let all = selectors(text).into_iter().filter_map(|one| known.selector_error(one));
-        all.map(|misses| format!("{place}: {misses}")).collect()
+    let misses = |location: &str, text: &str| -> Vec<String> {
+        let all = selectors(text).into_iter().filter_map(|selector| known.selector_error(selector));
+        all.map(|misses| format!("{location}: {misses}")).collect()
     };
-    let mut wrong: Vec<_> = rule_files()?.iter().flat_map(|(file, rules)| misses(file, rules)).collect();
+    let mut errors: Vec<_> = rule_files()?.iter().flat_map(|(file, rules)| misses(file, rules)).collect();
     for board in boards::ALL {
         let queries = board.panels().flat_map(|panel| panel.queries);
-        wrong.extend(queries.flat_map(|(query, _)| misses(board.name, query)));
+        errors.extend(queries.flat_map(|(query, _)| misses(board.name, query)));
     }
-    Ok(wrong)
+    Ok(errors)
 }

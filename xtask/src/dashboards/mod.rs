@@ -65,7 +65,7 @@ fn generated_files() -> Vec<(PathBuf, String)> {
     let folder = step::repo_root().join("helm/holdfast/dashboards");
     let boards = boards::ALL
         .iter()
-        .map(|board| (folder.join(board.file()), format!("{:#}\n", board.to_grafana_json())));
+        .map(|board| (folder.join(board.file_name()), format!("{:#}\n", board.to_grafana_json())));
     boards.chain([(rules_dir().join("objectives.yaml"), slo::rule_file_text())]).collect()
 }
 
@@ -74,7 +74,7 @@ fn write() -> anyhow::Result<()> {
         std::fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))?;
         println!("{}", file.display());
     }
-    let wrong = known::unknown_metric_errors()?;
-    ensure!(wrong.is_empty(), "{}", wrong.join("\n"));
+    let errors = known::unknown_metric_errors()?;
+    ensure!(errors.is_empty(), "{}", errors.join("\n"));
     Ok(())
 }

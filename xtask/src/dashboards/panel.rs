@@ -47,7 +47,7 @@ pub struct Panel {
     pub description: &'static str,
     /// A Grafana unit id.
     pub unit: &'static str,
-    pub shape: PanelKind,
+    pub kind: PanelKind,
     /// Pairs of query and legend. The labels that select a cluster are added later.
     pub queries: &'static [(&'static str, &'static str)],
     pub red_from: Option<f64>,
@@ -64,16 +64,16 @@ pub struct Panel {
 type Queries = &'static [(&'static str, &'static str)];
 
 const fn panel(
-    shape: PanelKind,
+    kind: PanelKind,
     (title, unit): (&'static str, &'static str),
-    about: &'static str,
+    description: &'static str,
     queries: Queries,
 ) -> Panel {
     Panel {
         title,
-        description: about,
+        description,
         unit,
-        shape,
+        kind,
         queries,
         red_from: None,
         green_from: None,
@@ -84,22 +84,26 @@ const fn panel(
 }
 
 /// A line graph. `name` is the title and the unit.
-pub const fn lines(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
-    panel(PanelKind::Lines, name, about, queries)
+pub const fn lines(name: (&'static str, &'static str), description: &'static str, queries: Queries) -> Panel {
+    panel(PanelKind::Lines, name, description, queries)
 }
 
-pub const fn stack(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
-    panel(PanelKind::Stack, name, about, queries)
+pub const fn stack(name: (&'static str, &'static str), description: &'static str, queries: Queries) -> Panel {
+    panel(PanelKind::Stack, name, description, queries)
 }
 
 /// A panel that shows the current value.
-pub const fn number(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
-    panel(PanelKind::Number, name, about, queries)
+pub const fn number(
+    name: (&'static str, &'static str),
+    description: &'static str,
+    queries: Queries,
+) -> Panel {
+    panel(PanelKind::Number, name, description, queries)
 }
 
 /// A timeline of the periods in which each series was 1.
-pub const fn timeline(title: &'static str, about: &'static str, queries: Queries) -> Panel {
-    panel(PanelKind::Timeline, (title, "none"), about, queries)
+pub const fn timeline(title: &'static str, description: &'static str, queries: Queries) -> Panel {
+    panel(PanelKind::Timeline, (title, "none"), description, queries)
 }
 
 impl Panel {
@@ -122,8 +126,8 @@ impl Panel {
         Self { shows_all_jobs: true, ..self }
     }
 
-    pub const fn empty_when_healthy(self, why: &'static str) -> Self {
-        Self { no_data_reason: Some(why), ..self }
+    pub const fn empty_when_healthy(self, reason: &'static str) -> Self {
+        Self { no_data_reason: Some(reason), ..self }
     }
 
     /// Restricts `query` to the cluster that `labels` select. A query that uses a rate, a recording rule or
@@ -132,7 +136,7 @@ impl Panel {
     /// is set.
     pub fn expression(&self, query: &str, labels: &str) -> String {
         let labels = if self.shows_all_jobs { r#"namespace="$namespace""# } else { labels };
-        if self.shape == PanelKind::Number && !self.is_shown_in_outage {
+        if self.kind == PanelKind::Number && !self.is_shown_in_outage {
             return query::add_matchers(&format!("({query}) and on () {ANY_NODE_SCRAPED}"), labels);
         }
         query::add_matchers(query, labels)
@@ -140,10 +144,10 @@ impl Panel {
 
     fn targets(&self, labels: &str) -> Vec<Value> {
         let letters = 'A'..='Z';
-        let kind = if self.shape == PanelKind::Number { "instant" } else { "range" };
+        let kind = if self.kind == PanelKind::Number { "instant" } else { "range" };
         let target = |(letter, (query, legend)): (char, &(&str, &str))| {
             json!({
-                "refId": letter, "datasource": source(), "editorMode": "code", kind: true,
+                "refId": letter, "datasource": datasource(), "editorMode": "code", kind: true,
                 "expr": self.expression(query, labels), "legendFormat": legend,
             })
         };
@@ -153,7 +157,7 @@ impl Panel {
     /// The panel's color steps. Grafana shows "No data" in the color of the first step.
     fn thresholds(&self) -> Vec<Value> {
         let step = |color: &str, value: Option<f64>| json!({"color": color, "value": value});
-        let mut steps = match (self.shape, self.green_from) {
+        let mut steps = match (self.kind, self.green_from) {
             (_, Some(_)) => {
                 vec![step("red", None), step("orange", Some(1.0)), step("green", self.green_from)]
             }
@@ -166,11 +170,11 @@ impl Panel {
 
     fn json(&self, labels: &str) -> Value {
         json!({
-            "type": self.kind(), "title": self.title, "description": self.description, "datasource": source(),
+            "type": self.grafana_type(), "title": self.title, "description": self.description, "datasource": datasource(),
             "targets": self.targets(labels), "options": self.options(),
             "fieldConfig": {
                 "defaults": {
-                    "unit": self.unit, "min": 0, "custom": self.custom(), "mappings": self.mappings(),
+                    "unit": self.unit, "min": 0, "custom": self.custom_field_config(), "mappings": self.mappings(),
                     "thresholds": {"mode": "absolute", "steps": self.thresholds()},
                 },
                 "overrides": [],
@@ -178,16 +182,16 @@ impl Panel {
         })
     }
 
-    fn kind(&self) -> &'static str {
-        match self.shape {
+    fn grafana_type(&self) -> &'static str {
+        match self.kind {
             PanelKind::Lines | PanelKind::Stack => "timeseries",
             PanelKind::Number => "stat",
             PanelKind::Timeline => "state-timeline",
         }
     }
 
-    fn custom(&self) -> Value {
-        match self.shape {
+    fn custom_field_config(&self) -> Value {
+        match self.kind {
             PanelKind::Lines => json!({"lineWidth": 1, "fillOpacity": 8, "showPoints": "never"}),
             PanelKind::Stack => {
                 json!({"lineWidth": 1, "fillOpacity": 40, "showPoints": "never", "stacking": {"mode": "normal"}})
@@ -198,7 +202,7 @@ impl Panel {
     }
 
     fn mappings(&self) -> Value {
-        if self.shape != PanelKind::Timeline {
+        if self.kind != PanelKind::Timeline {
             return json!([]);
         }
         let word = |text: &str, color: &str| json!({"text": text, "color": color});
@@ -207,7 +211,7 @@ impl Panel {
 
     fn options(&self) -> Value {
         let legend = json!({"displayMode": "list", "placement": "bottom", "showLegend": true});
-        match self.shape {
+        match self.kind {
             PanelKind::Lines | PanelKind::Stack => {
                 json!({"legend": legend, "tooltip": {"mode": "multi", "sort": "desc"}})
             }
@@ -222,16 +226,16 @@ impl Panel {
     }
 
     fn height(&self) -> usize {
-        if self.shape == PanelKind::Number { 4 } else { 8 }
+        if self.kind == PanelKind::Number { 4 } else { 8 }
     }
 }
 
-fn source() -> Value {
+fn datasource() -> Value {
     json!({"type": "prometheus", "uid": DATASOURCE_VARIABLE})
 }
 
 impl Board {
-    pub fn file(&self) -> String {
+    pub fn file_name(&self) -> String {
         format!("{}.json", self.name)
     }
 
@@ -304,7 +308,7 @@ impl Board {
 /// A query variable, which Grafana refreshes when the time range changes.
 fn variable(name: &str, label: &str, query: &str) -> Value {
     json!({
-        "name": name, "label": label, "type": "query", "datasource": source(), "refresh": 2, "sort": 1,
+        "name": name, "label": label, "type": "query", "datasource": datasource(), "refresh": 2, "sort": 1,
         "query": {"query": query, "refId": name}, "definition": query,
     })
 }

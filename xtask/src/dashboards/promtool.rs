@@ -27,8 +27,8 @@ pub fn rule_files(tests: bool) -> anyhow::Result<Vec<PathBuf>> {
 /// Checks the rules, runs the rules' tests, and checks the dashboards' queries.
 pub fn check_rules() -> anyhow::Result<()> {
     ensure!(step::is_installed(PROMTOOL), "promtool is missing: apt-get install prometheus");
-    let run = |what: &str, arguments: &[&str], files: Vec<PathBuf>| {
-        step::run(what, Command::new(PROMTOOL).args(arguments).args(files)).map(drop)
+    let run = |label: &str, arguments: &[&str], files: Vec<PathBuf>| {
+        step::run(label, Command::new(PROMTOOL).args(arguments).args(files)).map(drop)
     };
     run("check the rules", &["check", "rules", "--lint=all", "--lint-fatal"], rule_files(false)?)?;
     run("test the rules", &["test", "rules"], rule_files(true)?)?;

@@ -74,9 +74,9 @@ const ALL: [Slo; 4] = [
 const BURN_RATE_ALERTS: [(&str, &str, f64, bool); 4] =
     [("5m", "1h", 14.4, true), ("30m", "6h", 6.0, true), ("2h", "1d", 3.0, false), ("6h", "3d", 1.0, false)];
 
-/// `QUICK_WINDOWS` windows are evaluated at the default interval, and `SLOW` windows every two minutes.
+/// `QUICK_WINDOWS` windows are evaluated at the default interval, and `SLOW_WINDOWS` windows every two minutes.
 const QUICK_WINDOWS: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
-const SLOW: [&str; 3] = ["1d", "3d", "30d"];
+const SLOW_WINDOWS: [&str; 3] = ["1d", "3d", "30d"];
 
 /// The number of samples per long window for measuring coverage. Coverage is the fraction of the window that
 /// has data. Alerts that page an engineer multiply the error ratio by the coverage, so that one bad minute in
@@ -90,7 +90,9 @@ pub fn rule_file_text() -> String {
         "# Service level objectives (SLOs) and error budget burn-rate alerts.\n# Generated from \
          xtask/src/dashboards/slo.rs by `cargo xtask dashboards write`.\ngroups:\n",
     );
-    for (group, windows, interval) in [("quick", &QUICK_WINDOWS[..], None), ("slow", &SLOW[..], Some("2m"))] {
+    for (group, windows, interval) in
+        [("quick", &QUICK_WINDOWS[..], None), ("slow", &SLOW_WINDOWS[..], Some("2m"))]
+    {
         let _ = writeln!(out, "  - name: holdfast-slo-{group}");
         if let Some(interval) = interval {
             let _ = writeln!(out, "    interval: {interval}");
@@ -103,7 +105,7 @@ pub fn rule_file_text() -> String {
     out.push_str("  - name: holdfast-slo-alerts\n    rules:\n");
     for slo in &ALL {
         slo.write_budget_rules(&mut out);
-        slo.alerts(&mut out);
+        slo.write_alerts(&mut out);
     }
     out
 }
@@ -113,7 +115,7 @@ impl Slo {
         1.0 - self.objective
     }
 
-    fn rule(&self, out: &mut String, record: &str, expr: &str) {
+    fn write_rule(&self, out: &mut String, record: &str, expr: &str) {
         let _ = writeln!(out, "      - record: {record}\n        labels: {{slo: {}}}", self.name);
         let _ = writeln!(out, "        expr: |-\n          {expr}");
     }
@@ -126,20 +128,20 @@ impl Slo {
         let ratio = format!(
             "1 - {SUM_BY_CLUSTER} (rate({good}[{window}]))\n            / {SUM_BY_CLUSTER} (rate({all}[{window}]))"
         );
-        self.rule(out, &format!("holdfast:slo_errors:ratio_rate{window}"), &ratio);
+        self.write_rule(out, &format!("holdfast:slo_errors:ratio_rate{window}"), &ratio);
         if BURN_RATE_ALERTS.iter().any(|(_, long, ..)| *long == window) {
             let count = format!(
                 "{SUM_BY_CLUSTER} (increase({all}[{window}]))\n            - {SUM_BY_CLUSTER} (increase({good}[{window}]))"
             );
-            self.rule(out, &format!("holdfast:slo_errors:increase{window}"), &count);
+            self.write_rule(out, &format!("holdfast:slo_errors:increase{window}"), &count);
         }
         if self.is_paging && BURN_RATE_ALERTS.iter().any(|(_, long, ..)| *long == window) {
-            let known = format!(
+            let coverage = format!(
                 "count_over_time(holdfast:slo_errors:ratio_rate5m{{slo=\"{}\"}}[{window}:{}s]) / {COVERAGE_SAMPLES}",
                 self.name,
                 window_secs(window) / COVERAGE_SAMPLES
             );
-            self.rule(out, &format!("holdfast:slo_known:ratio{window}"), &known);
+            self.write_rule(out, &format!("holdfast:slo_known:ratio{window}"), &coverage);
         }
     }
 
@@ -150,11 +152,11 @@ impl Slo {
         let of = |window: &str| {
             format!("holdfast:slo_errors:ratio_rate{window}{{slo=\"{name}\"}} / {error_budget}")
         };
-        self.rule(out, "holdfast:slo_burn:rate1h", &of("1h"));
-        self.rule(out, "holdfast:slo_budget:left30d", &format!("1 - {}", of("30d")));
+        self.write_rule(out, "holdfast:slo_burn:rate1h", &of("1h"));
+        self.write_rule(out, "holdfast:slo_budget:left30d", &format!("1 - {}", of("30d")));
     }
 
-    fn alerts(&self, out: &mut String) {
+    fn write_alerts(&self, out: &mut String) {
         let (urgent, later): (Vec<_>, Vec<_>) = BURN_RATE_ALERTS
             .iter()
             // Omit burn rates that would need an error ratio of 100% or more.
@@ -193,13 +195,13 @@ impl Slo {
         let name = self.name;
         let bound = format_rounded(factor * self.error_budget());
         let of = |record: &str| format!("holdfast:{record}{{slo=\"{name}\"}}");
-        let known = if self.is_paging {
+        let coverage = if self.is_paging {
             format!(" * {}", of(&format!("slo_known:ratio{long}")))
         } else {
             String::new()
         };
         format!(
-            "({} > {bound}\n            and {}{known} > {bound}\n            and {} > {})",
+            "({} > {bound}\n            and {}{coverage} > {bound}\n            and {} > {})",
             of(&format!("slo_errors:ratio_rate{quick}")),
             of(&format!("slo_errors:ratio_rate{long}")),
             of(&format!("slo_errors:increase{long}")),

@@ -25,7 +25,7 @@ use crate::drill::testbed;
 const CASSANDRA_LAST_OCTET: u8 = 191;
 /// The page's port, relative to the customers' port.
 const PAGE_PORT_OFFSET: u16 = 10;
-const REQUEST_BYTES: u64 = 64 << 10;
+const REQUEST_BYTES_MAX: u64 = 64 << 10;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The page's files: their paths, media types and sources.
 const PAGE_FILES: [(&str, &str, &str); 8] = [
@@ -48,7 +48,7 @@ pub fn run(binary: PathBuf, folder: &Path, port: u16) -> Result<()> {
     };
     let listeners = [bind(0)?, bind(1)?, bind(2)?];
     let page = bind(PAGE_PORT_OFFSET)?;
-    let (store, _server) = store()?;
+    let (store, _server) = ensure_store()?;
     store.apply_schema(&binary, true)?;
     let read = |file: &str| std::fs::read_to_string(step::repo_root().join(file));
     let center = folder.join("demo-cluster.toml");
@@ -58,8 +58,8 @@ pub fn run(binary: PathBuf, folder: &Path, port: u16) -> Result<()> {
         testbed::start_cluster(testbed::plan_cluster(folder.to_owned(), (binary, store), 3)?, &center)?;
     let cluster = &guard.0;
     let backends: Vec<Backend> = cluster.plan.nodes.iter().copied().map(Backend::new).collect();
-    let (starts, requested) = sync_channel(0);
-    let controls = &ControlServer { cluster, backends, port, starts };
+    let (start_requests, requested) = sync_channel(0);
+    let controls = &ControlServer { cluster, backends, port, start_requests };
     println!("\n  Watch a failover       http://127.0.0.1:{}/\n", port + PAGE_PORT_OFFSET);
     println!("  Chat as a customer     http://127.0.0.1:{port}/?service=support");
     println!("  Answer as an agent     http://127.0.0.1:{}/   ann, password holdfast-demo", port + 1);
@@ -86,7 +86,7 @@ pub fn run(binary: PathBuf, folder: &Path, port: u16) -> Result<()> {
     Ok(())
 }
 
-fn store() -> Result<(Store, Option<KillGuard>)> {
+fn ensure_store() -> Result<(Store, Option<KillGuard>)> {
     if let Some(store) = Store::from_env("demo") {
         return Ok((store, None));
     }
@@ -102,13 +102,13 @@ struct ControlServer<'a> {
     cluster: &'a Cluster,
     backends: Vec<Backend>,
     port: u16,
-    starts: SyncSender<u8>,
+    start_requests: SyncSender<u8>,
 }
 
 impl ControlServer<'_> {
     fn serve(&self, mut stream: &TcpStream) -> Result<()> {
         stream.set_read_timeout(Some(REQUEST_TIMEOUT))?;
-        let head = http::read_head(&mut BufReader::new(stream.take(REQUEST_BYTES)))?;
+        let head = http::read_head(&mut BufReader::new(stream.take(REQUEST_BYTES_MAX)))?;
         let (status, (kind, body)) = match self.respond(&head) {
             Ok(content) => ("200 OK", content),
             Err(error) => ("400 Bad Request", ("text/plain", format!("{error:#}"))),
@@ -177,7 +177,7 @@ impl ControlServer<'_> {
             "resume" => node.resume(),
             "restart" => {
                 node.terminate()?;
-                Ok(self.starts.send(node.slot.number)?)
+                Ok(self.start_requests.send(node.slot.number)?)
             }
             _ => bail!("expected kill, freeze, resume or restart"),
         }

@@ -39,11 +39,11 @@ impl Partitioner {
         // Start the cleanup process first, so that no rule can be left behind.
         let cleanup = spawn_cleanup(&table)?;
         let cuts = Self { table, cleanup };
-        nft::run(&cuts.marks(plan))?;
+        nft::run(&cuts.mark_rules(plan))?;
         Ok(cuts)
     }
 
-    fn marks(&self, plan: &Plan) -> String {
+    fn mark_rules(&self, plan: &Plan) -> String {
         let mut rules = String::new();
         for slot in plan.slots() {
             let group = slot.group_id();
@@ -71,10 +71,10 @@ impl Partitioner {
 
     fn rules(&self, plan: &Plan, cut: NodeSlot, from: &[CutTarget], action: &str) -> String {
         let mut rules = String::new();
-        let mut drop_packets = |what: &str, ways: &[&str], ports: &str| {
-            for way in ways {
+        let mut drop_packets = |matcher: &str, directions: &[&str], ports: &str| {
+            for way in directions {
                 // Writing to a String does not fail.
-                let _ = writeln!(rules, "    {what}tcp {way} {{ {ports} }} {action}");
+                let _ = writeln!(rules, "    {matcher}tcp {way} {{ {ports} }} {action}");
             }
         };
         let opened = format!("ct mark {} ", cut.group_id());
@@ -126,13 +126,14 @@ fn replace_table(table: &str, chain: &str) -> String {
 /// the latest when this process exits. The cleanup process runs in a new Unix session, which Ctrl-C does not
 /// reach.
 fn spawn_cleanup(table: &str) -> anyhow::Result<Child> {
-    let one = replace_table(table, "");
-    let two = replace_table(&format!("{table}_cut"), "");
-    let gone = format!("{one}delete table inet {table}\n{two}delete table inet {table}_cut\n");
+    let empty_marks = replace_table(table, "");
+    let empty_cuts = replace_table(&format!("{table}_cut"), "");
+    let delete_script =
+        format!("{empty_marks}delete table inet {table}\n{empty_cuts}delete table inet {table}_cut\n");
     ensure!(is_root(), "network partitions need root");
     let script = format!("cat > /dev/null; printf '%s' \"$RULES\" | {} -f -", nft::ensure_installed()?);
     let mut cleanup = Command::new("setsid");
-    cleanup.args(["sh", "-c", &script]).env("RULES", gone).stdin(Stdio::piped());
+    cleanup.args(["sh", "-c", &script]).env("RULES", delete_script).stdin(Stdio::piped());
     cleanup.spawn().context("cannot run setsid (package util-linux) to start the rule cleanup process")
 }
 

@@ -40,11 +40,11 @@ use testbed::{Results, Testbed};
 #[derive(Debug, clap::Args)]
 pub struct Args {
     #[command(subcommand)]
-    what: What,
+    what: Drill,
 }
 
 #[derive(Debug, clap::Subcommand)]
-enum What {
+enum Drill {
     /// Measure failover pauses while nodes are killed, frozen, restarted, added and removed
     Takeover(Takeover),
     /// Offer three times the capacity while chats are running, alone and with a node killed
@@ -152,16 +152,16 @@ fn drill_dir() -> PathBuf {
 /// Runs the selected drill, and exits with status 1 if a figure violates its limit.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
-        What::Takeover(args) => takeover(args)?,
-        What::Overload(args) => overload::run(args)?,
-        What::Site(args) => return site::run(args),
-        What::Channels(args) => channels::run(args)?,
-        What::Actions(args) => actions::run(args)?,
-        What::Reports(args) => reports::run(args)?,
-        What::Erasure(args) => erasure::run(args)?,
-        What::Move(args) => records::run(args)?,
-        What::Upgrade(args) => upgrade::run(args)?,
-        What::Shipped(args) => return crate::test::drill::run(args),
+        Drill::Takeover(args) => takeover(args)?,
+        Drill::Overload(args) => overload::run(args)?,
+        Drill::Site(args) => return site::run(args),
+        Drill::Channels(args) => channels::run(args)?,
+        Drill::Actions(args) => actions::run(args)?,
+        Drill::Reports(args) => reports::run(args)?,
+        Drill::Erasure(args) => erasure::run(args)?,
+        Drill::Move(args) => records::run(args)?,
+        Drill::Upgrade(args) => upgrade::run(args)?,
+        Drill::Shipped(args) => return crate::test::drill::run(args),
     };
     if report.has_missed_bound() {
         std::process::exit(1);
@@ -177,7 +177,7 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
         Some(later) => {
             Some(later.canonicalize().with_context(|| format!("{} is not an executable", later.display()))?)
         }
-        None => upgrades.then(|| args.program.next()).transpose()?,
+        None => upgrades.then(|| args.program.build_next_release()).transpose()?,
     };
     let binary = args.program.path()?;
     std::fs::create_dir_all(drill_dir()).context("cannot write to the build directory")?;
@@ -210,8 +210,8 @@ fn add_testbed(report: &mut Report, testbed: &Testbed, results: &Results) -> any
     }
     results.slow_rounds.iter().for_each(|timeline| report.note(timeline));
     results.skipped.iter().for_each(|skipped| report.note(format!("{setup}: {skipped}")));
-    if let Some((is_ok, words)) = &results.verdict {
-        report.note(format!("{setup}: {words}"));
+    if let Some((is_ok, verdict)) = &results.verdict {
+        report.note(format!("{setup}: {verdict}"));
         let is_ok = f64::from(u8::from(*is_ok));
         report.bounded(format!("{setup}: load verdict is ok"), is_ok, "", Bound::AtLeast(1.0));
     }
@@ -220,7 +220,7 @@ fn add_testbed(report: &mut Report, testbed: &Testbed, results: &Results) -> any
         let of: Vec<_> = of.cloned().collect();
         figures::add_scenario(report, *scenario, &of, results.servers)?;
     }
-    let whole = f64::from(u8::from(results.abort_error.is_none()));
-    report.bounded(format!("{setup}: all rounds completed"), whole, "", Bound::AtLeast(1.0));
+    let is_complete = f64::from(u8::from(results.abort_error.is_none()));
+    report.bounded(format!("{setup}: all rounds completed"), is_complete, "", Bound::AtLeast(1.0));
     Ok(())
 }

@@ -59,12 +59,13 @@ pub struct LoadOptions {
 /// Returns a `holdfast load` command that runs until it receives a signal. The simulated clients connect
 /// through the load balancer if there is one, and otherwise directly to all nodes. The caller adds the
 /// options that select the conversations.
-pub fn load_command(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
+pub fn load_command(cluster: &Cluster, balancer: Option<&Haproxy>) -> Command {
     let mut load = Command::new("setpriv");
     // Kill the load run when this process exits, for example after Ctrl-C.
     load.args(["--pdeathsig", "KILL"]).arg(&cluster.plan.binary).arg("load");
     let each = cluster.plan.nodes.iter().map(|slot| (slot.public(), slot.staff()));
-    let listeners: Vec<_> = one.map_or_else(|| each.collect(), |one| vec![(one.public, one.staff)]);
+    let listeners: Vec<_> =
+        balancer.map_or_else(|| each.collect(), |balancer| vec![(balancer.public, balancer.staff)]);
     for (public, staff) in listeners {
         load.args(["--url", &format!("http://{public}"), "--staff-url", &format!("http://{staff}")]);
     }
@@ -94,18 +95,18 @@ impl LoadProcess {
     /// if there is one, and otherwise directly to all nodes.
     pub fn start(
         cluster: &Cluster,
-        people: &LoadOptions,
-        one: Option<&Haproxy>,
+        options: &LoadOptions,
+        balancer: Option<&Haproxy>,
         history: &Path,
     ) -> anyhow::Result<Self> {
-        eprintln!("--- {} sessions, {} sends/s", people.sessions, people.rate);
-        let mut load = load_command(cluster, one);
-        load.args(["--synthetic", "--rate", &people.rate.to_string()]);
-        load.args(["--sessions", &people.sessions.to_string(), "--transport", &people.transport]);
-        load.args(["--agents-count", &people.agents.to_string()]);
-        if let Some(talkers) = people.talkers {
+        eprintln!("--- {} sessions, {} sends/s", options.sessions, options.rate);
+        let mut load = load_command(cluster, balancer);
+        load.args(["--synthetic", "--rate", &options.rate.to_string()]);
+        load.args(["--sessions", &options.sessions.to_string(), "--transport", &options.transport]);
+        load.args(["--agents-count", &options.agents.to_string()]);
+        if let Some(talkers) = options.talkers {
             // More than 200 new conversations a second overload two cores.
-            let ramp = people.sessions.div_ceil(200);
+            let ramp = options.sessions.div_ceil(200);
             // Use a long `--patience`, so that a conversation whose customer never sends is not reported as
             // stuck.
             load.args([
@@ -117,31 +118,31 @@ impl LoadProcess {
                 &ramp.to_string(),
             ]);
         }
-        let homes = if one.is_some() { Vec::new() } else { cluster.node_numbers() };
-        Self::spawn(load, homes, history)
+        let home_nodes = if balancer.is_some() { Vec::new() } else { cluster.node_numbers() };
+        Self::spawn(load, home_nodes, history)
     }
 
     /// Starts a command that [`load_command`] returned. The caller must first add the options that select the
     /// conversations.
-    pub fn spawn(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
+    pub fn spawn(mut load: Command, home_nodes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
         let output_file = history.with_file_name("load.out");
         let progress = history.with_file_name(PROGRESS_FILE);
         eprintln!("    progress: {}", progress.display());
         load.arg("--history").arg(history);
         load.stdin(Stdio::null()).stdout(File::create(&output_file)?).stderr(File::create(&progress)?);
         let process = load.spawn().context("cannot run setpriv (package util-linux)")?;
-        Ok(Self { process, output_file, history: history.to_owned(), ended: false, home_nodes: homes })
+        Ok(Self { process, output_file, history: history.to_owned(), ended: false, home_nodes })
     }
 
-    pub fn wait_for_acks(&mut self, cluster: &Cluster, least: f64) -> anyhow::Result<()> {
+    pub fn wait_for_acks(&mut self, cluster: &Cluster, min: f64) -> anyhow::Result<()> {
         let began = now();
         let name = "holdfast_sends_acknowledged_total";
         let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
-        while scrapes().map(|snapshot| snapshot.sum(name, "")).sum::<f64>() < least {
+        while scrapes().map(|snapshot| snapshot.sum(name, "")).sum::<f64>() < min {
             self.ensure_running()?;
             ensure!(
                 began.elapsed() < PROGRESS_TIMEOUT,
-                "fewer than {least} sends were acknowledged in {PROGRESS_TIMEOUT:?}"
+                "fewer than {min} sends were acknowledged in {PROGRESS_TIMEOUT:?}"
             );
             pause(Duration::from_millis(200));
         }
@@ -206,8 +207,8 @@ impl LoadProcess {
     /// that survived the last fault.
     pub fn rebalance_clients(&mut self) -> anyhow::Result<()> {
         self.ensure_running()?;
-        let asked = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;
-        ensure!(asked.success(), "the load run cannot be signalled");
+        let status = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;
+        ensure!(status.success(), "the load run cannot be signalled");
         self.wait(REBALANCE_TIME)
     }
 

@@ -76,41 +76,41 @@ impl Testbed {
     pub fn run(&self, args: &Takeover, binary: &Path, next: Option<&Path>) -> anyhow::Result<Results> {
         let folder = self.output_dir();
         std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
-        let least = if self.setup == Setup::Zone { ZONE_SERVERS } else { args.cassandra };
+        let server_count = if self.setup == Setup::Zone { ZONE_SERVERS } else { args.cassandra };
         // Dropping `servers` kills them. That happens after the nodes have been dropped.
-        let (store, servers) = ensure_store(least, Duration::from_secs(args.warm_up))?;
+        let (store, servers) = ensure_store(server_count, Duration::from_secs(args.warm_up))?;
         store.apply_schema(binary, true)?;
-        let people = &self.adjusted_load(&args.people);
+        let options = &self.adjusted_load(&args.people);
         let mut plan = self.plan(args, (binary.to_owned(), store))?;
         plan.has_own_group_ids = matches!(self.setup, Setup::Partitionable | Setup::Balanced);
-        let cuts = plan.has_own_group_ids.then(|| Partitioner::install(&plan)).transpose()?;
+        let partitioner = plan.has_own_group_ids.then(|| Partitioner::install(&plan)).transpose()?;
         let history = folder.join("history.jsonl");
         if self.setup == Setup::IdleClients {
-            let (guard, key) = self.start_with_tables(plan, people, "")?;
+            let (guard, key) = self.start_with_tables(plan, options, "")?;
             return Ok(run_silent_rounds(args, &guard.0, &key));
         }
         if self.setup == Setup::FullRate {
-            let (guard, _) = self.start_with_tables(plan, people, "")?;
-            return Ok(run_load_rounds(args, &guard.0, people, &history));
+            let (guard, _) = self.start_with_tables(plan, options, "")?;
+            return Ok(run_load_rounds(args, &guard.0, options, &history));
         }
         let side = SideTraffic::start(&args.program.simulator_path()?, binary, &folder)?;
         let tables = (self.setup == Setup::Crowd).then(|| crowd::configuration(binary, args.desks));
         let tables = side.configuration.clone() + &tables.transpose()?.unwrap_or_default();
-        let (guard, key) = self.start_with_tables(plan, people, &tables)?;
+        let (guard, key) = self.start_with_tables(plan, options, &tables)?;
         let servers = servers.as_deref().cloned();
         ensure!(
             servers.is_some() || self.setup != Setup::Zone,
             "this scenario kills Cassandra servers, so it must start its own: unset {CONTACT_POINTS_VARIABLE}"
         );
-        let one = self.setup == Setup::Balanced;
-        let address = one.then(|| Haproxy::start(&guard.0.plan, &folder)).transpose()?;
-        let play = LoadProcess::start(&guard.0, people, address.as_ref(), &history)?;
+        let is_balanced = self.setup == Setup::Balanced;
+        let balancer = is_balanced.then(|| Haproxy::start(&guard.0.plan, &folder)).transpose()?;
+        let load = LoadProcess::start(&guard.0, options, balancer.as_ref(), &history)?;
         let window = Duration::from_secs(args.window);
         let mut scene = Scene {
-            load: play,
+            load,
             guard,
-            balancer: address,
-            partitioner: cuts,
+            balancer,
+            partitioner,
             servers,
             next_binary: next.map(Path::to_owned),
             is_next_simulated: args.later.is_none(),
@@ -128,7 +128,7 @@ impl Testbed {
         let timeline = Timeline::read(&scene.guard.0, scene.servers.as_ref())?;
         drop((scene.balancer, scene.guard, scene.partitioner));
         let mut history = History::read(&history)?;
-        if one {
+        if is_balanced {
             history.use_delivery_times();
         }
         let analyses =
@@ -139,21 +139,21 @@ impl Testbed {
         };
         let slow_rounds = rounds.iter().filter_map(explain).collect();
         let skipped = side.skipped;
-        Ok(Results { slow_rounds, analyses, history, servers: least, verdict, skipped, abort_error })
+        Ok(Results { slow_rounds, analyses, history, servers: server_count, verdict, skipped, abort_error })
     }
 
     fn adjusted_load(&self, requested: &LoadOptions) -> LoadOptions {
-        let mut people = requested.clone();
+        let mut options = requested.clone();
         if self.setup == Setup::Crowd {
-            people.sessions = requested.crowd;
+            options.sessions = requested.crowd;
             // A socket watches at most 256 conversations.
-            people.agents = requested.agents.max(requested.crowd.div_ceil(250));
-            people.talkers = requested.talkers.or(Some(requested.crowd.div_ceil(20)));
+            options.agents = requested.agents.max(requested.crowd.div_ceil(250));
+            options.talkers = requested.talkers.or(Some(requested.crowd.div_ceil(20)));
         }
         if self.setup == Setup::FullRate {
-            people.rate = requested.full_rate;
+            options.rate = requested.full_rate;
         }
-        people
+        options
     }
 
     /// The completed rounds, and the error that prevented the others, if any.
@@ -165,10 +165,10 @@ impl Testbed {
     ) -> (Vec<Round>, Option<anyhow::Error>) {
         let mut rounds = Vec::new();
         let mut all = || -> anyhow::Result<()> {
-            let people = self.adjusted_load(&args.people);
-            let talkers = people.talkers.unwrap_or(people.sessions);
+            let options = self.adjusted_load(&args.people);
+            let talkers = options.talkers.unwrap_or(options.sessions);
             if self.setup == Setup::Crowd {
-                scene.load.wait_for_connections(&scene.guard.0, f64::from(people.sessions))?;
+                scene.load.wait_for_connections(&scene.guard.0, f64::from(options.sessions))?;
             }
             scene.load.wait_for_acks(&scene.guard.0, f64::from(talkers) * 2.0)?;
             eprintln!("--- warm up for {} s", args.warm_up);
@@ -192,8 +192,8 @@ impl Testbed {
             }
             Ok(())
         };
-        let broken = all().err();
-        (rounds, broken)
+        let abort_error = all().err();
+        (rounds, abort_error)
     }
 
     fn plan(&self, args: &Takeover, program: (PathBuf, Store)) -> anyhow::Result<Plan> {
@@ -209,13 +209,13 @@ impl Testbed {
     fn start_with_tables(
         &self,
         plan: Plan,
-        people: &LoadOptions,
+        options: &LoadOptions,
         tables: &str,
     ) -> anyhow::Result<(KillGuard, String)> {
         let file = plan.folder.with_file_name("center.toml");
         match self.setup {
             Setup::IdleClients => silent::write_center(&plan.binary, &file)?,
-            _ => center::write(&plan.binary, &file, people.sessions, people.agents)?,
+            _ => center::write(&plan.binary, &file, options.sessions, options.agents)?,
         }
         std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
         start_cluster(plan, &file)
@@ -249,9 +249,14 @@ pub fn start_cluster(mut plan: Plan, file: &Path) -> anyhow::Result<(KillGuard, 
 }
 
 /// Injects a fault through a node's drill API.
-pub fn inject(cluster: &Cluster, node: u8, fault: &serde_json::Value, lasts: Duration) -> anyhow::Result<()> {
-    let body =
-        serde_json::json!({ "drill": KEYSPACE_BASE, "harm": fault, "for_ms": lasts.as_millis() }).to_string();
+pub fn inject(
+    cluster: &Cluster,
+    node: u8,
+    fault: &serde_json::Value,
+    duration: Duration,
+) -> anyhow::Result<()> {
+    let body = serde_json::json!({ "drill": KEYSPACE_BASE, "harm": fault, "for_ms": duration.as_millis() })
+        .to_string();
     let client = holdfast_testkit::http::Client::new(cluster.plan.slot(node)?.ops());
     let response = client.send("POST", "/v1/drill", cluster.plan.admin_key.as_deref(), Some(&body))?;
     ensure!(response.status == 204, "cannot inject {fault}: {} {}", response.status, response.body);
@@ -259,14 +264,14 @@ pub fn inject(cluster: &Cluster, node: u8, fault: &serde_json::Value, lasts: Dur
 }
 
 /// Uses the configured Cassandra cluster if there is one, and otherwise starts servers. They get the
-/// optimizing JIT compiler, as in production, if `until`, the time before the first measurement, is long
+/// optimizing JIT compiler, as in production, if `warm_up`, the time before the first measurement, is long
 /// enough for it to pay off.
-pub fn ensure_store(servers: u8, until: Duration) -> anyhow::Result<(Store, Option<cassandra::KillGuard>)> {
+pub fn ensure_store(servers: u8, warm_up: Duration) -> anyhow::Result<(Store, Option<cassandra::KillGuard>)> {
     if let Some(store) = Store::from_env(KEYSPACE_BASE) {
         return Ok((store, None));
     }
     eprintln!("--- start {servers} server(s) of Apache Cassandra");
-    let compilers = if until >= FULL_JIT_WARM_UP_MIN { Compilers::Both } else { Compilers::First };
+    let compilers = if warm_up >= FULL_JIT_WARM_UP_MIN { Compilers::Both } else { Compilers::First };
     let settings = Settings { compilers, ..Settings::with_nodes(servers, Version::V5_0) };
     let guard = Servers::start_guarded(ClusterLayout { first_octet: CASSANDRA_LAST_OCTET }, settings)?;
     Ok((Store::on_servers(guard.contact_points(), servers, KEYSPACE_BASE), Some(guard)))
@@ -290,7 +295,7 @@ fn run_silent_rounds(args: &Takeover, cluster: &Cluster, key: &str) -> Results {
         }
         Ok(())
     };
-    let broken = all().err();
+    let abort_error = all().err();
     Results {
         analyses,
         history: History::default(),
@@ -298,25 +303,25 @@ fn run_silent_rounds(args: &Takeover, cluster: &Cluster, key: &str) -> Results {
         verdict: None,
         slow_rounds: Vec::new(),
         skipped: Vec::new(),
-        abort_error: broken,
+        abort_error,
     }
 }
 
 /// Runs the rounds of the scenario without a fault. Each has its own verdict, and the first failing one is
 /// reported.
-fn run_load_rounds(args: &Takeover, cluster: &Cluster, people: &LoadOptions, history: &Path) -> Results {
+fn run_load_rounds(args: &Takeover, cluster: &Cluster, options: &LoadOptions, history: &Path) -> Results {
     let mut analyses = Vec::new();
     let mut verdict = (true, String::new());
-    let mut broken = None;
+    let mut abort_error = None;
     for number in 1..=args.rounds {
         eprintln!("--- {}, round {number} of {}", Scenario::FullLoad.name(), args.rounds);
-        match growth::run_round(cluster, number, people, history, Duration::from_secs(args.window)) {
+        match growth::run_round(cluster, number, options, history, Duration::from_secs(args.window)) {
             Ok((round, round_verdict)) => {
                 analyses.push(RoundAnalysis::of(&round, &History::default(), &[], &CpuPressure::default()));
                 verdict = if verdict.0 { round_verdict } else { verdict };
             }
             Err(error) => {
-                broken = Some(error);
+                abort_error = Some(error);
                 break;
             }
         }
@@ -328,6 +333,6 @@ fn run_load_rounds(args: &Takeover, cluster: &Cluster, people: &LoadOptions, his
         verdict: Some(verdict),
         slow_rounds: Vec::new(),
         skipped: Vec::new(),
-        abort_error: broken,
+        abort_error,
     }
 }

@@ -32,11 +32,11 @@ Examples:
 )]
 pub struct Args {
     #[command(subcommand)]
-    what: What,
+    what: Action,
 }
 
 #[derive(Debug, clap::Subcommand)]
-enum What {
+enum Action {
     /// Build the missing programs and print their directory
     Build {
         /// Build only these programs, such as kubectl or prometheus
@@ -69,7 +69,7 @@ enum What {
     Cassandra(cluster::store::Store),
     /// Inject or repair a node fault
     #[command(subcommand)]
-    Node(Break),
+    Node(NodeAction),
     /// Install the chart and inject infrastructure faults under load
     Test(test::Args),
     /// The last part of `test`, which runs in the cluster network
@@ -84,23 +84,23 @@ enum What {
 }
 
 #[derive(Debug, clap::Subcommand)]
-enum Break {
+enum NodeAction {
     /// Power the node off and keep its disk
-    Kill(Which),
+    Kill(NodeArg),
     /// Freeze all processes and leave connections open
-    Freeze(Which),
+    Freeze(NodeArg),
     /// Resume a frozen node
-    Thaw(Which),
+    Thaw(NodeArg),
     /// Disconnect the node from the network
-    Cut(Which),
+    Cut(NodeArg),
     /// Reconnect the node
-    Heal(Which),
+    Heal(NodeArg),
     /// Power the node on
-    Start(Which),
+    Start(NodeArg),
 }
 
 #[derive(Debug, clap::Args)]
-struct Which {
+struct NodeArg {
     /// Node number
     #[arg(value_name = "I", value_parser = clap::value_parser!(u8).range(1..=9))]
     node: u8,
@@ -114,51 +114,51 @@ pub fn is_running() -> bool {
 /// Returns a missing prerequisite for starting a cluster, if any. The Kubernetes programs count as missing if
 /// they would first have to be compiled.
 pub fn missing_requirement() -> Option<&'static str> {
-    let near =
+    let missing_programs =
         || (!tools::are_available("kubernetes")).then_some("micromamba (or a prior `cargo xtask k8s build`)");
-    cluster::missing_requirement().or_else(near)
+    cluster::missing_requirement().or_else(missing_programs)
 }
 
 pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.what {
-        What::Build { only, sources } => {
+        Action::Build { only, sources } => {
             println!("{}", tools::ensure(only, *sources)?.display());
             Ok(())
         }
-        What::Up { nodes } => {
+        Action::Up { nodes } => {
             cluster::up(*nodes)?;
             println!("{}", cluster::shell_exports());
             Ok(())
         }
-        What::Down => cluster::down(),
-        What::Status => cluster::print_status(),
-        What::Image(image) => {
+        Action::Down => cluster::down(),
+        Action::Status => cluster::print_status(),
+        Action::Image(image) => {
             println!("{}", image.build()?.display());
             Ok(())
         }
-        What::Load { archive } => match archive {
+        Action::Load { archive } => match archive {
             Some(archive) => cluster::import_image(archive),
             None => cluster::import_image(&image::Image::default().build()?),
         },
-        What::Cassandra(store) => {
+        Action::Cassandra(store) => {
             println!("{}", store.up()?);
             Ok(())
         }
-        What::Test(args) => test::run(args),
-        What::CheckProduct(args) => test::product::run(args),
-        What::Node(act) => apply_node_action(act),
-        What::Outside { command } => cluster::exec_in_network(command),
+        Action::Test(args) => test::run(args),
+        Action::CheckProduct(args) => test::product::run(args),
+        Action::Node(act) => apply_node_action(act),
+        Action::Outside { command } => cluster::exec_in_network(command),
     }
 }
 
-fn apply_node_action(act: &Break) -> anyhow::Result<()> {
-    let on = |which: &Which, act: fn(Node) -> anyhow::Result<()>| act(Node::existing(which.node)?);
+fn apply_node_action(act: &NodeAction) -> anyhow::Result<()> {
+    let on = |arg: &NodeArg, act: fn(Node) -> anyhow::Result<()>| act(Node::existing(arg.node)?);
     match act {
-        Break::Kill(which) => on(which, Node::power_off),
-        Break::Freeze(which) => on(which, Node::freeze),
-        Break::Thaw(which) => on(which, Node::thaw),
-        Break::Cut(which) => on(which, Node::disconnect),
-        Break::Heal(which) => on(which, Node::reconnect),
-        Break::Start(which) => on(which, Node::power_on),
+        NodeAction::Kill(arg) => on(arg, Node::power_off),
+        NodeAction::Freeze(arg) => on(arg, Node::freeze),
+        NodeAction::Thaw(arg) => on(arg, Node::thaw),
+        NodeAction::Cut(arg) => on(arg, Node::disconnect),
+        NodeAction::Heal(arg) => on(arg, Node::reconnect),
+        NodeAction::Start(arg) => on(arg, Node::power_on),
     }
 }

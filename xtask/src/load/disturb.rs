@@ -77,7 +77,7 @@ impl FaultOptions {
     }
 
     /// Sets the duration of `holdfast load`, and the limits that it must check.
-    pub fn add_limits(&self, load: &mut Command, servers: u8) {
+    pub fn add_limit_args(&self, load: &mut Command, servers: u8) {
         let plan = self.plan(servers);
         let each =
             |fault: Fault| Duration::from_secs(self.hold) + fault.recovery_timeout() + PAUSE_BETWEEN_FAULTS;
@@ -88,13 +88,13 @@ impl FaultOptions {
         }
     }
 
-    /// Injects all faults while the load process `play` runs. Fails if that process exits early.
-    pub fn run(&self, cluster: &Cluster, play: &mut Child) -> anyhow::Result<()> {
+    /// Injects all faults while the load process `load` runs. Fails if that process exits early.
+    pub fn run(&self, cluster: &Cluster, load: &mut Child) -> anyhow::Result<()> {
         let injector = Injector { began: now(), cluster, hold: Duration::from_secs(self.hold) };
-        injector.wait(WARM_UP, play)?;
+        injector.wait(WARM_UP, load)?;
         for (fault, node) in self.plan(cluster.settings.nodes) {
-            injector.inject(fault, node, play).with_context(|| format!("{fault:?} of server {node}"))?;
-            injector.wait(PAUSE_BETWEEN_FAULTS, play)?;
+            injector.inject(fault, node, load).with_context(|| format!("{fault:?} of server {node}"))?;
+            injector.wait(PAUSE_BETWEEN_FAULTS, load)?;
         }
         injector.log("no more faults");
         Ok(())
@@ -108,20 +108,20 @@ struct Injector<'a> {
 }
 
 impl Injector<'_> {
-    fn log(&self, what: &str) {
-        eprintln!("    second {:.1}: {what}", self.began.elapsed().as_secs_f64());
+    fn log(&self, message: &str) {
+        eprintln!("    second {:.1}: {message}", self.began.elapsed().as_secs_f64());
     }
 
-    fn wait(&self, time: Duration, play: &mut Child) -> anyhow::Result<()> {
+    fn wait(&self, time: Duration, load: &mut Child) -> anyhow::Result<()> {
         let began = now();
         while began.elapsed() < time {
-            ensure!(play.try_wait()?.is_none(), "`holdfast load` exited before the last fault");
+            ensure!(load.try_wait()?.is_none(), "`holdfast load` exited before the last fault");
             pause(Duration::from_millis(50));
         }
         Ok(())
     }
 
-    fn inject(&self, fault: Fault, node: u8, play: &mut Child) -> anyhow::Result<()> {
+    fn inject(&self, fault: Fault, node: u8, load: &mut Child) -> anyhow::Result<()> {
         let cluster = self.cluster;
         self.log(&match fault {
             Fault::AllDown => "SIGKILL for all servers".to_owned(),
@@ -133,7 +133,7 @@ impl Injector<'_> {
             Fault::Cut => cluster.cut(node, &Cut { clients: true, ..Cut::default() })?,
             Fault::AllDown => cluster.kill_all()?,
         }
-        self.wait(self.hold, play)?;
+        self.wait(self.hold, load)?;
         self.log("repair the fault");
         cluster.clear_faults()?;
         self.log("all servers reach each other again");

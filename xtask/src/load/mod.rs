@@ -136,7 +136,7 @@ fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<
     }
     let cluster =
         store.cluster.as_ref().context("--disturb needs Cassandra servers that this command starts")?;
-    args.disturb.add_limits(load, cluster.settings.nodes);
+    args.disturb.add_limit_args(load, cluster.settings.nodes);
     eprintln!("--- run the load with fault injection");
     let mut process = load.args(&args.load).spawn().context("holdfast load cannot be run")?;
     let disturbed = args.disturb.run(cluster, &mut process);

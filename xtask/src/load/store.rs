@@ -38,8 +38,8 @@ impl Store {
             (Kind::Cassandra, Some(points)) => {
                 eprintln!("--- using the existing Cassandra: {points}");
                 let datacenter = std::env::var("HOLDFAST_CASSANDRA_DATACENTER");
-                Self::on(None, points, datacenter.unwrap_or_else(|_| "datacenter1".to_owned()))
-                    .prepared(holdfast)
+                Self::on_cassandra(None, points, datacenter.unwrap_or_else(|_| "datacenter1".to_owned()))
+                    .with_schema(holdfast)
             }
             (Kind::Cassandra, None) => {
                 eprintln!("--- start {SERVERS} servers of Apache Cassandra");
@@ -48,12 +48,12 @@ impl Store {
                     Settings::with_nodes(SERVERS, Version::V5_0),
                 )?;
                 let points = cluster.contact_points();
-                Self::on(Some(cluster), points, "datacenter1".to_owned()).prepared(holdfast)
+                Self::on_cassandra(Some(cluster), points, "datacenter1".to_owned()).with_schema(holdfast)
             }
         }
     }
 
-    fn on(cluster: Option<KillGuard>, points: String, datacenter: String) -> Self {
+    fn on_cassandra(cluster: Option<KillGuard>, points: String, datacenter: String) -> Self {
         let settings = vec![
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", points),
@@ -64,7 +64,7 @@ impl Store {
         Self { cluster, settings }
     }
 
-    fn prepared(self, holdfast: &Path) -> anyhow::Result<Self> {
+    fn with_schema(self, holdfast: &Path) -> anyhow::Result<Self> {
         let datacenter = &self.settings[2].1;
         let replication = format!("{datacenter}:{SERVERS}");
         let mut schema = Command::new(holdfast);

@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
 
-use super::{OutputDir, VERSION, debian, demo, optimize, stem, write};
+use super::{OutputDir, VERSION, debian, demo, file_stem, optimize, write};
 use crate::k8s::image::archive::{self, Entry};
 use crate::k8s::image::elf::{Architecture, Elf};
 use crate::k8s::image::program;
@@ -46,7 +46,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     let archive = args.output.archive(architecture);
     let sbom = args.output.sbom(architecture);
-    write_archive(&binary, &stem(architecture), &archive)?;
+    write_archive(&binary, &file_stem(architecture), &archive)?;
     let name = format!("localhost/holdfast:{VERSION}");
     let image =
         program::build_image(&program::Args::from_binary(&binary, name, &args.output.image(architecture)))?;
@@ -73,7 +73,7 @@ fn write_archive(binary: &Path, directory: &str, archive: &Path) -> anyhow::Resu
         Entry::file(&format!("{directory}/LICENSE"), &step::repo_root().join("LICENSE")),
     ];
     let tar = archive.with_extension("");
-    write(&tar, archive::layer(&entries)?)?;
+    write(&tar, archive::build_layer(&entries)?)?;
     step::run("compress the archive", Command::new("gzip").args(["--no-name", "--force", "--"]).arg(tar))
         .map(drop)
 }

@@ -37,7 +37,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         Command::new("git").args(["clone", "--quiet"]).arg(step::repo_root()).arg(&clone),
     )?;
     let package = unpack_packages(&clone, &sources.join("packages"))?;
-    forget_own_crates(&target.join(if args.debug { "debug" } else { "release" }))?;
+    remove_own_builds(&target.join(if args.debug { "debug" } else { "release" }))?;
 
     let install = |root: &Path| {
         let mut install = cargo(&scratch.0, &["install", "--locked"]);
@@ -73,7 +73,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 /// Deletes the builds of Holdfast's crates. Cargo assumes that Git checkouts never change, so it would
 /// otherwise reuse crates that were built here from an earlier commit.
-fn forget_own_crates(profile: &Path) -> anyhow::Result<()> {
+fn remove_own_builds(profile: &Path) -> anyhow::Result<()> {
     let builds = profile.join("build");
     if !builds.is_dir() {
         return Ok(());

@@ -129,7 +129,7 @@ impl OutputDir {
     }
 
     fn archive(&self, architecture: Architecture) -> PathBuf {
-        self.assets_dir().join(format!("{}.tar.gz", stem(architecture)))
+        self.assets_dir().join(format!("{}.tar.gz", file_stem(architecture)))
     }
 
     fn package(&self, architecture: Architecture) -> PathBuf {
@@ -137,15 +137,15 @@ impl OutputDir {
     }
 
     fn sbom(&self, architecture: Architecture) -> PathBuf {
-        self.assets_dir().join(format!("{}.cdx.json", stem(architecture)))
+        self.assets_dir().join(format!("{}.cdx.json", file_stem(architecture)))
     }
 
     fn image(&self, architecture: Architecture) -> PathBuf {
-        self.root().join("images").join(format!("{}.tar", stem(architecture)))
+        self.root().join("images").join(format!("{}.tar", file_stem(architecture)))
     }
 }
 
-fn stem(architecture: Architecture) -> String {
+fn file_stem(architecture: Architecture) -> String {
     format!("holdfast-{VERSION}-linux-{}", architecture.name())
 }
 

@@ -30,7 +30,7 @@ struct ClusterSuite {
     settings: Settings,
     /// Substrings of test names; an empty list selects all tests.
     tests: Vec<&'static str>,
-    limit: Duration,
+    timeout: Duration,
     /// The command-line option that enables this cluster. A filter for test names also enables the cluster.
     required_option: RequiredOption,
 }
@@ -80,7 +80,7 @@ const MULTI_SERVER_TESTS: [&str; 9] = [
 const MULTI_SERVER_REPEATS: [&str; 5] =
     ["faults::pressure::", "::contract", "suites::doctor::", "suites::node::", "schema::two_runners_"];
 
-fn clusters(long: bool) -> [ClusterSuite; 4] {
+fn cluster_suites(long: bool) -> [ClusterSuite; 4] {
     let one = |version| Settings::with_nodes(1, version);
     let minutes = |minutes: u64| Duration::from_secs(60 * minutes);
     [
@@ -89,21 +89,21 @@ fn clusters(long: bool) -> [ClusterSuite; 4] {
             settings: one(Version::V5_0),
             tests: Vec::new(),
             required_option: RequiredOption::Nothing,
-            limit: minutes(20),
+            timeout: minutes(20),
         },
         ClusterSuite {
             name: "on one Cassandra 4.1",
             settings: one(Version::V4_1),
             tests: OLD_VERSION_TESTS.into(),
             required_option: RequiredOption::Long,
-            limit: minutes(20),
+            timeout: minutes(20),
         },
         ClusterSuite {
             name: "on one Cassandra 5.0 with TLS and passwords",
             settings: Settings { auth: true, tls: true, ..one(Version::V5_0) },
             tests: vec!["secured::"],
             required_option: RequiredOption::Long,
-            limit: minutes(5),
+            timeout: minutes(5),
         },
         ClusterSuite {
             name: "on three Cassandra 5.0",
@@ -114,7 +114,7 @@ fn clusters(long: bool) -> [ClusterSuite; 4] {
                 MULTI_SERVER_TESTS.into()
             },
             required_option: RequiredOption::Cluster,
-            limit: minutes(40),
+            timeout: minutes(40),
         },
     ]
 }
@@ -139,29 +139,29 @@ pub fn missing_if_optional() -> Option<&'static str> {
 pub fn run(filter: &[&str], extras: Extras, summary: &mut Summary) -> anyhow::Result<()> {
     let long = extras.long;
     if let Some(points) = contact_points() {
-        let mut tests = binary()?.command(filter)?;
+        let mut tests = build_test_binary()?.command(filter)?;
         tests.env(CONTACT_POINTS_VARIABLE, points);
         let name = "on the existing Cassandra";
         return step::run_within(name, &mut tests, Duration::from_secs(3600)).map(drop);
     }
-    let binary = binary()?;
+    let binary = build_test_binary()?;
     let mut failures = Vec::new();
-    for on in clusters(long) {
-        if let Some(option) = on.required_option.missing(extras).filter(|_| filter.is_empty()) {
-            eprintln!("--- {}: skipped; enable with {option}", on.name);
+    for suite in cluster_suites(long) {
+        if let Some(option) = suite.required_option.missing(extras).filter(|_| filter.is_empty()) {
+            eprintln!("--- {}: skipped; enable with {option}", suite.name);
             continue;
         }
-        let filter = intersect(&on.tests, filter);
+        let filter = intersect(&suite.tests, filter);
         if binary.count_matching(&filter)? == 0 {
             continue;
         }
-        if let Some(missing) = missing_prerequisite(on.settings.version) {
+        if let Some(missing) = missing_prerequisite(suite.settings.version) {
             ensure!(!is_required(), "{missing} is missing, and {REQUIRE_VARIABLE} is set");
-            summary.skip(format!("tests {}: {missing} is missing", on.name));
+            summary.skip(format!("tests {}: {missing} is missing", suite.name));
             continue;
         }
-        if let Err(error) = on.run(&binary, &filter, extras, summary) {
-            failures.push(format!("{}: {error:#}", on.name));
+        if let Err(error) = suite.run(&binary, &filter, extras, summary) {
+            failures.push(format!("{}: {error:#}", suite.name));
         }
     }
     ensure!(failures.is_empty(), "{}", failures.join("\n"));
@@ -210,19 +210,19 @@ impl ClusterSuite {
         if filter.is_empty() && !extras.cluster {
             tests.args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name]));
         }
-        let ran = step::run_within(self.name, &mut tests, self.limit);
+        let ran = step::run_within(self.name, &mut tests, self.timeout);
         if ran.is_err() {
             eprintln!("    logs of the servers: {}/node-*/out.log", cluster.layout.folder().display());
         }
         ran?;
-        let is_plain = self.tests.is_empty();
-        if is_plain && extras.long {
+        let runs_all_tests = self.tests.is_empty();
+        if runs_all_tests && extras.long {
             // The long tests run only on this cluster, and one at a time.
             let mut long = binary.command(filter)?;
             long.envs(cluster.env_vars()?).args(["--ignored", "--test-threads=1", "--skip", "record_tables"]);
             step::run_within("the long tests", &mut long, LONG_TEST_TIMEOUT)?;
         }
-        if is_plain && filter.is_empty() {
+        if runs_all_tests && filter.is_empty() {
             self.run_drill(&cluster)?;
             if extras.cluster {
                 drop(cluster);
@@ -249,7 +249,7 @@ impl ClusterSuite {
             .args(["--most=60000", "--binary"])
             .arg(step::target_dir().join("debug/holdfast"));
         drills.envs(cluster.env_vars()?);
-        step::run_within("operator drills", &mut drills, self.limit).map(drop)
+        step::run_within("operator drills", &mut drills, self.timeout).map(drop)
     }
 
     /// Tests third-party clients and bots behind a load balancer, while the three nodes are killed.
@@ -267,11 +267,11 @@ impl ClusterSuite {
         let cluster = start()?;
         let mut comet = browser::playwright();
         comet.args(["genesys/comet.mjs", "accounts/", "flows/answers.mjs"]).envs(cluster.env_vars()?);
-        step::run_within("CometD clients and staff accounts", &mut comet, self.limit)?;
+        step::run_within("CometD clients and staff accounts", &mut comet, self.timeout)?;
         drop(cluster);
         let cluster = start()?;
         for file in ["genesys/pollers.mjs", "flows/kills.mjs", "flows/contacts.mjs", "edge.mjs"] {
-            step::run_within(file, browser::script(file).envs(cluster.env_vars()?), self.limit)?;
+            step::run_within(file, browser::script(file).envs(cluster.env_vars()?), self.timeout)?;
         }
         Ok(())
     }
@@ -281,7 +281,7 @@ impl ClusterSuite {
 /// Cargo and leave the tests running.
 struct TestBinary(PathBuf);
 
-fn binary() -> anyhow::Result<TestBinary> {
+fn build_test_binary() -> anyhow::Result<TestBinary> {
     let mut build = step::cargo(&[
         "test",
         "--workspace",

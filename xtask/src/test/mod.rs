@@ -118,7 +118,7 @@ fn plan(args: &Args, filter: &[&str], summary: &mut Summary) -> anyhow::Result<V
         }
     }
     if parts.contains(&Part::EndToEnd) {
-        tools::skipped_end_to_end().into_iter().for_each(|what| summary.skip(what));
+        tools::skipped_end_to_end().into_iter().for_each(|skipped| summary.skip(skipped));
     }
     if args.skip_browser {
         summary.skip("browser tests and unit tests of the pages: --skip-browser".into());

@@ -29,8 +29,8 @@ const PACKAGES: [&str; 16] = [
     "holdfast-sim",
 ];
 
-const UNIT: [&str; 2] = ["--lib", "--test=tidy"];
-const END_TO_END: [&str; 1] = ["--test=it"];
+const UNIT_TARGETS: [&str; 2] = ["--lib", "--test=tidy"];
+const END_TO_END_TARGETS: [&str; 1] = ["--test=it"];
 
 /// Name prefixes of the end-to-end tests to run. Those of `crash` kill a node and check that nothing is lost.
 const INCLUDED_PREFIXES: [&str; 3] = ["api::", "crash::kills::", "crash::disposition::"];
@@ -66,9 +66,9 @@ const OMITTED_PREFIXES: &[&str] = &[
 
 /// Builds and runs the quick tests, and prints which tests only the full run covers.
 pub fn run() -> anyhow::Result<()> {
-    step::run("build the tests", cargo_test(&UNIT).args(END_TO_END).arg("--no-run"))?;
-    let unit = rust::list_tests(cargo_test(&UNIT), &[])?;
-    let end_to_end = rust::list_tests(cargo_test(&END_TO_END), &[])?;
+    step::run("build the tests", cargo_test(&UNIT_TARGETS).args(END_TO_END_TARGETS).arg("--no-run"))?;
+    let unit = rust::list_tests(cargo_test(&UNIT_TARGETS), &[])?;
+    let end_to_end = rust::list_tests(cargo_test(&END_TO_END_TARGETS), &[])?;
     check_prefixes(
         &[OMITTED_PREFIXES, &INCLUDED_PREFIXES].concat(),
         &[unit.as_slice(), &end_to_end].concat(),
@@ -81,10 +81,10 @@ pub fn run() -> anyhow::Result<()> {
     let mut summary = Summary::default();
     summary.record("unit tests and tidy", |_| {
         let skips = slow.iter().flat_map(|name| ["--skip", name]);
-        run_exact(cargo_test(&UNIT), skips)
+        run_exact(cargo_test(&UNIT_TARGETS), skips)
     });
     summary.record("end-to-end tests", |_| {
-        run_exact(cargo_test(&END_TO_END), selected.iter().map(|name| name.as_str()))
+        run_exact(cargo_test(&END_TO_END_TARGETS), selected.iter().map(|name| name.as_str()))
     });
     let result = summary.finish();
     eprintln!(

@@ -29,7 +29,7 @@ pub fn unit_and_other_tests(filter: &[&str]) -> anyhow::Result<Command> {
         let separate = SEPARATE_TARGETS.map(|name| format!("binary(={name})")).join(" | ");
         command.args(["--tests", "--filterset", &format!("not (kind(test) & ({separate}))")]);
     } else {
-        let metadata = stdout(&mut step::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
+        let metadata = stdout_of(&mut step::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
         command.args(["--lib", "--bins"]).args(general_targets(&serde_json::from_str(&metadata)?)?);
     }
     command.arg("--").args(filter);
@@ -77,7 +77,7 @@ pub fn has_match(targets: &[&str], filter: &[&str]) -> anyhow::Result<bool> {
 }
 
 pub fn list_tests(mut cargo_test: Command, filter: &[&str]) -> anyhow::Result<Vec<String>> {
-    let list = stdout(cargo_test.args(["--quiet", "--", "--list"]).args(filter))?;
+    let list = stdout_of(cargo_test.args(["--quiet", "--", "--list"]).args(filter))?;
     Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
 }
 
@@ -92,7 +92,7 @@ pub fn start_simulation(filter: &[&str]) -> anyhow::Result<Background> {
     Background::start("model and simulation", command.args(SIMULATION_TARGETS).arg("--").args(filter))
 }
 
-fn stdout(command: &mut Command) -> anyhow::Result<String> {
+fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
     let output = command.stderr(Stdio::inherit()).output().context("cannot run cargo")?;
     ensure!(output.status.success(), "{command:?} failed ({})", output.status);
     Ok(String::from_utf8(output.stdout)?)

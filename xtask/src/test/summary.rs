@@ -13,9 +13,9 @@ pub struct Summary {
 
 impl Summary {
     /// Reports skipped tests now, and again at the end.
-    pub fn skip(&mut self, what: String) {
-        eprintln!("!!! SKIPPED: {what}");
-        self.skipped.push(what);
+    pub fn skip(&mut self, tests: String) {
+        eprintln!("!!! SKIPPED: {tests}");
+        self.skipped.push(tests);
     }
 
     /// Runs a part, and records its duration and result.
@@ -35,8 +35,8 @@ impl Summary {
             eprintln!("{name:<30} {:5.1} min  {verdict}", spent.as_secs_f64() / 60.0);
             failed.extend(result.is_err().then_some(*name));
         }
-        for what in &self.skipped {
-            eprintln!("!!! SKIPPED: {what}");
+        for tests in &self.skipped {
+            eprintln!("!!! SKIPPED: {tests}");
         }
         for error in self.results.iter().filter_map(|(_, _, result)| result.as_ref().err()) {
             eprintln!("!!! FAILED: {error:#}");

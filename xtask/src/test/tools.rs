@@ -26,7 +26,7 @@ const PACKAGES_BY_PROGRAM: [(&str, &[&str]); 8] = [
 /// Rust cannot change its own environment.
 pub fn extend_path() -> anyhow::Result<()> {
     let mut path: Vec<PathBuf> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
-    let root = root()?;
+    let root = tools_dir()?;
     let folders = PACKAGES_BY_PROGRAM.map(|(program, _)| root.join(program).join("bin"));
     if folders.iter().all(|folder| path.contains(folder)) {
         return Ok(());
@@ -47,7 +47,7 @@ pub fn install(programs: &[&str]) -> anyhow::Result<()> {
             eprintln!("--- {program} is missing; with micromamba on the PATH, this command installs it");
             continue;
         }
-        let prefix = root()?.join(program);
+        let prefix = tools_dir()?.join(program);
         // micromamba rejects the remains of an interrupted installation.
         if prefix.exists() {
             std::fs::remove_dir_all(&prefix)?;
@@ -60,7 +60,7 @@ pub fn install(programs: &[&str]) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn root() -> std::io::Result<PathBuf> {
+fn tools_dir() -> std::io::Result<PathBuf> {
     std::path::absolute(
         env::var_os("HOLDFAST_CACHE").map_or_else(step::target_dir, PathBuf::from).join("test-tools"),
     )

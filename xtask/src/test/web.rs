@@ -31,7 +31,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     if args.check {
         run_scripts(&["types", "lint", "build"])?;
-        return committed();
+        return check_dist_committed();
     }
     run_scripts(&["types", "lint", "test", "build"])
 }
@@ -67,7 +67,7 @@ pub(super) fn skip_reason() -> Option<String> {
     })
 }
 
-fn committed() -> anyhow::Result<()> {
+fn check_dist_committed() -> anyhow::Result<()> {
     let mut git = Command::new("git");
     let status = git.args(["status", "--porcelain", "web/dist"]).current_dir(step::repo_root()).output();
     let status = status.context("cannot run git")?;

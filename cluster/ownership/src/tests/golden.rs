@@ -6,7 +6,7 @@ use super::super::{Addresses, Command, Epoch, Incarnation, Join, Map, NodeName, 
 use super::{Log, join};
 use crate::golden::check;
 
-const FILE: &str = include_str!("../../../tests/golden/ownership-1.txt");
+const GOLDEN: &str = include_str!("../../../tests/golden/ownership-1.txt");
 
 fn commands() -> Vec<(&'static str, Command)> {
     let incarnation = Incarnation(300);
@@ -37,20 +37,20 @@ fn populated_map() -> Map {
     let mut log = Log::bootstrapped(3);
     let a = log.join("a");
     log.join("b");
-    log.put(&Command::SetLevel { level: 2 }).unwrap();
+    log.append(&Command::SetLevel { level: 2 }).unwrap();
     log.rebalance();
     log.evict(a).unwrap();
-    log.put(&join("a", 77)).unwrap();
-    log.put(&Command::Fenced { incarnation: a }).unwrap();
+    log.append(&join("a", 77)).unwrap();
+    log.append(&Command::Fenced { incarnation: a }).unwrap();
     log.map
 }
 
 #[test]
 fn commands_keep_their_stored_format() {
-    commands().iter().for_each(|(name, command)| check(FILE, name, command));
+    commands().iter().for_each(|(name, command)| check(GOLDEN, name, command));
 }
 
 #[test]
 fn the_map_keeps_its_stored_format() {
-    check(FILE, "map", &populated_map());
+    check(GOLDEN, "map", &populated_map());
 }

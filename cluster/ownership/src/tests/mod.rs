@@ -18,30 +18,30 @@ struct Log {
 impl Log {
     fn bootstrapped(shards: u16) -> Self {
         let mut log = Self::default();
-        assert_eq!(log.put(&Command::Found { generation: 7, shards }), Ok(Outcome::Done));
+        assert_eq!(log.append(&Command::Found { generation: 7, shards }), Ok(Outcome::Done));
         log
     }
 
-    fn put(&mut self, command: &Command) -> Result<Outcome, Rejection> {
+    fn append(&mut self, command: &Command) -> Result<Outcome, Rejection> {
         self.index += 1;
         apply(&mut self.map, command, self.index)
     }
 
     fn join(&mut self, node: &str) -> Incarnation {
         let nonce = self.index + 1;
-        match self.put(&join(node, u128::from(nonce))) {
+        match self.append(&join(node, u128::from(nonce))) {
             Ok(Outcome::Joined(incarnation)) => incarnation,
             other => panic!("{other:?}"),
         }
     }
 
     fn evict(&mut self, incarnation: Incarnation) -> Result<Outcome, Rejection> {
-        self.put(&Command::Evict { incarnation, reason: Reason::Silent })
+        self.append(&Command::Evict { incarnation, reason: Reason::Silent })
     }
 
     fn release(&mut self, shard: Shard, to: Option<Incarnation>) -> Result<Outcome, Rejection> {
         let holding = self.map.ownership(shard).unwrap();
-        self.put(&Command::Release { shard, epoch: holding.epoch, by: holding.owner.unwrap(), to })
+        self.append(&Command::Release { shard, epoch: holding.epoch, by: holding.owner.unwrap(), to })
     }
 
     /// Releases surplus shards one at a time until the map is balanced. Returns the number of moves.

@@ -35,8 +35,8 @@ fn command() -> impl Strategy<Value = Command> {
 
 fn valid_release(map: &Map, pick: u64) -> Option<Command> {
     let shard = Shard(u16::try_from(pick % 8).unwrap());
-    let holding = map.ownership(shard)?;
-    Some(Command::Release { shard, epoch: holding.epoch, by: holding.owner?, to: None })
+    let ownership = map.ownership(shard)?;
+    Some(Command::Release { shard, epoch: ownership.epoch, by: ownership.owner?, to: None })
 }
 
 /// Arbitrary commands, about a third of which are replaced by valid releases.
@@ -44,19 +44,19 @@ fn script() -> impl Strategy<Value = Vec<(Command, Option<u64>)>> {
     vec((command(), proptest::option::weighted(0.3, any::<u64>())), 1..60)
 }
 
-/// Runs a script on a bootstrapped map, passing each command to `see` with the map before and after it.
-fn run_script(script: &[(Command, Option<u64>)], mut see: impl FnMut(&Map, &Command, &Map)) -> Log {
+/// Runs a script on a bootstrapped map, passing each command to `observe` with the map before and after it.
+fn run_script(script: &[(Command, Option<u64>)], mut observe: impl FnMut(&Map, &Command, &Map)) -> Log {
     let mut log = Log::bootstrapped(8);
     for (command, pick) in script {
         let command = pick.and_then(|pick| valid_release(&log.map, pick)).unwrap_or_else(|| command.clone());
         let before = log.map.clone();
-        let _ = log.put(&command);
-        see(&before, &command, &log.map);
+        let _ = log.append(&command);
+        observe(&before, &command, &log.map);
     }
     log
 }
 
-fn spread_of(map: &Map) -> Option<(usize, usize)> {
+fn load_range(map: &Map) -> Option<(usize, usize)> {
     let loads: Vec<usize> = map.in_state(State::Up).map(|at| map.owned_by(at).count()).collect();
     loads.iter().min().copied().zip(loads.iter().max().copied())
 }
@@ -113,7 +113,7 @@ proptest! {
         let mut log = Log::bootstrapped(8);
         log.join("a");
         for (command, _) in &script {
-            let _ = log.put(command);
+            let _ = log.append(command);
             let orphans = log.map.shards().filter(|(_, holding)| holding.owner.is_none()).count();
             let up = log.map.in_state(State::Up).count();
             prop_assert!(orphans == 0 || up == 0, "{command}: {} unowned shards, {up} nodes up", orphans);
@@ -127,7 +127,7 @@ proptest! {
         log.rebalance();
         let incarnations: Vec<Incarnation> = log.map.in_state(State::Up).collect();
         log.evict(incarnations[pick % incarnations.len()]).unwrap();
-        if let Some((least, most)) = spread_of(&log.map) {
+        if let Some((least, most)) = load_range(&log.map) {
             prop_assert!(most - least <= 1, "{:?}", log.shard_counts());
         }
     }
@@ -140,7 +140,7 @@ proptest! {
         let over: usize = log.map.in_state(State::Up).map(|at| log.map.owned_by(at).count().saturating_sub(share)).sum();
         let leaving: usize = log.map.in_state(State::Draining).map(|at| log.map.owned_by(at).count()).sum();
         let moved = log.rebalance();
-        let (least, most) = spread_of(&log.map).unwrap();
+        let (least, most) = load_range(&log.map).unwrap();
         prop_assert!(most - least <= 1 && moved <= over + leaving, "{:?} after {moved}", log.shard_counts());
     }
 
@@ -166,7 +166,7 @@ proptest! {
         let mut log = Log::bootstrapped(8);
         for (command, _) in &script {
             let before = log.map.clone();
-            let answer = log.put(command);
+            let answer = log.append(command);
             let unchanged = matches!(answer, Err(_) | Ok(Outcome::Unchanged));
             prop_assert!(!unchanged || log.map == before, "{command}: {answer:?}");
         }

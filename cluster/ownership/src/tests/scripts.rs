@@ -6,15 +6,15 @@ use crate::limits;
 
 #[test]
 fn commands_are_rejected_before_the_bootstrap() {
-    assert_eq!(Log::default().put(&join("a", 1)), Err(Rejection::NotFounded));
+    assert_eq!(Log::default().append(&join("a", 1)), Err(Rejection::NotFounded));
 }
 
 #[test]
 fn the_bootstrap_is_idempotent_and_cannot_be_changed() {
     let mut log = Log::bootstrapped(8);
-    assert_eq!(log.put(&Command::Found { generation: 7, shards: 8 }), Ok(Outcome::Unchanged));
-    assert_eq!(log.put(&Command::Found { generation: 8, shards: 8 }), Err(Rejection::AlreadyFounded));
-    assert_eq!(log.put(&Command::Found { generation: 7, shards: 9 }), Err(Rejection::AlreadyFounded));
+    assert_eq!(log.append(&Command::Found { generation: 7, shards: 8 }), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&Command::Found { generation: 8, shards: 8 }), Err(Rejection::AlreadyFounded));
+    assert_eq!(log.append(&Command::Found { generation: 7, shards: 9 }), Err(Rejection::AlreadyFounded));
 }
 
 #[test]
@@ -35,10 +35,10 @@ fn a_join_takes_only_unowned_shards() {
 #[test]
 fn a_retried_join_returns_its_incarnation_even_after_a_later_join() {
     let mut log = Log::bootstrapped(8);
-    assert_eq!(log.put(&join("a", 1)), Ok(Outcome::Joined(Incarnation(2))));
-    assert_eq!(log.put(&join("a", 2)), Ok(Outcome::Joined(Incarnation(3))));
+    assert_eq!(log.append(&join("a", 1)), Ok(Outcome::Joined(Incarnation(2))));
+    assert_eq!(log.append(&join("a", 2)), Ok(Outcome::Joined(Incarnation(3))));
     let before = log.map.clone();
-    assert_eq!(log.put(&join("a", 1)), Ok(Outcome::Joined(Incarnation(2))));
+    assert_eq!(log.append(&join("a", 1)), Ok(Outcome::Joined(Incarnation(2))));
     assert_eq!(log.map, before);
 }
 
@@ -77,11 +77,11 @@ fn a_release_requires_the_current_owner_and_epoch() {
     let (a, b) = (log.join("a"), log.join("b"));
     let epoch = log.map.ownership(Shard(3)).unwrap().epoch;
     let release = |by, epoch| Command::Release { shard: Shard(3), epoch, by, to: Some(b) };
-    assert_eq!(log.put(&release(b, epoch)), Ok(Outcome::Unchanged));
-    assert_eq!(log.put(&release(a, epoch.next().unwrap())), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&release(b, epoch)), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&release(a, epoch.next().unwrap())), Ok(Outcome::Unchanged));
     let next = epoch.next().unwrap();
-    assert_eq!(log.put(&release(a, epoch)), Ok(Outcome::Released { to: Some(b), epoch: next }));
-    assert_eq!(log.put(&release(a, epoch)), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&release(a, epoch)), Ok(Outcome::Released { to: Some(b), epoch: next }));
+    assert_eq!(log.append(&release(a, epoch)), Ok(Outcome::Unchanged));
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn a_release_to_oneself_raises_the_epoch() {
 fn a_draining_owner_gets_nothing_back_while_another_is_up() {
     let mut log = Log::bootstrapped(4);
     let a = log.join("a");
-    assert_eq!(log.put(&Command::Drain { incarnation: a }), Ok(Outcome::Done));
+    assert_eq!(log.append(&Command::Drain { incarnation: a }), Ok(Outcome::Done));
     assert!(matches!(log.release(Shard(0), None), Ok(Outcome::Released { to, .. }) if to == Some(a)));
     let b = log.join("b");
     assert_eq!(surplus_shards(&log.map, a).len(), 4);
@@ -110,15 +110,15 @@ fn a_fence_report_is_idempotent_and_requires_an_eviction() {
     let mut log = Log::bootstrapped(4);
     let a = log.join("a");
     let fenced = Command::Fenced { incarnation: a };
-    assert_eq!(log.put(&fenced), Err(Rejection::NotDeposed));
+    assert_eq!(log.append(&fenced), Err(Rejection::NotDeposed));
     assert_eq!(
-        log.put(&Command::Fenced { incarnation: Incarnation(99) }),
+        log.append(&Command::Fenced { incarnation: Incarnation(99) }),
         Err(Rejection::UnknownIncarnation)
     );
     log.evict(a).unwrap();
     assert_eq!(log.map.unfenced().collect::<Vec<_>>(), [a]);
-    assert_eq!(log.put(&fenced), Ok(Outcome::Done));
-    assert_eq!(log.put(&fenced), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&fenced), Ok(Outcome::Done));
+    assert_eq!(log.append(&fenced), Ok(Outcome::Unchanged));
     assert_eq!(log.map.unfenced().count(), 0);
 }
 
@@ -129,7 +129,7 @@ fn a_pruned_incarnation_is_gone() {
     for _ in 0..limits::GONE_INCARNATIONS_MAX + 2 {
         let former = log.map.nodes()[&NodeName::from("a")].incarnation;
         log.join("a");
-        log.put(&Command::Fenced { incarnation: former }).unwrap();
+        log.append(&Command::Fenced { incarnation: former }).unwrap();
     }
     assert!(!log.map.incarnations().contains_key(&first));
     assert_eq!(log.map.state(first), Some(State::Gone));
@@ -140,10 +140,10 @@ fn a_pruned_incarnation_is_gone() {
 fn the_level_is_raised_once_all_announce_it_and_never_lowered() {
     let mut log = Log::bootstrapped(4);
     log.join("a");
-    assert_eq!(log.put(&Command::SetLevel { level: 4 }), Err(Rejection::LevelNotAnnounced));
-    assert_eq!(log.put(&Command::SetLevel { level: 3 }), Ok(Outcome::Done));
-    assert_eq!(log.put(&Command::SetLevel { level: 3 }), Ok(Outcome::Unchanged));
-    assert_eq!(log.put(&Command::SetLevel { level: 2 }), Err(Rejection::LevelLowered));
+    assert_eq!(log.append(&Command::SetLevel { level: 4 }), Err(Rejection::LevelNotAnnounced));
+    assert_eq!(log.append(&Command::SetLevel { level: 3 }), Ok(Outcome::Done));
+    assert_eq!(log.append(&Command::SetLevel { level: 3 }), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&Command::SetLevel { level: 2 }), Err(Rejection::LevelLowered));
 }
 
 #[test]
@@ -151,12 +151,12 @@ fn a_node_is_forgotten_once_it_is_gone() {
     let mut log = Log::bootstrapped(4);
     let a = log.join("a");
     let forget = Command::Forget { node: NodeName::from("a") };
-    assert_eq!(log.put(&forget), Err(Rejection::NotGone));
+    assert_eq!(log.append(&forget), Err(Rejection::NotGone));
     log.evict(a).unwrap();
-    assert_eq!(log.put(&forget), Err(Rejection::NotGone));
-    log.put(&Command::Fenced { incarnation: a }).unwrap();
-    assert_eq!(log.put(&forget), Ok(Outcome::Done));
-    assert_eq!(log.put(&forget), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&forget), Err(Rejection::NotGone));
+    log.append(&Command::Fenced { incarnation: a }).unwrap();
+    assert_eq!(log.append(&forget), Ok(Outcome::Done));
+    assert_eq!(log.append(&forget), Ok(Outcome::Unchanged));
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn a_command_of_a_later_release_is_ignored() {
     let mut log = Log::bootstrapped(4);
     log.join("a");
     let before = log.map.clone();
-    assert_eq!(log.put(&Command::Later { kind: 9, body: vec![1] }), Ok(Outcome::Unchanged));
+    assert_eq!(log.append(&Command::Later { kind: 9, body: vec![1] }), Ok(Outcome::Unchanged));
     assert_eq!(log.map, before);
 }
 

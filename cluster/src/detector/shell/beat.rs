@@ -10,12 +10,12 @@ pub(super) struct Heartbeat {
 }
 
 impl Heartbeat {
-    pub(super) fn frame(self) -> Bytes {
+    pub(super) fn encode(self) -> Bytes {
         postcard::to_vec(&self).expect("writing to memory does not fail").into()
     }
 
     /// Ignores trailing bytes, so that later releases can add fields.
-    pub(super) fn read(frame: &[u8]) -> Option<Self> {
+    pub(super) fn decode(frame: &[u8]) -> Option<Self> {
         postcard::take_from_bytes(frame).ok().map(|(beat, _)| beat)
     }
 }
@@ -29,10 +29,10 @@ mod tests {
     #[test]
     fn trailing_bytes_of_a_heartbeat_are_ignored() {
         let beat = Heartbeat { incarnation: u64::MAX };
-        let mut frame = beat.frame().to_vec();
-        assert_eq!(Heartbeat::read(&frame), Some(beat));
+        let mut frame = beat.encode().to_vec();
+        assert_eq!(Heartbeat::decode(&frame), Some(beat));
         frame.push(7);
-        assert_eq!(Heartbeat::read(&frame), Some(beat));
-        assert_eq!(Heartbeat::read(&[]), None);
+        assert_eq!(Heartbeat::decode(&frame), Some(beat));
+        assert_eq!(Heartbeat::decode(&[]), None);
     }
 }

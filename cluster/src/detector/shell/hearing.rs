@@ -43,7 +43,7 @@ async fn read(connection: Connection, detector: Arc<DetectorTask>) {
     let name = Arc::clone(&connection.peer().name);
     let mut pipe = Pipe::new(connection);
     while let Ok(frame) = pipe.recv().await {
-        let Some(beat) = Heartbeat::read(&frame) else { return };
-        detector.beat(&PeerId { name: Arc::clone(&name), incarnation: beat.incarnation });
+        let Some(beat) = Heartbeat::decode(&frame) else { return };
+        detector.on_heartbeat(&PeerId { name: Arc::clone(&name), incarnation: beat.incarnation });
     }
 }

@@ -27,10 +27,10 @@ pub use verdicts::{DetectorStats, Suspects};
 
 /// The failure detector of this node. Runs until it is stopped or dropped.
 pub struct Detector {
-    own: Arc<str>,
-    detector: Arc<DetectorTask>,
+    own_name: Arc<str>,
+    task: Arc<DetectorTask>,
     peers: watch::Sender<Arc<[Peer]>>,
-    intake: mpsc::Sender<Connection>,
+    connections: mpsc::Sender<Connection>,
     stop: CancellationToken,
     thread: Mutex<Option<JoinHandle<()>>>,
 }
@@ -39,8 +39,8 @@ impl Detector {
     /// Starts the thread. It sends heartbeats through `dialer` once the dialer's identity has an incarnation.
     pub fn start(dialer: Dialer) -> io::Result<Self> {
         let detector = Arc::new(DetectorTask::new());
-        let own = dialer.identity().id().name;
-        let (intake, arrivals) = mpsc::channel(limits::QUEUED_CONNECTIONS_MAX);
+        let own_name = dialer.identity().id().name;
+        let (connections, arrivals) = mpsc::channel(limits::QUEUED_CONNECTIONS_MAX);
         let (peers, wanted) = watch::channel(Arc::from([]));
         let stop = CancellationToken::new();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
@@ -49,13 +49,13 @@ impl Detector {
             runtime.block_on(stopping.run_until_cancelled(run(dialer, judging, arrivals, wanted)));
             runtime.shutdown_timeout(Duration::ZERO);
         })?;
-        Ok(Self { own, detector, peers, intake, stop, thread: Mutex::new(Some(thread)) })
+        Ok(Self { own_name, task: detector, peers, connections, stop, thread: Mutex::new(Some(thread)) })
     }
 
     /// A task for the runtime that serves the node's shards. While that runtime does not run it, this node
     /// sends no heartbeats, so that its peers evict it.
     pub fn watch_workers(&self) -> impl Future<Output = ()> + Send + use<> {
-        let (detector, stop) = (Arc::clone(&self.detector), self.stop.clone());
+        let (detector, stop) = (Arc::clone(&self.task), self.stop.clone());
         async move {
             let mut pulses = interval(limits::WORKER_PULSE_INTERVAL);
             pulses.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -68,52 +68,52 @@ impl Detector {
     /// The channel to which the peer port passes incoming heartbeat connections.
     #[must_use]
     pub fn connection_sender(&self) -> mpsc::Sender<Connection> {
-        self.intake.clone()
+        self.connections.clone()
     }
 
     /// Sets the incarnations that are monitored and receive heartbeats. This node itself is ignored, and so are
     /// peers beyond [`limits::WATCHED_PEERS_MAX`].
     pub fn set_peers(&self, peers: &[Peer]) {
-        let others = peers.iter().filter(|peer| peer.name != self.own);
+        let others = peers.iter().filter(|peer| peer.name != self.own_name);
         let peers: Arc<[Peer]> = others.take(limits::WATCHED_PEERS_MAX).cloned().collect();
         let incarnations: Vec<PeerId> = peers.iter().map(Peer::id).collect();
-        self.detector.watch(&incarnations);
+        self.task.set_peers(&incarnations);
         self.peers.send_replace(peers);
     }
 
     /// Raises the heartbeat timeout for links with this round-trip time. Call it before [`Self::set_peers`].
     pub fn set_round_trip(&self, round_trip: Duration) {
-        self.detector.set_round_trip(round_trip);
+        self.task.set_round_trip(round_trip);
     }
 
     /// Sets the zone of every node by name, including this one's; an empty zone is unknown. When all nodes of
     /// another zone fall silent together, they count as one against the eviction rate limit.
     pub fn set_zones(&self, zones: BTreeMap<String, String>) {
-        self.detector.set_zones(&self.own, zones);
+        self.task.set_zones(&self.own_name, zones);
     }
 
     /// Evaluates a change of a link immediately. May be called on any thread.
     pub fn on_link_change(&self, peer: &PeerId, state: LinkState) {
-        self.detector.link(peer, state);
+        self.task.on_link_change(peer, state);
     }
 
     /// The current suspects. The caller is expected to propose the eviction of those that are still up in the
     /// map.
     #[must_use]
     pub fn suspects(&self) -> watch::Receiver<Suspects> {
-        self.detector.verdicts()
+        self.task.suspects()
     }
 
     /// The percentage of the recent heartbeats to this node that had to be retransmitted.
     #[must_use]
     pub fn loss_percent(&self) -> u32 {
-        self.detector.loss_percent()
+        self.task.loss_percent()
     }
 
     /// The counters, and the longest gaps since the last call.
     #[must_use]
     pub fn stats(&self) -> DetectorStats {
-        self.detector.figures()
+        self.task.stats()
     }
 
     /// Stops and joins the thread, which takes a few milliseconds.
@@ -136,9 +136,7 @@ impl Drop for Detector {
 
 impl std::fmt::Debug for Detector {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Detector")
-            .field("verdicts", &*self.detector.verdicts().borrow())
-            .finish_non_exhaustive()
+        f.debug_struct("Detector").field("verdicts", &*self.task.suspects().borrow()).finish_non_exhaustive()
     }
 }
 
@@ -148,17 +146,17 @@ async fn run(
     mut arrivals: mpsc::Receiver<Connection>,
     mut wanted: watch::Receiver<Arc<[Peer]>>,
 ) {
-    let mut hearing = Receivers::new(Arc::clone(&detector));
-    let mut sending = Senders::new(dialer, Arc::clone(&detector));
+    let mut receivers = Receivers::new(Arc::clone(&detector));
+    let mut senders = Senders::new(dialer, Arc::clone(&detector));
     let mut ticks = interval(limits::TICK_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         tokio::select! {
             _at = ticks.tick() => detector.tick(),
-            Some(connection) = arrivals.recv() => hearing.start_reading(connection),
+            Some(connection) = arrivals.recv() => receivers.start_reading(connection),
             Ok(()) = wanted.changed() => {
                 let peers = Arc::clone(&wanted.borrow_and_update());
-                sending.set_peers(&peers);
+                senders.set_peers(&peers);
             }
         }
     }

@@ -50,22 +50,22 @@ impl Senders {
 }
 
 async fn run_sender(dialer: Dialer, (name, addr): Destination, detector: Arc<DetectorTask>) {
-    let (first, last) = limits::RECONNECT_BACKOFF_RANGE;
-    let mut wait = first;
+    let (min_backoff, max_backoff) = limits::RECONNECT_BACKOFF_RANGE;
+    let mut wait = min_backoff;
     loop {
         match dialer.dial(&addr, Addressee::Node(name.to_string()), ConnectionKind::Beats).await {
             Ok(connection) => {
                 let began = Instant::now();
                 send_heartbeats(Pipe::new(connection), &dialer, &detector).await;
-                if began.elapsed() > last {
-                    wait = first;
+                if began.elapsed() > max_backoff {
+                    wait = min_backoff;
                 }
             }
-            Err(error) if error.is_rejection() => wait = last,
+            Err(error) if error.is_rejection() => wait = max_backoff,
             Err(_) => {}
         }
         sleep(wait).await;
-        wait = (wait * 2).min(last);
+        wait = (wait * 2).min(max_backoff);
     }
 }
 
@@ -81,10 +81,10 @@ async fn send_heartbeats(mut pipe: Pipe, dialer: &Dialer, detector: &DetectorTas
         if incarnation == 0 || detector.are_workers_stuck() {
             continue;
         }
-        if pipe.send(Heartbeat { incarnation }.frame()).await.is_err() {
+        if pipe.send(Heartbeat { incarnation }.encode()).await.is_err() {
             return;
         }
-        detector.sent();
+        detector.count_sent();
     }
 }
 

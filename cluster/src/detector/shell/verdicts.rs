@@ -37,17 +37,17 @@ pub struct DetectorStats {
 #[derive(Debug, Default)]
 struct Counts {
     sent: AtomicU64,
-    heard: AtomicU64,
+    received: AtomicU64,
     withdrawn: AtomicU64,
-    named: [AtomicU64; 4],
+    suspicions_by_reason: [AtomicU64; 4],
 }
 
 /// Drives [`DetectorState`] with the real clock.
 #[derive(Debug)]
 pub(super) struct DetectorTask {
     began: Instant,
-    suspicion: Mutex<DetectorState>,
-    verdicts: watch::Sender<Suspects>,
+    state: Mutex<DetectorState>,
+    suspects: watch::Sender<Suspects>,
     counts: Counts,
     /// When the node's worker threads last ran a task; `None` unless they are watched.
     last_worker_pulse_at: Mutex<Option<Instant>>,
@@ -60,38 +60,38 @@ impl DetectorTask {
     pub(super) fn new() -> Self {
         Self {
             began: Instant::now(),
-            suspicion: Mutex::new(DetectorState::new()),
-            verdicts: watch::Sender::new(Suspects::default()),
+            state: Mutex::new(DetectorState::new()),
+            suspects: watch::Sender::new(Suspects::default()),
             counts: Counts::default(),
             last_worker_pulse_at: Mutex::default(),
             unreachable_peers: Mutex::default(),
         }
     }
 
-    pub(super) fn verdicts(&self) -> watch::Receiver<Suspects> {
-        self.verdicts.subscribe()
+    pub(super) fn suspects(&self) -> watch::Receiver<Suspects> {
+        self.suspects.subscribe()
     }
 
-    pub(super) fn watch(&self, peers: &[PeerId]) {
-        let mut suspicion = self.suspicion.lock();
+    pub(super) fn set_peers(&self, peers: &[PeerId]) {
+        let mut suspicion = self.state.lock();
         suspicion.set_peers(peers, self.began.elapsed());
         self.publish(&suspicion);
     }
 
     pub(super) fn set_round_trip(&self, round_trip: Duration) {
-        self.suspicion.lock().set_round_trip(round_trip);
+        self.state.lock().set_round_trip(round_trip);
     }
 
     pub(super) fn set_zones(&self, own_name: &str, zones: BTreeMap<String, String>) {
-        self.suspicion.lock().set_zones(own_name, zones);
+        self.state.lock().set_zones(own_name, zones);
     }
 
-    pub(super) fn beat(&self, peer: &PeerId) {
-        self.counts.heard.fetch_add(1, Ordering::Relaxed);
-        let mut suspicion = self.suspicion.lock();
+    pub(super) fn on_heartbeat(&self, peer: &PeerId) {
+        self.counts.received.fetch_add(1, Ordering::Relaxed);
+        let mut suspicion = self.state.lock();
         let found = suspicion.on_heartbeat(peer, self.began.elapsed());
         self.publish_findings(&suspicion, found);
-        if !self.verdicts.borrow().contains_key(&peer.incarnation) {
+        if !self.suspects.borrow().contains_key(&peer.incarnation) {
             self.log_reachable(peer);
         }
     }
@@ -104,36 +104,37 @@ impl DetectorTask {
         self.last_worker_pulse_at.lock().is_some_and(|pulse| pulse.elapsed() > limits::WORKERS_STUCK_AFTER)
     }
 
-    pub(super) fn sent(&self) {
+    pub(super) fn count_sent(&self) {
         self.counts.sent.fetch_add(1, Ordering::Relaxed);
     }
 
-    pub(super) fn link(&self, peer: &PeerId, state: LinkState) {
-        let mut suspicion = self.suspicion.lock();
+    pub(super) fn on_link_change(&self, peer: &PeerId, state: LinkState) {
+        let mut suspicion = self.state.lock();
         let found = suspicion.on_link_change(peer, state, self.began.elapsed());
         self.publish_findings(&suspicion, found);
     }
 
     pub(super) fn tick(&self) {
-        let mut suspicion = self.suspicion.lock();
+        let mut suspicion = self.state.lock();
         let found = suspicion.tick(self.began.elapsed());
         self.publish_findings(&suspicion, found);
     }
 
     pub(super) fn loss_percent(&self) -> u32 {
-        self.suspicion.lock().loss_percent(self.began.elapsed())
+        self.state.lock().loss_percent(self.began.elapsed())
     }
 
-    pub(super) fn figures(&self) -> DetectorStats {
+    pub(super) fn stats(&self) -> DetectorStats {
         let (longest, suspect_after) = {
-            let mut suspicion = self.suspicion.lock();
+            let mut suspicion = self.state.lock();
             (suspicion.take_longest_gap_and_stall(), suspicion.longest_timeout())
         };
         let of = |count: &AtomicU64| count.load(Ordering::Relaxed);
-        let [port_closed, unreachable, silent, never_heard] = self.counts.named.each_ref().map(of);
+        let [port_closed, unreachable, silent, never_heard] =
+            self.counts.suspicions_by_reason.each_ref().map(of);
         DetectorStats {
             beats_sent: of(&self.counts.sent),
-            beats_received: of(&self.counts.heard),
+            beats_received: of(&self.counts.received),
             port_closed_suspicions: port_closed,
             unreachable_suspicions: unreachable,
             timeout_suspicions: silent,
@@ -162,7 +163,7 @@ impl DetectorTask {
         match finding {
             Finding::Evict { peer, reason } => {
                 self.log_unreachable(peer, *reason);
-                self.counts.named[place(*reason)].fetch_add(1, Ordering::Relaxed);
+                self.counts.suspicions_by_reason[reason_index(*reason)].fetch_add(1, Ordering::Relaxed);
             }
             Finding::Withdraw { peer } => {
                 self.log_reachable(peer);
@@ -190,7 +191,7 @@ impl DetectorTask {
 
     fn publish(&self, suspicion: &DetectorState) {
         let verdicts = suspicion.suspects();
-        self.verdicts.send_if_modified(|published| {
+        self.suspects.send_if_modified(|published| {
             let changed = **published != verdicts;
             if changed {
                 *published = Arc::new(verdicts);
@@ -200,7 +201,7 @@ impl DetectorTask {
     }
 }
 
-const fn place(reason: SuspicionReason) -> usize {
+const fn reason_index(reason: SuspicionReason) -> usize {
     match reason {
         SuspicionReason::PortClosed => 0,
         SuspicionReason::Unreachable => 1,

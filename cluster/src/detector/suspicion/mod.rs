@@ -73,20 +73,20 @@ pub enum Finding {
 
 #[derive(Clone, Copy, Debug)]
 struct FalseAlarms {
-    times: u32,
-    last: Moment,
+    count: u32,
+    last_at: Moment,
 }
 
 /// The detector's state.
 #[derive(Debug, Default)]
 pub struct DetectorState {
-    subjects: BTreeMap<u64, WatchedPeer>,
+    peers: BTreeMap<u64, WatchedPeer>,
     /// Suspects that are no longer watched, each with a deadline. A heartbeat that arrives by then means that
     /// the suspicion was a false alarm.
     evicted_suspects: BTreeMap<u64, (Arc<str>, Moment)>,
     unwatched_links_up: BTreeSet<u64>,
     false_alarms: BTreeMap<Arc<str>, FalseAlarms>,
-    tokens: EvictionBudget,
+    budget: EvictionBudget,
     zones: Zones,
     round_trip: Duration,
     last_active: Moment,
@@ -107,25 +107,25 @@ impl DetectorState {
     pub fn set_peers(&mut self, peers: &[PeerId], now: Moment) {
         let wanted = |incarnation: &u64| peers.iter().any(|peer| peer.incarnation == *incarnation);
         let gone: Vec<WatchedPeer> =
-            self.subjects.extract_if(.., |key, _| !wanted(key)).map(|(_, gone)| gone).collect();
-        for subject in gone {
-            if subject.is_linked() {
+            self.peers.extract_if(.., |key, _| !wanted(key)).map(|(_, gone)| gone).collect();
+        for watched in gone {
+            if watched.is_linked() {
                 // Remember that the link is up. If this node was evicted, it watches the same peers after it
                 // rejoins, but their links are not reported again.
-                self.linked(subject.peer.incarnation);
+                self.remember_link_up(watched.peer.incarnation);
             }
-            match subject.suspicion {
+            match watched.suspicion {
                 // An empty list means that this node itself was evicted. Its suspicion evicted no peer, so
                 // the token is refunded.
-                Some(_) if peers.is_empty() => self.tokens.refund(subject.eviction_token),
+                Some(_) if peers.is_empty() => self.budget.refund(watched.eviction_token),
                 // A longer timeout would not have prevented this eviction, so it is not a false alarm even if
                 // the process restarts quickly.
                 Some(SuspicionReason::PortClosed) | None => {}
                 Some(
                     SuspicionReason::Unreachable | SuspicionReason::TimedOut | SuspicionReason::NoHeartbeat,
                 ) => {
-                    let until = subject.latest_deadline();
-                    self.evicted_suspects.insert(subject.peer.incarnation, (subject.peer.name, until));
+                    let until = watched.latest_deadline();
+                    self.evicted_suspects.insert(watched.peer.incarnation, (watched.peer.name, until));
                 }
             }
         }
@@ -136,7 +136,7 @@ impl DetectorState {
         for peer in peers.iter().filter(|peer| peer.incarnation != 0).take(limits::WATCHED_PEERS_MAX) {
             let was_up = self.unwatched_links_up.remove(&peer.incarnation);
             let fresh = || WatchedPeer::new(peer.clone(), since, was_up, min_timeout);
-            self.subjects.entry(peer.incarnation).or_insert_with(fresh);
+            self.peers.entry(peer.incarnation).or_insert_with(fresh);
         }
     }
 
@@ -159,21 +159,21 @@ impl DetectorState {
     pub fn on_heartbeat(&mut self, peer: &PeerId, now: Moment) -> Option<Finding> {
         self.record_stall(now);
         let now = self.running_time(now);
-        let Some(subject) = self.subjects.get_mut(&peer.incarnation) else {
+        let Some(watched) = self.peers.get_mut(&peer.incarnation) else {
             // The peer was evicted, but is alive.
             let (name, _) =
                 self.evicted_suspects.remove(&peer.incarnation).filter(|(_, until)| now <= *until)?;
             self.record_false_alarm(name, now);
             return None;
         };
-        let is_false_alarm = subject.suspicion.is_some() && now <= subject.latest_deadline();
-        self.longest_gap = self.longest_gap.max(subject.record_beat(now));
-        if subject.may_be_stale_beat(now) {
+        let is_false_alarm = watched.suspicion.is_some() && now <= watched.latest_deadline();
+        self.longest_gap = self.longest_gap.max(watched.record_beat(now));
+        if watched.may_be_stale_beat(now) {
             return None;
         }
-        subject.suspicion.take()?;
-        let peer = subject.peer.clone();
-        self.tokens.refund(subject.eviction_token.take());
+        watched.suspicion.take()?;
+        let peer = watched.peer.clone();
+        self.budget.refund(watched.eviction_token.take());
         if is_false_alarm {
             self.record_false_alarm(Arc::clone(&peer.name), now);
         }
@@ -183,23 +183,23 @@ impl DetectorState {
     /// Records a change of the link to a peer.
     pub fn on_link_change(&mut self, peer: &PeerId, state: LinkState, now: Moment) -> Option<Finding> {
         let now = self.running_time(now);
-        let Some(subject) = self.subjects.get_mut(&peer.incarnation) else {
-            self.link_of_an_unwatched(peer.incarnation, state);
+        let Some(watched) = self.peers.get_mut(&peer.incarnation) else {
+            self.on_unwatched_link_change(peer.incarnation, state);
             return None;
         };
-        let reason = subject.on_link_change(state, now)?;
-        subject.suspicion.is_none().then(|| subject.mark_suspected(reason))
+        let reason = watched.on_link_change(state, now)?;
+        watched.suspicion.is_none().then(|| watched.mark_suspected(reason))
     }
 
-    fn link_of_an_unwatched(&mut self, incarnation: u64, state: LinkState) {
+    fn on_unwatched_link_change(&mut self, incarnation: u64, state: LinkState) {
         if state == LinkState::Connected {
-            self.linked(incarnation);
+            self.remember_link_up(incarnation);
         } else {
             self.unwatched_links_up.remove(&incarnation);
         }
     }
 
-    fn linked(&mut self, incarnation: u64) {
+    fn remember_link_up(&mut self, incarnation: u64) {
         self.unwatched_links_up.insert(incarnation);
         while self.unwatched_links_up.len() > limits::HISTORY_ENTRIES_MAX {
             self.unwatched_links_up.pop_first();
@@ -211,15 +211,15 @@ impl DetectorState {
         self.record_stall(now);
         let now = self.running_time(now);
         self.false_alarms
-            .retain(|_, false_alarm| now.saturating_sub(false_alarm.last) < limits::FALSE_ALARM_TTL);
-        self.tokens.refill(self.subjects.len(), now);
+            .retain(|_, false_alarm| now.saturating_sub(false_alarm.last_at) < limits::FALSE_ALARM_TTL);
+        self.budget.refill(self.peers.len(), now);
         let mut overdue = Vec::new();
-        for subject in self.subjects.values().filter(|subject| subject.suspicion.is_none()) {
+        for watched in self.peers.values().filter(|watched| watched.suspicion.is_none()) {
             let false_alarms =
-                self.false_alarms.get(&subject.peer.name).map_or(0, |false_alarm| false_alarm.times);
-            self.longest_gap = self.longest_gap.max(subject.silence(now));
-            let Some(reason) = subject.timeout_reason(now, false_alarms) else { continue };
-            overdue.push((subject.peer.incarnation, reason));
+                self.false_alarms.get(&watched.peer.name).map_or(0, |false_alarm| false_alarm.count);
+            self.longest_gap = self.longest_gap.max(watched.silence(now));
+            let Some(reason) = watched.timeout_reason(now, false_alarms) else { continue };
+            overdue.push((watched.peer.incarnation, reason));
         }
         overdue
             .into_iter()
@@ -233,20 +233,20 @@ impl DetectorState {
         reason: SuspicionReason,
         now: Moment,
     ) -> Option<Finding> {
-        let is_covered = self.zones.is_outage_charged(self.subjects.get(&incarnation)?, &self.subjects);
-        let subject = self.subjects.get_mut(&incarnation)?;
-        if !is_covered && now.saturating_sub(subject.silent_since()) <= limits::HEARTBEAT_TIMEOUT_MAX {
-            subject.eviction_token = Some(self.tokens.take()?);
-            self.zones.charge(subject, now);
+        let is_covered = self.zones.is_outage_charged(self.peers.get(&incarnation)?, &self.peers);
+        let watched = self.peers.get_mut(&incarnation)?;
+        if !is_covered && now.saturating_sub(watched.silent_since()) <= limits::HEARTBEAT_TIMEOUT_MAX {
+            watched.eviction_token = Some(self.budget.take()?);
+            self.zones.charge(watched, now);
         }
-        Some(subject.mark_suspected(reason))
+        Some(watched.mark_suspected(reason))
     }
 
     /// The current suspects, by incarnation.
     #[must_use]
     pub fn suspects(&self) -> BTreeMap<u64, (PeerId, SuspicionReason)> {
-        let suspected = |subject: &WatchedPeer| Some((subject.peer.clone(), subject.suspicion?));
-        self.subjects.iter().filter_map(|(key, subject)| Some((*key, suspected(subject)?))).collect()
+        let suspected = |watched: &WatchedPeer| Some((watched.peer.clone(), watched.suspicion?));
+        self.peers.iter().filter_map(|(key, watched)| Some((*key, suspected(watched)?))).collect()
     }
 
     /// The longest heartbeat gap and the longest stall of this node since the last call.
@@ -259,7 +259,7 @@ impl DetectorState {
     #[must_use]
     pub fn loss_percent(&self, now: Moment) -> u32 {
         let now = self.running_time(now);
-        let mut each: Vec<u32> = self.subjects.values().map(|subject| subject.losses.percent(now)).collect();
+        let mut each: Vec<u32> = self.peers.values().map(|watched| watched.losses.percent(now)).collect();
         each.sort_unstable();
         each.get(each.len().saturating_sub(1) / 2).copied().unwrap_or(0)
     }
@@ -268,8 +268,8 @@ impl DetectorState {
     #[must_use]
     pub fn longest_timeout(&self) -> Duration {
         let false_alarms =
-            |name: &Arc<str>| self.false_alarms.get(name).map_or(0, |false_alarm| false_alarm.times);
-        let each = self.subjects.values().map(|subject| subject.timeout(false_alarms(&subject.peer.name)));
+            |name: &Arc<str>| self.false_alarms.get(name).map_or(0, |false_alarm| false_alarm.count);
+        let each = self.peers.values().map(|watched| watched.timeout(false_alarms(&watched.peer.name)));
         each.max().unwrap_or(self.min_timeout())
     }
 
@@ -290,9 +290,9 @@ impl DetectorState {
     }
 
     fn record_false_alarm(&mut self, name: Arc<str>, now: Moment) {
-        let false_alarm = self.false_alarms.entry(name).or_insert(FalseAlarms { times: 0, last: now });
+        let false_alarm = self.false_alarms.entry(name).or_insert(FalseAlarms { count: 0, last_at: now });
         *false_alarm =
-            FalseAlarms { times: (false_alarm.times + 1).min(limits::TIMEOUT_DOUBLINGS_MAX), last: now };
+            FalseAlarms { count: (false_alarm.count + 1).min(limits::TIMEOUT_DOUBLINGS_MAX), last_at: now };
         while self.false_alarms.len() > limits::HISTORY_ENTRIES_MAX {
             self.false_alarms.pop_first();
         }

@@ -14,7 +14,7 @@ pub(super) struct WatchedPeer {
     pub(super) suspicion: Option<SuspicionReason>,
     pub(super) eviction_token: Option<EvictionToken>,
     pub(super) losses: Losses,
-    since: Moment,
+    watched_since: Moment,
     last_beat: Option<Moment>,
     gaps: Gaps,
     min_timeout: Duration,
@@ -24,13 +24,13 @@ pub(super) struct WatchedPeer {
 }
 
 impl WatchedPeer {
-    pub(super) fn new(peer: PeerId, since: Moment, was_up: bool, min_timeout: Duration) -> Self {
+    pub(super) fn new(peer: PeerId, watched_since: Moment, was_up: bool, min_timeout: Duration) -> Self {
         Self {
             peer,
             suspicion: None,
             eviction_token: None,
             losses: Losses::default(),
-            since,
+            watched_since,
             last_beat: None,
             gaps: Gaps::default(),
             min_timeout,
@@ -89,13 +89,12 @@ impl WatchedPeer {
 
     /// The time of the last heartbeat, or else when watching began.
     pub(super) fn silent_since(&self) -> Moment {
-        self.last_beat.unwrap_or(self.since)
+        self.last_beat.unwrap_or(self.watched_since)
     }
 
     pub(super) fn timeout(&self, false_alarms: u32) -> Duration {
-        let usual = (self.gaps.p99() * limits::TIMEOUT_GAP_FACTOR).max(self.min_timeout);
-        (usual * 2_u32.pow(false_alarms.min(limits::TIMEOUT_DOUBLINGS_MAX)))
-            .min(limits::HEARTBEAT_TIMEOUT_MAX)
+        let base = (self.gaps.p99() * limits::TIMEOUT_GAP_FACTOR).max(self.min_timeout);
+        (base * 2_u32.pow(false_alarms.min(limits::TIMEOUT_DOUBLINGS_MAX))).min(limits::HEARTBEAT_TIMEOUT_MAX)
     }
 
     /// When the longest possible timeout would expire. A heartbeat that arrives by then shows that a longer
@@ -106,7 +105,7 @@ impl WatchedPeer {
 
     pub(super) fn timeout_reason(&self, now: Moment, false_alarms: u32) -> Option<SuspicionReason> {
         if self.last_beat.is_none() {
-            return (now.saturating_sub(self.since) > limits::FIRST_HEARTBEAT_TIMEOUT)
+            return (now.saturating_sub(self.watched_since) > limits::FIRST_HEARTBEAT_TIMEOUT)
                 .then_some(SuspicionReason::NoHeartbeat);
         }
         let silence = self.silence(now);

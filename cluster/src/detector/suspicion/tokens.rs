@@ -13,15 +13,15 @@ pub(super) struct EvictionToken;
 pub(super) struct EvictionBudget {
     /// Tokens in use; decreases with time.
     used: f64,
-    filled: Moment,
+    refilled_at: Moment,
     capacity: usize,
 }
 
 impl EvictionBudget {
     /// Refills the bucket for the elapsed time, and sizes it for this many peers.
     pub(super) fn refill(&mut self, peers: usize, now: Moment) {
-        let passed = now.saturating_sub(self.filled);
-        self.filled = now;
+        let passed = now.saturating_sub(self.refilled_at);
+        self.refilled_at = now;
         self.capacity = (peers / limits::EVICTION_BUDGET_DIVISOR).max(limits::EVICTION_BUDGET_MIN);
         let share = passed.as_secs_f64() / limits::EVICTION_REFILL_PERIOD.as_secs_f64();
         self.used = (self.used - share * self.capacity as f64).max(0.0);
@@ -50,7 +50,7 @@ mod tests {
 
     use super::*;
 
-    fn taken(tokens: &mut EvictionBudget) -> usize {
+    fn take_all(tokens: &mut EvictionBudget) -> usize {
         (0..100).filter_map(|_| tokens.take()).count()
     }
 
@@ -58,17 +58,17 @@ mod tests {
     fn an_empty_bucket_refills_within_its_period() {
         let mut tokens = EvictionBudget::default();
         tokens.refill(30, Duration::ZERO);
-        assert_eq!(taken(&mut tokens), 10);
+        assert_eq!(take_all(&mut tokens), 10);
         tokens.refill(30, limits::EVICTION_REFILL_PERIOD / 2);
-        assert_eq!(taken(&mut tokens), 5);
+        assert_eq!(take_all(&mut tokens), 5);
         tokens.refill(30, limits::EVICTION_REFILL_PERIOD * 10);
-        assert_eq!(taken(&mut tokens), 10);
+        assert_eq!(take_all(&mut tokens), 10);
     }
 
     #[test]
     fn a_small_cluster_has_the_minimum_number_of_tokens() {
         let mut tokens = EvictionBudget::default();
         tokens.refill(2, Duration::ZERO);
-        assert_eq!(taken(&mut tokens), limits::EVICTION_BUDGET_MIN);
+        assert_eq!(take_all(&mut tokens), limits::EVICTION_BUDGET_MIN);
     }
 }

@@ -30,22 +30,22 @@ impl Zones {
         self.by_node = by_node;
     }
 
-    fn of(&self, subject: &WatchedPeer) -> Option<&String> {
-        self.by_node.get(&*subject.peer.name)
+    fn zone_of(&self, watched: &WatchedPeer) -> Option<&String> {
+        self.by_node.get(&*watched.peer.name)
     }
 
     /// Records that a token was taken for the subject.
-    pub(super) fn charge(&mut self, subject: &WatchedPeer, now: Moment) {
-        if let Some(zone) = self.of(subject).cloned() {
+    pub(super) fn charge(&mut self, watched: &WatchedPeer, now: Moment) {
+        if let Some(zone) = self.zone_of(watched).cloned() {
             self.charged_at.insert(zone, now);
         }
     }
 
     /// Whether the subject's whole zone is silent, and a token has been taken for this outage.
-    pub(super) fn is_outage_charged(&self, subject: &WatchedPeer, all: &BTreeMap<u64, WatchedPeer>) -> bool {
-        let Some(zone) = self.of(subject) else { return false };
+    pub(super) fn is_outage_charged(&self, watched: &WatchedPeer, all: &BTreeMap<u64, WatchedPeer>) -> bool {
+        let Some(zone) = self.zone_of(watched) else { return false };
         let Some(charged_at) = self.charged_at.get(zone) else { return false };
-        let mut in_zone = all.values().filter(|other| self.of(other) == Some(zone));
+        let mut in_zone = all.values().filter(|other| self.zone_of(other) == Some(zone));
         in_zone.all(|other| other.silent_since() + OUTAGE_SILENCE <= *charged_at)
     }
 }

@@ -23,7 +23,7 @@ struct Fixture {
 }
 
 impl Fixture {
-    fn new(wanted: usize) -> Self {
+    fn new(target_voters: usize) -> Self {
         let mut map = Map::default();
         apply(&mut map, &Command::Found { generation: 1, shards: 4 }, 1).unwrap();
         Self {
@@ -31,24 +31,18 @@ impl Fixture {
             map,
             index: 1,
             lost: BTreeSet::new(),
-            config: Config { target_voters: wanted, ..Config::new("", "") },
+            config: Config { target_voters, ..Config::new("", "") },
         }
     }
 
     /// Adds a member that is up and in sync.
-    fn with_member(mut self, id: u64, name: &str, votes: bool, zone: &str) -> Self {
+    fn with_member(mut self, id: u64, name: &str, is_voter: bool, zone: &str) -> Self {
         self.index += 1;
         let (node, addresses, nonce) = (NodeName::from(name), Addresses::default(), Nonce(self.index.into()));
         let join = Join { node, addresses, zone: zone.to_owned(), level: 1, nonce };
         apply(&mut self.map, &Command::Join(join), self.index).unwrap();
         let peer = Peer { name: Some(NodeName::from(name)), address: name.to_owned() };
-        self.members.push(Member {
-            id,
-            peer,
-            is_voter: votes,
-            lag: Some(0),
-            last_ack_age: Some(Duration::ZERO),
-        });
+        self.members.push(Member { id, peer, is_voter, lag: Some(0), last_ack_age: Some(Duration::ZERO) });
         self
     }
 
@@ -90,18 +84,18 @@ impl Fixture {
         self
     }
 
-    fn electorate(mut self, names: &[&str]) -> Self {
+    fn preferred_voters(mut self, names: &[&str]) -> Self {
         self.config.preferred_voters = names.iter().map(|name| NodeName::from(*name)).collect();
         self
     }
 
-    fn facts(&self) -> LeaderView<'_> {
+    fn leader_view(&self) -> LeaderView<'_> {
         let Self { members, map, lost, config, .. } = self;
         LeaderView { members, map, lost_voters: lost, config, leader_id: 1 }
     }
 
     fn next(&self) -> Option<VoterChange> {
-        next_change(&self.facts())
+        next_change(&self.leader_view())
     }
 }
 
@@ -118,8 +112,8 @@ fn one_voter_stays_alone_until_two_can_join_it() {
 
 #[test]
 fn voters_grow_to_the_configured_number() {
-    let full = |wanted| {
-        let voters = Fixture::new(wanted).voter(1, "a").voter(2, "b").voter(3, "c");
+    let full = |target_voters| {
+        let voters = Fixture::new(target_voters).voter(1, "a").voter(2, "b").voter(3, "c");
         voters.learner(4, "d").learner(5, "e").learner(6, "f")
     };
     assert_eq!(full(3).next(), None);
@@ -183,12 +177,12 @@ fn zones_without_a_voter_come_first() {
 fn the_electorate_is_promoted_first() {
     let cluster = Fixture::new(3).voter(1, "n0").learner(2, "a").learner(3, "n1").learner(4, "n2");
     assert_eq!(cluster.next(), change(&[1, 2, 3], false), "without an electorate, voters are chosen by name");
-    assert_eq!(cluster.electorate(&["n0", "n1", "n2"]).next(), change(&[1, 3, 4], false));
+    assert_eq!(cluster.preferred_voters(&["n0", "n1", "n2"]).next(), change(&[1, 3, 4], false));
 }
 
 #[test]
 fn a_substitute_votes_until_the_preferred_voter_returns() {
-    let cluster = || Fixture::new(3).voter(1, "n0").voter(2, "n1").electorate(&["n0", "n1", "n2"]);
+    let cluster = || Fixture::new(3).voter(1, "n0").voter(2, "n1").preferred_voters(&["n0", "n1", "n2"]);
     assert_eq!(cluster().voter(3, "n2").learner(4, "a").lost(3).next(), change(&[1, 2, 4], false));
     let back = cluster().learner(3, "n2").voter(4, "a");
     assert_eq!(back.next(), change(&[1, 2, 3], false));
@@ -198,18 +192,18 @@ fn a_substitute_votes_until_the_preferred_voter_returns() {
 #[test]
 fn a_substitute_transfers_leadership_to_a_preferred_voter() {
     let cluster = || Fixture::new(3).voter(1, "a").voter(2, "n0").voter(3, "n1").learner(4, "n2");
-    let chosen = cluster().electorate(&["n0", "n1", "n2"]);
+    let chosen = cluster().preferred_voters(&["n0", "n1", "n2"]);
     assert_eq!(chosen.next(), None, "the leader must not remove itself");
-    assert_eq!(successor_of_substitute(&chosen.facts()), Some(&NodeName::from("n0")));
-    assert_eq!(successor_of_substitute(&chosen.down("n0").facts()), Some(&NodeName::from("n1")));
-    assert_eq!(successor_of_substitute(&cluster().facts()), None);
+    assert_eq!(successor_of_substitute(&chosen.leader_view()), Some(&NodeName::from("n0")));
+    assert_eq!(successor_of_substitute(&chosen.down("n0").leader_view()), Some(&NodeName::from("n1")));
+    assert_eq!(successor_of_substitute(&cluster().leader_view()), None);
 }
 
 /// Members `n1`, `n2` and so on, voters first. Each character is a member's zone, or `-` for none.
-fn with_zones(wanted: usize, voters: &str, learners: &str) -> Fixture {
+fn with_zones(target_voters: usize, voters: &str, learners: &str) -> Fixture {
     let members = voters.chars().map(|zone| (zone, true)).chain(learners.chars().map(|zone| (zone, false)));
-    members.zip(1..).fold(Fixture::new(wanted), |cluster, ((zone, votes), id)| {
-        cluster.with_member(id, &format!("n{id}"), votes, zone.to_string().trim_matches('-'))
+    members.zip(1..).fold(Fixture::new(target_voters), |cluster, ((zone, is_voter), id)| {
+        cluster.with_member(id, &format!("n{id}"), is_voter, zone.to_string().trim_matches('-'))
     })
 }
 
@@ -227,7 +221,7 @@ fn a_replacement_keeps_the_spread() {
         with_zones(3, "abc", "").with_member(4, "m", false, "a").with_member(9, "n3", false, "c").next(),
         change(&[1, 2, 9], true)
     );
-    assert_eq!(with_zones(3, "abc", "c").electorate(&["n1", "n4"]).next(), change(&[1, 2, 4], false));
+    assert_eq!(with_zones(3, "abc", "c").preferred_voters(&["n1", "n4"]).next(), change(&[1, 2, 4], false));
 }
 
 #[test]
@@ -239,7 +233,7 @@ fn rebalancing_waits_until_all_participants_respond() {
 
 #[test]
 fn rebalancing_respects_the_electorate_manual_voters_and_unknown_zones() {
-    assert_eq!(with_zones(3, "aab", "c").electorate(&["n1", "n2", "n3"]).next(), None);
+    assert_eq!(with_zones(3, "aab", "c").preferred_voters(&["n1", "n2", "n3"]).next(), None);
     assert_eq!(with_zones(3, "aabb", "c").next(), None);
     assert_eq!(with_zones(3, "aab", "-").next(), None);
     assert_eq!(with_zones(3, "---", "c").next(), None);
@@ -248,7 +242,7 @@ fn rebalancing_respects_the_electorate_manual_voters_and_unknown_zones() {
 #[test]
 fn a_stopping_leader_chooses_a_live_and_up_to_date_voter() {
     let three = || with_zones(3, "---", "-");
-    let chosen = |cluster: Fixture| successor_at_stop(&cluster.facts()).map(ToString::to_string);
+    let chosen = |cluster: Fixture| successor_at_stop(&cluster.leader_view()).map(ToString::to_string);
     assert_eq!(chosen(three()).unwrap(), "n2");
     assert_eq!(chosen(three().down("n2")).unwrap(), "n3");
     assert_eq!(chosen(three().silent(2)).unwrap(), "n3");
@@ -260,8 +254,8 @@ fn a_stopping_leader_chooses_a_live_and_up_to_date_voter() {
 
 #[test]
 fn a_substitute_keeps_leading_while_no_preferred_voter_responds() {
-    let cluster = with_zones(3, "---", "").electorate(&["n2"]).silent(2);
-    assert_eq!(successor_of_substitute(&cluster.facts()), None);
+    let cluster = with_zones(3, "---", "").preferred_voters(&["n2"]).silent(2);
+    assert_eq!(successor_of_substitute(&cluster.leader_view()), None);
 }
 
 proptest! {

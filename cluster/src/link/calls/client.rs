@@ -10,9 +10,9 @@ use tokio::time::timeout;
 use tokio_util::codec::{FramedRead, LengthDelimitedCodec};
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use super::frames::{Head, MessageEncoder, decode, read_frame};
+use super::frames::{FrameEncoder, Head, decode, read_frame};
 use super::outbox::{EnqueueError, Outbox, write_frames};
-use super::pending::Pending;
+use super::pending::PendingRequests;
 use super::streams::{Inbox, Subscription};
 use super::{CallError, NotSent, UnknownOutcome};
 use crate::link::counters::{LinkCounters, increment};
@@ -25,16 +25,16 @@ use crate::link::words::{ConnectionKind, PeerId};
 #[derive(Clone, Debug)]
 pub struct CallClient {
     peer: PeerId,
-    line: ClientState,
-    open: CancellationToken,
+    state: ClientState,
+    stop: CancellationToken,
     closed: CancellationToken,
-    _last: Arc<DropGuard>,
+    _stop_on_drop: Arc<DropGuard>,
 }
 
 /// The state shared by calls, subscriptions and the connection's task.
 #[derive(Clone, Debug)]
 pub(super) struct ClientState {
-    pub(super) pending: Pending,
+    pub(super) pending: PendingRequests,
     pub(super) outbox: Outbox,
     counters: Arc<LinkCounters>,
 }
@@ -59,7 +59,7 @@ impl Drop for CancelOnDrop<'_> {
 }
 
 /// Fails all pending calls when the connection's task ends, even if it is aborted.
-struct FailPendingOnDrop(Pending, CancellationToken);
+struct FailPendingOnDrop(PendingRequests, CancellationToken);
 
 impl Drop for FailPendingOnDrop {
     fn drop(&mut self) {
@@ -83,14 +83,15 @@ impl CallClient {
         counters: &Arc<LinkCounters>,
         tasks: &TaskGroup,
     ) -> io::Result<Self> {
-        let is_for_calls = matches!(connection.lane, ConnectionKind::Calls | ConnectionKind::Edge);
+        let is_for_calls = matches!(connection.kind, ConnectionKind::Calls | ConnectionKind::Edge);
         assert!(is_for_calls, "the connection's kind must be `Calls` or `Edge`");
         let peer = connection.peer.clone();
         let (outbox, waiting) = Outbox::new();
-        let line = ClientState { pending: Pending::default(), outbox, counters: Arc::clone(counters) };
-        let (reader, writer) = connection.split(MessageEncoder)?;
+        let state =
+            ClientState { pending: PendingRequests::default(), outbox, counters: Arc::clone(counters) };
+        let (reader, writer) = connection.split(FrameEncoder)?;
         let (open, closed) = (CancellationToken::new(), CancellationToken::new());
-        let (running, stop) = (line.clone(), open.clone());
+        let (running, stop) = (state.clone(), open.clone());
         let end = FailPendingOnDrop(running.pending.clone(), closed.clone());
         tasks.spawn(async move {
             let _end = end;
@@ -101,7 +102,7 @@ impl CallClient {
             }
         });
         let last = Arc::new(open.clone().drop_guard());
-        Ok(Self { peer, line, open, closed, _last: last })
+        Ok(Self { peer, state, stop: open, closed, _stop_on_drop: last })
     }
 
     /// The peer that serves the calls.
@@ -112,7 +113,7 @@ impl CallClient {
 
     /// Closes the connection for all clones. Pending calls get an unknown outcome, and streams are reset.
     pub fn close(&self) {
-        self.open.cancel();
+        self.stop.cancel();
     }
 
     /// Waits until the connection is closed.
@@ -120,11 +121,11 @@ impl CallClient {
         self.closed.cancelled().await;
     }
 
-    /// Makes a call with the timeout `within`, capped at [`limits::CALL_TIMEOUT_MAX`]. Dropping the future cancels
+    /// Makes a call with the timeout `time_limit`, capped at [`limits::CALL_TIMEOUT_MAX`]. Dropping the future cancels
     /// the peer's handler if it is still running.
-    pub async fn call(&self, method: u16, body: Bytes, within: Duration) -> Result<Bytes, CallError> {
-        let outcome = self.ask(method, body, within.min(limits::CALL_TIMEOUT_MAX)).await;
-        let counters = &self.line.counters;
+    pub async fn call(&self, method: u16, body: Bytes, time_limit: Duration) -> Result<Bytes, CallError> {
+        let outcome = self.send_call(method, body, time_limit.min(limits::CALL_TIMEOUT_MAX)).await;
+        let counters = &self.state.counters;
         match &outcome {
             Err(CallError::NotSent(_)) => increment(&counters.calls_not_sent),
             Err(CallError::Unknown(_)) => increment(&counters.calls_unknown),
@@ -133,14 +134,14 @@ impl CallClient {
         outcome
     }
 
-    async fn ask(&self, method: u16, body: Bytes, within: Duration) -> Result<Bytes, CallError> {
-        fits(&body)?;
-        let (id, outcome) = self.line.pending.register_call()?;
-        let left_ms = u32::try_from(within.as_millis()).unwrap_or(u32::MAX);
-        self.queue(id, Head::Call { id, method, left_ms }, body)?;
-        increment(&self.line.counters.calls_sent);
-        let _waiter = CancelOnDrop(&self.line, id);
-        match timeout(within, outcome).await {
+    async fn send_call(&self, method: u16, body: Bytes, time_limit: Duration) -> Result<Bytes, CallError> {
+        check_body_size(&body)?;
+        let (id, outcome) = self.state.pending.register_call()?;
+        let left_ms = u32::try_from(time_limit.as_millis()).unwrap_or(u32::MAX);
+        self.enqueue(id, Head::Call { id, method, left_ms }, body)?;
+        increment(&self.state.counters.calls_sent);
+        let _waiter = CancelOnDrop(&self.state, id);
+        match timeout(time_limit, outcome).await {
             Ok(Ok(outcome)) => outcome,
             Ok(Err(_)) => Err(UnknownOutcome::LinkLost.into()),
             Err(_) => Err(UnknownOutcome::Deadline.into()),
@@ -149,22 +150,22 @@ impl CallClient {
 
     /// Opens a stream from the peer. If the peer rejects it, the first `recv` reports that.
     pub fn open_stream(&self, method: u16, body: Bytes) -> Result<Subscription, NotSent> {
-        fits(&body)?;
+        check_body_size(&body)?;
         let (inbox, items) = Inbox::new();
-        let id = self.line.pending.register_stream(inbox)?;
+        let id = self.state.pending.register_stream(inbox)?;
         let (items_credit, bytes) = (limits::STREAM_WINDOW_ITEMS, limits::STREAM_WINDOW_BYTES);
-        self.queue(id, Head::Open { id, method, items: items_credit, bytes }, body)?;
-        increment(&self.line.counters.streams_opened);
+        self.enqueue(id, Head::Open { id, method, items: items_credit, bytes }, body)?;
+        increment(&self.state.counters.streams_opened);
         Ok(Subscription::new(id, items, self.clone()))
     }
 
-    pub(super) const fn line(&self) -> &ClientState {
-        &self.line
+    pub(super) const fn state(&self) -> &ClientState {
+        &self.state
     }
 
-    fn queue(&self, id: u64, head: Head, body: Bytes) -> Result<(), NotSent> {
-        self.line.outbox.try_send(head, body).map_err(|unsent| {
-            self.line.pending.remove(id);
+    fn enqueue(&self, id: u64, head: Head, body: Bytes) -> Result<(), NotSent> {
+        self.state.outbox.try_send(head, body).map_err(|unsent| {
+            self.state.pending.remove(id);
             match unsent {
                 EnqueueError::Full => NotSent::Busy,
                 EnqueueError::Closed => NotSent::NoLink,
@@ -173,17 +174,17 @@ impl CallClient {
     }
 }
 
-fn fits(body: &Bytes) -> Result<(), NotSent> {
+fn check_body_size(body: &Bytes) -> Result<(), NotSent> {
     if body.len() > limits::BODY_BYTES_MAX { Err(NotSent::TooLarge) } else { Ok(()) }
 }
 
 /// Dispatches responses until the connection ends or the peer violates the protocol.
-async fn read_responses(mut reader: FramedRead<IoReadHalf, LengthDelimitedCodec>, line: &ClientState) {
+async fn read_responses(mut reader: FramedRead<IoReadHalf, LengthDelimitedCodec>, state: &ClientState) {
     while let Some(frame) = read_frame(&mut reader).await {
         let read = frame.ok().and_then(decode);
-        let understood = read.is_some_and(|(head, body)| line.pending.dispatch_response(head, body));
+        let understood = read.is_some_and(|(head, body)| state.pending.dispatch_response(head, body));
         if !understood {
-            return increment(&line.counters.protocol_errors);
+            return increment(&state.counters.protocol_errors);
         }
     }
 }

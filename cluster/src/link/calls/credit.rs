@@ -5,7 +5,7 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 #[derive(Debug)]
-struct Left {
+struct Balance {
     items: i64,
     bytes: i64,
 }
@@ -13,33 +13,36 @@ struct Left {
 /// A stream's remaining credit. Only one producer may wait on it.
 #[derive(Debug)]
 pub(super) struct Credit {
-    left: Mutex<Left>,
-    more: Notify,
+    balance: Mutex<Balance>,
+    granted: Notify,
 }
 
 impl Credit {
     /// Starts with the credit that the reader granted when it opened the stream.
     pub(super) fn new(items: u32, bytes: u32) -> Self {
-        Self { left: Mutex::new(Left { items: items.into(), bytes: bytes.into() }), more: Notify::new() }
+        Self {
+            balance: Mutex::new(Balance { items: items.into(), bytes: bytes.into() }),
+            granted: Notify::new(),
+        }
     }
 
     pub(super) fn grant(&self, items: u32, bytes: u32) {
-        let mut left = self.left.lock();
+        let mut left = self.balance.lock();
         left.items = left.items.saturating_add(items.into());
         left.bytes = left.bytes.saturating_add(bytes.into());
         drop(left);
-        self.more.notify_one();
+        self.granted.notify_one();
     }
 
     /// Waits for credit and takes what one item of `size` bytes needs.
     pub(super) async fn take(&self, size: usize) {
         while !self.try_take(size) {
-            self.more.notified().await;
+            self.granted.notified().await;
         }
     }
 
     fn try_take(&self, size: usize) -> bool {
-        let mut left = self.left.lock();
+        let mut left = self.balance.lock();
         if left.items <= 0 || left.bytes <= 0 {
             return false;
         }

@@ -45,14 +45,14 @@ pub(crate) enum Head {
 pub(super) struct OutgoingFrame {
     pub(super) head: Head,
     pub(super) body: Bytes,
-    pub(super) _counted: Option<OwnedSemaphorePermit>,
+    pub(super) _byte_permit: Option<OwnedSemaphorePermit>,
 }
 
 /// Writes the length prefix, the head and the body.
 #[derive(Debug)]
-pub(super) struct MessageEncoder;
+pub(super) struct FrameEncoder;
 
-impl Encoder<OutgoingFrame> for MessageEncoder {
+impl Encoder<OutgoingFrame> for FrameEncoder {
     type Error = io::Error;
 
     fn encode(&mut self, message: OutgoingFrame, out: &mut BytesMut) -> io::Result<()> {
@@ -100,7 +100,9 @@ mod tests {
         let head = Head::Credit { id: u64::MAX, items: u32::MAX, bytes: u32::MAX };
         let body = Bytes::from(vec![7; limits::BODY_BYTES_MAX]);
         let mut wire = BytesMut::new();
-        MessageEncoder.encode(OutgoingFrame { head, body: body.clone(), _counted: None }, &mut wire).unwrap();
+        FrameEncoder
+            .encode(OutgoingFrame { head, body: body.clone(), _byte_permit: None }, &mut wire)
+            .unwrap();
         let mut codec = LengthDelimitedCodec::builder().max_frame_length(limits::FRAME_BYTES_MAX).new_codec();
         let frame = codec.decode(&mut wire).unwrap().unwrap();
         assert_eq!(decode(frame), Some((head, body)));

@@ -77,5 +77,5 @@ pub trait Handler: Send + Sync + 'static {
     fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>>;
 
     /// Produces one stream's items, and returns its closing code.
-    fn stream(&self, from: PeerId, method: u16, body: Bytes, push: StreamSender) -> BoxFuture<'_, u16>;
+    fn stream(&self, from: PeerId, method: u16, body: Bytes, sender: StreamSender) -> BoxFuture<'_, u16>;
 }

@@ -15,38 +15,38 @@ use crate::link::limits;
 pub(super) type Outcome = Result<Bytes, CallError>;
 
 #[derive(Debug, Default)]
-struct Waiting {
-    last: u64,
+struct RequestTable {
+    last_id: u64,
     calls: HashMap<u64, oneshot::Sender<Outcome>>,
     streams: HashMap<u64, Inbox>,
     /// Cancellations that were deferred because the outbox was full.
     deferred_cancels: Vec<u64>,
-    gone: bool,
+    is_closed: bool,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Pending(Arc<Mutex<Waiting>>);
+pub(super) struct PendingRequests(Arc<Mutex<RequestTable>>);
 
-impl Pending {
+impl PendingRequests {
     pub(super) fn register_call(&self) -> Result<(u64, oneshot::Receiver<Outcome>), NotSent> {
-        let mut waiting = self.0.lock();
-        let id = waiting.next(|waiting| waiting.calls.len() < limits::CALLS_IN_FLIGHT_MAX)?;
+        let mut table = self.0.lock();
+        let id = table.allocate_id(|table| table.calls.len() < limits::CALLS_IN_FLIGHT_MAX)?;
         let (to, outcome) = oneshot::channel();
-        waiting.calls.insert(id, to);
+        table.calls.insert(id, to);
         Ok((id, outcome))
     }
 
     pub(super) fn register_stream(&self, inbox: Inbox) -> Result<u64, NotSent> {
-        let mut waiting = self.0.lock();
-        let id = waiting.next(|waiting| waiting.streams.len() < limits::STREAMS_PER_PEER)?;
-        waiting.streams.insert(id, inbox);
+        let mut table = self.0.lock();
+        let id = table.allocate_id(|table| table.streams.len() < limits::STREAMS_PER_PEER)?;
+        table.streams.insert(id, inbox);
         Ok(id)
     }
 
     /// Removes a call or stream. Returns true if it was pending, in which case the peer must be notified.
     pub(super) fn remove(&self, id: u64) -> bool {
-        let mut waiting = self.0.lock();
-        waiting.calls.remove(&id).is_some() | waiting.streams.remove(&id).is_some()
+        let mut table = self.0.lock();
+        table.calls.remove(&id).is_some() | table.streams.remove(&id).is_some()
     }
 
     /// Defers a cancellation. The list is bounded, because each entry belongs to a request that was queued or
@@ -62,14 +62,14 @@ impl Pending {
 
     /// Dispatches a response frame, ignoring unknown ids. Returns false on a protocol violation.
     pub(super) fn dispatch_response(&self, head: Head, body: Bytes) -> bool {
-        let mut waiting = self.0.lock();
+        let mut table = self.0.lock();
         match head {
-            Head::Reply { id } => waiting.answer(id, Ok(body)),
-            Head::Rejected { id, code } => waiting.answer(id, Err(CallRejection { code, body }.into())),
-            Head::Failed { id } => waiting.fail(id, UnknownOutcome::HandlerFailed.into()),
-            Head::Busy { id } => waiting.fail(id, NotSent::PeerBusy.into()),
-            Head::Item { id } => return waiting.streams.get(&id).is_none_or(|inbox| inbox.put(body)),
-            Head::End { id, code } => waiting.end(id, code),
+            Head::Reply { id } => table.complete_call(id, Ok(body)),
+            Head::Rejected { id, code } => table.complete_call(id, Err(CallRejection { code, body }.into())),
+            Head::Failed { id } => table.fail(id, UnknownOutcome::HandlerFailed.into()),
+            Head::Busy { id } => table.fail(id, NotSent::PeerBusy.into()),
+            Head::Item { id } => return table.streams.get(&id).is_none_or(|inbox| inbox.put(body)),
+            Head::End { id, code } => table.end_stream(id, code),
             Head::Call { .. } | Head::Cancel { .. } | Head::Open { .. } | Head::Credit { .. } => {
                 return false;
             }
@@ -79,28 +79,28 @@ impl Pending {
 
     /// Gives all calls an unknown outcome, resets all streams, and rejects new requests.
     pub(super) fn close(&self) {
-        let mut waiting = self.0.lock();
-        waiting.gone = true;
-        for (_, to) in waiting.calls.drain() {
+        let mut table = self.0.lock();
+        table.is_closed = true;
+        for (_, to) in table.calls.drain() {
             let _ = to.send(Err(UnknownOutcome::LinkLost.into()));
         }
-        waiting.streams.clear();
+        table.streams.clear();
     }
 }
 
-impl Waiting {
-    fn next(&mut self, has_room: impl Fn(&Self) -> bool) -> Result<u64, NotSent> {
-        if self.gone {
+impl RequestTable {
+    fn allocate_id(&mut self, has_room: impl Fn(&Self) -> bool) -> Result<u64, NotSent> {
+        if self.is_closed {
             return Err(NotSent::NoLink);
         }
         if !has_room(self) {
             return Err(NotSent::Busy);
         }
-        self.last += 1;
-        Ok(self.last)
+        self.last_id += 1;
+        Ok(self.last_id)
     }
 
-    fn answer(&mut self, id: u64, outcome: Outcome) {
+    fn complete_call(&mut self, id: u64, outcome: Outcome) {
         if let Some(to) = self.calls.remove(&id) {
             let _ = to.send(outcome);
         }
@@ -110,10 +110,10 @@ impl Waiting {
         if let Some(inbox) = self.streams.remove(&id) {
             inbox.fail(&error);
         }
-        self.answer(id, Err(error));
+        self.complete_call(id, Err(error));
     }
 
-    fn end(&mut self, id: u64, code: u16) {
+    fn end_stream(&mut self, id: u64, code: u16) {
         if let Some(inbox) = self.streams.remove(&id) {
             inbox.end(code);
         }

@@ -15,7 +15,7 @@ use tokio::time::timeout;
 use tokio_util::codec::{FramedRead, LengthDelimitedCodec};
 
 use super::credit::Credit;
-use super::frames::{Head, MessageEncoder, decode, read_frame};
+use super::frames::{FrameEncoder, Head, decode, read_frame};
 use super::outbox::{Outbox, write_frames};
 use super::streams::StreamSender;
 use super::{CallRejection, Handler};
@@ -50,25 +50,25 @@ type RunningHandlers = Mutex<HashMap<u64, RunningHandler>>;
 
 /// One connection's state. Dropping it aborts the handlers.
 struct ServedConnection<'a> {
-    host: &'a ServerState,
+    server: &'a ServerState,
     from: PeerId,
     outbox: Outbox,
-    work: Arc<RunningHandlers>,
-    calls: Arc<Semaphore>,
-    streams: Arc<Semaphore>,
+    handlers: Arc<RunningHandlers>,
+    call_permits: Arc<Semaphore>,
+    stream_permits: Arc<Semaphore>,
 }
 
-pub(crate) async fn serve(connection: Connection, host: &ServerState) {
+pub(crate) async fn serve(connection: Connection, server: &ServerState) {
     let from = connection.peer.clone();
-    let Ok((reader, writer)) = connection.split(MessageEncoder) else { return };
+    let Ok((reader, writer)) = connection.split(FrameEncoder) else { return };
     let (outbox, waiting) = Outbox::new();
     let serving = ServedConnection {
-        host,
+        server,
         from,
         outbox,
-        work: Arc::default(),
-        calls: Arc::new(Semaphore::new(limits::CALLS_PER_PEER)),
-        streams: Arc::new(Semaphore::new(limits::STREAMS_PER_PEER)),
+        handlers: Arc::default(),
+        call_permits: Arc::new(Semaphore::new(limits::CALLS_PER_PEER)),
+        stream_permits: Arc::new(Semaphore::new(limits::STREAMS_PER_PEER)),
     };
     tokio::select! {
         () = serving.read(reader) => {}
@@ -79,7 +79,7 @@ pub(crate) async fn serve(connection: Connection, host: &ServerState) {
 
 impl Drop for ServedConnection<'_> {
     fn drop(&mut self) {
-        for (_, running) in self.work.lock().drain() {
+        for (_, running) in self.handlers.lock().drain() {
             running.task.abort();
         }
     }
@@ -90,10 +90,14 @@ impl ServedConnection<'_> {
     /// freeing them all at once would delay the takeover of its shards.
     #[expect(clippy::disallowed_methods, reason = "peer links always use the real clock")]
     async fn abort_gradually(&self) {
-        let batch = self.work.lock().len().div_ceil(ABORT_BATCHES_MAX).max(ABORT_BATCH_MIN);
-        self.work.lock().extract_if(|_, it| it.credit.is_none()).for_each(|(_, call)| call.task.abort());
-        while self.work.lock().len() > batch {
-            self.work.lock().extract_if(|_, _| true).take(batch).for_each(|(_, stream)| stream.task.abort());
+        let batch = self.handlers.lock().len().div_ceil(ABORT_BATCHES_MAX).max(ABORT_BATCH_MIN);
+        self.handlers.lock().extract_if(|_, it| it.credit.is_none()).for_each(|(_, call)| call.task.abort());
+        while self.handlers.lock().len() > batch {
+            self.handlers
+                .lock()
+                .extract_if(|_, _| true)
+                .take(batch)
+                .for_each(|(_, stream)| stream.task.abort());
             tokio::time::sleep(ABORT_PAUSE).await;
         }
     }
@@ -105,7 +109,7 @@ impl ServedConnection<'_> {
                 None => false,
             };
             if !understood {
-                return increment(&self.host.counters.protocol_errors);
+                return increment(&self.server.counters.protocol_errors);
             }
         }
     }
@@ -113,18 +117,19 @@ impl ServedConnection<'_> {
     /// Dispatches a request frame. Returns false on a protocol violation.
     async fn dispatch_request(&self, head: Head, body: Bytes) -> bool {
         match head {
-            Head::Call { id, .. } | Head::Open { id, .. } if self.work.lock().contains_key(&id) => {
+            Head::Call { id, .. } | Head::Open { id, .. } if self.handlers.lock().contains_key(&id) => {
                 return false;
             }
             Head::Call { id, method, left_ms } => {
-                let left = Duration::from_millis(left_ms.into()).min(limits::CALL_TIMEOUT_MAX);
-                self.start_handler(id, |this| this.call(id, method, body, left)).await;
+                let time_left = Duration::from_millis(left_ms.into()).min(limits::CALL_TIMEOUT_MAX);
+                self.start_handler(id, |this| this.start_call(id, method, body, time_left)).await;
             }
             Head::Open { id, method, items, bytes } => {
-                self.start_handler(id, |this| this.stream(id, method, body, Credit::new(items, bytes))).await;
+                self.start_handler(id, |this| this.start_stream(id, method, body, Credit::new(items, bytes)))
+                    .await;
             }
             Head::Cancel { id } => self.cancel(id),
-            Head::Credit { id, items, bytes } => self.give(id, items, bytes),
+            Head::Credit { id, items, bytes } => self.grant_credit(id, items, bytes),
             Head::Reply { .. }
             | Head::Rejected { .. }
             | Head::Busy { .. }
@@ -138,37 +143,37 @@ impl ServedConnection<'_> {
     /// Starts a handler, or responds with `Busy` if no permit is available.
     async fn start_handler(&self, id: u64, start: impl FnOnce(&Self) -> Option<()>) {
         if start(self).is_none() {
-            increment(&self.host.counters.calls_turned_away);
+            increment(&self.server.counters.calls_turned_away);
             // Waiting here applies backpressure to this connection only.
             let _ = self.outbox.send(Head::Busy { id }, Bytes::new()).await;
         }
     }
 
-    fn call(&self, id: u64, method: u16, body: Bytes, left: Duration) -> Option<()> {
-        let permits = (permit(&self.calls)?, permit(&self.host.call_permits)?);
-        let (host, from, outbox) = (self.host.clone(), self.from.clone(), self.outbox.clone());
+    fn start_call(&self, id: u64, method: u16, body: Bytes, time_left: Duration) -> Option<()> {
+        let permits = (try_acquire(&self.call_permits)?, try_acquire(&self.server.call_permits)?);
+        let (server, from, outbox) = (self.server.clone(), self.from.clone(), self.outbox.clone());
         self.spawn_handler(id, None, async move {
             let _permits = permits;
-            let handled = AssertUnwindSafe(host.handler.call(from, method, body)).catch_unwind();
-            let Ok(outcome) = timeout(left, handled).await else {
-                return increment(&host.counters.calls_given_up);
+            let handled = AssertUnwindSafe(server.handler.call(from, method, body)).catch_unwind();
+            let Ok(outcome) = timeout(time_left, handled).await else {
+                return increment(&server.counters.calls_given_up);
             };
-            increment(&host.counters.calls_handled);
+            increment(&server.counters.calls_handled);
             let (head, body) = response_frame(id, outcome);
-            let _ = timeout(left, outbox.send(head, body)).await;
+            let _ = timeout(time_left, outbox.send(head, body)).await;
         });
         Some(())
     }
 
-    fn stream(&self, id: u64, method: u16, body: Bytes, credit: Credit) -> Option<()> {
-        let permit = permit(&self.streams)?;
-        let (host, from, outbox) = (self.host.clone(), self.from.clone(), self.outbox.clone());
+    fn start_stream(&self, id: u64, method: u16, body: Bytes, credit: Credit) -> Option<()> {
+        let permit = try_acquire(&self.stream_permits)?;
+        let (server, from, outbox) = (self.server.clone(), self.from.clone(), self.outbox.clone());
         let credit = Arc::new(credit);
         let push = StreamSender::new(id, Arc::clone(&credit), outbox.clone());
-        increment(&host.counters.streams_served);
+        increment(&server.counters.streams_served);
         self.spawn_handler(id, Some(credit), async move {
             let _permit = permit;
-            let fed = AssertUnwindSafe(host.handler.stream(from, method, body, push)).catch_unwind().await;
+            let fed = AssertUnwindSafe(server.handler.stream(from, method, body, push)).catch_unwind().await;
             let head = fed.map_or(Head::Failed { id }, |code| Head::End { id, code });
             let _ = outbox.send(head, Bytes::new()).await;
         });
@@ -182,31 +187,31 @@ impl ServedConnection<'_> {
         credit: Option<Arc<Credit>>,
         task: impl Future<Output = ()> + Send + 'static,
     ) {
-        let work = Arc::clone(&self.work);
-        let mut running = self.work.lock();
-        let task = self.host.tasks.spawn_abortable(async move {
+        let handlers = Arc::clone(&self.handlers);
+        let mut running = self.handlers.lock();
+        let task = self.server.tasks.spawn_abortable(async move {
             task.await;
-            work.lock().remove(&id);
+            handlers.lock().remove(&id);
         });
         running.insert(id, RunningHandler { task, credit });
     }
 
     fn cancel(&self, id: u64) {
-        if let Some(running) = self.work.lock().remove(&id) {
+        if let Some(running) = self.handlers.lock().remove(&id) {
             running.task.abort();
-            increment(&self.host.counters.calls_given_up);
+            increment(&self.server.counters.calls_given_up);
         }
     }
 
-    fn give(&self, id: u64, items: u32, bytes: u32) {
-        let credit = self.work.lock().get(&id).and_then(|running| running.credit.clone());
+    fn grant_credit(&self, id: u64, items: u32, bytes: u32) {
+        let credit = self.handlers.lock().get(&id).and_then(|running| running.credit.clone());
         if let Some(credit) = credit {
             credit.grant(items, bytes);
         }
     }
 }
 
-fn permit(permits: &Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
+fn try_acquire(permits: &Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
     Arc::clone(permits).try_acquire_owned().ok()
 }
 

@@ -32,26 +32,26 @@ pub enum StreamEvent {
 #[derive(Debug)]
 pub(super) struct Inbox {
     to: mpsc::Sender<StreamEvent>,
-    held: Arc<AtomicUsize>,
+    queued_bytes: Arc<AtomicUsize>,
 }
 
 #[derive(Debug)]
 pub(super) struct InboxReceiver {
     from: mpsc::Receiver<StreamEvent>,
-    held: Arc<AtomicUsize>,
+    queued_bytes: Arc<AtomicUsize>,
 }
 
 impl Inbox {
     /// The channel holds a full window of items and the end marker.
     pub(super) fn new() -> (Self, InboxReceiver) {
         let (to, from) = mpsc::channel(limits::STREAM_WINDOW_ITEMS as usize + 1);
-        let held = Arc::<AtomicUsize>::default();
-        (Self { to, held: Arc::clone(&held) }, InboxReceiver { from, held })
+        let queued_bytes = Arc::<AtomicUsize>::default();
+        (Self { to, queued_bytes: Arc::clone(&queued_bytes) }, InboxReceiver { from, queued_bytes })
     }
 
     /// Queues an item. Returns false if the producer exceeded its credit.
     pub(super) fn put(&self, item: Bytes) -> bool {
-        let before = self.held.fetch_add(item.len(), Ordering::Relaxed);
+        let before = self.queued_bytes.fetch_add(item.len(), Ordering::Relaxed);
         let room = self.to.capacity() > 1 && before < limits::STREAM_WINDOW_BYTES as usize;
         // A closed channel is not a protocol violation: items can still arrive after the reader has canceled.
         room && !matches!(self.to.try_send(StreamEvent::Item(item)), Err(mpsc::error::TrySendError::Full(_)))
@@ -73,14 +73,14 @@ impl Inbox {
 pub struct Subscription {
     id: u64,
     items: InboxReceiver,
-    calls: CallClient,
-    owed: (u32, u32),
+    client: CallClient,
+    credit_owed: (u32, u32),
     ended: Option<StreamEvent>,
 }
 
 impl Subscription {
-    pub(super) const fn new(id: u64, items: InboxReceiver, calls: CallClient) -> Self {
-        Self { id, items, calls, owed: (0, 0), ended: None }
+    pub(super) const fn new(id: u64, items: InboxReceiver, client: CallClient) -> Self {
+        Self { id, items, client, credit_owed: (0, 0), ended: None }
     }
 
     /// Receives the next item. Once the stream has ended, every call returns the reason why it ended. Cancel
@@ -90,35 +90,36 @@ impl Subscription {
             return end.clone();
         }
         self.return_credit().await;
-        let pushed = match self.items.from.try_recv() {
-            Ok(pushed) => pushed,
+        let event = match self.items.from.try_recv() {
+            Ok(event) => event,
             Err(TryRecvError::Empty) => self.items.from.recv().await.unwrap_or(StreamEvent::Reset),
             Err(TryRecvError::Disconnected) => StreamEvent::Reset,
         };
-        self.note(&pushed);
-        pushed
+        self.record_received(&event);
+        event
     }
 
     /// Grants the producer more credit once half the window is consumed, so that the producer and the reader
     /// never wait for each other at the same time.
     async fn return_credit(&mut self) {
-        let (items, bytes) = self.owed;
+        let (items, bytes) = self.credit_owed;
         if items < limits::STREAM_WINDOW_ITEMS / 2 && bytes < limits::STREAM_WINDOW_BYTES / 2 {
             return;
         }
         // If the link has failed, the inbox reports it.
-        let _ = self.calls.line().outbox.send(Head::Credit { id: self.id, items, bytes }, Bytes::new()).await;
-        self.owed = (0, 0);
+        let _ =
+            self.client.state().outbox.send(Head::Credit { id: self.id, items, bytes }, Bytes::new()).await;
+        self.credit_owed = (0, 0);
     }
 
-    fn note(&mut self, pushed: &StreamEvent) {
-        match pushed {
+    fn record_received(&mut self, event: &StreamEvent) {
+        match event {
             StreamEvent::Item(item) => {
-                self.items.held.fetch_sub(item.len(), Ordering::Relaxed);
+                self.items.queued_bytes.fetch_sub(item.len(), Ordering::Relaxed);
                 let size = u32::try_from(item.len()).unwrap_or(u32::MAX);
-                self.owed = (self.owed.0 + 1, self.owed.1.saturating_add(size));
+                self.credit_owed = (self.credit_owed.0 + 1, self.credit_owed.1.saturating_add(size));
             }
-            StreamEvent::End(_) | StreamEvent::Busy | StreamEvent::Reset => self.ended = Some(pushed.clone()),
+            StreamEvent::End(_) | StreamEvent::Busy | StreamEvent::Reset => self.ended = Some(event.clone()),
         }
     }
 
@@ -135,7 +136,7 @@ impl Subscription {
 
 impl Drop for Subscription {
     fn drop(&mut self) {
-        self.calls.line().abandon(self.id);
+        self.client.state().abandon(self.id);
     }
 }
 

@@ -9,9 +9,9 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
 
 use super::client::CallClient;
-use super::frames::{Head, MessageEncoder, OutgoingFrame, decode};
+use super::frames::{FrameEncoder, Head, OutgoingFrame, decode};
 use super::outbox::{EnqueueError, Outbox};
-use super::pending::Pending;
+use super::pending::PendingRequests;
 use super::*;
 use crate::link::counters::LinkCounters;
 use crate::link::hello::{Identity, handshake_as_acceptor};
@@ -19,7 +19,7 @@ use crate::link::limits;
 use crate::link::wire::{Connection, Socket, unauthenticated_wire};
 use crate::link::{Addressee, ConnectionKind, Dialer, Port, Services};
 
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 struct SilentHandler;
 
@@ -43,8 +43,8 @@ fn dialer() -> Dialer {
 
 fn frame(head: Head, body: &'static [u8]) -> Bytes {
     let mut bytes = bytes::BytesMut::new();
-    let message = OutgoingFrame { head, body: Bytes::from_static(body), _counted: None };
-    tokio_util::codec::Encoder::encode(&mut MessageEncoder, message, &mut bytes).unwrap();
+    let message = OutgoingFrame { head, body: Bytes::from_static(body), _byte_permit: None };
+    tokio_util::codec::Encoder::encode(&mut FrameEncoder, message, &mut bytes).unwrap();
     bytes.freeze().slice(4..)
 }
 
@@ -77,7 +77,7 @@ async fn raw_acceptor() -> (CallClient, Arc<LinkCounters>, Connection) {
 
 async fn wait_for_close(mut connection: Connection) {
     let all = async { while let Some(Ok(_)) = connection.wire.next().await {} };
-    timeout(PATIENCE, all).await.expect("the other side should close the connection");
+    timeout(TIMEOUT, all).await.expect("the other side should close the connection");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -121,7 +121,7 @@ async fn an_acceptor_enforces_the_deadline() {
             let _ = timeout(Duration::from_millis(1), std::future::pending::<()>()).await;
         }
     };
-    timeout(PATIENCE, given_up).await.expect("the call should end without being canceled");
+    timeout(TIMEOUT, given_up).await.expect("the call should end without being canceled");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -148,7 +148,7 @@ async fn a_dialer_disconnects_on_an_invalid_frame() {
         assert!(matches!(decode(asked), Some((Head::Call { id: 1, .. }, _))));
         connection.wire.send(frame(Head::Cancel { id: 1 }, b"")).await.unwrap();
     };
-    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), PATIENCE), respond);
+    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), TIMEOUT), respond);
     assert_eq!(outcome, Err(UnknownOutcome::LinkLost.into()));
     assert_eq!(counters.figures().protocol_errors, 1);
     wait_for_close(connection).await;
@@ -190,7 +190,7 @@ async fn responses_with_unknown_ids_are_ignored() {
         let _asked = connection.wire.next().await;
         connection.wire.send(frame(Head::Reply { id: 1 }, b"on")).await.unwrap();
     };
-    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), PATIENCE), answer);
+    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), TIMEOUT), answer);
     assert_eq!(outcome, Ok("on".into()));
     assert_eq!(counters.figures().protocol_errors, 0);
 }
@@ -202,7 +202,7 @@ async fn only_abandoned_calls_are_canceled_and_only_once() {
         let _asked = connection.wire.next().await;
         connection.wire.send(frame(Head::Reply { id: 1 }, b"")).await.unwrap();
     };
-    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), PATIENCE), answer);
+    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), TIMEOUT), answer);
     assert_eq!(outcome, Ok(Bytes::new()));
     let outcome = calls.call(1, Bytes::new(), Duration::from_millis(1)).await;
     assert_eq!(outcome, Err(UnknownOutcome::Deadline.into()));
@@ -231,7 +231,7 @@ async fn an_outbox_is_bounded_in_frames_and_in_bytes() {
 
 #[test]
 fn deferred_cancellations_are_returned_once() {
-    let pending = Pending::default();
+    let pending = PendingRequests::default();
     pending.cancel_later(3);
     pending.cancel_later(4);
     assert_eq!(pending.take_deferred_cancels(), [Head::Cancel { id: 3 }, Head::Cancel { id: 4 }]);

@@ -16,9 +16,9 @@ type Key = (String, Addressee, Option<ConnectionKind>);
 
 #[derive(Clone, Debug)]
 struct BackoffEntry {
-    times: u32,
+    rejections: u32,
     until: Instant,
-    why: Arc<str>,
+    reason: Arc<str>,
 }
 
 #[derive(Debug, Default)]
@@ -30,25 +30,25 @@ impl HelloBackoff {
         &self,
         addr: &str,
         to: &Addressee,
-        lane: ConnectionKind,
+        kind: ConnectionKind,
     ) -> Option<(Duration, Arc<str>)> {
         let held = self.0.lock();
-        let wait = |lane| {
-            let held = held.get(&(addr.to_owned(), to.clone(), lane))?;
+        let wait = |kind| {
+            let held = held.get(&(addr.to_owned(), to.clone(), kind))?;
             let wait = held.until.checked_duration_since(Instant::now()).filter(|wait| !wait.is_zero())?;
-            Some((wait, Arc::clone(&held.why)))
+            Some((wait, Arc::clone(&held.reason)))
         };
-        wait(None).max(wait(Some(lane)))
+        wait(None).max(wait(Some(kind)))
     }
 
     pub(super) fn record_rejection(
         &self,
         addr: &str,
         to: &Addressee,
-        lane: ConnectionKind,
-        why: &HelloError,
+        kind: ConnectionKind,
+        error: &HelloError,
     ) {
-        let lane = matches!(why, HelloError::Rejected(HelloRejection::Lane)).then_some(lane);
+        let kind = matches!(error, HelloError::Rejected(HelloRejection::Lane)).then_some(kind);
         let mut held = self.0.lock();
         if held.len() >= limits::DIALER_TABLE_ENTRIES_MAX {
             let now = Instant::now();
@@ -58,29 +58,30 @@ impl HelloBackoff {
         if held.len() >= limits::DIALER_TABLE_ENTRIES_MAX {
             return;
         }
-        let entry = held.entry((addr.to_owned(), to.clone(), lane));
-        let entry = entry.or_insert_with(|| BackoffEntry { times: 0, until: Instant::now(), why: "".into() });
-        entry.times += 1;
-        entry.why = why.to_string().into();
-        entry.until = Instant::now() + backoff_delay(why, entry.times);
+        let entry = held.entry((addr.to_owned(), to.clone(), kind));
+        let entry =
+            entry.or_insert_with(|| BackoffEntry { rejections: 0, until: Instant::now(), reason: "".into() });
+        entry.rejections += 1;
+        entry.reason = error.to_string().into();
+        entry.until = Instant::now() + backoff_delay(error, entry.rejections);
     }
 
     /// Clears the backoff, after a successful handshake in either direction.
-    pub(super) fn clear(&self, addr: &str, to: &Addressee, lane: ConnectionKind) {
+    pub(super) fn clear(&self, addr: &str, to: &Addressee, kind: ConnectionKind) {
         let mut held = self.0.lock();
         if held.is_empty() {
             return;
         }
-        for lane in [None, Some(lane)] {
-            held.remove(&(addr.to_owned(), to.clone(), lane));
+        for kind in [None, Some(kind)] {
+            held.remove(&(addr.to_owned(), to.clone(), kind));
         }
     }
 }
 
 /// The delay before the next attempt. It grows exponentially for errors that an operator must fix. Transient
 /// errors, such as a stale DNS record, always get the shortest delay.
-fn backoff_delay(why: &HelloError, times: u32) -> Duration {
-    let lasting = match why {
+fn backoff_delay(error: &HelloError, rejections: u32) -> Duration {
+    let lasting = match error {
         HelloError::ProofRejected | HelloError::NoKey | HelloError::InvalidAcceptorProof => true,
         HelloError::Rejected(rejection) => {
             matches!(rejection, HelloRejection::Cluster | HelloRejection::Version)
@@ -89,7 +90,7 @@ fn backoff_delay(why: &HelloError, times: u32) -> Duration {
         HelloError::Tls(_) => false,
         HelloError::WrongProtocol | HelloError::Io(_) | HelloError::TimedOut => false,
     };
-    let factor = if lasting { 1_u32.checked_shl(times - 1).unwrap_or(u32::MAX) } else { 1 };
+    let factor = if lasting { 1_u32.checked_shl(rejections - 1).unwrap_or(u32::MAX) } else { 1 };
     limits::REJECTED_BACKOFF_MIN.saturating_mul(factor).min(limits::REJECTED_BACKOFF_MAX)
 }
 
@@ -133,8 +134,9 @@ mod tests {
 
     #[test]
     fn permanent_errors_back_off_exponentially_up_to_the_limit() {
-        let waits: Vec<u64> =
-            (1..8).map(|times| backoff_delay(&HelloError::ProofRejected, times).as_secs()).collect();
+        let waits: Vec<u64> = (1..8)
+            .map(|rejections| backoff_delay(&HelloError::ProofRejected, rejections).as_secs())
+            .collect();
         assert_eq!(waits, [1, 2, 4, 8, 10, 10, 10]);
         assert_eq!(backoff_delay(&HelloError::ProofRejected, u32::MAX), limits::REJECTED_BACKOFF_MAX);
         assert_eq!(backoff_delay(&HelloRejection::Addressee.into(), 9), limits::REJECTED_BACKOFF_MIN);

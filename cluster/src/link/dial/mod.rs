@@ -125,21 +125,21 @@ pub struct Dialer {
     identity: Arc<Identity>,
     tls: Option<Arc<DialerTls>>,
     counters: Arc<LinkCounters>,
-    held: Arc<HelloBackoff>,
-    known: Arc<KnownAddresses>,
+    backoff: Arc<HelloBackoff>,
+    known_addresses: Arc<KnownAddresses>,
 }
 
 impl Dialer {
     /// A dialer that introduces itself as `identity`.
     #[must_use]
     pub fn new(identity: Arc<Identity>, tls: Option<Arc<DialerTls>>, counters: Arc<LinkCounters>) -> Self {
-        Self { identity, tls, counters, held: Arc::default(), known: Arc::default() }
+        Self { identity, tls, counters, backoff: Arc::default(), known_addresses: Arc::default() }
     }
 
     /// Records that a node connected from `at`. That address is tried before its host name, which may be
     /// stale.
     pub fn record_address(&self, name: &Arc<str>, at: IpAddr) {
-        self.known.record(name, at);
+        self.known_addresses.record(name, at);
     }
 
     /// This node's identity.
@@ -159,16 +159,16 @@ impl Dialer {
         &self,
         addr: &str,
         to: Addressee,
-        lane: ConnectionKind,
+        kind: ConnectionKind,
     ) -> Result<Connection, DialError> {
-        if let Some((wait, why)) = self.held.remaining(addr, &to, lane) {
-            return Err(DialError::BackingOff { wait, why });
+        if let Some((wait, reason)) = self.backoff.remaining(addr, &to, kind) {
+            return Err(DialError::BackingOff { wait, why: reason });
         }
-        let dialed = self.find(addr, to.clone(), lane).await;
+        let dialed = self.dial_any_address(addr, to.clone(), kind).await;
         match &dialed {
-            Ok(_) => self.held.clear(addr, &to, lane),
-            Err(DialError::Hello(why)) if why.is_rejection() => {
-                self.held.record_rejection(addr, &to, lane, why)
+            Ok(_) => self.backoff.clear(addr, &to, kind),
+            Err(DialError::Hello(reason)) if reason.is_rejection() => {
+                self.backoff.record_rejection(addr, &to, kind, reason)
             }
             Err(_) => {}
         }
@@ -182,13 +182,13 @@ impl Dialer {
 
     /// The remaining backoff after a rejected handshake with this peer.
     #[must_use]
-    pub fn remaining_backoff(&self, addr: &str, to: &Addressee, lane: ConnectionKind) -> Option<Duration> {
-        self.held.remaining(addr, to, lane).map(|(wait, _)| wait)
+    pub fn remaining_backoff(&self, addr: &str, to: &Addressee, kind: ConnectionKind) -> Option<Duration> {
+        self.backoff.remaining(addr, to, kind).map(|(wait, _)| wait)
     }
 
     /// Clears the backoff, for example because the peer has connected to this node.
-    pub fn clear_backoff(&self, addr: &str, to: &Addressee, lane: ConnectionKind) {
-        self.held.clear(addr, to, lane);
+    pub fn clear_backoff(&self, addr: &str, to: &Addressee, kind: ConnectionKind) {
+        self.backoff.clear(addr, to, kind);
     }
 
     /// One attempt to open a pipe.
@@ -196,26 +196,31 @@ impl Dialer {
         Ok(Pipe::new(self.dial(addr, to, ConnectionKind::Pipe(lane)).await?))
     }
 
-    async fn find(&self, addr: &str, to: Addressee, lane: ConnectionKind) -> Result<Connection, DialError> {
-        if let Some(known) = self.known.preferred(addr, &to) {
-            let found = self.attempt(addr, &known.to_string(), to.clone(), lane).await;
+    async fn dial_any_address(
+        &self,
+        addr: &str,
+        to: Addressee,
+        kind: ConnectionKind,
+    ) -> Result<Connection, DialError> {
+        if let Some(known) = self.known_addresses.preferred_address(addr, &to) {
+            let found = self.connect(addr, &known.to_string(), to.clone(), kind).await;
             if found.is_ok() {
                 return found;
             }
-            self.known.remove(&to);
+            self.known_addresses.remove(&to);
         }
-        self.attempt(addr, addr, to, lane).await
+        self.connect(addr, addr, to, kind).await
     }
 
-    /// Connects to `place`, and verifies the certificate against `addr`.
-    async fn attempt(
+    /// Connects to `target`, and verifies the certificate against `addr`.
+    async fn connect(
         &self,
         addr: &str,
-        place: &str,
+        target: &str,
         to: Addressee,
-        lane: ConnectionKind,
+        kind: ConnectionKind,
     ) -> Result<Connection, DialError> {
-        let connected = timeout(limits::CONNECT_TIMEOUT, TcpStream::connect(place)).await;
+        let connected = timeout(limits::CONNECT_TIMEOUT, TcpStream::connect(target)).await;
         let late = |_| DialError::TimedOut(format!("{} ms", limits::CONNECT_TIMEOUT.as_millis()));
         let stream = connected.map_err(late)?.map_err(DialError::from_connect)?;
         let socket = Socket::new(stream).map_err(DialError::Io)?;
@@ -224,7 +229,7 @@ impl Dialer {
                 Some(tls) => tls.wrap(socket, addr).await.map_err(classify_tls_error)?,
                 None => Either::Left(socket),
             };
-            Ok(handshake_as_dialer(unauthenticated_wire(io), &self.identity, to, lane).await?)
+            Ok(handshake_as_dialer(unauthenticated_wire(io), &self.identity, to, kind).await?)
         };
         timeout(limits::HELLO_TIMEOUT, hello).await.unwrap_or(Err(DialError::Hello(HelloError::TimedOut)))
     }

@@ -16,10 +16,10 @@ pub(super) struct KnownAddresses(Mutex<HashMap<Arc<str>, IpAddr>>);
 
 impl KnownAddresses {
     /// Records the source address of an authenticated connection.
-    pub(super) fn record(&self, name: &Arc<str>, at: IpAddr) {
+    pub(super) fn record(&self, name: &Arc<str>, ip: IpAddr) {
         let mut known = self.0.lock();
         if known.len() < limits::DIALER_TABLE_ENTRIES_MAX || known.contains_key(name) {
-            known.insert(Arc::clone(name), at);
+            known.insert(Arc::clone(name), ip);
         }
     }
 
@@ -30,7 +30,7 @@ impl KnownAddresses {
     }
 
     /// The address to try first, if any. A literal IP address in `addr` is never overridden.
-    pub(super) fn preferred(&self, addr: &str, to: &Addressee) -> Option<SocketAddr> {
+    pub(super) fn preferred_address(&self, addr: &str, to: &Addressee) -> Option<SocketAddr> {
         let Addressee::Node(name) = to else { return None };
         let (_, port) = addr.rsplit_once(':').filter(|_| addr.parse::<SocketAddr>().is_err())?;
         let ip = *self.0.lock().get(name.as_str())?;
@@ -47,13 +47,13 @@ mod tests {
         let (known, node) = (KnownAddresses::default(), |name: &str| Addressee::Node(name.to_owned()));
         known.record(&"a".into(), IpAddr::from([10, 0, 0, 7]));
         assert_eq!(
-            known.preferred("a.peers:7083", &node("a")),
+            known.preferred_address("a.peers:7083", &node("a")),
             Some(SocketAddr::from(([10, 0, 0, 7], 7083)))
         );
-        assert_eq!(known.preferred("10.0.0.1:7083", &node("a")), None);
-        assert_eq!(known.preferred("a.peers:7083", &node("b")), None);
-        assert_eq!(known.preferred("a.peers:7083", &Addressee::Any), None);
+        assert_eq!(known.preferred_address("10.0.0.1:7083", &node("a")), None);
+        assert_eq!(known.preferred_address("a.peers:7083", &node("b")), None);
+        assert_eq!(known.preferred_address("a.peers:7083", &Addressee::Any), None);
         known.remove(&node("a"));
-        assert_eq!(known.preferred("a.peers:7083", &node("a")), None);
+        assert_eq!(known.preferred_address("a.peers:7083", &node("a")), None);
     }
 }

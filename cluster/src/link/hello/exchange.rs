@@ -14,7 +14,7 @@ use crate::link::words::{Addressee, ConnectionKind, PeerId};
 
 /// The oldest version that this process accepts on a connection.
 fn oldest_version(wire: &Wire, identity: &Identity) -> u8 {
-    if is_encrypted(wire) || !identity.clear_text_allowed.is_cancelled() {
+    if is_encrypted(wire) || !identity.encryption_required.is_cancelled() {
         CLEAR_TEXT_VERSION
     } else {
         PROTOCOL_VERSION
@@ -25,18 +25,18 @@ pub(crate) async fn handshake_as_dialer(
     mut wire: Wire,
     identity: &Identity,
     to: Addressee,
-    lane: ConnectionKind,
+    kind: ConnectionKind,
 ) -> Result<Connection, HelloError> {
     if begins_with_tls(wire.get_ref()).await? {
-        return Err(TlsFault::Wanted.into());
+        return Err(TlsFault::PeerRequiresTls.into());
     }
     let challenge: Challenge = read(&mut wire).await?;
     if challenge.magic != MAGIC {
         return Err(HelloError::WrongProtocol);
     }
-    let key = identity.key(lane).ok_or(HelloError::NoKey)?;
+    let key = identity.key(kind).ok_or(HelloError::NoKey)?;
     let request =
-        ConnectRequest::new(identity, challenge.common_version(oldest_version(&wire, identity)), to, lane);
+        ConnectRequest::new(identity, challenge.common_version(oldest_version(&wire, identity)), to, kind);
     let proof = Transcript::of_dialer(&challenge, &request).prove(key);
     write(&mut wire, &Introduction { request: request.clone(), proof }).await?;
     let (verdict, proof) = match read(&mut wire).await? {
@@ -52,7 +52,7 @@ pub(crate) async fn handshake_as_dialer(
     if request.version != CLEAR_TEXT_VERSION {
         wire = Box::pin(key.encrypt(wire, &proof, rustls::Side::Client)).await?;
     }
-    Ok(Connection::new(wire, PeerId::new(&verdict.node, verdict.incarnation), lane))
+    Ok(Connection::new(wire, PeerId::new(&verdict.node, verdict.incarnation), kind))
 }
 
 /// The acceptor's side. `serves` selects the supported connection kinds.
@@ -61,10 +61,10 @@ pub(crate) async fn handshake_as_acceptor(
     identity: &Identity,
     serves: impl Fn(ConnectionKind) -> bool,
 ) -> Result<Connection, HelloError> {
-    let challenge = Challenge::fresh(oldest_version(&wire, identity));
+    let challenge = Challenge::new(oldest_version(&wire, identity));
     write(&mut wire, &challenge).await?;
     if begins_with_tls(wire.get_ref()).await? {
-        return Err(TlsFault::Wanted.into());
+        return Err(TlsFault::PeerRequiresTls.into());
     }
     let Introduction { request, proof } = read(&mut wire).await?;
     // The connection kind selects the key and is covered by the proof, so an edge cannot authenticate as a
@@ -74,12 +74,13 @@ pub(crate) async fn handshake_as_acceptor(
         write(&mut wire, &HelloResponse::Stranger).await?;
         return Err(HelloError::ProofRejected);
     };
-    let judged = request.validate(identity, challenge.oldest, serves);
+    let validation = request.validate(identity, challenge.oldest, serves);
     let me = identity.id();
-    let verdict = Verdict { node: me.name.to_string(), incarnation: me.incarnation, rejection: judged.err() };
+    let verdict =
+        Verdict { node: me.name.to_string(), incarnation: me.incarnation, rejection: validation.err() };
     let proof = Transcript::of_acceptor(&challenge, &request, &verdict).prove(key);
     write(&mut wire, &HelloResponse::Verdict(verdict, proof)).await?;
-    judged?;
+    validation?;
     if request.version != CLEAR_TEXT_VERSION {
         wire = Box::pin(key.encrypt(wire, &proof, rustls::Side::Server)).await?;
     }

@@ -8,19 +8,19 @@ use rustls::{CertificateError, Error};
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TlsFault {
     #[error("this node has a certificate and the other does not: all nodes need one, its key and tls_ca")]
-    Plain,
+    PeerLacksTls,
     #[error("the other node has a certificate and this one does not: all nodes need one, its key and tls_ca")]
-    Wanted,
+    PeerRequiresTls,
     #[error("the other node's certificate is not signed by a CA in this node's tls_ca")]
-    Issuer,
+    UnknownIssuer,
     #[error("the other node's certificate has expired or is not valid yet: renew it, and compare the clocks")]
     Expired,
     #[error(
         "the other node's certificate does not name the host at which it was reached: issue it for that name or address, or set tls_name"
     )]
-    Name,
+    NameMismatch,
     #[error("the other side presented no certificate")]
-    Missing,
+    NoCertificate,
     /// The peer sent a TLS alert; only its own log has the details.
     #[error("the other node rejected this node's certificate ({0}): see its log")]
     Rejected(String),
@@ -34,24 +34,26 @@ impl TlsFault {
         let error = error.get_ref()?.downcast_ref::<Error>()?;
         Some(match error {
             Error::InvalidCertificate(why) => Self::of_certificate(why),
-            Error::NoCertificatesPresented => Self::Missing,
+            Error::NoCertificatesPresented => Self::NoCertificate,
             Error::AlertReceived(alert) => Self::Rejected(format!("{alert:?}")),
             // The peer sent something other than TLS.
-            Error::InvalidMessage(_) => Self::Plain,
+            Error::InvalidMessage(_) => Self::PeerLacksTls,
             other => Self::Other(other.to_string()),
         })
     }
 
-    fn of_certificate(why: &CertificateError) -> Self {
-        match why {
+    fn of_certificate(error: &CertificateError) -> Self {
+        match error {
             // rustls reports a bad signature if the issuer has the same name as a trusted CA but a different
             // key.
-            CertificateError::UnknownIssuer | CertificateError::BadSignature => Self::Issuer,
+            CertificateError::UnknownIssuer | CertificateError::BadSignature => Self::UnknownIssuer,
             CertificateError::Expired
             | CertificateError::ExpiredContext { .. }
             | CertificateError::NotValidYet
             | CertificateError::NotValidYetContext { .. } => Self::Expired,
-            CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => Self::Name,
+            CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
+                Self::NameMismatch
+            }
             other => Self::Other(format!("the other node's certificate: {other}")),
         }
     }

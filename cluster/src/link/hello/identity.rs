@@ -13,13 +13,13 @@ use crate::link::words::{ConnectionKind, PeerId};
 /// Why an identity cannot be used.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum IdentityError {
-    #[error("a node or cluster name must have 1 to {} bytes", limits::NAME_BYTES)]
+    #[error("a node or cluster name must have 1 to {} bytes", limits::NAME_BYTES_MAX)]
     InvalidName,
     /// An empty secret would let any client authenticate.
     #[error("the cluster's secret is empty")]
     EmptySecret,
     #[error("the edge secret must differ from the cluster secret, or an edge could impersonate a node")]
-    Shared,
+    SameSecrets,
 }
 
 /// The names and keys with which this process authenticates.
@@ -33,13 +33,13 @@ pub struct Identity {
     /// The key for connections from edges, if this process makes or accepts them.
     edge_key: Option<Key>,
     /// Canceled once peers without TLS are rejected.
-    pub(crate) clear_text_allowed: CancellationToken,
+    pub(crate) encryption_required: CancellationToken,
 }
 
 impl Identity {
     /// A node that has no incarnation yet, and serves no edges.
     pub fn new(cluster: &str, name: &str, secret: &[u8]) -> Result<Arc<Self>, IdentityError> {
-        Self::with(cluster, name, Some(secret), None)
+        Self::build(cluster, name, Some(secret), None)
     }
 
     /// A node that has no incarnation yet, and accepts edges with a separate secret.
@@ -47,26 +47,26 @@ impl Identity {
         cluster: &str,
         name: &str,
         secret: &[u8],
-        edges: &[u8],
+        edge_secret: &[u8],
     ) -> Result<Arc<Self>, IdentityError> {
-        if secret == edges {
-            return Err(IdentityError::Shared);
+        if secret == edge_secret {
+            return Err(IdentityError::SameSecrets);
         }
-        Self::with(cluster, name, Some(secret), Some(edges))
+        Self::build(cluster, name, Some(secret), Some(edge_secret))
     }
 
     /// An edge, which can open only edge connections and tunnels.
     pub fn for_edge(cluster: &str, name: &str, secret: &[u8]) -> Result<Arc<Self>, IdentityError> {
-        Self::with(cluster, name, None, Some(secret))
+        Self::build(cluster, name, None, Some(secret))
     }
 
-    fn with(
+    fn build(
         cluster: &str,
         name: &str,
         node: Option<&[u8]>,
         edge: Option<&[u8]>,
     ) -> Result<Arc<Self>, IdentityError> {
-        let fits = |name: &str| (1..=limits::NAME_BYTES).contains(&name.len());
+        let fits = |name: &str| (1..=limits::NAME_BYTES_MAX).contains(&name.len());
         if !fits(cluster) || !fits(name) {
             return Err(IdentityError::InvalidName);
         }
@@ -79,13 +79,13 @@ impl Identity {
             incarnation: AtomicU64::new(0),
             node_key: node.map(Key::derive),
             edge_key: edge.map(Key::derive),
-            clear_text_allowed: CancellationToken::new(),
+            encryption_required: CancellationToken::new(),
         }))
     }
 
     /// The key for a connection kind, or `None` if this process neither opens nor accepts it.
-    pub(crate) fn key(&self, lane: ConnectionKind) -> Option<&Key> {
-        match lane {
+    pub(crate) fn key(&self, kind: ConnectionKind) -> Option<&Key> {
+        match kind {
             ConnectionKind::Edge | ConnectionKind::Tunnel => self.edge_key.as_ref(),
             ConnectionKind::Calls | ConnectionKind::Beats | ConnectionKind::Pipe(_) => self.node_key.as_ref(),
         }
@@ -97,7 +97,7 @@ impl Identity {
 
     /// Rejects peers that cannot encrypt from now on, and closes the connections that they opened.
     pub fn require_encryption(&self) {
-        self.clear_text_allowed.cancel();
+        self.encryption_required.cancel();
     }
 
     /// Sets the incarnation that later handshakes and heartbeats carry.

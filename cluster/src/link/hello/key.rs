@@ -24,17 +24,17 @@ const TLS_KEY_LABEL: &[u8] = b"\0holdfast peer tls key";
 /// Every holder of the secret derives the same certificate, presents it, and trusts no other.
 #[derive(Debug)]
 pub(crate) struct Key {
-    pub(super) proofs: hmac::Key,
+    pub(super) proof_key: hmac::Key,
     client: ClientConfig,
     server: ServerConfig,
 }
 
 impl Key {
     pub(super) fn derive(secret: &[u8]) -> Self {
-        let proofs = hmac::Key::new(hmac::HMAC_SHA256, secret);
-        let seed = hmac::sign(&proofs, TLS_KEY_LABEL);
-        let (client, server) = tls(seed.as_ref()).expect("any 32 bytes are an Ed25519 key");
-        Self { proofs, client, server }
+        let proof_key = hmac::Key::new(hmac::HMAC_SHA256, secret);
+        let seed = hmac::sign(&proof_key, TLS_KEY_LABEL);
+        let (client, server) = tls_configs(seed.as_ref()).expect("any 32 bytes are an Ed25519 key");
+        Self { proof_key, client, server }
     }
 
     /// Starts TLS, unless the connection has it already. Both sides name the handshake's last `proof` as their
@@ -58,7 +58,7 @@ impl Key {
     }
 }
 
-fn tls(seed: &[u8]) -> Result<(ClientConfig, ServerConfig), Box<dyn Error>> {
+fn tls_configs(seed: &[u8]) -> Result<(ClientConfig, ServerConfig), Box<dyn Error>> {
     let key = Ed25519KeyPair::from_seed_unchecked(seed)?.to_pkcs8v1()?;
     let key = PrivatePkcs8KeyDer::from(key.as_ref().to_vec());
     let signer = rcgen::KeyPair::from_pkcs8_der_and_sign_algo(&key, &rcgen::PKCS_ED25519)?;

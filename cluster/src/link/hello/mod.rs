@@ -118,8 +118,8 @@ pub(crate) struct Challenge {
 }
 
 impl Challenge {
-    fn fresh(oldest: u8) -> Self {
-        Self { magic: MAGIC, oldest, newest: PROTOCOL_VERSION, nonce: nonce() }
+    fn new(oldest: u8) -> Self {
+        Self { magic: MAGIC, oldest, newest: PROTOCOL_VERSION, nonce: random_nonce() }
     }
 
     /// The newest version that both sides support. If there is none, returns this release's newest version,
@@ -146,7 +146,7 @@ impl ConnectRequest {
     fn new(identity: &Identity, version: u8, to: Addressee, lane: ConnectionKind) -> Self {
         Self {
             version,
-            nonce: nonce(),
+            nonce: random_nonce(),
             cluster: identity.cluster.clone(),
             from: identity.name.to_string(),
             incarnation: identity.incarnation(),
@@ -170,7 +170,7 @@ impl ConnectRequest {
             () if self.cluster != identity.cluster => Err(HelloRejection::Cluster),
             () if !to_me => Err(HelloRejection::Addressee),
             () if *self.from == *identity.name => Err(HelloRejection::Itself),
-            () if self.from.is_empty() || self.from.len() > limits::NAME_BYTES => {
+            () if self.from.is_empty() || self.from.len() > limits::NAME_BYTES_MAX => {
                 Err(HelloRejection::Nameless)
             }
             () if !serves(self.lane) => Err(HelloRejection::Lane),
@@ -231,17 +231,17 @@ impl<'a> Transcript<'a> {
 
     fn prove(&self, key: &Key) -> Proof {
         let mut proof = [0; 32];
-        proof.copy_from_slice(hmac::sign(&key.proofs, &self.bytes()).as_ref());
+        proof.copy_from_slice(hmac::sign(&key.proof_key, &self.bytes()).as_ref());
         proof
     }
 
     /// Verifies the proof in constant time.
     fn verify(&self, key: &Key, proof: &Proof) -> bool {
-        hmac::verify(&key.proofs, &self.bytes(), proof).is_ok()
+        hmac::verify(&key.proof_key, &self.bytes(), proof).is_ok()
     }
 }
 
-fn nonce() -> Nonce {
+fn random_nonce() -> Nonce {
     let mut bytes = [0; 32];
     rand::fill(&mut bytes).expect("the system's random number generator should be available");
     bytes

@@ -38,7 +38,7 @@ fn variations(challenge: &Challenge, request: &ConnectRequest) -> Vec<(Challenge
 fn a_proof_covers_every_field_of_both_messages() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
-    let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
+    let (challenge, request) = (Challenge::new(1), request("a", "b"));
     let proof = Transcript::of_dialer(&challenge, &request).prove(key);
     assert!(Transcript::of_dialer(&challenge, &request).verify(key, &proof));
     for (at, (challenge, request)) in variations(&challenge, &request).iter().enumerate() {
@@ -50,7 +50,7 @@ fn a_proof_covers_every_field_of_both_messages() {
 fn a_proof_depends_on_the_role_and_the_secret() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
-    let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
+    let (challenge, request) = (Challenge::new(1), request("a", "b"));
     let verdict = Verdict { node: "b".to_owned(), incarnation: 7, rejection: None };
     let dialer = Transcript::of_dialer(&challenge, &request);
     let acceptor = Transcript::of_acceptor(&challenge, &request, &verdict);
@@ -63,7 +63,7 @@ fn a_proof_depends_on_the_role_and_the_secret() {
 fn a_verdict_cannot_be_changed() {
     let me = identity("a", "s");
     let key = me.key(ConnectionKind::Calls).unwrap();
-    let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
+    let (challenge, request) = (Challenge::new(1), request("a", "b"));
     let verdict =
         |node: &str, incarnation, reason| Verdict { node: node.to_owned(), incarnation, rejection: reason };
     let rejection = verdict("b", 7, Some(HelloRejection::Lane));
@@ -80,7 +80,7 @@ fn a_verdict_cannot_be_changed() {
 
 #[test]
 fn nonces_are_fresh() {
-    assert_ne!(Challenge::fresh(1).nonce, Challenge::fresh(1).nonce);
+    assert_ne!(Challenge::new(1).nonce, Challenge::new(1).nonce);
     assert_ne!(request("a", "b").nonce, request("a", "b").nonce);
 }
 
@@ -105,7 +105,7 @@ fn each_mismatch_has_its_own_rejection() {
 
 #[test]
 fn the_newest_common_version_is_chosen() {
-    let of = |oldest, newest| Challenge { oldest, newest, ..Challenge::fresh(1) }.common_version(1);
+    let of = |oldest, newest| Challenge { oldest, newest, ..Challenge::new(1) }.common_version(1);
     assert_eq!(of(1, 1), 1);
     assert_eq!(of(1, 9), PROTOCOL_VERSION);
     assert_eq!(of(9, 9), PROTOCOL_VERSION, "without a common version, the newest is offered");
@@ -113,19 +113,19 @@ fn the_newest_common_version_is_chosen() {
 
 #[test]
 fn the_longest_names_fit_into_a_handshake() {
-    let long = "n".repeat(limits::NAME_BYTES);
+    let long = "n".repeat(limits::NAME_BYTES_MAX);
     let identity = Identity::new(&long, &long, b"s").unwrap();
     identity.set_incarnation(u64::MAX);
     let request = ConnectRequest::new(&identity, 1, Addressee::Node(long), ConnectionKind::Calls);
     let bytes = postcard::to_vec(&Introduction { request, proof: [0; 32] }).unwrap();
-    assert!(bytes.len() <= limits::HELLO_BYTES, "{}", bytes.len());
+    assert!(bytes.len() <= limits::HELLO_BYTES_MAX, "{}", bytes.len());
 }
 
 #[test]
 fn an_identity_requires_valid_names_and_a_secret() {
     assert_eq!(Identity::new("", "a", b"s").unwrap_err(), IdentityError::InvalidName);
     assert_eq!(
-        Identity::new("c", &"n".repeat(limits::NAME_BYTES + 1), b"s").unwrap_err(),
+        Identity::new("c", &"n".repeat(limits::NAME_BYTES_MAX + 1), b"s").unwrap_err(),
         IdentityError::InvalidName
     );
     assert_eq!(Identity::new("c", "a", b"").unwrap_err(), IdentityError::EmptySecret);
@@ -142,7 +142,7 @@ fn an_edge_can_authenticate_only_edge_connections() {
         (edge.call_connection_kind(), node.call_connection_kind()),
         (ConnectionKind::Edge, ConnectionKind::Calls)
     );
-    let challenge = Challenge::fresh(1);
+    let challenge = Challenge::new(1);
     for lane in [ConnectionKind::Calls, ConnectionKind::Beats, ConnectionKind::Edge] {
         let request = ConnectRequest::new(&edge, 1, Addressee::Any, lane);
         let transcript = Transcript::of_dialer(&challenge, &request);
@@ -153,7 +153,7 @@ fn an_edge_can_authenticate_only_edge_connections() {
             "{lane:?}"
         );
     }
-    assert_eq!(Identity::with_edges("blue", "b", b"s", b"s").unwrap_err(), IdentityError::Shared);
+    assert_eq!(Identity::with_edges("blue", "b", b"s", b"s").unwrap_err(), IdentityError::SameSecrets);
     assert!(
         identity("b", "s").key(ConnectionKind::Edge).is_none(),
         "a node that serves no edges has no edge key"

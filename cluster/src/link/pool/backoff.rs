@@ -26,9 +26,9 @@ impl Backoff {
     }
 }
 
-fn doubled(first: Duration, last: Duration, times: u32) -> Duration {
-    let factor = 1_u32.checked_shl(times.saturating_sub(1)).unwrap_or(u32::MAX);
-    first.saturating_mul(factor).min(last)
+fn doubled(min: Duration, max: Duration, failures: u32) -> Duration {
+    let factor = 1_u32.checked_shl(failures.saturating_sub(1)).unwrap_or(u32::MAX);
+    min.saturating_mul(factor).min(max)
 }
 
 /// A duration between 50% and 100% of `wait`.
@@ -50,7 +50,7 @@ mod tests {
 
     #[test]
     fn the_delay_doubles_up_to_the_limit() {
-        let wait = |times| doubled(limits::RECONNECT_BACKOFF_MIN, limits::RECONNECT_BACKOFF_MAX, times);
+        let wait = |failures| doubled(limits::RECONNECT_BACKOFF_MIN, limits::RECONNECT_BACKOFF_MAX, failures);
         assert_eq!(wait(1), limits::RECONNECT_BACKOFF_MIN);
         assert_eq!(wait(3), limits::RECONNECT_BACKOFF_MIN * 4);
         assert_eq!(wait(40), limits::RECONNECT_BACKOFF_MAX);

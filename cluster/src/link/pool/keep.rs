@@ -28,7 +28,7 @@ pub(super) struct PeerLink {
     observer: Observer,
     /// Held across a state change and its notification, so that the observer sees changes in order.
     notify_lock: Mutex<()>,
-    calls: ArcSwapOption<CallClient>,
+    client: ArcSwapOption<CallClient>,
     state: watch::Sender<LinkState>,
     nudged: Notify,
     tasks: TaskGroup,
@@ -43,7 +43,7 @@ impl PeerLink {
             dialer,
             observer,
             notify_lock: Mutex::new(()),
-            calls: ArcSwapOption::empty(),
+            client: ArcSwapOption::empty(),
             state: watch::Sender::new(LinkState::TimedOut),
             nudged: Notify::new(),
             tasks,
@@ -63,8 +63,8 @@ impl PeerLink {
         *self.state.borrow()
     }
 
-    pub(super) fn calls(&self) -> Option<Arc<CallClient>> {
-        self.calls.load_full()
+    pub(super) fn client(&self) -> Option<Arc<CallClient>> {
+        self.client.load_full()
     }
 
     /// Switches to another incarnation at the same address, and reports the link's state for it.
@@ -79,18 +79,18 @@ impl PeerLink {
     /// elsewhere.
     pub(super) fn close(&self) {
         self.tasks.cancel();
-        if let Some(calls) = self.calls.swap(None) {
-            calls.close();
+        if let Some(client) = self.client.swap(None) {
+            client.close();
         }
     }
 
-    pub(super) async fn connected(&self) -> bool {
+    pub(super) async fn wait_until_up(&self) -> bool {
         let mut state = self.state.subscribe();
         let up = state.wait_for(|state| *state == LinkState::Connected);
         self.tasks.until_canceled(up).await.is_some()
     }
 
-    pub(super) async fn pipe(&self, lane: PipeLane) -> Result<Pipe, ConnectError> {
+    pub(super) async fn open_pipe(&self, lane: PipeLane) -> Result<Pipe, ConnectError> {
         Ok(self.dialer.open_pipe(&self.addr, self.addressee(), lane).await?)
     }
 
@@ -111,8 +111,8 @@ impl PeerLink {
 
     /// Starts the task that maintains the link until `close`.
     pub(super) fn start(self: &Arc<Self>) {
-        let kept = Arc::clone(self);
-        self.tasks.spawn(async move { kept.run().await });
+        let link = Arc::clone(self);
+        self.tasks.spawn(async move { link.run().await });
     }
 
     async fn run(&self) {
@@ -121,7 +121,7 @@ impl PeerLink {
             let wait = match self.dialer.dial(&self.addr, self.addressee(), self.connection_kind()).await {
                 Ok(connection) => match CallClient::start_in(connection, self.dialer.counters(), &self.tasks)
                 {
-                    Ok(calls) => self.share_until_lost(calls, &mut backoff).await,
+                    Ok(client) => self.share_until_lost(client, &mut backoff).await,
                     Err(_) => backoff.next_delay(),
                 },
                 Err(error) => self.record_failure(&error, &mut backoff),
@@ -138,19 +138,19 @@ impl PeerLink {
     }
 
     /// Shares the connection with callers until it is lost. Returns the delay before the next attempt.
-    async fn share_until_lost(&self, calls: CallClient, backoff: &mut Backoff) -> Duration {
+    async fn share_until_lost(&self, client: CallClient, backoff: &mut Backoff) -> Duration {
         let began = Instant::now();
-        self.calls.store(Some(Arc::new(calls.clone())));
-        if self.tasks.are_stopped() {
+        self.client.store(Some(Arc::new(client.clone())));
+        if self.tasks.is_canceled() {
             // A concurrent `close` may have run just before the connection was stored.
             self.close();
         }
         increment(&self.dialer.counters().links_up);
-        self.change(LinkState::Connected);
-        calls.closed().await;
-        self.calls.store(None);
+        self.set_state(LinkState::Connected);
+        client.closed().await;
+        self.client.store(None);
         increment(&self.dialer.counters().links_lost);
-        self.change(LinkState::Resetting);
+        self.set_state(LinkState::Resetting);
         if began.elapsed() < limits::STABLE_LINK_UPTIME {
             return backoff.next_delay();
         }
@@ -160,7 +160,7 @@ impl PeerLink {
 
     fn record_failure(&self, error: &DialError, backoff: &mut Backoff) -> Duration {
         let is_new = self.state() != LinkState::from_dial_error(error);
-        self.change(LinkState::from_dial_error(error));
+        self.set_state(LinkState::from_dial_error(error));
         let held_back = self.dialer.remaining_backoff(&self.addr, &self.addressee(), self.connection_kind());
         if is_new && held_back.is_some() {
             tracing::warn!(node = %self.name, address = %self.addr, %error, "the handshake with a peer failed");
@@ -168,7 +168,7 @@ impl PeerLink {
         held_back.unwrap_or_default().max(backoff.next_delay())
     }
 
-    fn change(&self, state: LinkState) {
+    fn set_state(&self, state: LinkState) {
         let _notifying = self.notify_lock.lock();
         if self.state.send_replace(state) != state {
             tracing::info!(node = %self.name, address = %self.addr, phase = state.label(), "a peer link changed state");

@@ -40,8 +40,8 @@ type PeerLinks = BTreeMap<Arc<str>, Arc<PeerLink>>;
 pub struct Links {
     dialer: Dialer,
     observer: Observer,
-    kept: ArcSwap<PeerLinks>,
-    changing: Mutex<()>,
+    by_name: ArcSwap<PeerLinks>,
+    update_lock: Mutex<()>,
     tunnel_hellos: Semaphore,
     tasks: TaskGroup,
 }
@@ -54,8 +54,8 @@ impl Links {
         Arc::new(Self {
             dialer,
             observer,
-            kept: ArcSwap::default(),
-            changing: Mutex::new(()),
+            by_name: ArcSwap::default(),
+            update_lock: Mutex::new(()),
             tunnel_hellos: Semaphore::new(limits::CONCURRENT_TUNNEL_HELLOS),
             tasks: TaskGroup::default(),
         })
@@ -64,27 +64,28 @@ impl Links {
     /// Replaces the set of peers, ignoring this node and any beyond [`limits::PEERS_MAX`]. A new incarnation at
     /// the same address keeps its link. New links run on the current runtime.
     pub fn set_peers(&self, peers: &[Peer]) {
-        let _changing = self.changing.lock();
-        let old = self.kept.load_full();
+        let _changing = self.update_lock.lock();
+        let old = self.by_name.load_full();
         let own = &self.dialer.identity().name;
         let wanted = peers.iter().filter(|peer| peer.name != *own).take(limits::PEERS_MAX);
-        let kept: PeerLinks = wanted.map(|peer| (Arc::clone(&peer.name), self.keep(&old, peer))).collect();
+        let links: PeerLinks =
+            wanted.map(|peer| (Arc::clone(&peer.name), self.reuse_or_start(&old, peer))).collect();
         for (name, former) in old.iter() {
-            if !kept.get(name).is_some_and(|kept| Arc::ptr_eq(kept, former)) {
+            if !links.get(name).is_some_and(|links| Arc::ptr_eq(links, former)) {
                 former.close();
             }
         }
-        self.kept.store(Arc::new(kept));
+        self.by_name.store(Arc::new(links));
     }
 
-    fn keep(&self, old: &PeerLinks, peer: &Peer) -> Arc<PeerLink> {
+    fn reuse_or_start(&self, old: &PeerLinks, peer: &Peer) -> Arc<PeerLink> {
         if let Some(former) = old.get(&peer.name).filter(|former| former.addr() == peer.addr) {
             former.update_incarnation(peer.incarnation);
             return Arc::clone(former);
         }
-        let kept = PeerLink::new(peer, self.dialer.clone(), Arc::clone(&self.observer), self.tasks.child());
-        kept.start();
-        kept
+        let link = PeerLink::new(peer, self.dialer.clone(), Arc::clone(&self.observer), self.tasks.child());
+        link.start();
+        link
     }
 
     /// Calls a peer; see [`super::Calls::call`].
@@ -93,49 +94,49 @@ impl Links {
         peer: &str,
         method: u16,
         body: Bytes,
-        within: Duration,
+        time_limit: Duration,
     ) -> Result<Bytes, CallError> {
-        let calls = self.kept(peer).and_then(|kept| kept.calls());
+        let calls = self.get(peer).and_then(|kept| kept.client());
         let Some(calls) = calls else {
             super::counters::increment(&self.dialer.counters().calls_not_sent);
             return Err(NotSent::NoLink.into());
         };
-        calls.call(method, body, within).await
+        calls.call(method, body, time_limit).await
     }
 
     /// Opens a stream of items from a peer.
     pub fn open_stream(&self, peer: &str, method: u16, body: Bytes) -> Result<Subscription, NotSent> {
-        let calls = self.kept(peer).and_then(|kept| kept.calls());
+        let calls = self.get(peer).and_then(|kept| kept.client());
         calls.ok_or(NotSent::NoLink)?.open_stream(method, body)
     }
 
     /// One attempt to open a pipe to a peer.
     pub async fn open_pipe(&self, peer: &str, lane: PipeLane) -> Result<Pipe, ConnectError> {
-        let kept = self.kept(peer).ok_or(ConnectError::UnknownPeer)?;
-        kept.pipe(lane).await
+        let link = self.get(peer).ok_or(ConnectError::UnknownPeer)?;
+        link.open_pipe(lane).await
     }
 
     /// Makes one attempt to open a tunnel from this edge to a node.
     pub async fn open_tunnel(&self, peer: &str) -> Result<Tunnel, ConnectError> {
         let _turn = self.tunnel_hellos.acquire().await;
-        let kept = self.kept(peer).ok_or(ConnectError::UnknownPeer)?;
+        let link = self.get(peer).ok_or(ConnectError::UnknownPeer)?;
         let to = Addressee::Node(peer.to_owned());
-        let connection = self.dialer.dial(kept.addr(), to, ConnectionKind::Tunnel).await?;
+        let connection = self.dialer.dial(link.addr(), to, ConnectionKind::Tunnel).await?;
         Ok(tunnel::open(connection).map_err(DialError::Io)?)
     }
 
     /// Reconnects to a peer without waiting for any backoff. Call it when that peer has connected to this
     /// node.
     pub fn reconnect_now(&self, peer: &str) {
-        if let Some(kept) = self.kept(peer) {
-            kept.nudge();
+        if let Some(link) = self.get(peer) {
+            link.nudge();
         }
     }
 
     /// Waits until the link to a peer is up. Returns false if the peer is unknown or is removed meanwhile.
     pub async fn wait_until_up(&self, peer: &str) -> bool {
-        match self.kept(peer) {
-            Some(kept) => kept.connected().await,
+        match self.get(peer) {
+            Some(link) => link.wait_until_up().await,
             None => false,
         }
     }
@@ -143,7 +144,7 @@ impl Links {
     /// The state of each link.
     #[must_use]
     pub fn states(&self) -> Vec<(PeerId, LinkState)> {
-        self.kept.load().values().map(|kept| (kept.id(), kept.state())).collect()
+        self.by_name.load().values().map(|kept| (kept.id(), kept.state())).collect()
     }
 
     /// Closes all links, and waits for their tasks.
@@ -152,8 +153,8 @@ impl Links {
         self.tasks.stop().await;
     }
 
-    fn kept(&self, peer: &str) -> Option<Arc<PeerLink>> {
-        self.kept.load().get(peer).cloned()
+    fn get(&self, peer: &str) -> Option<Arc<PeerLink>> {
+        self.by_name.load().get(peer).cloned()
     }
 }
 

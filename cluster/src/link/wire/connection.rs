@@ -13,13 +13,13 @@ use crate::link::words::{ConnectionKind, PeerId};
 pub(crate) type Wire = Framed<Io, LengthDelimitedCodec>;
 
 /// A codec with a four-byte big-endian length prefix and a maximum frame size.
-pub(crate) fn frame_codec(most: usize) -> LengthDelimitedCodec {
-    LengthDelimitedCodec::builder().max_frame_length(most).new_codec()
+pub(crate) fn frame_codec(max_bytes: usize) -> LengthDelimitedCodec {
+    LengthDelimitedCodec::builder().max_frame_length(max_bytes).new_codec()
 }
 
 /// Adds framing to a new stream, with the small size limit that applies before authentication.
 pub(crate) fn unauthenticated_wire(io: Io) -> Wire {
-    Framed::with_capacity(io, frame_codec(limits::HELLO_BYTES), limits::READ_BUFFER_BYTES)
+    Framed::with_capacity(io, frame_codec(limits::HELLO_BYTES_MAX), limits::READ_BUFFER_BYTES)
 }
 
 pub(crate) fn is_encrypted(wire: &Wire) -> bool {
@@ -31,15 +31,15 @@ pub(crate) fn is_encrypted(wire: &Wire) -> bool {
 pub struct Connection {
     pub(crate) wire: Wire,
     pub(crate) peer: PeerId,
-    pub(crate) lane: ConnectionKind,
+    pub(crate) kind: ConnectionKind,
 }
 
 impl Connection {
     /// Raises the frame size limit, and keeps any bytes that were buffered after the handshake.
-    pub(crate) fn new(mut wire: Wire, peer: PeerId, lane: ConnectionKind) -> Self {
+    pub(crate) fn new(mut wire: Wire, peer: PeerId, kind: ConnectionKind) -> Self {
         wire.codec_mut().set_max_frame_length(limits::FRAME_BYTES_MAX);
         wire.set_backpressure_boundary(limits::FLUSH_THRESHOLD_BYTES);
-        Self { wire, peer, lane }
+        Self { wire, peer, kind }
     }
 
     /// The authenticated peer.
@@ -60,13 +60,13 @@ impl Connection {
         let parts = self.wire.into_parts();
         let (reading, writing) = split(parts.io)?;
         let mut reader = FramedRead::with_capacity(reading, parts.codec, limits::READ_BUFFER_BYTES);
-        keep(reader.read_buffer_mut(), &parts.read_buf);
+        append(reader.read_buffer_mut(), &parts.read_buf);
         let mut writer = FramedWrite::new(writing, encoder);
         writer.set_backpressure_boundary(limits::FLUSH_THRESHOLD_BYTES);
         Ok((reader, writer))
     }
 }
 
-fn keep(buffer: &mut BytesMut, read: &[u8]) {
+fn append(buffer: &mut BytesMut, read: &[u8]) {
     buffer.extend_from_slice(read);
 }

@@ -23,14 +23,14 @@ fn now() -> std::time::Instant {
     std::time::Instant::now()
 }
 
-fn millis() -> u64 {
+fn elapsed_ms() -> u64 {
     u64::try_from(now().saturating_duration_since(*BEGAN).as_millis()).unwrap_or(u64::MAX)
 }
 
 /// Isolates this process from all peers for the given time, replacing any earlier partition.
-pub fn isolate_for(within: Duration) {
-    let within = u64::try_from(within.as_millis()).unwrap_or(u64::MAX);
-    let until = if within == 0 { 0 } else { millis().saturating_add(within) };
+pub fn isolate_for(duration: Duration) {
+    let duration = u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
+    let until = if duration == 0 { 0 } else { elapsed_ms().saturating_add(duration) };
     PARTITION_END_MS.store(until, Ordering::Relaxed);
 }
 
@@ -42,7 +42,7 @@ impl PartitionGate {
     pub(super) fn poll(&mut self, cx: &mut Context<'_>) -> Poll<()> {
         loop {
             let until = PARTITION_END_MS.load(Ordering::Relaxed);
-            if until == 0 || millis() >= until {
+            if until == 0 || elapsed_ms() >= until {
                 self.0 = None;
                 return Poll::Ready(());
             }

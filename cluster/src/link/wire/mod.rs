@@ -63,7 +63,7 @@ impl Socket {
         self.0.take().ok_or_else(|| io::ErrorKind::NotConnected.into())
     }
 
-    fn rehome(&mut self) -> io::Result<()> {
+    fn move_to_current_runtime(&mut self) -> io::Result<()> {
         let stream = self.take()?.into_std()?;
         *self = Self(Some(TcpStream::from_std(stream)?), PartitionGate::default());
         Ok(())
@@ -99,23 +99,23 @@ pub(crate) async fn expect_tls(socket: &mut Socket) -> io::Result<bool> {
 
 pub(crate) fn move_to_current_runtime(io: &mut Io) -> io::Result<()> {
     match io {
-        Either::Left(socket) => socket.rehome(),
-        Either::Right(tls) => tls.get_mut().0.rehome(),
+        Either::Left(socket) => socket.move_to_current_runtime(),
+        Either::Right(tls) => tls.get_mut().0.move_to_current_runtime(),
     }
 }
 
 /// Makes the connection fail if the peer accepts no data for this long.
-pub(crate) fn set_stall_timeout(io: &Io, within: Duration) -> io::Result<()> {
+pub(crate) fn set_stall_timeout(io: &Io, time_limit: Duration) -> io::Result<()> {
     let socket = match io {
         Either::Left(socket) => socket,
         Either::Right(tls) => tls.get_ref().0,
     };
-    set_user_timeout(socket.0.as_ref().ok_or(io::ErrorKind::NotConnected)?, within)
+    set_user_timeout(socket.0.as_ref().ok_or(io::ErrorKind::NotConnected)?, time_limit)
 }
 
 #[cfg(target_os = "linux")]
-fn set_user_timeout(stream: &TcpStream, within: Duration) -> io::Result<()> {
-    SockRef::from(stream).set_tcp_user_timeout(Some(within))
+fn set_user_timeout(stream: &TcpStream, time_limit: Duration) -> io::Result<()> {
+    SockRef::from(stream).set_tcp_user_timeout(Some(time_limit))
 }
 
 #[cfg(not(target_os = "linux"))]

@@ -4,7 +4,7 @@ use std::fs::OpenOptions;
 use std::os::unix::fs::FileExt;
 
 use super::super::{DirLock, Identity, Op, OpenError, Wal};
-use super::{copy, open, put, rejection, segment_files};
+use super::{copy, open, open_error, put, segment_files};
 
 /// A log of three commits, and the start and end offsets of the last.
 fn three_commits() -> (tempfile::TempDir, u64, u64) {
@@ -90,7 +90,7 @@ fn corruption_before_the_last_commit_is_reported_with_its_path_and_remedy() {
         let mut byte = [0];
         file.read_exact_at(&mut byte, at).unwrap();
         file.write_all_at(&[byte[0] ^ 0x10], at).unwrap();
-        let error = rejection(dir.path());
+        let error = open_error(dir.path());
         let message = error.to_string();
         assert!(matches!(error, OpenError::Damaged { .. }), "{message}");
         assert!(message.contains(path.to_str().unwrap()) && message.contains("joins again"), "{message}");
@@ -108,7 +108,7 @@ fn a_missing_segment_is_reported_as_damage() {
     for missing in &all[..all.len() - 1] {
         let dir = copy(dir.path());
         std::fs::remove_file(dir.path().join(missing.file_name().unwrap())).unwrap();
-        assert!(matches!(rejection(dir.path()), OpenError::Damaged { .. }), "without {missing:?}");
+        assert!(matches!(open_error(dir.path()), OpenError::Damaged { .. }), "without {missing:?}");
     }
 }
 

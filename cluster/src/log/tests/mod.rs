@@ -36,7 +36,7 @@ fn copy(from: &Path) -> tempfile::TempDir {
     to
 }
 
-fn rejection(dir: &Path) -> OpenError {
+fn open_error(dir: &Path) -> OpenError {
     match recover::open(dir, SEGMENT_BYTES) {
         Err(error) => error,
         Ok(_) => panic!("opening the log should have failed"),

@@ -29,16 +29,16 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-fn first_of(model: &RecoveredLog) -> u64 {
+fn first_index(model: &RecoveredLog) -> u64 {
     model.last_purged.as_ref().map_or(1, |(upto, _)| upto + 1)
 }
 
-fn next_of(model: &RecoveredLog) -> u64 {
-    model.entries.keys().next_back().map_or(first_of(model), |last| last + 1)
+fn next_index(model: &RecoveredLog) -> u64 {
+    model.entries.keys().next_back().map_or(first_index(model), |last| last + 1)
 }
 
 fn to_ops(model: &RecoveredLog, step: &Step) -> Vec<Op> {
-    let (first, next) = (first_of(model), next_of(model));
+    let (first, next) = (first_index(model), next_index(model));
     let within = |at: u8| first + u64::from(at) % (next - first + 1);
     match step {
         Step::Append(count) => {

@@ -10,7 +10,7 @@ use std::time::Duration;
 use super::super::{DirLock, Op, Wal};
 use super::put;
 
-const WAIT: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 #[test]
 fn writes_become_durable_in_submission_order() {
@@ -22,7 +22,7 @@ fn writes_become_durable_in_submission_order() {
         wal.submit(vec![put(index)], move |result| sender.send((index, result.is_ok())).unwrap());
     }
     for index in 1..=500 {
-        assert_eq!(results.recv_timeout(WAIT).unwrap(), (index, true));
+        assert_eq!(results.recv_timeout(TIMEOUT).unwrap(), (index, true));
     }
     drop(wal);
     let lock = wait_for_lock(dir.path());
@@ -34,7 +34,7 @@ fn wait_for_lock(dir: &std::path::Path) -> DirLock {
     loop {
         match DirLock::acquire(dir) {
             Ok(lock) => return lock,
-            Err(error) => assert!(began.elapsed() < WAIT, "{error}"),
+            Err(error) => assert!(began.elapsed() < TIMEOUT, "{error}"),
         }
         std::thread::yield_now();
     }
@@ -44,7 +44,7 @@ fn wait_for_lock(dir: &std::path::Path) -> DirLock {
 fn write_vote(wal: &Wal) {
     let (sender, results) = channel();
     wal.submit(vec![Op::Vote(vec![7; 200])], move |result| sender.send(result.is_ok()).unwrap());
-    assert!(results.recv_timeout(WAIT).unwrap());
+    assert!(results.recv_timeout(TIMEOUT).unwrap());
 }
 
 /// Prints the throughput of group commit.
@@ -84,12 +84,12 @@ fn every_write_after_a_failed_one_fails() {
         wal.submit(vec![Op::Put { index, body: vec![1; 100_000] }], move |result| {
             sender.send(result.is_ok()).unwrap();
         });
-        let durable = results.recv_timeout(WAIT).unwrap();
+        let durable = results.recv_timeout(TIMEOUT).unwrap();
         failed += usize::from(!durable);
         assert!(failed == 0 || !durable, "a write succeeded after an earlier one had failed");
     }
     assert!(failed > 0);
     // This write must fail too, although it would fit into the segment that is still open.
     wal.submit(vec![Op::Vote(vec![1])], move |result| sender.send(result.is_ok()).unwrap());
-    assert!(!results.recv_timeout(WAIT).unwrap());
+    assert!(!results.recv_timeout(TIMEOUT).unwrap());
 }

@@ -39,7 +39,8 @@ impl Caller {
     /// receives no call for `CALLER_IDLE_TIMEOUT`.
     pub(super) fn start(net: &Arc<Net>, route: Route) -> Self {
         let (calls, inbox) = mpsc::channel(limits::QUEUED_CALLS_MAX);
-        let actor = Actor { net: net.clone(), route, pipe: None, next: 0, waiting: BTreeMap::new() };
+        let actor =
+            Actor { net: net.clone(), route, pipe: None, last_call_number: 0, waiting: BTreeMap::new() };
         let running = net.stop.clone().run_until_cancelled_owned(actor.run(inbox));
         net.tasks.spawn_on(running, &net.runtime);
         Self { calls }
@@ -63,7 +64,7 @@ struct Actor {
     net: Arc<Net>,
     route: Route,
     pipe: Option<Box<dyn Pipe>>,
-    next: u64,
+    last_call_number: u64,
     waiting: BTreeMap<u64, oneshot::Sender<Result<Response, CallError>>>,
 }
 
@@ -77,7 +78,7 @@ enum Event {
 impl Actor {
     async fn run(mut self, mut inbox: mpsc::Receiver<Call>) {
         loop {
-            match self.event(&mut inbox).await {
+            match self.next_event(&mut inbox).await {
                 Event::Call(call) => self.send(call).await,
                 Event::Frame(frame) => self.receive(&frame),
                 Event::Broken(reason) => self.disconnect(&reason),
@@ -86,7 +87,7 @@ impl Actor {
         }
     }
 
-    async fn event(&mut self, inbox: &mut mpsc::Receiver<Call>) -> Event {
+    async fn next_event(&mut self, inbox: &mut mpsc::Receiver<Call>) -> Event {
         let called = |call: Option<Call>| call.map_or(Event::Finished, Event::Call);
         let Some(pipe) = self.pipe.as_mut() else {
             return timeout(limits::CALLER_IDLE_TIMEOUT, inbox.recv()).await.map_or(Event::Finished, called);
@@ -98,17 +99,17 @@ impl Actor {
     }
 
     async fn send(&mut self, call: Call) {
-        let mut pipe = match self.connected().await {
+        let mut pipe = match self.take_or_open_pipe().await {
             Ok(pipe) => pipe,
             Err(error) => return drop(call.reply.send(Err(error))),
         };
         self.prune_waiting();
-        self.next += 1;
-        let frame = match encode(&(self.next, &call.request)) {
+        self.last_call_number += 1;
+        let frame = match encode(&(self.last_call_number, &call.request)) {
             Ok(frame) => frame,
             Err(reason) => return drop(call.reply.send(Err(CallError::NotSent(reason.0)))),
         };
-        self.waiting.insert(self.next, call.reply);
+        self.waiting.insert(self.last_call_number, call.reply);
         match timeout(limits::SEND_TIMEOUT, pipe.send(frame)).await {
             Ok(Ok(())) => self.pipe = Some(pipe),
             Ok(Err(broken)) => self.disconnect(&broken.0),
@@ -127,7 +128,7 @@ impl Actor {
         }
     }
 
-    async fn connected(&mut self) -> Result<Box<dyn Pipe>, CallError> {
+    async fn take_or_open_pipe(&mut self) -> Result<Box<dyn Pipe>, CallError> {
         match self.pipe.take() {
             Some(pipe) => Ok(pipe),
             None => self.net.take_pipe(&self.route).await.map_err(CallError::NotSent),

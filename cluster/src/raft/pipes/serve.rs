@@ -55,14 +55,14 @@ async fn serve_calls(
     core: &Arc<Core>,
     from: Option<&NodeName>,
     pipe: &mut dyn Pipe,
-    named: bool,
+    is_addressed: bool,
 ) -> Result<(), BrokenPipe> {
     let mut in_flight = FuturesUnordered::new();
     loop {
         tokio::select! {
             frame = pipe.recv(), if in_flight.len() < limits::CONCURRENT_CALLS_MAX => {
                 let (number, request): (u64, Request) = decode(&frame?)?;
-                if !named && !matches!(request, Request::Ask(_)) {
+                if !is_addressed && !matches!(request, Request::Ask(_)) {
                     return Err(BrokenPipe("a Raft request on a connection that names no member".to_owned()));
                 }
                 in_flight.push(async move { (number, respond(core, from, request).await) });
@@ -104,10 +104,10 @@ async fn vote_on(raft: &Raft, candidacy: WireVoteRequest) -> Result<VoteResponse
 
 /// Whether an evicted node is trying to evict another node. A node is always allowed to evict itself, because
 /// it does so before rejoining and might not know that it has already been evicted.
-fn is_evicted_and_targets_other(core: &Core, name: &NodeName, of: Incarnation) -> bool {
+fn is_evicted_and_targets_other(core: &Core, name: &NodeName, target: Incarnation) -> bool {
     let map = core.published_map().view().map.clone();
     let newest = map.nodes().get(name).and_then(|node| map.state(node.incarnation));
-    let is_own = map.incarnations().get(&of).is_none_or(|info| info.node == *name);
+    let is_own = map.incarnations().get(&target).is_none_or(|info| info.node == *name);
     newest.is_some_and(|state| !state.can_own_shards()) && !is_own
 }
 
@@ -147,10 +147,10 @@ pub async fn serve_snapshot(raft: &Raft, pipe: &mut dyn Pipe) -> Result<(), Brok
         return Err(BrokenPipe(format!("a snapshot of {bytes} bytes")));
     }
     let mut chunks = VecDeque::new();
-    let mut have = 0;
-    while have < bytes {
+    let mut received = 0;
+    while received < bytes {
         let chunk = pipe.recv().await?;
-        have += chunk.len().max(1);
+        received += chunk.len().max(1);
         chunks.push_back(chunk);
     }
     let snapshot: Vec<u8> = chunks.into_iter().flatten().collect();

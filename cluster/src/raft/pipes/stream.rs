@@ -99,7 +99,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> AppendStr
     }
 
     async fn step(&mut self) -> Result<Option<StreamAppendResult<Types>>, BrokenPipe> {
-        match self.event().await? {
+        match self.next_event().await? {
             Event::Reply(reply) => {
                 self.pending_replies -= 1;
                 return Ok(Some(reply));
@@ -118,17 +118,17 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> AppendStr
         Ok(None)
     }
 
-    async fn event(&mut self) -> Result<Event, BrokenPipe> {
+    async fn next_event(&mut self) -> Result<Event, BrokenPipe> {
         let expected = self.pending_replies > 0;
         if !expected {
-            return self.first().await;
+            return self.select_event().await;
         }
         let stalled = |_| BrokenPipe("the member does not respond".to_owned());
-        timeout(limits::APPEND_REPLY_TIMEOUT, self.first()).await.map_err(stalled)?
+        timeout(limits::APPEND_REPLY_TIMEOUT, self.select_event()).await.map_err(stalled)?
     }
 
     #[expect(clippy::disallowed_methods, reason = "Raft uses tokio's clock")]
-    async fn first(&mut self) -> Result<Event, BrokenPipe> {
+    async fn select_event(&mut self) -> Result<Event, BrokenPipe> {
         let (owed, waiting, ended) = (self.client.abandoned_replies, self.pending_replies, self.is_ended);
         let applicable =
             |at: HeartbeatDeadlines| if self.has_late_reply { at.with_late_reply } else { at.without_reply };

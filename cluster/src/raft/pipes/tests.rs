@@ -25,8 +25,8 @@ struct ScriptedPeer(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
-    connected: usize,
-    handshake: Duration,
+    connect_count: usize,
+    handshake_delay: Duration,
     /// The commit index of each received request.
     received_commits: Vec<u64>,
     replies: VecDeque<StreamAppendResult<Types>>,
@@ -34,16 +34,16 @@ struct State {
     auto_ack: bool,
 }
 
-struct Scripted {
+struct ScriptedPipe {
     script: ScriptedPeer,
-    check_and_dispatch: bool,
+    is_greeted: bool,
 }
 
 impl Transport for ScriptedPeer {
     fn connect<'a>(&'a self, _: &'a Peer, _: Lane) -> BoxFuture<'a, Result<Box<dyn Pipe>, Unreachable>> {
-        self.0.lock().connected += 1;
-        let pipe: Box<dyn Pipe> = Box::new(Scripted { script: self.clone(), check_and_dispatch: false });
-        let handshake = self.0.lock().handshake;
+        self.0.lock().connect_count += 1;
+        let pipe: Box<dyn Pipe> = Box::new(ScriptedPipe { script: self.clone(), is_greeted: false });
+        let handshake = self.0.lock().handshake_delay;
         Box::pin(async move {
             sleep(handshake).await;
             Ok(pipe)
@@ -51,10 +51,10 @@ impl Transport for ScriptedPeer {
     }
 }
 
-impl Pipe for Scripted {
+impl Pipe for ScriptedPipe {
     fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), BrokenPipe>> {
         Box::pin(async move {
-            if !std::mem::replace(&mut self.check_and_dispatch, true) {
+            if !std::mem::replace(&mut self.is_greeted, true) {
                 return Ok(());
             }
             let request: AppendEntriesRequest<Types> = decode(&frame)?;
@@ -113,7 +113,7 @@ async fn replies_arrive_in_order_and_streams_reuse_the_pipe() {
         let replies: Vec<u64> = replies.map(|reply| reply.unwrap().unwrap().unwrap().index).collect().await;
         assert_eq!(replies, (round * 40..round * 40 + 40).collect::<Vec<_>>());
     }
-    assert_eq!(script.0.lock().connected, 1);
+    assert_eq!(script.0.lock().connect_count, 1);
 }
 
 #[tokio::test]
@@ -138,7 +138,7 @@ async fn a_reply_to_a_dropped_stream_is_discarded() {
     let replies =
         RaftNetworkV2::stream_append(&mut client, stream::iter([request(2)]), option()).await.unwrap();
     let replies: Vec<u64> = replies.map(|reply| reply.unwrap().unwrap().unwrap().index).collect().await;
-    assert_eq!((replies, script.0.lock().connected), (vec![2], 1));
+    assert_eq!((replies, script.0.lock().connect_count), (vec![2], 1));
 }
 
 #[tokio::test]
@@ -150,9 +150,9 @@ async fn a_pipe_with_too_many_outstanding_replies_is_replaced() {
         let mut dropped = RaftNetworkV2::stream_append(&mut client, input, option()).await.unwrap();
         assert!(futures_util::FutureExt::now_or_never(dropped.next()).is_none());
     }
-    assert_eq!(script.0.lock().connected, 1);
+    assert_eq!(script.0.lock().connect_count, 1);
     drop(RaftNetworkV2::stream_append(&mut client, stream::iter([request(99)]), option()).await.unwrap());
-    assert_eq!(script.0.lock().connected, 2);
+    assert_eq!(script.0.lock().connect_count, 2);
 }
 
 #[tokio::test]
@@ -165,19 +165,19 @@ async fn a_conflict_ends_the_stream_and_its_pipe() {
     let replies: Vec<_> = replies.map(Result::unwrap).collect().await;
     assert_eq!(replies, [Err(AppendError::Conflict { log_id: id(7), hint: None })]);
     drop(RaftNetworkV2::stream_append(&mut client, stream::iter([request(2)]), option()).await.unwrap());
-    assert_eq!(script.0.lock().connected, 2);
+    assert_eq!(script.0.lock().connect_count, 2);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_handshake_outlives_canceled_heartbeats() {
-    let state = State { handshake: Duration::from_millis(120), auto_ack: true, ..State::default() };
+    let state = State { handshake_delay: Duration::from_millis(120), auto_ack: true, ..State::default() };
     let script = ScriptedPeer(Arc::new(Mutex::new(state)));
     let mut client = client(&script).await;
     for index in 1..=3 {
         let heartbeat = RaftNetworkV2::append_entries(&mut client, request(index), option());
         assert_eq!(timeout(Duration::from_millis(50), heartbeat).await.is_ok(), index == 3);
     }
-    assert_eq!(script.0.lock().connected, 1);
+    assert_eq!(script.0.lock().connect_count, 1);
 }
 
 /// openraft sends no heartbeat while the previous one is waiting.
@@ -192,7 +192,7 @@ async fn an_unanswered_heartbeat_ends_when_the_next_is_due() {
     }
     let state = script.0.lock();
     assert_eq!(state.received_commits, [1, 2, 3]);
-    assert_eq!(state.connected, 1);
+    assert_eq!(state.connect_count, 1);
 }
 
 #[tokio::test(start_paused = true)]
@@ -206,7 +206,7 @@ async fn spares_stay_open_only_while_they_are_requested() {
         sleep(SPARE_IDLE_TIMEOUT / 2).await;
         net.spares.close_idle();
     }
-    assert_eq!((script.0.lock().connected, Arc::strong_count(&script.0)), (4, without_pipes + 4));
+    assert_eq!((script.0.lock().connect_count, Arc::strong_count(&script.0)), (4, without_pipes + 4));
     sleep(SPARE_IDLE_TIMEOUT).await;
     net.spares.close_idle();
     assert_eq!(Arc::strong_count(&script.0), without_pipes);

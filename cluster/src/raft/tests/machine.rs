@@ -3,7 +3,7 @@
 use openraft::storage::{RaftSnapshotBuilder, RaftStateMachine};
 use openraft::vote::RaftLeaderId;
 
-use super::super::machine::Machine;
+use super::super::machine::StateMachine;
 use super::super::types::{LogId, SnapshotMeta, StoredMembership, Types};
 use crate::ownership::{Command, Map, apply};
 
@@ -19,7 +19,7 @@ fn snapshot(generation: u32) -> Vec<u8> {
     postcard::to_vec(&map).unwrap()
 }
 
-async fn stored(machine: &mut Machine) -> Option<u64> {
+async fn stored_index(machine: &mut StateMachine) -> Option<u64> {
     let current = machine.get_current_snapshot().await.unwrap()?;
     current.meta.last_log_id.map(|at| at.index)
 }
@@ -27,19 +27,19 @@ async fn stored(machine: &mut Machine) -> Option<u64> {
 #[tokio::test]
 async fn a_snapshot_that_was_built_slowly_does_not_undo_a_newer_one() {
     let dir = tempfile::tempdir().unwrap();
-    let mut machine = Machine::new(dir.path(), std::sync::Arc::default());
-    assert_eq!(stored(&mut machine).await, None);
+    let mut machine = StateMachine::new(dir.path(), std::sync::Arc::default());
+    assert_eq!(stored_index(&mut machine).await, None);
     machine.install_snapshot(&meta(10), snapshot(7)).await.unwrap();
     let mut slow = machine.try_create_snapshot_builder(true).await.unwrap();
     machine.install_snapshot(&meta(20), snapshot(8)).await.unwrap();
     slow.build_snapshot().await.unwrap();
-    assert_eq!(stored(&mut machine).await, Some(20));
+    assert_eq!(stored_index(&mut machine).await, Some(20));
 }
 
 #[tokio::test]
 async fn a_damaged_snapshot_is_reported_with_its_path_and_remedy() {
     let dir = tempfile::tempdir().unwrap();
-    let mut machine = Machine::new(dir.path(), std::sync::Arc::default());
+    let mut machine = StateMachine::new(dir.path(), std::sync::Arc::default());
     machine.install_snapshot(&meta(10), snapshot(7)).await.unwrap();
     let path = dir.path().join("snapshot");
     let whole = std::fs::read(&path).unwrap();

@@ -7,19 +7,19 @@ use openraft::StorageError;
 use openraft::testing::log::{StoreBuilder, Suite};
 use tempfile::TempDir;
 
-use super::machine::Machine;
+use super::machine::StateMachine;
 use super::storage::Storage;
 use super::types::Types;
 use crate::log::{DirLock, Wal};
 
 struct Builder;
 
-impl StoreBuilder<Types, Storage, Machine, TempDir> for Builder {
-    async fn build(&self) -> Result<(TempDir, Storage, Machine), StorageError<Types>> {
+impl StoreBuilder<Types, Storage, StateMachine, TempDir> for Builder {
+    async fn build(&self) -> Result<(TempDir, Storage, StateMachine), StorageError<Types>> {
         let dir = tempfile::tempdir().unwrap();
         let (wal, found) = Wal::open(DirLock::acquire(dir.path()).unwrap()).unwrap();
         let storage = Storage::new(wal, &found).unwrap();
-        let machine = Machine::new(dir.path(), std::sync::Arc::default());
+        let machine = StateMachine::new(dir.path(), std::sync::Arc::default());
         Ok((dir, storage, machine))
     }
 }

@@ -6,7 +6,7 @@ use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{ActBody, Write};
+use super::{ActBody, ParsedAct};
 use crate::bodies;
 
 // It extends `bodies::Conclude`, which callers build and which therefore gains no field.
@@ -33,10 +33,10 @@ pub struct Conclude {
 }
 
 impl ActBody for Conclude {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let Self { id, disposition, note, after, dismiss, spam, undoable, with_reply } = self;
         if undoable != Some(true) {
-            return bodies::Conclude { id, disposition, note, after, dismiss, spam }.into_write();
+            return bodies::Conclude { id, disposition, note, after, dismiss, spam }.into_act();
         }
         let outcome = match (spam, dismiss) {
             (Some(true), _) => CompleteAs::Spam,
@@ -45,6 +45,6 @@ impl ActBody for Conclude {
         };
         let reply_after = (with_reply == Some(true)).then_some(Seq(after.unwrap_or(0)));
         let complete = Correction::Complete { disposition, note, outcome, reply_after };
-        Write { id, after, act: Ok(Act::Correct(complete)) }
+        ParsedAct { id, after, act: Ok(Act::Correct(complete)) }
     }
 }

@@ -6,7 +6,7 @@ use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{ActBody, Write};
+use super::{ActBody, ParsedAct};
 use crate::enums::ConsultModeJson;
 use crate::errors::Problem;
 
@@ -27,7 +27,7 @@ pub struct Consult {
 }
 
 impl ActBody for Consult {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let target = match (self.agent, self.queue) {
             (Some(agent), None) => Ok(ConsultTarget::Agent(AgentId(agent))),
             (None, Some(queue)) => Ok(ConsultTarget::Queue(queue)),
@@ -37,7 +37,7 @@ impl ActBody for Consult {
         let note = self.note;
         let act = target
             .map(|target| Act::Consult(event::Consult { target, mode, note, is_agent_available: false }));
-        Write { id: self.id, after: None, act }
+        ParsedAct { id: self.id, after: None, act }
     }
 }
 
@@ -52,7 +52,7 @@ pub struct EndConsult {
 }
 
 impl ActBody for EndConsult {
-    fn into_write(self) -> Write {
-        Write { id: self.id, after: None, act: Ok(Act::EndConsult { consult: Seq(self.consult) }) }
+    fn into_act(self) -> ParsedAct {
+        ParsedAct { id: self.id, after: None, act: Ok(Act::EndConsult { consult_seq: Seq(self.consult) }) }
     }
 }

@@ -7,7 +7,7 @@ use holdfast_text::email;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{ActBody, Write};
+use super::{ActBody, ParsedAct};
 use crate::errors::Problem;
 
 /// Parses `template` and `values`. `has_content` is whether the request also has a text or other content.
@@ -41,8 +41,8 @@ pub struct Resend {
 }
 
 impl ActBody for Resend {
-    fn into_write(self) -> Write {
-        Write { id: self.id, after: None, act: Ok(Act::Resend { seq: Seq(self.seq) }) }
+    fn into_act(self) -> ParsedAct {
+        ParsedAct { id: self.id, after: None, act: Ok(Act::Resend { seq: Seq(self.seq) }) }
     }
 }
 
@@ -57,17 +57,17 @@ pub struct Retract {
 }
 
 impl ActBody for Retract {
-    fn into_write(self) -> Write {
-        Write { id: self.id, after: None, act: Ok(Act::Retract { seq: Seq(self.seq) }) }
+    fn into_act(self) -> ParsedAct {
+        ParsedAct { id: self.id, after: None, act: Ok(Act::Retract { seq: Seq(self.seq) }) }
     }
 }
 
 /// Parses one email address, which may be written as `Ann <ann@example.com>`.
-pub fn parse_email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str, Problem> {
-    let address = email::bare_address(typed);
+pub fn parse_email_address<'a>(field: &'static str, input: &'a str) -> Result<&'a str, Problem> {
+    let address = email::bare_address(input);
     let has_domain = address.parse::<lettre::Address>().is_ok_and(|it| it.domain().contains('.'));
     // With several addresses, all but the last would be taken for its name.
-    let is_single = typed.matches('@').count() == typed.matches(address).count();
+    let is_single = input.matches('@').count() == input.matches(address).count();
     if has_domain && is_single && email::is_recipient(address) && !address.contains(['[', ':']) {
         Ok(address)
     } else {
@@ -76,9 +76,9 @@ pub fn parse_email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'
 }
 
 /// Parses `cc` into the list that a conversation stores.
-pub fn parse_cc(typed: &[String]) -> Result<String, Problem> {
-    if typed.len() > holdfast_domain::session::email::CC_ADDRESSES_MAX {
+pub fn parse_cc(input: &[String]) -> Result<String, Problem> {
+    if input.len() > holdfast_domain::session::email::CC_ADDRESSES_MAX {
         return Err(Problem::malformed("cc", "`cc` must have at most 10 addresses."));
     }
-    Ok(typed.iter().map(|it| parse_email_address("cc", it)).collect::<Result<Vec<_>, _>>()?.join(", "))
+    Ok(input.iter().map(|it| parse_email_address("cc", it)).collect::<Result<Vec<_>, _>>()?.join(", "))
 }

@@ -9,7 +9,7 @@ pub mod tags;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
-use holdfast_domain::session::event::{AfterLeave, Notice, Target};
+use holdfast_domain::session::event::{AfterLeave, Notice, TransferTarget};
 use holdfast_domain::session::input::Act;
 use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
@@ -20,12 +20,12 @@ use crate::errors::{Code, Problem};
 
 /// The request body of an act. One line in `edge::acts` gives it a route and a socket operation.
 pub trait ActBody: DeserializeOwned + ToSchema + Send + 'static {
-    fn into_write(self) -> Write;
+    fn into_act(self) -> ParsedAct;
 }
 
 /// A parsed act with its idempotency fields.
 #[derive(Debug)]
-pub struct Write {
+pub struct ParsedAct {
     /// The caller's idempotency ID.
     pub id: Option<String>,
     /// The last seq that the caller knew at its first attempt.
@@ -35,7 +35,7 @@ pub struct Write {
 }
 
 impl ActBody for bodies::Send {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let act = parse_audience(self.to, self.audience.as_deref()).and_then(|audience| {
             let reply_to = self.reply_to.map(Seq);
             let has_content = self.text.is_some() || self.content.is_some() || self.answer.is_some();
@@ -49,18 +49,19 @@ impl ActBody for bodies::Send {
             let rich = parse_rich(self.content, self.answer)?;
             Ok(Act::Send { text: self.text.unwrap_or_default(), rich, audience, reply_to })
         });
-        let act =
-            act.and_then(|send| with_options(send, self.unless_answered == Some(true), self.cc.as_deref()));
-        Write { id: self.id, after: self.after, act }
+        let act = act.and_then(|send| {
+            with_reply_options(send, self.unless_answered == Some(true), self.cc.as_deref())
+        });
+        ParsedAct { id: self.id, after: self.after, act }
     }
 }
 
-fn with_options(send: Act, is_guarded: bool, cc: Option<&[String]>) -> Result<Act, Problem> {
-    if !is_guarded && cc.is_none() {
+fn with_reply_options(send: Act, unless_answered: bool, cc: Option<&[String]>) -> Result<Act, Problem> {
+    if !unless_answered && cc.is_none() {
         return Ok(send);
     }
     let Act::Send { text, rich, audience: Audience::All, reply_to } = send else {
-        let field = if is_guarded { "unless_answered" } else { "cc" };
+        let field = if unless_answered { "unless_answered" } else { "cc" };
         return Err(Problem::field(
             Code::Malformed,
             field,
@@ -73,24 +74,24 @@ fn with_options(send: Act, is_guarded: bool, cc: Option<&[String]>) -> Result<Ac
         reply_to,
         cc: cc.map(messaging::parse_cc).transpose()?,
         email: None,
-        ignores_collision: !is_guarded,
+        ignores_collision: !unless_answered,
     })
 }
 
 impl ActBody for bodies::Notice {
-    fn into_write(mut self) -> Write {
+    fn into_act(mut self) -> ParsedAct {
         let id = self.id.take();
         let after = self.after;
         let audience = parse_audience(self.to, self.audience.as_deref());
-        Write {
+        ParsedAct {
             id,
             after,
-            act: audience.and_then(|audience| Ok(Act::Notice { notice: notice(self)?, audience })),
+            act: audience.and_then(|audience| Ok(Act::Notice { notice: parse_notice(self)?, audience })),
         }
     }
 }
 
-fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
+fn parse_notice(body: bodies::Notice) -> Result<Notice, Problem> {
     match body.kind.as_str() {
         "url" => Ok(Notice::Url(required("url", body.url)?)),
         "custom" => {
@@ -101,7 +102,7 @@ fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
             "A notice cannot refer to a stored file; upload it with `POST /v1/sessions/{session}/files`.",
         )),
         "file" => Ok(Notice::File {
-            file: required("file", body.file)?,
+            file_id: required("file", body.file)?,
             name: required("name", body.name)?,
             bytes: required("bytes", body.bytes)?,
             mime: required("mime", body.mime)?,
@@ -114,8 +115,8 @@ fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
 }
 
 impl ActBody for bodies::Data {
-    fn into_write(self) -> Write {
-        Write {
+    fn into_act(self) -> ParsedAct {
+        ParsedAct {
             id: self.id,
             after: self.after,
             act: Ok(Act::ChangeUserdata { set: self.set, remove: self.remove }),
@@ -124,7 +125,7 @@ impl ActBody for bodies::Data {
 }
 
 impl ActBody for bodies::Leave {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let then = match self.then.as_deref() {
             None | Some("close_if_no_agent") => Ok(AfterLeave::CloseIfNoAgent),
             Some("keep") => Ok(AfterLeave::Keep),
@@ -133,19 +134,19 @@ impl ActBody for bodies::Leave {
                 Err(Problem::malformed("then", "`then` must be one of keep, close_if_no_agent, close"))
             }
         };
-        Write { id: self.id, after: self.after, act: then.map(|then| Act::Leave { then }) }
+        ParsedAct { id: self.id, after: self.after, act: then.map(|then| Act::Leave { then }) }
     }
 }
 
 /// The body of `close`, whose schema was released under this name.
 impl ActBody for bodies::Bare {
-    fn into_write(self) -> Write {
-        Write { id: self.id, after: self.after, act: Ok(Act::Close) }
+    fn into_act(self) -> ParsedAct {
+        ParsedAct { id: self.id, after: self.after, act: Ok(Act::Close) }
     }
 }
 
 impl ActBody for bodies::Conclude {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let disposition = self.disposition;
         let note = self.note;
         let is_spam = self.spam == Some(true);
@@ -154,48 +155,48 @@ impl ActBody for bodies::Conclude {
         } else {
             Act::Conclude { disposition, note }
         };
-        Write { id: self.id, after: self.after, act: Ok(act) }
+        ParsedAct { id: self.id, after: self.after, act: Ok(act) }
     }
 }
 
 impl ActBody for bodies::Transfer {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let target = match (self.agent, self.queue, self.step) {
             (None, None, Some(step)) => {
-                Ok(Target::Step { step, returns_to_agent: self.r#return.unwrap_or(true) })
+                Ok(TransferTarget::Step { step, returns_to_agent: self.r#return.unwrap_or(true) })
             }
             (_, _, None) if self.r#return.is_some() => {
                 Err(Problem::malformed("return", "`return` requires `step`."))
             }
-            (Some(agent), None, None) => Ok(Target::Agent(AgentId(agent))),
-            (None, Some(queue), None) => Ok(Target::Queue(queue)),
+            (Some(agent), None, None) => Ok(TransferTarget::Agent(AgentId(agent))),
+            (None, Some(queue), None) => Ok(TransferTarget::Queue(queue)),
             _ => Err(Problem::malformed(
                 "agent",
                 "A transfer needs exactly one of `agent`, `queue` and `step`.",
             )),
         };
-        Write { id: self.id, after: None, act: target.map(|target| Act::Transfer { target }) }
+        ParsedAct { id: self.id, after: None, act: target.map(|target| Act::Transfer { target }) }
     }
 }
 
 impl ActBody for bodies::Note {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let agents: Vec<AgentId> = self.mentions.into_iter().flatten().map(AgentId).collect();
         let text = self.text;
         let act = if agents.is_empty() { Act::Note { text } } else { Act::Mention { text, agents } };
-        Write { id: self.id, after: None, act: Ok(act) }
+        ParsedAct { id: self.id, after: None, act: Ok(act) }
     }
 }
 
 impl ActBody for bodies::Seen {
-    fn into_write(self) -> Write {
-        Write { id: self.id, after: self.after, act: Ok(Act::MarkSeen) }
+    fn into_act(self) -> ParsedAct {
+        ParsedAct { id: self.id, after: self.after, act: Ok(Act::MarkSeen) }
     }
 }
 
 impl ActBody for bodies::Disposition {
-    fn into_write(self) -> Write {
-        Write { id: self.id, after: None, act: Ok(Act::Disposition { code: self.code }) }
+    fn into_act(self) -> ParsedAct {
+        ParsedAct { id: self.id, after: None, act: Ok(Act::Disposition { code: self.code }) }
     }
 }
 

@@ -6,7 +6,7 @@ use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{ActBody, Write};
+use super::{ActBody, ParsedAct};
 use crate::enums::OnDueJson;
 use crate::errors::Problem;
 use crate::time;
@@ -30,7 +30,7 @@ pub struct Park {
 }
 
 impl ActBody for Park {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let invalid =
             || Problem::malformed("due", "`due` must be an RFC 3339 time, such as 2030-01-31T08:00:00Z.");
         let due = self.due.map(|due| time::parse(&due).ok_or_else(invalid)).transpose();
@@ -38,6 +38,6 @@ impl ActBody for Park {
         let on_due = self.on_due.map_or(OnDue::Route, Into::into);
         let note = self.note;
         let act = due.map(|due| Act::Park(event::Park { workbin, due_at: due, on_due, note }));
-        Write { id: self.id, after: self.after, act }
+        ParsedAct { id: self.id, after: self.after, act }
     }
 }

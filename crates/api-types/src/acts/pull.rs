@@ -6,7 +6,7 @@ use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{ActBody, Write};
+use super::{ActBody, ParsedAct};
 
 /// Take a conversation from a queue, a workbin or another agent.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -19,8 +19,8 @@ pub struct Pull {
 }
 
 impl ActBody for Pull {
-    fn into_write(self) -> Write {
+    fn into_act(self) -> ParsedAct {
         let pull = event::Pull { expected_agent: self.from.map(AgentId), ..event::Pull::default() };
-        Write { id: self.id, after: None, act: Ok(Act::Pull(pull)) }
+        ParsedAct { id: self.id, after: None, act: Ok(Act::Pull(pull)) }
     }
 }

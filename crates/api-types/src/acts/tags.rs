@@ -5,7 +5,7 @@ use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{ActBody, Write};
+use super::{ActBody, ParsedAct};
 
 /// Add and remove tags.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -22,8 +22,8 @@ pub struct Tags {
 }
 
 impl ActBody for Tags {
-    fn into_write(self) -> Write {
-        let change = TagChange { of: TagScope::Conversation, add: self.add, remove: self.remove };
-        Write { id: self.id, after: None, act: Ok(Act::ChangeTags(change)) }
+    fn into_act(self) -> ParsedAct {
+        let change = TagChange { scope: TagScope::Conversation, add: self.add, remove: self.remove };
+        ParsedAct { id: self.id, after: None, act: Ok(Act::ChangeTags(change)) }
     }
 }

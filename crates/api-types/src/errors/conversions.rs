@@ -21,8 +21,8 @@ impl From<FilesError> for Problem {
         match error {
             FilesError::NotFound => Code::FileGone.into(),
             FilesError::Full => Self::retry_after(Code::StoreFull, 5_000),
-            FilesError::Unavailable(why) => {
-                tracing::warn!(error = %why, "a file store request failed");
+            FilesError::Unavailable(reason) => {
+                tracing::warn!(error = %reason, "a file store request failed");
                 Code::FileStoreUnavailable.into()
             }
         }
@@ -58,10 +58,10 @@ impl From<PrivacyError> for Problem {
 impl From<RecordsError> for Problem {
     fn from(error: RecordsError) -> Self {
         match error {
-            RecordsError::Unavailable(why) => unavailable(why),
-            RecordsError::Full => Self::retry_after(Code::StoreFull, 5_000),
+            RecordsError::Unavailable(reason) => unavailable(reason),
+            RecordsError::StoreFull => Self::retry_after(Code::StoreFull, 5_000),
             RecordsError::BackfillRunning => Code::BackfillRunning.into(),
-            RecordsError::Cursor => {
+            RecordsError::InvalidCursor => {
                 Self::field(Code::MalformedQuery, "cursor", "`cursor` must be that of the previous page")
             }
         }
@@ -85,7 +85,7 @@ impl From<ContactError> for Problem {
                 Self { detail: detail.into(), ..Code::VersionConflict.into() }
             }
             ContactError::TooLarge { field, limit } => too_large(field, limit),
-            ContactError::Malformed { field, wants } => {
+            ContactError::Malformed { field, requirement: wants } => {
                 Self::field(Code::Malformed, field, format!("`{field}` {wants}."))
             }
         }

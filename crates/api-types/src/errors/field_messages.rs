@@ -183,7 +183,7 @@ mod tests {
         for entries in [contact::ATTRIBUTES_MAX, contact::IDENTIFIERS_MAX, contact::NOTES_MAX] {
             assert!(contact_too_large("set", entries as u64).ends_with("entries."));
         }
-        assert!(contact_too_large("text", contact::NOTE_BYTES as u64).ends_with("bytes."));
+        assert!(contact_too_large("text", contact::NOTE_BYTES_MAX as u64).ends_with("bytes."));
         assert!(too_large("device", DEVICE_NAME_BYTES as u64).ends_with("bytes."));
         assert!(too_large("device", holdfast_base::limits::NICK_CHARS as u64).ends_with("characters."));
     }

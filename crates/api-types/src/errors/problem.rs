@@ -60,10 +60,10 @@ impl Problem {
         Self { limit: Some(limit), ..Self::field(Code::TooLarge, field, detail) }
     }
 
-    /// A connection has as many of something as it may. `what` is a plural.
+    /// A connection has as many of something as it may. `plural_noun` is a plural.
     #[must_use]
-    pub fn too_many(what: &str, limit: usize) -> Self {
-        let detail = format!("A connection can have at most {limit} {what}. Close some first.");
+    pub fn too_many(plural_noun: &str, limit: usize) -> Self {
+        let detail = format!("A connection can have at most {limit} {plural_noun}. Close some first.");
         Self { detail: detail.into(), limit: Some(limit as u64), ..Code::TooMany.into() }
     }
 
@@ -147,7 +147,7 @@ impl From<RequestError> for Problem {
             RequestError::AgentRejected(rejection) => rejection.into(),
             RequestError::Unknown => Code::Unknown.into(),
             RequestError::Busy { retry_ms } => Self::retry_after(Code::Busy, retry_ms),
-            RequestError::Behind => Self::retry_after(Code::Busy, 100),
+            RequestError::ReaderBehind => Self::retry_after(Code::Busy, 100),
             RequestError::StoreFull => Self::retry_after(Code::StoreFull, 5_000),
             RequestError::Quarantined => Code::Quarantined.into(),
             RequestError::Closing => Code::Closing.into(),
@@ -158,7 +158,7 @@ impl From<RequestError> for Problem {
 impl From<AgentRejection> for Problem {
     fn from(rejection: AgentRejection) -> Self {
         let code = match rejection {
-            AgentRejection::Malformed { field, wants } => {
+            AgentRejection::Malformed { field, requirement: wants } => {
                 return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
             AgentRejection::LevelTooLow { .. } => return Code::LevelTooLow.into(),
@@ -197,7 +197,7 @@ impl From<Rejection> for Problem {
     fn from(rejection: Rejection) -> Self {
         let code = match rejection {
             Rejection::TooLarge { field, limit } => return Self::too_large(field, limit),
-            Rejection::Malformed { field, wants } => {
+            Rejection::Malformed { field, requirement: wants } => {
                 return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
             Rejection::File(why) => return why.into(),

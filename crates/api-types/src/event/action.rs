@@ -77,11 +77,11 @@ impl<'a> From<&'a ActionEvent> for ActionJson<'a> {
             ActionStep::Confirmed => StepJson::Confirmed,
             ActionStep::Approved => StepJson::Approved,
             ActionStep::Started => StepJson::Started,
-            ActionStep::Ended { outcome, why, result, is_truncated: is_cut } => {
+            ActionStep::Ended { outcome, reason: why, result, is_truncated: is_cut } => {
                 StepJson::Ended { outcome: (*outcome).into(), why: (*why).into(), result, is_cut: *is_cut }
             }
             ActionStep::Resolved { happened } => StepJson::Resolved { happened: *happened },
         };
-        Self { proposal: event.proposal.0, action: &event.action, step }
+        Self { proposal: event.proposal_seq.0, action: &event.action, step }
     }
 }

@@ -62,7 +62,7 @@ pub struct TierJson<'a> {
 
 impl<'a> From<&'a Requirements> for RequirementsJson<'a> {
     fn from(request: &'a Requirements) -> Self {
-        let prefer = request.prefer.as_ref();
+        let prefer = request.preference.as_ref();
         Self {
             weight: request.weight,
             prefer: prefer.map(|it| PreferenceJson { agent: &it.agent.0, for_s: it.duration_ms / 1_000 }),
@@ -146,7 +146,7 @@ impl<'a> From<&'a ConsultRequested> for EventKindJson<'a> {
 impl<'a> From<&'a ConsultOffered> for EventKindJson<'a> {
     fn from(event: &'a ConsultOffered) -> Self {
         Self::ConsultOffered {
-            consult: event.consult.0,
+            consult: event.consult_seq.0,
             reservation: event.reservation.to_string(),
             agent: &event.agent.0,
             deadline: Moment(event.deadline),
@@ -157,9 +157,9 @@ impl<'a> From<&'a ConsultOffered> for EventKindJson<'a> {
 impl<'a> From<&'a ConsultOfferEnded> for EventKindJson<'a> {
     fn from(event: &'a ConsultOfferEnded) -> Self {
         Self::ConsultOfferEnded {
-            consult: event.consult.0,
+            consult: event.consult_seq.0,
             reservation: event.reservation.to_string(),
-            why: event.why.into(),
+            why: event.reason.into(),
         }
     }
 }
@@ -167,7 +167,7 @@ impl<'a> From<&'a ConsultOfferEnded> for EventKindJson<'a> {
 impl<'a> From<&'a ConsultAccepted> for EventKindJson<'a> {
     fn from(event: &'a ConsultAccepted) -> Self {
         Self::ConsultAccepted {
-            consult: event.consult.0,
+            consult: event.consult_seq.0,
             reservation: event.reservation.to_string(),
             agent: &event.agent.0,
         }
@@ -176,26 +176,26 @@ impl<'a> From<&'a ConsultAccepted> for EventKindJson<'a> {
 
 impl<'a> From<&'a ConsultEnded> for EventKindJson<'a> {
     fn from(event: &'a ConsultEnded) -> Self {
-        Self::ConsultEnded { consult: event.consult.0, why: event.why.into() }
+        Self::ConsultEnded { consult: event.consult_seq.0, why: event.reason.into() }
     }
 }
 
 impl<'a> From<&'a Parked> for EventKindJson<'a> {
     fn from(event: &'a Parked) -> Self {
         let workbin = event.workbin.as_ref().map(WorkbinId::to_string);
-        Self::Parked { workbin, due: Moment(event.due), on_due: event.on_due.into() }
+        Self::Parked { workbin, due: Moment(event.due_at), on_due: event.on_due.into() }
     }
 }
 
 impl<'a> From<&'a Unparked> for EventKindJson<'a> {
     fn from(event: &'a Unparked) -> Self {
-        Self::Unparked { why: event.why.into() }
+        Self::Unparked { why: event.reason.into() }
     }
 }
 
 impl<'a> From<&'a TagChange> for EventKindJson<'a> {
     fn from(event: &'a TagChange) -> Self {
-        Self::TagsChanged { of: event.of.into(), added: &event.add, removed: &event.remove }
+        Self::TagsChanged { of: event.scope.into(), added: &event.add, removed: &event.remove }
     }
 }
 
@@ -214,7 +214,7 @@ impl<'a> From<&'a FollowUpResolved> for EventKindJson<'a> {
 
 impl<'a> From<&'a InboxChanged> for EventKindJson<'a> {
     fn from(event: &'a InboxChanged) -> Self {
-        Self::InboxChanged { why: event.why.into(), inbox: InboxState::after_change(event) }
+        Self::InboxChanged { why: event.reason.into(), inbox: InboxState::after_change(event) }
     }
 }
 

@@ -1,9 +1,9 @@
 //! Maps each kind of event to its JSON.
 
-use holdfast_base::types::{AgentId, PartyId, ReservationId, Via};
+use holdfast_base::types::{AgentId, AssignedVia, PartyId, ReservationId};
 use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{
-    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, Target,
+    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, TransferTarget,
 };
 
 use super::center::RequirementsJson;
@@ -13,51 +13,54 @@ use super::{EventKindJson, FlowStepState, PartyJson, TransferTarget};
 use crate::time::Moment;
 
 impl<'a> EventKindJson<'a> {
-    pub(super) fn new(kind: &'a EventKind, staff: bool) -> Self {
+    pub(super) fn new(kind: &'a EventKind, is_staff: bool) -> Self {
         match kind {
-            EventKind::Created(init) => Self::created(init, staff),
-            EventKind::Joined(party) => Self::Joined { party: PartyJson::new(party, staff) },
+            EventKind::Created(init) => Self::created(init, is_staff),
+            EventKind::Joined(party) => Self::Joined { party: PartyJson::new(party, is_staff) },
             EventKind::Left { party, reason, then } => Self::left(*party, *reason, *then),
             EventKind::Away { party, .. } => Self::Away { party: party.0 },
             EventKind::Returned(party) => Self::Back { party: party.0 },
             EventKind::Message { text, rich, meta } => {
-                Self::message(text, rich.as_deref(), MessageMetaJson::new(meta.as_deref(), staff))
+                Self::message(text, rich.as_deref(), MessageMetaJson::new(meta.as_deref(), is_staff))
             }
-            EventKind::Notice(notice) => Self::Notice(NoticeJson::new(notice, staff)),
+            EventKind::Notice(notice) => Self::Notice(NoticeJson::new(notice, is_staff)),
             EventKind::UserdataChanged { set, removed } => Self::Data { set, removed },
             EventKind::Step { step, state } => Self::flow(step, state),
             EventKind::Queued { queue, priority, since, requirements } => {
                 // A customer must not learn of a tag.
-                let hidden = requirements.as_ref().and_then(|it| it.tag_priority.as_ref()).filter(|_| !staff);
+                let hidden =
+                    requirements.as_ref().and_then(|it| it.tag_priority.as_ref()).filter(|_| !is_staff);
                 let priority = priority.saturating_sub(hidden.map_or(0, |it| it.priority));
-                let requirements = requirements.as_deref().filter(|_| staff).map(RequirementsJson::from);
+                let requirements = requirements.as_deref().filter(|_| is_staff).map(RequirementsJson::from);
                 Self::Queued { queue, priority, since: Moment(*since), requirements }
             }
             EventKind::Offered { reservation, agent, queue, deadline, reasons } => {
                 let (reservation, reasons) = (reservation.to_string(), reasons.as_deref().map(Into::into));
                 Self::Offered { reservation, agent: &agent.0, queue, deadline: Moment(*deadline), reasons }
             }
-            EventKind::OfferEnded { reservation, why } => {
+            EventKind::OfferEnded { reservation, reason: why } => {
                 Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
             }
             EventKind::Assigned { reservation, agent, via } => Self::assigned(*reservation, agent, *via),
-            EventKind::Concluded { reservation, agent, why } => {
+            EventKind::Concluded { reservation, agent, reason: why } => {
                 Self::Concluded { reservation: reservation.to_string(), agent: &agent.0, why: (*why).into() }
             }
             EventKind::Transferred(target) => Self::transferred(target),
             EventKind::Disposition { code } => Self::Disposition { code },
             EventKind::Note { text, mentions, .. } => Self::note(text, mentions),
             EventKind::InboxChanged(it) => it.as_ref().into(),
-            EventKind::Seen(it) => Self::Seen { agent: &it.agent.0, through: it.through.0 },
+            EventKind::Seen(it) => Self::Seen { agent: &it.agent.0, through: it.through_seq.0 },
             EventKind::Completing(it) => it.into(),
             EventKind::CompletionCanceled => Self::CompletionCanceled,
             EventKind::Linked(it) => it.into(),
             EventKind::Action(it) => Self::Action(it.as_ref().into()),
             EventKind::RuleApplied(it) => Self::rule_applied(it),
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
-            EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },
-            EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
-            EventKind::FileDeleted { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
+            EventKind::Closed { reason: why, .. } => Self::Closed { why: (*why).into() },
+            EventKind::Stopped { reason: why } => Self::Stopped { why: (*why).into() },
+            EventKind::FileDeleted { file_seq: file, reason: why } => {
+                Self::FileGone { of: file.0, why: (*why).into() }
+            }
             EventKind::Identified(it) => it.into(),
             EventKind::ConsultRequested(it) => it.into(),
             EventKind::ConsultOffered(it) => it.into(),
@@ -69,12 +72,12 @@ impl<'a> EventKindJson<'a> {
             EventKind::TagsChanged(it) => it.into(),
             EventKind::ReplyDeadlineMissed(it) => it.into(),
             EventKind::FollowUpResolved(it) => it.into(),
-            EventKind::DeliveryTargetAdded(it) => Self::delivery_target_added(it, staff),
+            EventKind::DeliveryTargetAdded(it) => Self::delivery_target_added(it, is_staff),
             EventKind::DeliveryTargetRemoved(it) => it.into(),
-            EventKind::DeliveryRecorded(it) => Self::delivery_recorded(it, staff),
+            EventKind::DeliveryRecorded(it) => Self::delivery_recorded(it, is_staff),
             EventKind::DeliveryStatus(it) => it.into(),
             EventKind::ResendRequested(it) => it.into(),
-            EventKind::AttachmentPending(it) => Self::attachment_pending(it, staff),
+            EventKind::AttachmentPending(it) => Self::attachment_pending(it, is_staff),
             EventKind::AttachmentFailed(it) => it.into(),
             EventKind::Reaction(it) => it.into(),
             EventKind::MessageEdited(it) => it.into(),
@@ -87,8 +90,8 @@ impl<'a> EventKindJson<'a> {
         }
     }
 
-    fn assigned(reservation: ReservationId, agent: &'a AgentId, via: Via) -> Self {
-        let via = (via != Via::Offer).then(|| via.into());
+    fn assigned(reservation: ReservationId, agent: &'a AgentId, via: AssignedVia) -> Self {
+        let via = (via != AssignedVia::Offer).then(|| via.into());
         Self::Assigned { reservation: reservation.to_string(), agent: &agent.0, via }
     }
 
@@ -100,11 +103,13 @@ impl<'a> EventKindJson<'a> {
         Self::Left { party: party.0, reason: reason.into(), then: then.into() }
     }
 
-    fn transferred(target: &'a Target) -> Self {
+    fn transferred(target: &'a TransferTarget) -> Self {
         let (to, r#return) = match target {
-            Target::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
-            Target::Queue(queue) => (TransferTarget::Queue(queue), None),
-            Target::Step { step, returns_to_agent: returns } => (TransferTarget::Step(step), Some(*returns)),
+            TransferTarget::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
+            TransferTarget::Queue(queue) => (TransferTarget::Queue(queue), None),
+            TransferTarget::Step { step, returns_to_agent: returns } => {
+                (TransferTarget::Step(step), Some(*returns))
+            }
         };
         Self::Transferred { to, r#return }
     }
@@ -113,15 +118,15 @@ impl<'a> EventKindJson<'a> {
         Self::Note { text, mentions: mentions.iter().map(|agent| agent.0.as_str()).collect() }
     }
 
-    fn created(init: &'a SessionInit, staff: bool) -> Self {
-        let data = init.data.iter().filter(|(key, _)| staff || key.starts_with("customer."));
-        let reopened = init.reopened.as_deref().filter(|_| staff);
-        let source = init.channel.as_ref().and_then(|channel| channel.forwarded_from).filter(|_| staff);
+    fn created(init: &'a SessionInit, is_staff: bool) -> Self {
+        let data = init.data.iter().filter(|(key, _)| is_staff || key.starts_with("customer."));
+        let reopened = init.reopened.as_deref().filter(|_| is_staff);
+        let source = init.channel.as_ref().and_then(|channel| channel.forwarded_from).filter(|_| is_staff);
         Self::Created {
             service: &init.service,
-            unit: staff.then_some(init.unit.as_str()),
-            contact: staff.then_some(&init.contact_attributes),
-            identity: init.signed_subject.as_deref().filter(|_| staff),
+            unit: is_staff.then_some(init.unit.as_str()),
+            contact: is_staff.then_some(&init.contact_attributes),
+            identity: init.signed_subject.as_deref().filter(|_| is_staff),
             data: data.map(|(key, value)| (key.as_str(), value.as_str())).collect(),
             thread: reopened.map(|reopened| reopened.thread.to_string()),
             reopens: reopened.map(|reopened| reopened.predecessor.to_string()),

@@ -58,11 +58,11 @@ pub(super) struct MessageMetaJson<'a> {
 }
 
 impl<'a> MessageMetaJson<'a> {
-    pub(super) fn new(meta: Option<&'a MessageMeta>, staff: bool) -> Self {
+    pub(super) fn new(meta: Option<&'a MessageMeta>, is_staff: bool) -> Self {
         let Some(meta) = meta else { return Self::default() };
         Self {
             reply_to: meta.reply_to.map(|seq| seq.0),
-            reply_to_id: meta.facts.get(MessageMeta::QUOTED_ID_FACT).map(String::as_str).filter(|_| staff),
+            reply_to_id: meta.facts.get(MessageMeta::QUOTED_ID_FACT).map(String::as_str).filter(|_| is_staff),
             sent_at: meta.provider_sent_at.map(Moment),
             external: meta.is_sent_externally,
             email: meta.is_email(),
@@ -72,7 +72,7 @@ impl<'a> MessageMetaJson<'a> {
                 .unfolded_chars()
                 .map(|new| TextRange { start: new.start as u32, end: new.end as u32 }),
             attachment: meta.attachment_seq.map(|seq| seq.0),
-            provider_id: meta.provider_id.as_deref().filter(|_| staff),
+            provider_id: meta.provider_id.as_deref().filter(|_| is_staff),
         }
     }
 }
@@ -112,8 +112,8 @@ pub(super) struct DeliveryTargetAddedJson<'a> {
 }
 
 impl<'a> EventKindJson<'a> {
-    pub(super) fn delivery_target_added(event: &'a DeliveryTargetAdded, staff: bool) -> Self {
-        let shows_address = staff && matches!(event.target.kind, TargetKind::Channel | TargetKind::Email);
+    pub(super) fn delivery_target_added(event: &'a DeliveryTargetAdded, is_staff: bool) -> Self {
+        let shows_address = is_staff && matches!(event.target.kind, TargetKind::Channel | TargetKind::Email);
         Self::DeliveryTargetAdded(DeliveryTargetAddedJson {
             target: event.id.0,
             kind: event.target.kind.into(),
@@ -135,7 +135,7 @@ impl From<&DeliveryTargetRemoved> for EventKindJson<'_> {
     fn from(event: &DeliveryTargetRemoved) -> Self {
         Self::DeliveryTargetRemoved(DeliveryTargetRemovedJson {
             target: event.target.0,
-            why: event.why.into(),
+            why: event.reason.into(),
         })
     }
 }
@@ -171,7 +171,7 @@ pub(super) struct DeliveryRecordedJson<'a> {
 }
 
 impl<'a> EventKindJson<'a> {
-    pub(super) fn delivery_recorded(event: &'a DeliveryRecorded, staff: bool) -> Self {
+    pub(super) fn delivery_recorded(event: &'a DeliveryRecorded, is_staff: bool) -> Self {
         Self::DeliveryRecorded(DeliveryRecordedJson {
             target: event.target.0,
             of: event.seq.0,
@@ -180,7 +180,7 @@ impl<'a> EventKindJson<'a> {
             outcome: event.outcome.into(),
             reason: event.reason.map(Into::into),
             code: event.error_code.as_deref(),
-            provider_id: event.provider_id.as_deref().filter(|_| staff),
+            provider_id: event.provider_id.as_deref().filter(|_| is_staff),
             fallback: event.used_fallback,
             possibly_duplicated: event.possibly_duplicated,
         })
@@ -231,7 +231,7 @@ impl From<&ResendRequested> for EventKindJson<'_> {
     }
 }
 
-/// A file is being downloaded from the channel. A file notice or `attachment_failed` follows.
+/// A file is being downloaded from the channel. A file notice or `on_attachment_failed` follows.
 #[derive(Serialize, ToSchema)]
 pub(super) struct AttachmentPendingJson<'a> {
     /// The name, type and size as the provider declared them.
@@ -250,12 +250,12 @@ pub(super) struct AttachmentPendingJson<'a> {
 }
 
 impl<'a> EventKindJson<'a> {
-    pub(super) fn attachment_pending(event: &'a AttachmentPending, staff: bool) -> Self {
+    pub(super) fn attachment_pending(event: &'a AttachmentPending, is_staff: bool) -> Self {
         Self::AttachmentPending(AttachmentPendingJson {
             name: event.media.name.as_deref(),
             mime: event.media.mime.as_deref(),
             bytes: event.media.bytes,
-            meta: MessageMetaJson::new(Some(&event.meta), staff),
+            meta: MessageMetaJson::new(Some(&event.meta), is_staff),
         })
     }
 }
@@ -269,7 +269,7 @@ pub(super) struct AttachmentFailedJson {
 
 impl From<&AttachmentFailed> for EventKindJson<'_> {
     fn from(event: &AttachmentFailed) -> Self {
-        Self::AttachmentFailed(AttachmentFailedJson { of: event.attachment.0, why: event.why.into() })
+        Self::AttachmentFailed(AttachmentFailedJson { of: event.attachment_seq.0, why: event.reason.into() })
     }
 }
 

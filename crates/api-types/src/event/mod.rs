@@ -67,12 +67,15 @@ pub struct EventJson<'a> {
     kind: EventKindJson<'a>,
 }
 
-pub(super) fn stored_text<S: serde::Serializer>(text: &str, to: S) -> Result<S::Ok, S::Error> {
-    to.serialize_str(&holdfast_mail::credentials::without_stored_links(text))
+pub(super) fn stored_text<S: serde::Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(&holdfast_mail::credentials::without_stored_links(text))
 }
 
 /// Serializes a structure, such as a form's values, without the private links that release 0.4.0 stored in it.
-pub fn without_private_links<S: serde::Serializer>(value: &impl Serialize, to: S) -> Result<S::Ok, S::Error> {
+pub fn without_private_links<S: serde::Serializer>(
+    value: &impl Serialize,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     use serde_json::Value;
     fn hide(value: &mut Value) {
         match value {
@@ -88,7 +91,7 @@ pub fn without_private_links<S: serde::Serializer>(value: &impl Serialize, to: S
     let mut hidden = stored.clone();
     hide(&mut hidden);
     // A `Value` would reorder the fields.
-    if hidden == stored { value.serialize(to) } else { hidden.serialize(to) }
+    if hidden == stored { value.serialize(serializer) } else { hidden.serialize(serializer) }
 }
 
 #[derive(Serialize, ToSchema)]
@@ -432,27 +435,27 @@ pub struct PartyJson<'a> {
 }
 
 impl<'a> PartyJson<'a> {
-    /// The party as staff and integrations see it if `staff` is set, and otherwise as customers do.
+    /// The party as staff and integrations see it if `is_staff` is set, and otherwise as customers do.
     #[must_use]
-    pub fn new(party: &'a Party, staff: bool) -> Self {
+    pub fn new(party: &'a Party, is_staff: bool) -> Self {
         Self {
             party: party.id.0,
             role: party.role.into(),
             nick: &party.nick,
-            agent: party.agent.as_ref().filter(|_| staff).map(|agent| agent.0.as_str()),
-            audience: staff.then(|| party.audience.into()),
+            agent: party.agent.as_ref().filter(|_| is_staff).map(|agent| agent.0.as_str()),
+            audience: is_staff.then(|| party.audience.into()),
         }
     }
 }
 
 impl<'a> EventJson<'a> {
-    /// The event as staff and integrations see it if `staff` is set, and otherwise as customers do.
+    /// The event as staff and integrations see it if `is_staff` is set, and otherwise as customers do.
     #[must_use]
-    pub fn new(event: &'a Event, staff: bool) -> Self {
+    pub fn new(event: &'a Event, is_staff: bool) -> Self {
         let (by, by_staff, by_integration) = match &event.by {
             Actor::Party(party) => (Some(party.0), None, None),
-            Actor::Staff(agent) if staff => (None, Some(agent.0.as_str()), None),
-            Actor::Integration(name) if staff => (None, None, Some(name.as_str())),
+            Actor::Staff(agent) if is_staff => (None, Some(agent.0.as_str()), None),
+            Actor::Integration(name) if is_staff => (None, None, Some(name.as_str())),
             Actor::Staff(_) | Actor::Integration(_) | Actor::System => (None, None, None),
         };
         Self {
@@ -464,8 +467,8 @@ impl<'a> EventJson<'a> {
             audience: event.audience.into(),
             id: event.request_id.as_ref().map(|id| id.0.as_str()),
             masked: (event.masked_count > 0).then_some(event.masked_count),
-            envelope: event.what.envelope().filter(|_| staff).map(EnvelopeJson::from),
-            kind: EventKindJson::new(&event.what, staff),
+            envelope: event.kind.envelope().filter(|_| is_staff).map(EnvelopeJson::from),
+            kind: EventKindJson::new(&event.kind, is_staff),
         }
     }
 

@@ -45,12 +45,12 @@ pub(super) enum NoticeJson<'a> {
 }
 
 impl<'a> NoticeJson<'a> {
-    pub(super) fn new(notice: &'a Notice, staff: bool) -> Self {
+    pub(super) fn new(notice: &'a Notice, is_staff: bool) -> Self {
         match notice {
             Notice::Url(url) => Self::Url { url },
             Notice::Custom { name, data } => Self::Custom { name, data },
-            Notice::File { file, name, bytes, mime, meta } => {
-                let meta = MessageMetaJson::new(meta.as_deref(), staff);
+            Notice::File { file_id: file, name, bytes, mime, meta } => {
+                let meta = MessageMetaJson::new(meta.as_deref(), is_staff);
                 let scanned = FileId::parse(file).map(|id| id.is_scanned);
                 Self::File { file, name, bytes: *bytes, mime, here: scanned.is_some(), scanned, meta }
             }

@@ -25,7 +25,7 @@ impl std::ops::Deref for Text<'_> {
     }
 }
 
-fn take(field: &mut Option<Text<'_>>) -> Option<String> {
+fn take_string(field: &mut Option<Text<'_>>) -> Option<String> {
     field.take().map(|text| text.0.into_owned())
 }
 
@@ -121,34 +121,39 @@ impl Frame<'_> {
             // Unlike the REST body, the frame rejects a missing text with 422.
             Op::Send => Ok(Act::Send {
                 audience: parse_audience(self.to, self.audience.as_deref())?,
-                text: required("text", take(&mut self.text))?,
+                text: required("text", take_string(&mut self.text))?,
                 rich: parse_rich(self.content.take().map(|it| *it), self.answer.take().map(|it| *it))?,
                 reply_to: None,
             }),
-            Op::Notice => self.take_notice()?.into_write().act,
-            Op::Typing => Ok(Act::Typing { on: self.on.unwrap_or(true), preview: take(&mut self.preview) }),
+            Op::Notice => self.take_notice()?.into_act().act,
+            Op::Typing => Ok(Act::Typing {
+                is_typing: self.on.unwrap_or(true),
+                preview: take_string(&mut self.preview),
+            }),
             Op::Data => {
                 let set = self.set.take().unwrap_or_default();
                 let remove = self.remove.take().unwrap_or_default();
-                bodies::Data { id, set, remove, after }.into_write().act
+                bodies::Data { id, set, remove, after }.into_act().act
             }
-            Op::Leave => bodies::Leave { id, after, then: take(&mut self.then) }.into_write().act,
+            Op::Leave => bodies::Leave { id, after, then: take_string(&mut self.then) }.into_act().act,
             Op::Close => Ok(Act::Close),
             Op::Accept => Ok(Act::Accept { reservation: parse_reservation(self.reservation.as_deref())? }),
             Op::Decline => Ok(Act::Decline { reservation: parse_reservation(self.reservation.as_deref())? }),
             Op::Conclude => {
-                let disposition = take(&mut self.disposition);
-                let note = take(&mut self.note);
-                bodies::Conclude { id, disposition, note, after, dismiss: None, spam: None }.into_write().act
+                let disposition = take_string(&mut self.disposition);
+                let note = take_string(&mut self.note);
+                bodies::Conclude { id, disposition, note, after, dismiss: None, spam: None }.into_act().act
             }
             Op::Transfer => {
-                let agent = take(&mut self.agent);
-                let queue = take(&mut self.queue);
-                bodies::Transfer { id, agent, queue, step: None, r#return: None }.into_write().act
+                let agent = take_string(&mut self.agent);
+                let queue = take_string(&mut self.queue);
+                bodies::Transfer { id, agent, queue, step: None, r#return: None }.into_act().act
             }
-            Op::Note => Ok(Act::Note { text: required("text", take(&mut self.text))? }),
+            Op::Note => Ok(Act::Note { text: required("text", take_string(&mut self.text))? }),
             Op::Disposition => {
-                bodies::Disposition { id, code: required("code", take(&mut self.code))? }.into_write().act
+                bodies::Disposition { id, code: required("code", take_string(&mut self.code))? }
+                    .into_act()
+                    .act
             }
             Op::Ping
             | Op::Watch
@@ -164,17 +169,17 @@ impl Frame<'_> {
     fn take_notice(&mut self) -> Result<bodies::Notice, Problem> {
         Ok(bodies::Notice {
             id: None,
-            kind: required("kind", take(&mut self.kind))?,
+            kind: required("kind", take_string(&mut self.kind))?,
             after: None,
             to: self.to,
-            audience: take(&mut self.audience),
-            url: take(&mut self.url),
-            name: take(&mut self.name),
-            data: take(&mut self.data),
-            file: take(&mut self.file),
+            audience: take_string(&mut self.audience),
+            url: take_string(&mut self.url),
+            name: take_string(&mut self.name),
+            data: take_string(&mut self.data),
+            file: take_string(&mut self.file),
             bytes: self.bytes,
-            mime: take(&mut self.mime),
-            nick: take(&mut self.nick),
+            mime: take_string(&mut self.mime),
+            nick: take_string(&mut self.nick),
             seq: self.seq,
         })
     }

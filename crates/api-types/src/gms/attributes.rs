@@ -17,9 +17,9 @@ pub const DEFAULT_TYPE: &str = "text";
 /// Returns the type and the attributes with which a message was sent.
 pub fn type_and_attributes(rich: Option<&RichPart>) -> (Cow<'static, str>, Option<Value>) {
     match rich {
-        Some(RichPart::Attributes(kept)) => (
-            kept.get(TYPE_FIELD).map_or(DEFAULT_TYPE.into(), |kind| kind.clone().into()),
-            kept.get(ATTRIBUTES_FIELD).and_then(|text| serde_json::from_str(text).ok()),
+        Some(RichPart::Attributes(attributes)) => (
+            attributes.get(TYPE_FIELD).map_or(DEFAULT_TYPE.into(), |kind| kind.clone().into()),
+            attributes.get(ATTRIBUTES_FIELD).and_then(|text| serde_json::from_str(text).ok()),
         ),
         Some(RichPart::Answer(answer)) => {
             (DEFAULT_TYPE.into(), Some(reply_attributes(position::of_event(answer.question_seq))))

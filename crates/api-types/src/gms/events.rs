@@ -26,7 +26,7 @@ pub struct Message {
     #[serde(rename = "type")]
     kind: &'static str,
     utc_time: u64,
-    from: From,
+    from: Author,
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -39,7 +39,7 @@ pub struct Message {
 
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct From {
+struct Author {
     nickname: String,
     participant_id: u32,
     #[serde(rename = "type")]
@@ -53,29 +53,29 @@ pub struct VisibleParties(pub Vec<PartyInfo>);
 impl VisibleParties {
     /// Whether `party` has left or is unknown. Always false if the list of participants is empty.
     pub fn is_absent(&self, party: PartyId) -> bool {
-        !self.0.is_empty() && !self.0.iter().any(|voice| voice.party == party && voice.is_here)
+        !self.0.is_empty() && !self.0.iter().any(|info| info.party == party && info.is_present)
     }
 
     /// A participant other than `reader` who is typing.
     pub fn typing_party(&self, reader: PartyId) -> Option<&PartyInfo> {
-        self.0.iter().find(|voice| voice.is_typing && voice.party != reader)
+        self.0.iter().find(|info| info.is_typing && info.party != reader)
     }
 
     /// Updates the list when a participant joins, leaves or changes their nickname.
     pub fn apply(&mut self, event: &Event) {
-        match (&event.what, &event.by) {
+        match (&event.kind, &event.by) {
             (EventKind::Joined(party), _) => {
                 let (party, role, nick) = (party.id, party.role, party.nick.clone());
-                self.0.retain(|voice| voice.party != party);
-                self.0.push(PartyInfo { party, role, nick, is_here: true, is_typing: false });
+                self.0.retain(|info| info.party != party);
+                self.0.push(PartyInfo { party, role, nick, is_present: true, is_typing: false });
             }
-            (EventKind::Left { party, .. }, _) => self.change(*party, |voice| {
-                voice.is_here = false;
-                voice.is_typing = false;
+            (EventKind::Left { party, .. }, _) => self.update(*party, |info| {
+                info.is_present = false;
+                info.is_typing = false;
             }),
             (EventKind::Message { .. }, Actor::Party(party)) => self.set_typing(*party, false),
             (EventKind::Notice(Notice::NickChanged(nick)), Actor::Party(party)) => {
-                self.change(*party, |voice| voice.nick.clone_from(nick));
+                self.update(*party, |info| info.nick.clone_from(nick));
             }
             _ => {}
         }
@@ -83,31 +83,31 @@ impl VisibleParties {
 
     /// Records that a party started or stopped typing.
     pub fn set_typing(&mut self, party: PartyId, on: bool) {
-        self.change(party, |voice| voice.is_typing = on);
+        self.update(party, |info| info.is_typing = on);
     }
 
-    fn change(&mut self, party: PartyId, change: impl FnOnce(&mut PartyInfo)) {
-        if let Some(voice) = self.0.iter_mut().find(|voice| voice.party == party) {
-            change(voice);
+    fn update(&mut self, party: PartyId, change: impl FnOnce(&mut PartyInfo)) {
+        if let Some(info) = self.0.iter_mut().find(|info| info.party == party) {
+            change(info);
         }
     }
 
     /// Returns the author of an entry, and whether the author is a bot. Of the parties that the list lacks, party 1
     /// is the customer and any other is an agent.
-    fn author(&self, by: &Actor) -> (From, bool) {
+    fn author(&self, by: &Actor) -> (Author, bool) {
         let Actor::Party(party) = by else {
-            return (From { nickname: "System".into(), participant_id: 0, kind: "External" }, false);
+            return (Author { nickname: "System".into(), participant_id: 0, kind: "External" }, false);
         };
-        let voice = self.0.iter().find(|voice| voice.party == *party);
-        let role = voice.map_or(if party.0 == 1 { Role::Customer } else { Role::Agent }, |voice| voice.role);
-        let nickname = voice.map_or_else(|| "Agent".into(), |voice| voice.nick.clone());
+        let info = self.0.iter().find(|info| info.party == *party);
+        let role = info.map_or(if party.0 == 1 { Role::Customer } else { Role::Agent }, |info| info.role);
+        let nickname = info.map_or_else(|| "Agent".into(), |info| info.nick.clone());
         let kind = match role {
             Role::Customer => "Client",
             Role::Agent | Role::Bot => "Agent",
             Role::Supervisor => "Supervisor",
             Role::Flow | Role::System => "External",
         };
-        (From { nickname, participant_id: party.0, kind }, role == Role::Bot)
+        (Author { nickname, participant_id: party.0, kind }, role == Role::Bot)
     }
 
     fn new_message(
@@ -134,12 +134,12 @@ impl VisibleParties {
 
     /// The event as a transcript entry; `None` if the event has no GMS type.
     pub fn to_message(&self, event: &Event) -> Option<Message> {
-        let (kind, party, text) = entry_parts(&event.what)?;
+        let (kind, party, text) = entry_parts(&event.kind)?;
         let party = party.map(Actor::Party);
         let by = party.as_ref().unwrap_or(&event.by);
         let mut message =
             self.new_message(position::of_event(event.seq), event.at, by, kind, text.map(str::to_owned));
-        match &event.what {
+        match &event.kind {
             EventKind::Message { text, rich, .. } => {
                 let (kind, sent) = attributes::type_and_attributes(rich.as_deref());
                 message.message_type = Some(kind);
@@ -156,7 +156,7 @@ impl VisibleParties {
                     ("file-size", size),
                 ]);
             }
-            EventKind::FileDeleted { file, .. } => {
+            EventKind::FileDeleted { file_seq: file, .. } => {
                 message.user_data = BTreeMap::from([("file-id", file.to_string())]);
             }
             EventKind::Notice(Notice::Custom { name, data }) if name == CUSTOM_NOTICE_NAME => {
@@ -169,13 +169,13 @@ impl VisibleParties {
 
     /// Builds the entry that reports the start or end of typing. The server does not record who stopped
     /// typing, so an entry for the end of typing names the agent or supervisor who joined last.
-    pub fn typing_message(&self, reader: PartyId, (index, began): (u64, bool), at: Time) -> Message {
+    pub fn typing_message(&self, reader: PartyId, (index, is_started): (u64, bool), at: Time) -> Message {
         let serves =
-            |voice: &&PartyInfo| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);
-        let who =
-            self.typing_party(reader).or_else(|| self.0.iter().rev().find(serves)).map(|voice| voice.party);
-        let kind = if began { "TypingStarted" } else { "TypingStopped" };
-        self.new_message(index, at, &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
+            |info: &&PartyInfo| info.is_present && matches!(info.role, Role::Agent | Role::Supervisor);
+        let typist =
+            self.typing_party(reader).or_else(|| self.0.iter().rev().find(serves)).map(|info| info.party);
+        let kind = if is_started { "TypingStarted" } else { "TypingStopped" };
+        self.new_message(index, at, &Actor::Party(typist.unwrap_or(PartyId(0))), kind, None)
     }
 
     /// Builds the entry that reports the limits on file uploads to a client. This entry has no transcript
@@ -208,7 +208,7 @@ fn entry_parts(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Optio
         EventKind::FileDeleted { .. } => ("FileDeleted", None, None),
         // These two entries have no text, because the flow sends the text as a separate message.
         EventKind::IdleAlert { .. } => ("IdleAlert", None, Some("")),
-        EventKind::Closed { why: CloseReason::Idle, .. } => ("IdleClose", None, Some("")),
+        EventKind::Closed { reason: CloseReason::Idle, .. } => ("IdleClose", None, Some("")),
         _ => return None,
     })
 }
@@ -237,12 +237,13 @@ impl Message {
 
 /// Converts a page of events to GMS entries. Also returns the position that the client should ask for next.
 pub fn page_messages(page: &EventPage, reader: PartyId, from: u64, now: Time) -> (Vec<Message>, u64) {
-    let cast = VisibleParties(page.parties.clone());
-    let mut messages: Vec<Message> = page.events.iter().filter_map(|event| cast.to_message(event)).collect();
+    let parties = VisibleParties(page.parties.clone());
+    let mut messages: Vec<Message> =
+        page.events.iter().filter_map(|event| parties.to_message(event)).collect();
     if page.has_more {
         return (messages, position::next_after(page.next));
     }
-    let typing = position::typing_update(from, page.next, cast.typing_party(reader).is_some());
-    messages.extend(typing.entry.map(|shown| cast.typing_message(reader, shown, now)));
+    let typing = position::typing_update(from, page.next, parties.typing_party(reader).is_some());
+    messages.extend(typing.entry.map(|shown| parties.typing_message(reader, shown, now)));
     (messages, typing.next_position)
 }

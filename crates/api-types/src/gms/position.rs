@@ -29,20 +29,20 @@ pub struct TypingUpdate {
 }
 
 /// Returns the typing entry for a client that requested the entries from `position` onward and has now seen
-/// all events up to `last`. `types` says whether another participant is typing now. Between two events, only
+/// all events up to `last`. `is_typing` says whether another participant is typing now. Between two events, only
 /// the first start and the first stop of typing are reported.
-pub const fn typing_update(position: u64, last: Seq, types: bool) -> TypingUpdate {
+pub const fn typing_update(position: u64, last: Seq, is_typing: bool) -> TypingUpdate {
     let base = of_event(last);
     // `state` is the client's typing indicator:
     // 1: off, and no typing has been reported since the event `last`.
     // 2: on. The start may have been reported before or after `last`.
     // 3: off, and the end of typing has been reported since `last`.
     let state = match position.saturating_sub(base) {
-        place @ 1..=3 => place,
+        offset @ 1..=3 => offset,
         _ if position % 3 == 2 => 2,
         _ => 1,
     };
-    match (state, types) {
+    match (state, is_typing) {
         (1, true) => TypingUpdate { entry: Some((base + 1, true)), next_position: base + 2 },
         (2, false) => TypingUpdate { entry: Some((base + 2, false)), next_position: base + 3 },
         _ => TypingUpdate { entry: None, next_position: base + state },
@@ -57,8 +57,8 @@ mod tests {
     fn a_position_determines_the_last_event_that_the_client_has_seen() {
         for seq in 0..9 {
             let seq = Seq(seq);
-            for place in 1..=3 {
-                assert_eq!(last_seen_seq(of_event(seq) + place), seq);
+            for offset in 1..=3 {
+                assert_eq!(last_seen_seq(of_event(seq) + offset), seq);
             }
         }
         assert_eq!((last_seen_seq(0), last_seen_seq(1)), (Seq(0), Seq(0)));
@@ -68,7 +68,7 @@ mod tests {
     fn typing_is_reported_once_and_positions_are_unique() {
         let mut position = next_after(Seq(4));
         let mut numbers = Vec::new();
-        for (last, types) in [
+        for (last, is_typing) in [
             (4, false),
             (4, true),
             (4, true),
@@ -79,7 +79,7 @@ mod tests {
             (7, false),
             (7, false),
         ] {
-            let typing = typing_update(position, Seq(last), types);
+            let typing = typing_update(position, Seq(last), is_typing);
             numbers.extend(typing.entry);
             position = typing.next_position;
             assert_eq!(last_seen_seq(position), Seq(last));

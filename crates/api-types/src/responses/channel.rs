@@ -153,7 +153,7 @@ impl<'a> From<&'a Capabilities> for ChannelCapabilities<'a> {
             max_actions,
         };
         Self {
-            unit: match capabilities.unit {
+            unit: match capabilities.length_unit {
                 LengthUnit::Chars => TextUnit::Chars,
                 LengthUnit::Utf16 => TextUnit::Utf16,
                 LengthUnit::Bytes => TextUnit::Bytes,
@@ -162,12 +162,12 @@ impl<'a> From<&'a Capabilities> for ChannelCapabilities<'a> {
             files: capabilities.file_rules.iter().map(file).collect(),
             quick_replies: capabilities.quick_replies.map(choices),
             list: capabilities.list.map(choices),
-            time: capabilities.time.map(choices),
+            time: capabilities.time_picker.map(choices),
             cards: capabilities.cards.map(cards),
             link: capabilities.link.is_some(),
-            forms: capabilities.forms,
-            quotes: capabilities.quotes,
-            typing: capabilities.typing,
+            forms: capabilities.has_forms,
+            quotes: capabilities.has_quotes,
+            typing: capabilities.has_typing,
         }
     }
 }

@@ -41,7 +41,7 @@ impl<'a> InboxState<'a> {
             unread: inbox.last_unread.is_some(),
             unattended: inbox.unattended_since.is_some(),
             waiting_since: inbox.wait.map(|wait| Moment(wait.since)),
-            reply_due: inbox.wait.map(|wait| Moment(wait.due)),
+            reply_due: inbox.wait.map(|wait| Moment(wait.due_at)),
         }
     }
 
@@ -53,7 +53,7 @@ impl<'a> InboxState<'a> {
             unread: changed.is_unread,
             unattended: changed.is_unattended,
             waiting_since: changed.wait.map(|wait| Moment(wait.since)),
-            reply_due: changed.wait.map(|wait| Moment(wait.due)),
+            reply_due: changed.wait.map(|wait| Moment(wait.due_at)),
         }
     }
 }

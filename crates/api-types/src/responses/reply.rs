@@ -54,7 +54,7 @@ enum DeferralReason {
 impl ReplyStatus {
     pub(super) fn new(outlook: &ReplyOutlook) -> Self {
         Self {
-            deferred: outlook.deferred.map(|why| match why {
+            deferred: outlook.deferral.map(|reason| match reason {
                 Deferral::ServiceClosed => DeferralReason::Closed,
                 Deferral::Unstaffed => DeferralReason::Unstaffed,
                 Deferral::QueueFull => DeferralReason::Full,
@@ -71,7 +71,7 @@ impl ReplyStatus {
         }
     }
 
-    pub(super) fn opening_at(self, opens_at: Option<Time>) -> Self {
+    pub(super) fn with_opens_at(self, opens_at: Option<Time>) -> Self {
         Self { opens_at: opens_at.map(Moment), ..self }
     }
 }

@@ -148,7 +148,7 @@ pub enum VisibleNames<'a> {
 }
 
 impl VisibleNames<'_> {
-    fn show(self, agent: &AgentId) -> Option<&str> {
+    fn name_if_visible(self, agent: &AgentId) -> Option<&str> {
         match self {
             Self::Own(own) if own != Some(agent) => None,
             Self::All | Self::Own(_) => Some(&agent.0),
@@ -171,10 +171,10 @@ impl<'a> RoutingWait<'a> {
         Self {
             queue: &report.queue,
             position: report.estimate.position,
-            wait_s: report.estimate.wait_s,
+            wait_s: report.estimate.wait_secs,
             weight: report.weight,
             prefer: report.preference.as_ref().map(|prefer| ActivePreference {
-                agent: names.show(&prefer.agent),
+                agent: names.name_if_visible(&prefer.agent),
                 remaining_s: prefer.duration_ms.div_ceil(1_000),
             }),
             tiers: report.open_tiers.iter().map(TierJson::from).collect(),
@@ -190,14 +190,14 @@ impl<'a> RoutingWait<'a> {
 
 impl<'a> RoutingDecision<'a> {
     fn new(event: &'a Event, events: &[Event], names: VisibleNames<'_>) -> Option<Self> {
-        let EventKind::Offered { reservation: offer, agent, queue, reasons, .. } = &event.what else {
+        let EventKind::Offered { reservation: offer, agent, queue, reasons, .. } = &event.kind else {
             return None;
         };
-        let outcome = events.iter().find_map(|later| match &later.what {
+        let outcome = events.iter().find_map(|later| match &later.kind {
             EventKind::Assigned { reservation, .. } if reservation == offer => {
                 Some(DecisionOutcome::Accepted)
             }
-            EventKind::OfferEnded { reservation, why } if reservation == offer => Some(match why {
+            EventKind::OfferEnded { reservation, reason: why } if reservation == offer => Some(match why {
                 OfferEnd::Declined => DecisionOutcome::Declined,
                 OfferEnd::TimedOut => DecisionOutcome::TimedOut,
                 OfferEnd::Withdrawn | OfferEnd::AgentGone => DecisionOutcome::Withdrawn,
@@ -206,14 +206,15 @@ impl<'a> RoutingDecision<'a> {
         });
         let reasons = reasons.as_deref();
         let skipped = reasons.into_iter().flat_map(|reasons| &reasons.skipped);
-        let skipped = skipped.map(|it| SkippedAgent { agent: names.show(&it.agent), cause: it.cause.into() });
+        let skipped = skipped
+            .map(|it| SkippedAgent { agent: names.name_if_visible(&it.agent), cause: it.cause.into() });
         Some(Self {
             seq: event.seq.0,
             at: Moment(event.at),
             queue,
-            agent: names.show(agent),
+            agent: names.name_if_visible(agent),
             reasons: reasons.map(ReasonsJson::from),
-            runner_up: reasons.and_then(|reasons| names.show(reasons.runner_up.as_ref()?)),
+            runner_up: reasons.and_then(|reasons| names.name_if_visible(reasons.runner_up.as_ref()?)),
             skipped: skipped.collect(),
             outcome: outcome.unwrap_or(DecisionOutcome::Open),
         })

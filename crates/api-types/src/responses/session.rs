@@ -36,8 +36,8 @@ pub struct PageJson<'a> {
 
 impl<'a> PageJson<'a> {
     /// The page as staff or as a customer sees it.
-    pub fn new(page: &'a EventPage, staff: bool, resume: Option<Resume>) -> Self {
-        let events = page.events.iter().map(|event| EventJson::new(event, staff)).collect();
+    pub fn new(page: &'a EventPage, is_staff: bool, resume: Option<Resume>) -> Self {
+        let events = page.events.iter().map(|event| EventJson::new(event, is_staff)).collect();
         Self { events, next: page.next.0, more: page.has_more, state: page.phase.into(), resume }
     }
 }
@@ -125,34 +125,36 @@ enum QueueState {
 
 impl<'a> SessionStatus<'a> {
     /// The status as staff or as a customer sees it.
-    pub fn new(session: SessionId, summary: &'a Summary, staff: bool) -> Self {
+    pub fn new(session: SessionId, summary: &'a Summary, is_staff: bool) -> Self {
         let state = match summary.position {
             Some(_) => QueueState::Waiting,
             None if summary.parties.iter().any(|party| party.role == Role::Agent) => QueueState::Served,
             None => QueueState::None,
         };
-        let staffing = staff.then_some(&summary.staffing);
+        let staffing = is_staff.then_some(&summary.staffing);
         let consult = |consult| ConsultStatus::new(consult, &summary.parties);
         Self {
             session: session.to_string(),
             state: session_phase(summary.head.state).into(),
             seq: summary.seq.0,
             service: &summary.head.service,
-            parties: summary.parties.iter().map(|party| PartyJson::new(party, staff)).collect(),
+            parties: summary.parties.iter().map(|party| PartyJson::new(party, is_staff)).collect(),
             queue: QueueStatus { state, position: summary.position, wait_s: summary.wait_s },
-            assigned: staffing.and_then(|staffing| staffing.assigned.as_ref()).map(|agent| agent.0.as_str()),
+            assigned: staffing
+                .and_then(|staffing| staffing.assigned_agent.as_ref())
+                .map(|agent| agent.0.as_str()),
             consults: staffing.map(|staffing| staffing.consults.iter().map(consult).collect()),
             asks: summary.awaits_answer,
             is_async: summary
                 .reply_outlook
                 .as_ref()
-                .is_some_and(|reply| reply.deferred.is_some() && !reply.needs_message),
+                .is_some_and(|reply| reply.deferral.is_some() && !reply.needs_message),
             reopen: false,
             reply: summary.reply_outlook.as_ref().map(ReplyStatus::new),
             identity_hash: None,
             waiting_since: staffing.and_then(|staffing| staffing.waiting_since).map(Moment),
             can_snooze: staffing.is_some_and(|staffing| staffing.can_be_parked),
-            head: staff.then(|| RecordHead::new(session, &summary.head)),
+            head: is_staff.then(|| RecordHead::new(session, &summary.head)),
         }
     }
 }
@@ -174,7 +176,7 @@ impl SessionStatus<'_> {
     pub fn with_service_at(self, center: &Center, now: Time) -> Self {
         let hours = center.services.get(self.service).and_then(|service| center.hours_of(service));
         let opens_at = hours.and_then(|hours| hours.next_open(now)).filter(|at| *at > now);
-        Self { reply: self.reply.map(|reply| reply.opening_at(opens_at)), ..self }.with_service(center)
+        Self { reply: self.reply.map(|reply| reply.with_opens_at(opens_at)), ..self }.with_service(center)
     }
 }
 
@@ -192,7 +194,7 @@ struct ParkedState {
 }
 
 impl ParkedState {
-    fn of(head: &Head) -> Option<Self> {
+    fn from_head(head: &Head) -> Option<Self> {
         let parking = head.parking.as_deref().filter(|it| it.is_paused() && it.stage != ParkStage::Open)?;
         let workbin = parking.workbin.as_ref().map(ToString::to_string);
         Some(Self {
@@ -317,15 +319,15 @@ impl<'a> RecordHead<'a> {
             identity: head.signed_subject.as_deref(),
             agents: head.agents.iter().map(|agent| agent.0.as_str()).collect(),
             last_agent: head.last_agent.as_ref().map(|agent| agent.0.as_str()),
-            started: Moment(head.started),
+            started: Moment(head.started_at),
             ended: head.closed_at.map(Moment),
             last_activity: Moment(head.last_event_at),
             disposition: head.disposition.as_deref(),
             tags: &head.tags,
             missed_deadlines: head.missed_deadlines,
-            messages: head.messages,
+            messages: head.message_count,
             queue: head.queue.as_deref(),
-            parked: ParkedState::of(head),
+            parked: ParkedState::from_head(head),
             inbox: head.inbox.as_deref().filter(|_| !head.is_with_bot()).map(InboxState::current),
             mentions: head.unseen_mentions.iter().map(|it| it.agent.0.as_str()).collect(),
             thread: head.thread.map(|thread| thread.to_string()),

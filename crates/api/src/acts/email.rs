@@ -185,7 +185,7 @@ impl WholeEmail {
     }
 
     /// Its steps, in a reply without envelope and files.
-    fn steps(&mut self, is_chat: bool) -> Result<event::WholeEmail, Problem> {
+    fn take_steps(&mut self, is_chat: bool) -> Result<event::WholeEmail, Problem> {
         let [add, remove] = [self.add_tags.take(), self.remove_tags.take()].map(Option::unwrap_or_default);
         let tags =
             Some(TagChange { add, remove, ..TagChange::default() }).filter(|it| *it != TagChange::default());
@@ -195,7 +195,7 @@ impl WholeEmail {
             tags,
             queue,
             agent,
-            then: self.then()?,
+            after_sending: self.take_after_sending()?,
             ..event::WholeEmail::default()
         })
     }
@@ -208,14 +208,14 @@ impl WholeEmail {
         }
         let has_quote = self.quote != Some(false);
         Ok(Envelope {
-            cc: list("cc", cc)?,
-            bcc: list("bcc", bcc)?,
+            cc: parse_address_list("cc", cc)?,
+            bcc: parse_address_list("bcc", bcc)?,
             quotes_history: has_quote,
             ..Envelope::default()
         })
     }
 
-    fn then(&mut self) -> Result<Option<AfterSending>, Problem> {
+    fn take_after_sending(&mut self) -> Result<Option<AfterSending>, Problem> {
         match (self.complete.take(), self.snooze.take()) {
             (None, None) => Ok(None),
             (Some(EmailCompletion { disposition, note }), None) => {
@@ -233,8 +233,8 @@ impl WholeEmail {
     }
 }
 
-fn list(field: &'static str, typed: &[String]) -> Result<String, Problem> {
-    Ok(typed.iter().map(|it| parse_email_address(field, it)).collect::<Result<Vec<_>, _>>()?.join(", "))
+fn parse_address_list(field: &'static str, addresses: &[String]) -> Result<String, Problem> {
+    Ok(addresses.iter().map(|it| parse_email_address(field, it)).collect::<Result<Vec<_>, _>>()?.join(", "))
 }
 
 impl EmailRequest {
@@ -275,7 +275,7 @@ impl EmailRequest {
         let is_chat = self.files.is_chat;
         self.fields.check_route(route, is_chat)?;
         self.fields.check_medium(is_chat)?;
-        let mut email = self.fields.steps(is_chat)?;
+        let mut email = self.fields.take_steps(is_chat)?;
         if let Some(agent) = &mut email.agent
             && let Some((known, _)) = center.agent(&agent.0)
         {

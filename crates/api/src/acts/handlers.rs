@@ -7,7 +7,7 @@ use axum::extract::{FromRequestParts, Path, RawPathParams, State};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
-use holdfast_api_types::acts::{self, ActBody, Write};
+use holdfast_api_types::acts::{self, ActBody, ParsedAct};
 use holdfast_api_types::bodies;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::Written;
@@ -56,19 +56,19 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for SessionWriter<STAFF>
         (status = 503, description = "unknown: retry the request")))]
 pub async fn perform<const STAFF: bool, B: ActBody>(
     State(state): SharedState,
-    author: SessionWriter<STAFF>,
+    writer: SessionWriter<STAFF>,
     key: IdempotencyHeader,
     Body(body): Body<B>,
 ) -> Result {
-    let Write { id, after, act } = body.into_write();
+    let ParsedAct { id, after, act } = body.into_act();
     let id = key.message_id(&state, id.as_deref())?;
     // The error for an unknown target suggests names, which a customer must not see.
-    let act = if STAFF { resolve_target(&state.center(), &author.principal, act?)? } else { act? };
+    let act = if STAFF { resolve_target(&state.center(), &writer.principal, act?)? } else { act? };
     let late =
-        author.staff.zip(Correction::from_late_act(&act)).map(|(caller, late)| (caller, late, id.clone()));
-    match (ops::submit_act(&state, author.principal, author.session, (id, after), act).await, late) {
+        writer.staff.zip(Correction::from_late_act(&act)).map(|(caller, late)| (caller, late, id.clone()));
+    match (ops::submit_act(&state, writer.principal, writer.session, (id, after), act).await, late) {
         (Err(problem), Some((caller, late, id))) if problem.code == Code::SessionStopped => {
-            let receipt = Box::pin(caller.amend(author.session, id.clone(), late)).await?;
+            let receipt = Box::pin(caller.amend(writer.session, id.clone(), late)).await?;
             Ok(Json(Written::new(&id, None, &receipt)).into_response())
         }
         (result, _) => result,
@@ -78,15 +78,15 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
 /// Staff send a message as JSON, or a whole email as a form.
 pub(super) async fn staff_send(
     state: SharedState,
-    author: SessionWriter<true>,
+    writer: SessionWriter<true>,
     key: IdempotencyHeader,
     body: JsonOrEmail<bodies::Send>,
 ) -> Result {
     match body {
-        JsonOrEmail::Json(body) => perform::<true, bodies::Send>(state, author, key, Body(body)).await,
+        JsonOrEmail::Json(body) => perform::<true, bodies::Send>(state, writer, key, Body(body)).await,
         JsonOrEmail::Email(email) => {
-            let caller = author.staff.ok_or(Code::NotAllowed)?;
-            Box::pin(email.reply(caller, author.session, key)).await
+            let caller = writer.staff.ok_or(Code::NotAllowed)?;
+            Box::pin(email.reply(caller, writer.session, key)).await
         }
     }
 }
@@ -96,10 +96,10 @@ pub(super) async fn staff_send(
     request_body = bodies::Typing, responses((status = 204)))]
 pub async fn customer_typing(
     State(state): SharedState,
-    author: SessionWriter<false>,
+    writer: SessionWriter<false>,
     body: Body<bodies::Typing>,
 ) -> Result {
-    typing(&state, author.principal, author.session, body.0).await
+    send_typing(&state, writer.principal, writer.session, body.0).await
 }
 
 /// Send a typing indicator
@@ -107,17 +107,22 @@ pub async fn customer_typing(
     request_body = bodies::Typing, responses((status = 204)))]
 pub async fn staff_typing(
     State(state): SharedState,
-    author: SessionWriter<true>,
+    writer: SessionWriter<true>,
     body: Body<bodies::Typing>,
 ) -> Result {
-    typing(&state, author.principal, author.session, body.0).await
+    send_typing(&state, writer.principal, writer.session, body.0).await
 }
 
-async fn typing(state: &ApiState, principal: Principal, session: SessionId, body: bodies::Typing) -> Result {
-    let act = Act::Typing { on: body.on.unwrap_or(true), preview: body.preview };
+async fn send_typing(
+    state: &ApiState,
+    principal: Principal,
+    session: SessionId,
+    body: bodies::Typing,
+) -> Result {
+    let act = Act::Typing { is_typing: body.on.unwrap_or(true), preview: body.preview };
     let request =
         ActRequest { by: principal.by.clone(), id: MessageId("typing".into()), known_seq: None, act };
-    match state.sessions().ask(principal, session, request).await {
+    match state.sessions().act(principal, session, request).await {
         // An indicator over the rate limit is dropped silently.
         Ok(_) | Err(RequestError::Rejected(Rejection::TooFast { .. })) => {
             Ok(StatusCode::NO_CONTENT.into_response())
@@ -131,17 +136,17 @@ async fn typing(state: &ApiState, principal: Principal, session: SessionId, body
     request_body = bodies::Bare, params(("party" = u32, Path)), responses((status = 200, body = Written)))]
 pub async fn remove(
     State(state): SharedState,
-    author: SessionWriter<true>,
+    writer: SessionWriter<true>,
     PartyPath(party): PartyPath,
     key: IdempotencyHeader,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let id = key.message_id(&state, body.id.as_deref())?;
     let written =
-        ops::submit_act(&state, author.principal, author.session, (id, None), Act::RemoveParty { party })
+        ops::submit_act(&state, writer.principal, writer.session, (id, None), Act::RemoveParty { party })
             .await?;
     if let Some(log) = state.decisions.get() {
-        log.record(&Decision::PartyRemoved { session: author.session, party }).await;
+        log.record(&Decision::PartyRemoved { session: writer.session, party }).await;
     }
     Ok(written)
 }
@@ -152,14 +157,15 @@ pub async fn remove(
     responses((status = 200, body = Written), (status = 404, description = "no_consult")))]
 pub async fn end_consult(
     State(state): SharedState,
-    author: SessionWriter<true>,
+    writer: SessionWriter<true>,
     params: RawPathParams,
     key: IdempotencyHeader,
 ) -> Result {
     let text = params.iter().find(|(name, _)| *name == "consult").map(|(_, text)| text);
     let consult = Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoConsult)?);
     let id = key.message_id(&state, None)?;
-    ops::submit_act(&state, author.principal, author.session, (id, None), Act::EndConsult { consult }).await
+    ops::submit_act(&state, writer.principal, writer.session, (id, None), Act::EndConsult { consult_seq })
+        .await
 }
 
 /// Send a failed message to the channel again
@@ -171,14 +177,14 @@ pub async fn end_consult(
         (status = 409, description = "not_failed, reply_window_closed or opted_out")))]
 pub async fn resend(
     State(state): SharedState,
-    author: SessionWriter<true>,
+    writer: SessionWriter<true>,
     params: RawPathParams,
     key: IdempotencyHeader,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let act = Act::Resend { seq: message_seq(&params)? };
     let id = key.message_id(&state, body.id.as_deref())?;
-    ops::submit_act(&state, author.principal, author.session, (id, None), act).await
+    ops::submit_act(&state, writer.principal, writer.session, (id, None), act).await
 }
 
 /// Retract one of your own messages, or undo a snooze
@@ -195,14 +201,14 @@ pub async fn resend(
         (status = 409, description = "already_sent"), (status = 410, description = "retract_expired")))]
 pub async fn retract(
     State(state): SharedState,
-    author: SessionWriter<true>,
+    writer: SessionWriter<true>,
     params: RawPathParams,
     key: IdempotencyHeader,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let act = Act::Retract { seq: message_seq(&params)? };
     let id = key.message_id(&state, body.id.as_deref())?;
-    ops::submit_act(&state, author.principal, author.session, (id, None), act).await
+    ops::submit_act(&state, writer.principal, writer.session, (id, None), act).await
 }
 
 fn message_seq(params: &RawPathParams) -> Result<Seq> {

@@ -3,7 +3,7 @@
 
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, find_by_typed_name};
-use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, Target};
+use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, TransferTarget};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::Principal;
 use holdfast_text::normalize::did_you_mean;
@@ -23,7 +23,7 @@ pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> R
                 *agent = found.ok_or_else(unknown)?;
             }
         }
-        Act::Transfer { target: Target::Agent(agent) }
+        Act::Transfer { target: TransferTarget::Agent(agent) }
         | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
             let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
             *agent = found.ok_or_else(|| unknown_agent(center, &principal.units, &agent.0))?;
@@ -32,12 +32,12 @@ pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> R
         Act::Pull(Pull { expected_agent: Some(from), .. }) => {
             *from = center.agent(&from.0).map_or_else(|| from.clone(), |(agent, _)| agent.clone());
         }
-        Act::Transfer { target: Target::Queue(name) }
+        Act::Transfer { target: TransferTarget::Queue(name) }
         | Act::Consult(Consult { target: ConsultTarget::Queue(name), .. }) => {
             let found = find_by_typed_name(&center.queues, name).map(|(queue, _)| queue.clone());
             *name = found.ok_or_else(|| {
                 let own = center.queues.iter().filter(|(_, queue)| principal.units.contains(&queue.unit));
-                unknown("queue", name, own.map(|(queue, _)| queue.as_str()))
+                unknown_target("queue", name, own.map(|(queue, _)| queue.as_str()))
             })?;
         }
         _ => {}
@@ -45,13 +45,13 @@ pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> R
     Ok(act)
 }
 
-pub(crate) fn unknown_agent(center: &Center, own: &[String], name: &str) -> Problem {
-    let colleague = |units: &[String]| units.iter().any(|unit| own.contains(unit));
-    let own = center.agents.iter().filter(|(_, agent)| colleague(&agent.units));
-    unknown("agent", name, own.map(|(agent, _)| agent.0.as_str()))
+pub(crate) fn unknown_agent(center: &Center, own_units: &[String], name: &str) -> Problem {
+    let colleague = |units: &[String]| units.iter().any(|unit| own_units.contains(unit));
+    let own_units = center.agents.iter().filter(|(_, agent)| colleague(&agent.units));
+    unknown_target("agent", name, own_units.map(|(agent, _)| agent.0.as_str()))
 }
 
-fn unknown<'a>(field: &'static str, name: &str, known: impl Iterator<Item = &'a str>) -> Problem {
+fn unknown_target<'a>(field: &'static str, name: &str, known: impl Iterator<Item = &'a str>) -> Problem {
     let hint = did_you_mean(name, known);
     let stop = if hint.is_empty() { "." } else { "" };
     let name: String = name.chars().take(64).collect();

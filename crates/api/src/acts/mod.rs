@@ -133,7 +133,7 @@ const fn for_staff<B: ActBody>(op: &'static str, path: &'static str, doc: &'stat
             Surface::Staff => post(boxed(handlers::perform::<true, B>)),
         },
         register: schema::register::<B>,
-        parse: |bytes| body::parse::<B>(bytes).map(|body| body.into_write().act),
+        parse: |bytes| body::parse::<B>(bytes).map(|body| body.into_act().act),
     }
 }
 

@@ -23,9 +23,9 @@ pub async fn submit_act(
 ) -> Result<Response, Problem> {
     let (id, after) = id;
     let request = ActRequest { by: principal.by.clone(), id: id.clone(), known_seq: after.map(Seq), act };
-    let sent = WriteTimer::start(&state.runtime).with_id(&id);
+    let timer = WriteTimer::start(&state.runtime).with_id(&id);
     let result = state.sessions().perform(principal, session, request).await.map_err(Problem::from);
-    sent.finish(result.as_ref().err());
+    timer.finish(result.as_ref().err());
     let receipt = result?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

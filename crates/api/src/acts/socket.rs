@@ -78,7 +78,7 @@ pub fn describe_sockets(document: &mut OpenApi, surface: Surface) {
 
 /// The union of all operations. One with a REST body has that body's fields.
 fn client_frames(schemas: &mut Schemas, surface: Surface) -> RefOr<Schema> {
-    let staff = surface == Surface::Staff;
+    let is_staff = surface == Surface::Staff;
     let frame = |op: &str, body: RefOr<Schema>, has_session: bool| {
         let string = || ObjectBuilder::new().schema_type(Type::String);
         let mut envelope =
@@ -94,12 +94,12 @@ fn client_frames(schemas: &mut Schemas, surface: Surface) -> RefOr<Schema> {
             "A frame from the client, identified by `op`. A write gets an `ack` or `refused` frame.",
         ))
         .item(frame("ping", ping.into(), false))
-        .item(frame("typing", bodies::Typing::schema(), staff));
+        .item(frame("typing", bodies::Typing::schema(), is_staff));
     for act in ACTS.iter().chain(SOCKET_ACTS).filter(|act| act.is_on(surface)) {
         let body = (act.register)(schemas);
-        union = union.item(frame(act.op, schemas[&body].clone(), staff));
+        union = union.item(frame(act.op, schemas[&body].clone(), is_staff));
     }
-    if staff {
+    if is_staff {
         union = union.item(frame("join", bodies::StaffJoin::schema(), true));
         union = union.item(frame("state", bodies::State::schema(), false)).item(StaffOp::schema());
     }

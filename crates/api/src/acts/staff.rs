@@ -24,7 +24,7 @@ pub fn join_act(
     let Actor::Staff(agent) = &principal.by else {
         return Err(Problem { detail: "only signed-in staff can join".into(), ..Code::NotAllowed.into() });
     };
-    let (role, needs) = match r#as {
+    let (role, permission) = match r#as {
         "agent" => (Role::Agent, Permission::JoinAsAgent),
         "supervisor" => (Role::Supervisor, Permission::Monitor),
         _ => return Err(Problem::malformed("as", "`as` must be one of agent, supervisor")),
@@ -33,7 +33,7 @@ pub fn join_act(
     let silent = audience == Audience::Supervisors;
     let center = state.center();
     let known = center.agents.get(agent);
-    Rights::new(&center, principal).require(needs)?;
+    Rights::new(&center, principal).require(permission)?;
     if silent && role != Role::Supervisor {
         return Err(Code::NotAllowed.into());
     }

@@ -40,7 +40,7 @@ impl<'a> SecretCipher<'a> {
         self.current_and_previous_key()
             .into_iter()
             .flatten()
-            .find_map(|key| self.open(key, encoded))
+            .find_map(|key| self.decrypt_with(key, encoded))
             .ok_or_else(|| self.unavailable())
     }
 
@@ -50,7 +50,7 @@ impl<'a> SecretCipher<'a> {
     }
 
     /// A key is empty while its file is unavailable.
-    fn account_key(&self, key: &str) -> Option<NonceCipher> {
+    fn account_cipher(&self, key: &str) -> Option<NonceCipher> {
         if key.is_empty() {
             return None;
         }
@@ -60,12 +60,12 @@ impl<'a> SecretCipher<'a> {
     }
 
     fn encrypt_with(&self, key: &str, secret: &str) -> Option<String> {
-        let stored = self.account_key(key)?.encrypt(self.runtime.random(), secret.as_bytes());
+        let stored = self.account_cipher(key)?.encrypt(self.runtime.random(), secret.as_bytes());
         Some(format!("{ENCRYPTED_PREFIX}{}", STANDARD.encode(stored)))
     }
 
-    fn open(&self, key: &str, encoded: &str) -> Option<String> {
-        String::from_utf8(self.account_key(key)?.decrypt(&STANDARD.decode(encoded).ok()?)?).ok()
+    fn decrypt_with(&self, key: &str, encoded: &str) -> Option<String> {
+        String::from_utf8(self.account_cipher(key)?.decrypt(&STANDARD.decode(encoded).ok()?)?).ok()
     }
 
     fn unavailable(&self) -> Problem {

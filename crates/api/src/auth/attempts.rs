@@ -49,7 +49,7 @@ pub struct SignInLimiter {
 /// accepted.
 #[derive(Debug)]
 pub struct PendingAttempt<'a> {
-    attempts: &'a SignInLimiter,
+    limiter: &'a SignInLimiter,
     /// The key under which a failure is counted in advance, before the password is verified. Otherwise
     /// concurrent guesses could exceed the limit.
     precounted_key: FailureKey,
@@ -71,15 +71,19 @@ impl FailureKey {
 impl SignInLimiter {
     /// Admits an attempt, or returns an error that states how long the client must wait.
     pub fn begin(&self, sign_in: SignInAttempt<'_>, now: u64) -> Result<PendingAttempt<'_>, Problem> {
-        let (counted, later) = self.of(sign_in);
+        let (precounted_key, deferred_keys) = self.failure_keys(sign_in);
         let mut restored_at = self.restored_at.lock();
-        let wait =
-            later.iter().chain([&counted]).map(|of| wait_nanos(&restored_at, of, now)).max().unwrap_or(0);
+        let wait = deferred_keys
+            .iter()
+            .chain([&precounted_key])
+            .map(|key| wait_nanos(&restored_at, key, now))
+            .max()
+            .unwrap_or(0);
         if wait > 0 {
             return Err(Problem::retry_after(Code::TooManyAttempts, wait.div_ceil(1_000_000)));
         }
-        add(&mut restored_at, &counted, now);
-        Ok(PendingAttempt { attempts: self, precounted_key: counted, deferred_keys: later })
+        count_failure(&mut restored_at, &precounted_key, now);
+        Ok(PendingAttempt { limiter: self, precounted_key, deferred_keys })
     }
 
     #[cfg(test)]
@@ -87,7 +91,7 @@ impl SignInLimiter {
         self.restored_at.lock().len() + self.known_devices.lock().len()
     }
 
-    fn of(&self, sign_in: SignInAttempt<'_>) -> (FailureKey, Vec<FailureKey>) {
+    fn failure_keys(&self, sign_in: SignInAttempt<'_>) -> (FailureKey, Vec<FailureKey>) {
         // Names are truncated, so that long ones cannot exhaust memory.
         let agent = truncate(sign_in.agent);
         if let Some(device) = sign_in.device.map(truncate) {
@@ -99,8 +103,8 @@ impl SignInLimiter {
         let address = sign_in.address.map(rate_limit_address);
         // A loopback client is a local proxy or tool, which may serve many users.
         let of_address = address.filter(|address| !address.is_loopback()).map(FailureKey::Address);
-        let later = std::iter::once(FailureKey::Agent(agent.clone())).chain(of_address).collect();
-        (FailureKey::AgentAtAddress(agent, address), later)
+        let deferred_keys = std::iter::once(FailureKey::Agent(agent.clone())).chain(of_address).collect();
+        (FailureKey::AgentAtAddress(agent, address), deferred_keys)
     }
 }
 
@@ -108,7 +112,7 @@ impl PendingAttempt<'_> {
     /// Records a correct password: removes the failure that was counted in advance, and remembers the device.
     pub fn record_success(self, sign_in: SignInAttempt<'_>, now: u64) {
         if let Some(device) = sign_in.device {
-            let mut devices = self.attempts.known_devices.lock();
+            let mut devices = self.limiter.known_devices.lock();
             devices.insert((truncate(sign_in.agent), truncate(device)), now);
             evict(&mut devices, 0);
         }
@@ -117,14 +121,14 @@ impl PendingAttempt<'_> {
 
     /// Records a wrong password.
     pub fn record_failure(self, now: u64) {
-        let mut restored_at = self.attempts.restored_at.lock();
-        self.deferred_keys.iter().for_each(|of| add(&mut restored_at, of, now));
+        let mut restored_at = self.limiter.restored_at.lock();
+        self.deferred_keys.iter().for_each(|key| count_failure(&mut restored_at, key, now));
     }
 
     /// Records that the password was not checked: removes the failure that `SignInLimiter::begin` counted in
     /// advance.
     pub fn cancel(self) {
-        if let Some(until) = self.attempts.restored_at.lock().get_mut(&self.precounted_key) {
+        if let Some(until) = self.limiter.restored_at.lock().get_mut(&self.precounted_key) {
             *until = until.saturating_sub(self.precounted_key.allowance().refill_ms * 1_000_000);
         }
     }
@@ -135,29 +139,29 @@ fn truncate(name: &str) -> String {
 }
 
 /// Nanoseconds until one more failure is allowed.
-fn wait_nanos(restored_at: &BTreeMap<FailureKey, u64>, of: &FailureKey, now: u64) -> u64 {
-    let AttemptRate { burst: at_once, refill_ms: each_ms } = of.allowance();
-    let most = now + (at_once - 1) * each_ms * 1_000_000;
-    restored_at.get(of).map_or(0, |until| until.saturating_sub(most))
+fn wait_nanos(restored_at: &BTreeMap<FailureKey, u64>, key: &FailureKey, now: u64) -> u64 {
+    let AttemptRate { burst, refill_ms } = key.allowance();
+    let burst_end = now + (burst - 1) * refill_ms * 1_000_000;
+    restored_at.get(key).map_or(0, |until| until.saturating_sub(burst_end))
 }
 
-fn add(restored_at: &mut BTreeMap<FailureKey, u64>, of: &FailureKey, now: u64) {
-    let until = restored_at.entry(of.clone()).or_insert(now);
-    *until = now.max(*until) + of.allowance().refill_ms * 1_000_000;
+fn count_failure(restored_at: &mut BTreeMap<FailureKey, u64>, key: &FailureKey, now: u64) {
+    let until = restored_at.entry(key.clone()).or_insert(now);
+    *until = now.max(*until) + key.allowance().refill_ms * 1_000_000;
     evict(restored_at, now);
 }
 
 /// Shrinks the map if it exceeds its limit. Expired entries are removed first. If the map is still too large,
 /// the older half of the entries is removed too.
-fn evict<K: Ord>(known: &mut BTreeMap<K, u64>, expired_by: u64) {
-    if known.len() <= SIGN_IN_RATE_KEYS_MAX {
+fn evict<K: Ord>(entries: &mut BTreeMap<K, u64>, expired_by: u64) {
+    if entries.len() <= SIGN_IN_RATE_KEYS_MAX {
         return;
     }
-    known.retain(|_, at| *at > expired_by);
-    if known.len() > SIGN_IN_RATE_KEYS_MAX {
-        let mut all: Vec<u64> = known.values().copied().collect();
+    entries.retain(|_, at| *at > expired_by);
+    if entries.len() > SIGN_IN_RATE_KEYS_MAX {
+        let mut all: Vec<u64> = entries.values().copied().collect();
         let (_, middle, _) = all.select_nth_unstable(SIGN_IN_RATE_KEYS_MAX / 2);
         let middle = *middle;
-        known.retain(|_, at| *at > middle);
+        entries.retain(|_, at| *at > middle);
     }
 }

@@ -27,8 +27,8 @@ pub struct CreationsPerMinute {
 
 /// The rate limiters for session creation.
 pub struct CreationLimiter {
-    addresses: Option<DefaultKeyedRateLimiter<IpAddr>>,
-    all: Option<DefaultDirectRateLimiter>,
+    per_address: Option<DefaultKeyedRateLimiter<IpAddr>>,
+    per_node: Option<DefaultDirectRateLimiter>,
     lookups: DefaultKeyedRateLimiter<IpAddr>,
 }
 
@@ -41,11 +41,11 @@ impl std::fmt::Debug for CreationLimiter {
 impl CreationLimiter {
     /// Creates rate limiters with these limits.
     #[must_use]
-    pub fn new(bounds: CreationsPerMinute) -> Self {
+    pub fn new(limits: CreationsPerMinute) -> Self {
         let quota = |count| NonZeroU32::new(count).map(Quota::per_minute);
         Self {
-            addresses: quota(bounds.per_address).map(RateLimiter::keyed),
-            all: quota(bounds.per_node).map(RateLimiter::direct),
+            per_address: quota(limits.per_address).map(RateLimiter::keyed),
+            per_node: quota(limits.per_node).map(RateLimiter::direct),
             lookups: RateLimiter::keyed(Quota::per_minute(LOOKUPS_PER_MINUTE)),
         }
     }
@@ -53,11 +53,11 @@ impl CreationLimiter {
     /// Counts one creation, or returns an error that states how long the client must wait.
     pub fn count(&self, address: Option<IpAddr>) -> Result<(), Problem> {
         let now = DefaultClock::default().now();
-        if let Some(addresses) = &self.addresses {
+        if let Some(addresses) = &self.per_address {
             count_address(addresses, address).map_err(reject)?;
         }
-        match &self.all {
-            Some(all) => all.check().map_err(|denied| reject(denied.wait_time_from(now))),
+        match &self.per_node {
+            Some(per_node) => per_node.check().map_err(|denied| reject(denied.wait_time_from(now))),
             None => Ok(()),
         }
     }

@@ -39,7 +39,7 @@ impl Claims {
             let value = self.others.get(claim)?;
             let text = value.as_str().map(str::to_owned).or_else(|| Some(value.as_u64()?.to_string()))?;
             let is_valid =
-                (1..=limits::IDENTIFIER_BYTES).contains(&text.len()) && !text.contains(char::is_control);
+                (1..=limits::IDENTIFIER_BYTES_MAX).contains(&text.len()) && !text.contains(char::is_control);
             (is_verified && is_valid).then(|| (key.to_owned(), text))
         };
         claims.into_iter().filter_map(read).collect()
@@ -82,15 +82,15 @@ pub fn verify_identity(service: &Service, jwt: &str, now: Time) -> Result<Identi
         })?
         .claims;
     let now = now.0 as f64 / 1_000.0;
-    let by_clock = |what: &str, seconds: f64| {
-        let detail = format!("the identity {what} {seconds:.0} seconds by this server's clock");
+    let clock_error = |phrase: &str, seconds: f64| {
+        let detail = format!("the identity {phrase} {seconds:.0} seconds by this server's clock");
         Problem::field(Code::IdentityInvalid, "identity", detail)
     };
     if now >= claims.exp + IDENTITY_LEEWAY_SECS {
-        return Err(by_clock("has been expired for", now - claims.exp));
+        return Err(clock_error("has been expired for", now - claims.exp));
     }
     if let Some(nbf) = claims.nbf.filter(|nbf| *nbf > now + IDENTITY_LEEWAY_SECS) {
-        return Err(by_clock("is not valid for another", nbf - now));
+        return Err(clock_error("is not valid for another", nbf - now));
     }
     if claims.sub.is_empty() || claims.sub.len() > 256 {
         return Err(reject("`sub` must have 1 to 256 bytes"));

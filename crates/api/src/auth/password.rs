@@ -107,7 +107,7 @@ impl Passwords {
             return Err(crate::http::meter::reject_as_busy("sign_ins", 2_000));
         };
         let _running = self.running.acquire().await.map_err(|_| Problem::from(Code::Closing))?;
-        blocking(work).await.ok_or_else(|| Code::Internal.into())
+        spawn_blocking(work).await.ok_or_else(|| Code::Internal.into())
     }
 }
 
@@ -125,6 +125,6 @@ fn matches(hash: &str, password: &str) -> bool {
 }
 
 #[expect(clippy::disallowed_methods, reason = "hashing blocks for 50 ms; the semaphores limit concurrency")]
-async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+async fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
     tokio::task::spawn_blocking(work).await.ok()
 }

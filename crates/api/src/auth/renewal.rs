@@ -31,7 +31,7 @@ impl Renewal {
     /// configured. Always `false` for a disabled account.
     #[must_use]
     pub fn is_valid(&self, center: &Center, agent: &Agent) -> bool {
-        let by_password = center.takes_password(agent) && self.is_by_password(agent);
+        let by_password = center.allows_password(agent) && self.is_by_password(agent);
         by_password
             || !agent.disabled
                 && center.sign_in.keys().any(|name| self.fingerprint == provider_fingerprint(name))

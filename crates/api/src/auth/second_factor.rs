@@ -17,7 +17,7 @@ use super::password::format_in_groups;
 const WRONG_CODE_LIMIT: AttemptRate = AttemptRate { burst: 5, refill_ms: 300_000 };
 /// How far a request's time may lag behind that of a request which was stored before it.
 const TIME_SKEW_MS: u64 = 30_000;
-const RECOVERY_CODES: usize = 10;
+const RECOVERY_CODE_COUNT: usize = 10;
 /// The size of an authenticator secret (160 bits), in bytes and in Base32 characters.
 const SECRET_BYTES: usize = 20;
 const SECRET_CHARS: usize = 32;
@@ -32,7 +32,7 @@ pub fn new_secret(runtime: &dyn Runtime) -> String {
 
 /// A set of recovery codes, each with 100 random bits.
 pub fn new_recovery_codes(runtime: &dyn Runtime) -> Vec<String> {
-    (0..RECOVERY_CODES).map(|_| format_in_groups(runtime.random())).collect()
+    (0..RECOVERY_CODE_COUNT).map(|_| format_in_groups(runtime.random())).collect()
 }
 
 /// The TOTP time step that `code` matches. Only the current step and the two adjacent steps are accepted.
@@ -64,7 +64,7 @@ pub fn consume_code(
     let hash = recovery_hash(code);
     if row.recovery_code_hashes.contains(&hash) {
         row.recovery_code_hashes.retain(|unused| *unused != hash);
-        row.touch(now);
+        row.mark_factor_changed(now);
     } else {
         let secret = cipher.decrypt(stored)?;
         let Some(step) = matching_time_step(&secret, code, now).filter(|step| *step > row.last_totp_step)
@@ -85,7 +85,7 @@ pub fn consume_code(
 /// Replaces all recovery codes.
 pub fn set_recovery_codes(row: &mut AccountSecurity, codes: &[String], now: Time) {
     row.recovery_code_hashes = codes.iter().map(|code| recovery_hash(code)).collect();
-    row.touch(now);
+    row.mark_factor_changed(now);
 }
 
 /// Removes the second factor.
@@ -94,10 +94,10 @@ pub fn remove(row: &mut AccountSecurity, now: Time) {
     set_recovery_codes(row, &[], now);
 }
 
-/// Counts one event against a stored rate limit, and returns the new value of `until`.
-pub fn count_against_limit(until: Time, limit: AttemptRate, now: Time) -> Result<Time, Problem> {
-    match until.since(now.plus((limit.burst - 1) * limit.refill_ms)) {
-        0..=TIME_SKEW_MS => Ok(until.max(now).plus(limit.refill_ms)),
+/// Counts one event against a stored rate limit, and returns the new value of `clears_at`.
+pub fn count_against_limit(clears_at: Time, limit: AttemptRate, now: Time) -> Result<Time, Problem> {
+    match clears_at.since(now.plus((limit.burst - 1) * limit.refill_ms)) {
+        0..=TIME_SKEW_MS => Ok(clears_at.max(now).plus(limit.refill_ms)),
         wait => Err(Problem::retry_after(Code::TooManyAttempts, wait)),
     }
 }
@@ -121,10 +121,10 @@ mod tests {
 
     #[test]
     fn a_burst_is_admitted_whole_when_the_latest_request_is_stored_first() {
-        let mut until = Time(0);
+        let mut clears_at = Time(0);
         let times = (0..10).map(|index| Time(1_000_000 - index));
         let admitted = times.filter(|now| {
-            count_against_limit(until, WRONG_CODE_LIMIT, *now).map(|next| until = next).is_ok()
+            count_against_limit(clears_at, WRONG_CODE_LIMIT, *now).map(|next| clears_at = next).is_ok()
         });
         assert_eq!(admitted.count(), 5);
     }

@@ -107,8 +107,8 @@ impl std::fmt::Debug for Claim {
 
 /// Signs and verifies tokens.
 pub struct Signer {
-    customers: ArcSwap<hmac::Key>,
-    staff: hmac::Key,
+    customer_key: ArcSwap<hmac::Key>,
+    staff_key: hmac::Key,
     rotation: Option<(StatusCell, Arc<dyn Runtime>)>,
 }
 
@@ -123,8 +123,12 @@ impl Signer {
     /// that no other use of the secret can produce a valid token.
     #[must_use]
     pub fn new(secret: &[u8; 32]) -> Self {
-        let customers = ArcSwap::from_pointee(key(&customers_key(secret)));
-        Self { customers, staff: key(&derived(secret, b"holdfast staff token v1")), rotation: None }
+        let customer_key = ArcSwap::from_pointee(hmac_key(&customers_key(secret)));
+        Self {
+            customer_key,
+            staff_key: hmac_key(&derive_key(secret, b"holdfast staff token v1")),
+            rotation: None,
+        }
     }
 
     /// A signer that has only the customer key. The staff key is random, so this signer can neither verify
@@ -132,8 +136,8 @@ impl Signer {
     #[must_use]
     pub fn for_customers(customers: &[u8; 32]) -> Self {
         Self {
-            customers: ArcSwap::from_pointee(key(customers)),
-            staff: key(&random_secret()),
+            customer_key: ArcSwap::from_pointee(hmac_key(customers)),
+            staff_key: hmac_key(&random_secret()),
             rotation: None,
         }
     }
@@ -147,7 +151,7 @@ impl Signer {
 
     /// Replaces the customer key.
     pub fn set_customer_key(&self, customers: &[u8; 32]) {
-        self.customers.store(Arc::new(key(customers)));
+        self.customer_key.store(Arc::new(hmac_key(customers)));
     }
 
     /// Derives 128 bits from the inputs. Every node computes the same value, and nobody without the key can
@@ -164,16 +168,21 @@ impl Signer {
         let rotated = self
             .rotation
             .as_ref()
-            .and_then(|(status, runtime)| ring(&status.get(), kind).signing_secret(runtime.now()));
+            .and_then(|(status, runtime)| key_ring(&status.get(), kind).signing_secret(runtime.now()));
         self.with_secret(kind, rotated, run)
     }
 
     /// Whether `verify` succeeds with any key that is valid for this kind of token. Also tries the keys that
-    /// expired within the last `grace` milliseconds.
-    fn verify_with_any_key(&self, kind: Credential, grace: u64, verify: impl Fn(&hmac::Key) -> bool) -> bool {
+    /// expired within the last `grace_ms` milliseconds.
+    fn verify_with_any_key(
+        &self,
+        kind: Credential,
+        grace_ms: u64,
+        verify: impl Fn(&hmac::Key) -> bool,
+    ) -> bool {
         let Some((status, runtime)) = &self.rotation else { return self.with_secret(kind, None, verify) };
-        let now = Time(runtime.now().0.saturating_sub(grace));
-        ring(&status.get(), kind).accepts(now, |rotated| self.with_secret(kind, rotated, &verify))
+        let now = Time(runtime.now().0.saturating_sub(grace_ms));
+        key_ring(&status.get(), kind).accepts(now, |rotated| self.with_secret(kind, rotated, &verify))
     }
 
     fn with_secret<T>(
@@ -183,10 +192,10 @@ impl Signer {
         run: impl FnOnce(&hmac::Key) -> T,
     ) -> T {
         match (kind, rotated) {
-            (Credential::Staff, None) => run(&self.staff),
-            (Credential::Staff, Some(secret)) => run(&key(&secret)),
-            (_, None) => run(&self.customers.load()),
-            (_, Some(secret)) => run(&key(&customers_key(&secret))),
+            (Credential::Staff, None) => run(&self.staff_key),
+            (Credential::Staff, Some(secret)) => run(&hmac_key(&secret)),
+            (_, None) => run(&self.customer_key.load()),
+            (_, Some(secret)) => run(&hmac_key(&customers_key(&secret))),
         }
     }
 
@@ -195,7 +204,7 @@ impl Signer {
     pub fn sign(&self, claim: &Claim, expires: Time) -> String {
         let kind = claim.credential();
         kind.issue(expires.0, |bytes| {
-            write(bytes, claim);
+            write_claim(bytes, claim);
             let tag = self.with_key(kind, |key| hmac::sign(key, bytes));
             bytes.extend_from_slice(tag.as_ref());
         })
@@ -205,14 +214,15 @@ impl Signer {
     /// `parts`.
     #[must_use]
     pub fn sign_detached(&self, kind: Credential, parts: &[&str], expires: Time) -> String {
-        self.with_key(Credential::Staff, |key| detached(key, kind, parts, expires))
+        self.with_key(Credential::Staff, |key| detached_token(key, kind, parts, expires))
     }
 
     /// Whether [`Self::sign_detached`] produced `token` with a key that is still accepted.
     #[must_use]
     pub fn verify_detached(&self, token: &str, kind: Credential, parts: &[&str], expires: Time) -> bool {
         self.verify_with_any_key(Credential::Staff, 0, |key| {
-            verify_slices_are_equal(detached(key, kind, parts, expires).as_bytes(), token.as_bytes()).is_ok()
+            verify_slices_are_equal(detached_token(key, kind, parts, expires).as_bytes(), token.as_bytes())
+                .is_ok()
         })
     }
 
@@ -229,20 +239,20 @@ impl Signer {
         // link.
         let unsubscribes = kind == Credential::Unsubscribe
             || kind == Credential::Emailed && body.ends_with(&[Purpose::Unsubscribe as u8]);
-        let grace = if unsubscribes { RETIRED_KEY_RETENTION_MS } else { 0 };
-        if !self.verify_with_any_key(kind, grace, |key| hmac::verify(key, body, tag).is_ok()) {
+        let grace_ms = if unsubscribes { RETIRED_KEY_RETENTION_MS } else { 0 };
+        if !self.verify_with_any_key(kind, grace_ms, |key| hmac::verify(key, body, tag).is_ok()) {
             return Err(Code::TokenInvalid);
         }
-        let (claim, expires) = read(kind, &body[1..]).ok_or(Code::TokenInvalid)?;
+        let (claim, expires) = read_claim(kind, &body[1..]).ok_or(Code::TokenInvalid)?;
         if expires <= now { Err(Code::TokenExpired) } else { Ok((claim, expires)) }
     }
 }
 
-fn ring(status: &StoreStatus, kind: Credential) -> &KeyRing {
+fn key_ring(status: &StoreStatus, kind: Credential) -> &KeyRing {
     if kind == Credential::Staff { &status.staff_keys } else { &status.customer_keys }
 }
 
-fn detached(staff: &hmac::Key, kind: Credential, parts: &[&str], expires: Time) -> String {
+fn detached_token(staff: &hmac::Key, kind: Credential, parts: &[&str], expires: Time) -> String {
     let secret = derive_with(staff, &format!("link {} {}", kind as u8, expires.0), parts);
     kind.issue(expires.0, |bytes| {
         bytes.extend_from_slice(digest::digest(&digest::SHA512, &secret.to_be_bytes()).as_ref());
@@ -273,21 +283,21 @@ pub fn random_secret() -> [u8; 32] {
 /// secret.
 #[must_use]
 pub fn customers_key(secret: &[u8; 32]) -> [u8; 32] {
-    derived(secret, b"holdfast token v1")
+    derive_key(secret, b"holdfast token v1")
 }
 
-fn derived(secret: &[u8; 32], label: &[u8]) -> [u8; 32] {
+fn derive_key(secret: &[u8; 32], label: &[u8]) -> [u8; 32] {
     let root = hmac::Key::new(hmac::HMAC_SHA256, secret);
     let mut out = [0; 32];
     out.copy_from_slice(hmac::sign(&root, label).as_ref());
     out
 }
 
-fn key(bytes: &[u8; 32]) -> hmac::Key {
+fn hmac_key(bytes: &[u8; 32]) -> hmac::Key {
     hmac::Key::new(hmac::HMAC_SHA256, bytes)
 }
 
-fn write(out: &mut Vec<u8>, claim: &Claim) {
+fn write_claim(out: &mut Vec<u8>, claim: &Claim) {
     match claim {
         Claim::Customer { session, party }
         | Claim::Resume { session, party }
@@ -307,24 +317,24 @@ fn write(out: &mut Vec<u8>, claim: &Claim) {
             out.extend_from_slice(&party.0.to_be_bytes());
             out.extend_from_slice(&address.to_be_bytes());
         }
-        Claim::Staff { agent, device, sign_in_fingerprint: password, renewable_until: until } => {
-            out.extend_from_slice(&password.to_be_bytes());
-            text(out, &agent.0);
-            text(out, device);
+        Claim::Staff { agent, device, sign_in_fingerprint: fingerprint, renewable_until: until } => {
+            out.extend_from_slice(&fingerprint.to_be_bytes());
+            write_text(out, &agent.0);
+            write_text(out, device);
             until.iter().for_each(|until| out.extend_from_slice(&until.0.to_be_bytes()));
         }
         Claim::Invitation { session, nick } => {
             out.extend_from_slice(&session.0);
             if let Some(nick) = nick {
-                text(out, nick);
+                write_text(out, nick);
             }
         }
         Claim::File(file) => {
             out.extend_from_slice(&file.session.0);
             out.extend_from_slice(&file.key.to_be_bytes());
             out.extend_from_slice(&file.bytes.to_be_bytes());
-            text(out, &file.mime);
-            text(out, &file.name);
+            write_text(out, &file.mime);
+            write_text(out, &file.name);
             file.grant.iter().for_each(|grant| write_grant(out, grant));
             file.through_session.iter().for_each(|session| out.extend_from_slice(&session.0));
         }
@@ -334,14 +344,14 @@ fn write(out: &mut Vec<u8>, claim: &Claim) {
 fn write_grant(out: &mut Vec<u8>, grant: &Grant) {
     out.extend_from_slice(&grant.rights_fingerprint.to_be_bytes());
     match &grant.credential {
-        StaffCredential::ApiKey { name, key_fingerprint: mark } => {
-            out.extend_from_slice(&mark.to_be_bytes());
-            text(out, name);
+        StaffCredential::ApiKey { name, key_fingerprint: fingerprint } => {
+            out.extend_from_slice(&fingerprint.to_be_bytes());
+            write_text(out, name);
         }
         StaffCredential::Agent { agent, device, renewal } => {
             out.extend_from_slice(&renewal.fingerprint.to_be_bytes());
-            text(out, &agent.0);
-            text(out, device);
+            write_text(out, &agent.0);
+            write_text(out, device);
             out.extend_from_slice(&renewal.renewable_until.0.to_be_bytes());
             out.push(u8::from(renewal.is_short_lived));
         }
@@ -350,19 +360,18 @@ fn write_grant(out: &mut Vec<u8>, grant: &Grant) {
 
 fn read_grant(rest: &mut &[u8]) -> Option<Grant> {
     let rights = u64::from_be_bytes(take(rest)?);
-    let mark = u64::from_be_bytes(take(rest)?);
+    let fingerprint = u64::from_be_bytes(take(rest)?);
     let name = take_text(rest)?;
     if rest.is_empty() {
         return Some(Grant {
-            credential: StaffCredential::ApiKey { name, key_fingerprint: mark },
+            credential: StaffCredential::ApiKey { name, key_fingerprint: fingerprint },
             rights_fingerprint: rights,
             expires_at: None,
         });
     }
     let device = take_text(rest)?;
     let until = Time(u64::from_be_bytes(take(rest)?));
-    let renewal =
-        Renewal { fingerprint: mark, renewable_until: until, is_short_lived: take::<1>(rest)? == [1] };
+    let renewal = Renewal { fingerprint, renewable_until: until, is_short_lived: take::<1>(rest)? == [1] };
     Some(Grant {
         credential: StaffCredential::Agent { agent: AgentId(name), device, renewal },
         rights_fingerprint: rights,
@@ -370,13 +379,13 @@ fn read_grant(rest: &mut &[u8]) -> Option<Grant> {
     })
 }
 
-fn text(out: &mut Vec<u8>, text: &str) {
+fn write_text(out: &mut Vec<u8>, text: &str) {
     let length = u16::try_from(text.len()).unwrap_or(u16::MAX);
     out.extend_from_slice(&length.to_be_bytes());
     out.extend_from_slice(&text.as_bytes()[..usize::from(length)]);
 }
 
-fn read(kind: Credential, mut rest: &[u8]) -> Option<(Claim, Time)> {
+fn read_claim(kind: Credential, mut rest: &[u8]) -> Option<(Claim, Time)> {
     let expires = Time(u64::from_be_bytes(take(&mut rest)?));
     let claim = match kind {
         Credential::Customer | Credential::Resume | Credential::Resumed | Credential::Unsubscribe => {

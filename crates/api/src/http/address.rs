@@ -41,14 +41,15 @@ impl TrustedProxies {
         if !self.is_trusted(peer) {
             return peer;
         }
-        let plain = headers.get_all("x-forwarded-for").iter().filter_map(|line| line.to_str().ok());
-        let plain = self.last_untrusted_hop(peer, plain.flat_map(|line| line.split(',')).map(parse_hop));
-        let named = headers.get_all(header::FORWARDED).iter().filter_map(|line| line.to_str().ok());
-        let named =
-            self.last_untrusted_hop(peer, named.flat_map(|line| line.split(',')).map(parse_forwarded));
-        match (plain, named) {
-            (Some(one), Some(other)) if one != other => peer,
-            (one, other) => one.or(other).unwrap_or(peer),
+        let x_forwarded = headers.get_all("x-forwarded-for").iter().filter_map(|line| line.to_str().ok());
+        let x_forwarded =
+            self.last_untrusted_hop(peer, x_forwarded.flat_map(|line| line.split(',')).map(parse_hop));
+        let forwarded = headers.get_all(header::FORWARDED).iter().filter_map(|line| line.to_str().ok());
+        let forwarded =
+            self.last_untrusted_hop(peer, forwarded.flat_map(|line| line.split(',')).map(parse_forwarded));
+        match (x_forwarded, forwarded) {
+            (Some(first), Some(second)) if first != second => peer,
+            (first, second) => first.or(second).unwrap_or(peer),
         }
     }
 

@@ -58,12 +58,12 @@ pub fn parse<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> Result<T, Pro
 }
 
 fn reject(path: &str, error: &serde_json::Error) -> Problem {
-    let small = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
+    let to_u32 = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
     let field = if path == "." { field_in_message(&error.to_string()) } else { Some(path.to_owned()) };
     Problem {
         detail: error_message(path, &error.to_string()).into(),
         field: field.map(Into::into),
-        position: Some((small(error.line()), small(error.column()))),
+        position: Some((to_u32(error.line()), to_u32(error.column()))),
         ..Code::MalformedJson.into()
     }
 }
@@ -71,7 +71,7 @@ fn reject(path: &str, error: &serde_json::Error) -> Problem {
 /// The error message for the client's developer. The message names the field. For an unknown field, the
 /// message also suggests the closest known name.
 fn error_message(path: &str, message: &str) -> String {
-    let (message, place) = message.split_once(" at line ").unwrap_or((message, ""));
+    let (message, position) = message.split_once(" at line ").unwrap_or((message, ""));
     let mut words = message.split('`').skip(1).step_by(2);
     if let Some(unknown) = words.next().filter(|_| message.starts_with("unknown ")) {
         let known: Vec<&str> = words.collect();
@@ -79,9 +79,9 @@ fn error_message(path: &str, message: &str) -> String {
         let stop = if hint.is_empty() { "." } else { "" };
         return format!("`{unknown}` is unknown{hint}{stop} Expected one of: {}", known.join(", "));
     }
-    let of = if path == "." { String::new() } else { format!("`{path}`: ") };
-    let place = if place.is_empty() { String::new() } else { format!(" (line {place})") };
-    format!("{of}{message}{place}")
+    let prefix = if path == "." { String::new() } else { format!("`{path}`: ") };
+    let position = if position.is_empty() { String::new() } else { format!(" (line {position})") };
+    format!("{prefix}{message}{position}")
 }
 
 /// Extracts the field name from a serde message such as ``missing field `text` at line 1``.

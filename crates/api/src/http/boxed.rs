@@ -6,13 +6,13 @@ use axum::handler::Handler;
 use axum::response::Response;
 use futures_util::future::BoxFuture;
 
-type Responding = BoxFuture<'static, Response>;
+type ResponseFuture = BoxFuture<'static, Response>;
 
 /// A handler behind a pointer. It is `Copy`, as `utoipa_axum::routes!` requires.
-pub struct BoxedHandler<S: 'static>(&'static (dyn Fn(Request, S) -> Responding + Sync));
+pub struct BoxedHandler<S: 'static>(&'static (dyn Fn(Request, S) -> ResponseFuture + Sync));
 
 /// Erases the type of a handler function.
-pub fn boxed<H: Handler<T, S, Future = Responding> + Copy, T: 'static, S>(handler: H) -> BoxedHandler<S> {
+pub fn boxed<H: Handler<T, S, Future = ResponseFuture> + Copy, T: 'static, S>(handler: H) -> BoxedHandler<S> {
     const { assert!(size_of::<H>() == 0, "a handler with state would be leaked") };
     BoxedHandler(Box::leak(Box::new(move |request, state| handler.call(request, state))))
 }
@@ -26,9 +26,9 @@ impl<S> Clone for BoxedHandler<S> {
 impl<S> Copy for BoxedHandler<S> {}
 
 impl<S> Handler<(), S> for BoxedHandler<S> {
-    type Future = Responding;
+    type Future = ResponseFuture;
 
-    fn call(self, request: Request, state: S) -> Responding {
+    fn call(self, request: Request, state: S) -> ResponseFuture {
         (self.0)(request, state)
     }
 }

@@ -27,7 +27,7 @@ pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
 
 /// Reads a body incrementally, and buffers the received bytes in memory.
 pub struct Reader {
-    declared: Option<usize>,
+    declared_len: Option<usize>,
     buffer: Buffer,
     /// Bytes that were received beyond the `size` that was passed to `fill`.
     surplus: Bytes,
@@ -51,8 +51,8 @@ impl Reader {
     /// Creates a reader without reading from the body.
     #[must_use]
     pub fn new(body: Body) -> Self {
-        let declared = body.size_hint().exact().map(|bytes| usize::try_from(bytes).unwrap_or(usize::MAX));
-        Self { declared, buffer: Buffer::default(), surplus: Bytes::new(), rest: body.into_data_stream() }
+        let declared_len = body.size_hint().exact().map(|bytes| usize::try_from(bytes).unwrap_or(usize::MAX));
+        Self { declared_len, buffer: Buffer::default(), surplus: Bytes::new(), rest: body.into_data_stream() }
     }
 
     /// Reads until `size` bytes are in memory, and returns whether the whole body has been read.
@@ -73,7 +73,7 @@ impl Reader {
             if chunk.len() > wanted {
                 self.surplus = chunk.split_off(wanted);
             }
-            self.buffer.append(&chunk, size.min(self.declared.unwrap_or(size)), budget)?;
+            self.buffer.append(&chunk, size.min(self.declared_len.unwrap_or(size)), budget)?;
         }
     }
 
@@ -86,7 +86,8 @@ impl Reader {
         limit: usize,
         budget: &'static Semaphore,
     ) -> Result<Option<Bytes>, Problem> {
-        let fits = self.declared.is_none_or(|declared| declared <= limit) && self.fill(limit, budget).await?;
+        let fits =
+            self.declared_len.is_none_or(|declared| declared <= limit) && self.fill(limit, budget).await?;
         Ok(fits.then(|| self.into_bytes()))
     }
 
@@ -111,11 +112,16 @@ impl Reader {
 
 impl Buffer {
     /// Appends a chunk. The buffer grows only as bytes arrive, so a declared length alone reserves no memory.
-    fn append(&mut self, chunk: &[u8], most: usize, budget: &'static Semaphore) -> Result<(), Problem> {
+    fn append(
+        &mut self,
+        chunk: &[u8],
+        max_capacity: usize,
+        budget: &'static Semaphore,
+    ) -> Result<(), Problem> {
         let needed = self.data.len() + chunk.len();
         let capacity = self.data.capacity();
         if needed > capacity {
-            let grown = needed.max(most.min(2 * capacity));
+            let grown = needed.max(max_capacity.min(2 * capacity));
             let charge = grown.saturating_sub(capacity.max(UNMETERED_BYTES));
             if charge > 0 {
                 self.permits.push(acquire(budget, charge)?);

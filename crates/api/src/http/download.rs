@@ -43,7 +43,7 @@ impl BodySender {
     /// Returns false if the client has disconnected or stopped reading.
     pub async fn send(&self, bytes: &[u8]) -> bool {
         for piece in bytes.chunks(PIECE_BYTES) {
-            if !self.offer(Some(piece.to_vec())).await {
+            if !self.send_piece(Some(piece.to_vec())).await {
                 return false;
             }
         }
@@ -52,10 +52,10 @@ impl BodySender {
 
     /// Sends the last bytes, and completes the body.
     pub async fn finish(self, bytes: &[u8]) -> bool {
-        self.send(bytes).await && self.offer(None).await
+        self.send(bytes).await && self.send_piece(None).await
     }
 
-    async fn offer(&self, piece: Option<Vec<u8>>) -> bool {
+    async fn send_piece(&self, piece: Option<Vec<u8>>) -> bool {
         tokio::select! {
             biased;
             sent = self.pieces.send(piece) => sent.is_ok(),
@@ -73,7 +73,7 @@ impl LimiterPermit {
         produce: impl FnOnce(&mut BodyWriter) -> io::Result<()> + Send + 'static,
     ) -> Result<Body, Problem> {
         let (blocks, mut rest) = mpsc::channel(1);
-        let mut writer = BodyWriter { buffer: Vec::new(), blocks, _turn: self.clone() };
+        let mut writer = BodyWriter { buffer: Vec::new(), blocks, _permit: self.clone() };
         runtime.spawn_blocking(Box::new(move || {
             if let Err(error) = produce(&mut writer).and_then(|()| writer.send(Block::Last))
                 && !writer.blocks.is_closed()
@@ -145,7 +145,7 @@ pub struct BodyWriter {
     buffer: Vec<u8>,
     blocks: mpsc::Sender<Block>,
     /// The thread outlives a request whose client disconnects.
-    _turn: LimiterPermit,
+    _permit: LimiterPermit,
 }
 
 impl BodyWriter {

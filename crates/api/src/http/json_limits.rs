@@ -46,7 +46,7 @@ impl JsonLimits {
     }
 }
 
-fn too_many(what: &str, limit: usize) -> Problem {
-    let detail = format!("The request has more than {limit} JSON {what}. Send several smaller requests.");
+fn too_many(noun: &str, limit: usize) -> Problem {
+    let detail = format!("The request has more than {limit} JSON {noun}. Send several smaller requests.");
     Problem { limit: Some(limit as u64), ..Problem::field(Code::TooLarge, "body", detail) }
 }

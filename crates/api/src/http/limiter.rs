@@ -18,7 +18,7 @@ use super::meter;
 const QUEUED_REQUESTS_MAX: usize = 256;
 /// How long a read waits for a turn. Many clients time out after 30 seconds, so it must be shorter.
 const READ_QUEUE_TIMEOUT: Duration = Duration::from_secs(25);
-const CHANGE_WAIT: Duration = Duration::from_secs(120);
+const CHANGE_QUEUE_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Reports, drill-downs and the figures of one record.
 pub static REPORT_LIMITER: Limiter = Limiter::new("reports", 4, READ_QUEUE_TIMEOUT);
@@ -27,25 +27,25 @@ pub static LARGE_REPORT_LIMITER: Limiter = Limiter::new("large reports", 4, READ
 /// Exports of statistics, of articles and of a person's data.
 pub static EXPORT_LIMITER: Limiter = Limiter::new("exports", 2, READ_QUEUE_TIMEOUT);
 /// Imports of articles and of small spreadsheets, and their previews.
-pub static IMPORT_LIMITER: Limiter = Limiter::new("imports", 2, CHANGE_WAIT);
+pub static IMPORT_LIMITER: Limiter = Limiter::new("imports", 2, CHANGE_QUEUE_TIMEOUT);
 /// Imports of large spreadsheets run one at a time, because the rows of one can take hundreds of megabytes.
-pub static LARGE_IMPORT_LIMITER: Limiter = Limiter::new("large imports", 1, CHANGE_WAIT);
-static BACKTESTS: Limiter = Limiter::new("backtests", 2, READ_QUEUE_TIMEOUT);
-static DOCUMENTS: Limiter = Limiter::new("large reads", 4, READ_QUEUE_TIMEOUT);
-static CONFIGURATION: Limiter = Limiter::new("configuration changes", 4, CHANGE_WAIT);
+pub static LARGE_IMPORT_LIMITER: Limiter = Limiter::new("large imports", 1, CHANGE_QUEUE_TIMEOUT);
+static BACKTEST_LIMITER: Limiter = Limiter::new("backtests", 2, READ_QUEUE_TIMEOUT);
+static LARGE_READ_LIMITER: Limiter = Limiter::new("large reads", 4, READ_QUEUE_TIMEOUT);
+static CONFIG_LIMITER: Limiter = Limiter::new("configuration changes", 4, CHANGE_QUEUE_TIMEOUT);
 
 /// The queue of a route that builds a whole response of up to a few megabytes. A handler with larger output
 /// takes its own turn, and calls [`LimiterPermit::stream`].
 fn limiter_of(request: &Request) -> Option<&'static Limiter> {
     match request.extensions().get::<MatchedPath>()?.as_str() {
-        "/v1/config" if request.method().is_safe() => Some(&DOCUMENTS),
+        "/v1/config" if request.method().is_safe() => Some(&LARGE_READ_LIMITER),
         "/v1/admin/config/versions/{version}"
         | "/v1/admin/erasure-export"
         | "/v1/admin/erasures"
         | "/v1/admin/records/sections/{section}"
         | "/v1/config/{version}"
         | "/v1/knowledge/articles"
-        | "/v1/knowledge/articles/{article}" => Some(&DOCUMENTS),
+        | "/v1/knowledge/articles/{article}" => Some(&LARGE_READ_LIMITER),
         "/v1/admin/config/changes"
         | "/v1/admin/config/password-resets"
         | "/v1/admin/config/reapply"
@@ -54,11 +54,11 @@ fn limiter_of(request: &Request) -> Option<&'static Limiter> {
         | "/v1/admin/config/undo"
         | "/v1/admin/flows/{name}/convert"
         | "/v1/admin/flows/{name}/trial"
-        | "/v1/tags" => Some(&CONFIGURATION),
+        | "/v1/tags" => Some(&CONFIG_LIMITER),
         "/v1/admin/knowledge/import" | "/v1/knowledge/import" | "/v1/knowledge/restore" => {
             Some(&IMPORT_LIMITER)
         }
-        "/v1/admin/rules/backtest" => Some(&BACKTESTS),
+        "/v1/admin/rules/backtest" => Some(&BACKTEST_LIMITER),
         _ => None,
     }
 }
@@ -71,15 +71,15 @@ pub async fn limit_concurrency(
     next: Next,
 ) -> Result<Response, Problem> {
     let Some(limiter) = limiter_of(&request) else { return Ok(next.run(request).await) };
-    let turn = limiter.admit(&*runtime).await?;
-    turn.send_in_pieces(&runtime, next.run(request).await).await
+    let permit = limiter.admit(&*runtime).await?;
+    permit.send_in_pieces(&runtime, next.run(request).await).await
 }
 
 /// Admits a fixed number of requests at a time, in order of arrival.
 #[derive(Debug)]
 pub struct Limiter {
-    what: &'static str,
-    wait: Duration,
+    label: &'static str,
+    queue_timeout: Duration,
     running: Semaphore,
     waiting: Semaphore,
 }
@@ -92,11 +92,11 @@ pub struct LimiterPermit {
 
 impl Limiter {
     /// Creates a limiter that runs up to `concurrent` requests at a time. Further requests wait for at most
-    /// `wait`. `what` names this kind of request in the error message.
-    pub const fn new(what: &'static str, concurrent: usize, wait: Duration) -> Self {
+    /// `queue_timeout`. `label` names this kind of request in the error message.
+    pub const fn new(label: &'static str, concurrent: usize, queue_timeout: Duration) -> Self {
         Self {
-            what,
-            wait,
+            label,
+            queue_timeout,
             running: Semaphore::const_new(concurrent),
             waiting: Semaphore::const_new(QUEUED_REQUESTS_MAX),
         }
@@ -109,17 +109,17 @@ impl Limiter {
 
     /// Waits for a turn, or fails with `503 busy`.
     pub async fn admit(&'static self, runtime: &dyn Runtime) -> Result<LimiterPermit, Problem> {
-        let _waiting = self.waiting.try_acquire().map_err(|_| self.busy())?;
+        let _waiting = self.waiting.try_acquire().map_err(|_| self.reject_as_busy())?;
         tokio::select! {
             biased;
             Ok(permit) = self.running.acquire() => Ok(LimiterPermit { _permit: Arc::new(permit) }),
-            () = runtime.sleep(self.wait) => Err(self.busy()),
+            () = runtime.sleep(self.queue_timeout) => Err(self.reject_as_busy()),
         }
     }
 
-    fn busy(&self) -> Problem {
+    fn reject_as_busy(&self) -> Problem {
         meter::count_shed("turns");
-        let detail = format!("The server is busy with other {}. Please try again.", self.what);
+        let detail = format!("The server is busy with other {}. Please try again.", self.label);
         Problem { detail: detail.into(), ..Code::Busy.into() }
     }
 }

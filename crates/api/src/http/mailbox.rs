@@ -25,11 +25,11 @@ impl Inbox {
     }
 
     pub(crate) async fn recv(&mut self) -> Option<Delivery> {
-        self.receiver.recv().await.inspect(|delivery| self.queued.release(bytes(delivery)))
+        self.receiver.recv().await.inspect(|delivery| self.queued.release(delivery_bytes(delivery)))
     }
 
     pub(crate) fn try_recv(&mut self) -> Result<Delivery, mpsc::error::TryRecvError> {
-        self.receiver.try_recv().inspect(|delivery| self.queued.release(bytes(delivery)))
+        self.receiver.try_recv().inspect(|delivery| self.queued.release(delivery_bytes(delivery)))
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -39,11 +39,11 @@ impl Inbox {
 
 impl MailboxMeter for Charge {
     fn on_queued(&self, delivery: &Delivery) {
-        self.add(bytes(delivery));
+        self.add(delivery_bytes(delivery));
     }
 }
 
-fn bytes(delivery: &Delivery) -> usize {
+fn delivery_bytes(delivery: &Delivery) -> usize {
     match delivery {
         Delivery::Event { event, .. } => event_bytes(event),
         Delivery::Typing { preview, .. } => preview.as_deref().map_or(0, str::len),

@@ -17,7 +17,7 @@ pub fn record_request(surface: &'static str, outcome: &'static str, seconds: f64
 /// node stops.
 pub struct WriteTimer {
     runtime: Arc<dyn Runtime>,
-    began: u64,
+    started_nanos: u64,
     outcome: &'static str,
     is_canary: bool,
 }
@@ -28,7 +28,7 @@ impl WriteTimer {
     pub fn start(runtime: &Arc<dyn Runtime>) -> Self {
         Self {
             runtime: Arc::clone(runtime),
-            began: runtime.monotonic_nanos(),
+            started_nanos: runtime.monotonic_nanos(),
             outcome: outcome_label(503, None),
             is_canary: false,
         }
@@ -48,7 +48,7 @@ impl WriteTimer {
 
 impl Drop for WriteTimer {
     fn drop(&mut self) {
-        let took = Duration::from_nanos(self.runtime.monotonic_nanos().saturating_sub(self.began));
+        let took = Duration::from_nanos(self.runtime.monotonic_nanos().saturating_sub(self.started_nanos));
         let record =
             if self.is_canary { holdfast_metrics::record_drill_act } else { holdfast_metrics::record_act };
         record(self.outcome, took.as_secs_f64());

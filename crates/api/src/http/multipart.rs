@@ -25,7 +25,7 @@ pub fn boundary(headers: &HeaderMap) -> Option<String> {
 pub struct Parser {
     multipart: Multipart<'static>,
     input: Input,
-    parts: usize,
+    part_count: usize,
     pub text_fields: Vec<(String, String)>,
 }
 
@@ -74,14 +74,14 @@ impl Parser {
                 None => Poll::Pending,
             }
         });
-        Self { multipart: Multipart::new(chunks, boundary), input, parts: 0, text_fields: Vec::new() }
+        Self { multipart: Multipart::new(chunks, boundary), input, part_count: 0, text_fields: Vec::new() }
     }
 
     /// Collects text fields up to the next file, or to the end of the form.
     pub async fn next_file(&mut self) -> Result<Option<FilePart>, Problem> {
         while let Some(part) = self.input.drive(self.multipart.next_field()).await? {
-            self.parts += 1;
-            if self.parts > FIELDS_MAX {
+            self.part_count += 1;
+            if self.part_count > FIELDS_MAX {
                 return Err(too_many_fields());
             }
             // Browsers send an empty name for a file input that was left empty.
@@ -97,7 +97,7 @@ impl Parser {
     /// Skips a file and returns its size.
     pub async fn skip(&mut self, mut file: FilePart) -> Result<u64, Problem> {
         let mut bytes = 0;
-        while let Some(chunk) = self.input.content(&mut file).await? {
+        while let Some(chunk) = self.input.next_file_chunk(&mut file).await? {
             bytes += chunk.len() as u64;
         }
         Ok(bytes)
@@ -105,7 +105,7 @@ impl Parser {
 
     /// The next chunk of a file.
     pub async fn next_chunk(&mut self, file: &mut FilePart) -> Result<Option<Bytes>, Problem> {
-        self.input.content(file).await
+        self.input.next_file_chunk(file).await
     }
 
     /// Takes the unread rest of the request, unless it has ended.
@@ -117,7 +117,8 @@ impl Parser {
     /// Streams a file. The stream fails if the form ends before the file does.
     pub fn stream(self, file: FilePart) -> Body {
         let chunks = stream::try_unfold((self.input, file), |(mut input, mut file)| async move {
-            let chunk = input.content(&mut file).await.map_err(|problem| problem.detail.into_owned())?;
+            let chunk =
+                input.next_file_chunk(&mut file).await.map_err(|problem| problem.detail.into_owned())?;
             Ok::<_, String>(chunk.map(|chunk| (chunk, (input, file))))
         });
         Body::from_stream(chunks.fuse())
@@ -125,7 +126,7 @@ impl Parser {
 }
 
 impl Input {
-    async fn content(&mut self, file: &mut FilePart) -> Result<Option<Bytes>, Problem> {
+    async fn next_file_chunk(&mut self, file: &mut FilePart) -> Result<Option<Bytes>, Problem> {
         let chunk = self.drive(file.0.chunk()).await?;
         self.overhead_bytes = self.overhead_bytes.saturating_sub(chunk.as_ref().map_or(0, Bytes::len));
         Ok(chunk)

@@ -19,7 +19,7 @@ pub(crate) struct Pacer(Mutex<u64>);
 
 impl Pacer {
     /// The delay of one more subscription. It is random when the bucket is full.
-    pub(crate) fn delay(&self, now_us: u64, random: u64) -> Duration {
+    pub(crate) fn next_delay(&self, now_us: u64, random: u64) -> Duration {
         let capacity = QUIET_RESUME_DELAY_MAX_MS * 1_000 - DELAY_MIN_US;
         let mut empty_at = self.0.lock();
         let backlog = empty_at.saturating_sub(now_us);
@@ -40,10 +40,10 @@ mod tests {
     #[test]
     fn a_few_resume_at_once_and_a_crowd_is_spread_behind_the_senders() {
         let pacer = Pacer::default();
-        let delays: Vec<_> = (0..5_000).map(|n| pacer.delay(0, n * 7_919).as_millis()).collect();
+        let delays: Vec<_> = (0..5_000).map(|n| pacer.next_delay(0, n * 7_919).as_millis()).collect();
         let count = |range: std::ops::Range<u128>| delays.iter().filter(|it| range.contains(*it)).count();
         assert_eq!((count(0..1), count(400..3_000)), (32, 5_000 - 32));
         assert!((4..30).all(|tenth| count(tenth * 100..tenth * 100 + 100) < 250));
-        assert_eq!(pacer.delay(3_000_000, 1), Duration::ZERO);
+        assert_eq!(pacer.next_delay(3_000_000, 1), Duration::ZERO);
     }
 }

@@ -14,7 +14,7 @@ const ENVELOPE_BYTES: usize = 64;
 
 /// The approximate stored size of an event.
 pub fn event_bytes(event: &Event) -> usize {
-    if let EventKind::Message { text, rich: None, meta: None } = &event.what {
+    if let EventKind::Message { text, rich: None, meta: None } = &event.kind {
         return ENVELOPE_BYTES + text.len();
     }
     let mut stored = Vec::with_capacity(4 * ENVELOPE_BYTES);
@@ -38,11 +38,11 @@ pub fn fit_to_budget(mut page: EventPage) -> EventPage {
 /// Keeps the events that fit in `limit` bytes, but at least one, and returns the rest as the next page.
 pub fn split_off(page: &mut EventPage, limit: usize) -> Option<EventPage> {
     let mut bytes = 0;
-    let fitting = page.events.iter().position(|event| {
+    let fitting_count = page.events.iter().position(|event| {
         bytes += event_bytes(event);
         bytes > limit
     });
-    let kept = Some(fitting?.max(1)).filter(|kept| *kept < page.events.len())?;
+    let kept = Some(fitting_count?.max(1)).filter(|kept| *kept < page.events.len())?;
     let rest = EventPage { events: page.events.split_off(kept), parties: page.parties.clone(), ..*page };
     (page.next, page.has_more) = (page.events[kept - 1].seq, true);
     Some(rest)

@@ -48,7 +48,7 @@ struct IgnoredNames(Arc<Mutex<BTreeSet<String>>>);
 /// The query parameters of a request.
 #[derive(Clone, Debug, Default)]
 pub struct Params {
-    given: Vec<(String, ParamValue)>,
+    values: Vec<(String, ParamValue)>,
     /// The values that a later one of the same name replaced.
     replaced_values: Vec<(String, ParamValue)>,
     ignored: IgnoredNames,
@@ -77,10 +77,11 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
         let known = parts.extensions.get::<Arc<RouteParams>>().and_then(|known| known.0.get(route));
         let query = parts.uri.query().unwrap_or_default();
         let ignored = parts.extensions.get::<IgnoredNames>().cloned().unwrap_or_default();
-        let params = Self { ignored, ..Self::default() }.with(query, known.map_or(&[], Vec::as_slice))?;
+        let params =
+            Self { ignored, ..Self::default() }.add_query(query, known.map_or(&[], Vec::as_slice))?;
         // Reject invalid UTF-8 only in writes, which would store the garbled text. In a read, a garbled
         // filter just matches nothing.
-        let garbled = params.given.iter().find(|(_, given)| given.literal.contains('\u{fffd}'));
+        let garbled = params.values.iter().find(|(_, given)| given.literal.contains('\u{fffd}'));
         match garbled {
             Some((name, _))
                 if !parts.method.is_safe() && !query.to_ascii_uppercase().contains("%EF%BF%BD") =>
@@ -95,22 +96,23 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
 impl Params {
     /// Parses the query of a route that has these parameters.
     pub fn parse(query: &str, known: &[String]) -> Result<Self, Problem> {
-        Self::default().with(query, known)
+        Self::default().add_query(query, known)
     }
 
-    fn with(mut self, query: &str, known: &[String]) -> Result<Self, Problem> {
+    fn add_query(mut self, query: &str, known: &[String]) -> Result<Self, Problem> {
         if query.split('&').filter(|pair| !pair.is_empty()).count() > PARAMETERS_MAX {
             return Err(reject("query", format!("a query may have at most {PARAMETERS_MAX} parameters")));
         }
         let pluses = query.replace('+', "%2B");
         let typed = form_urlencoded::parse(pluses.as_bytes());
         for ((name, typed), (_, form)) in typed.zip(form_urlencoded::parse(query.as_bytes())) {
-            if let Some(name) = resolve(known, &name) {
+            if let Some(name) = canonical_name(known, &name) {
                 self.add(name, ParamValue { literal: typed.into_owned(), form_decoded: form.into_owned() });
-            } else if let Some(meant) = likely_intended(known, &name).filter(|_| !typed.is_empty()) {
-                let name = shown(&name);
+            } else if let Some(intended) = likely_intended(known, &name).filter(|_| !typed.is_empty()) {
+                let name = truncate_for_echo(&name);
                 let all = known.join(", ");
-                let detail = format!("unknown parameter `{name}`; did you mean `{meant}`? Expected: {all}");
+                let detail =
+                    format!("unknown parameter `{name}`; did you mean `{intended}`? Expected: {all}");
                 return Err(reject(&name, detail));
             } else {
                 self.ignore(&name);
@@ -121,12 +123,12 @@ impl Params {
 
     /// The last value wins, unless it is empty.
     fn add(&mut self, name: String, given: ParamValue) {
-        match self.given.iter().position(|(known, _)| *known == name) {
-            None => self.given.push((name, given)),
-            Some(at) if given.literal.is_empty() || self.given[at].1 == given => {}
+        match self.values.iter().position(|(known, _)| *known == name) {
+            None => self.values.push((name, given)),
+            Some(at) if given.literal.is_empty() || self.values[at].1 == given => {}
             Some(at) => {
                 self.ignore(&name);
-                self.replaced_values.push((name, std::mem::replace(&mut self.given[at].1, given)));
+                self.replaced_values.push((name, std::mem::replace(&mut self.values[at].1, given)));
             }
         }
     }
@@ -135,14 +137,14 @@ impl Params {
     pub fn ignore(&self, name: &str) {
         let mut names = self.ignored.0.lock();
         if names.len() < IGNORED_NAMES_MAX && !name.is_empty() {
-            names.insert(form_urlencoded::byte_serialize(shown(name).as_bytes()).collect());
+            names.insert(form_urlencoded::byte_serialize(truncate_for_echo(name).as_bytes()).collect());
         }
     }
 
     /// A parameter's value, even if it is empty.
     #[must_use]
     pub fn raw_value(&self, name: &str) -> Option<&ParamValue> {
-        self.given.iter().find(|(known, _)| known == name).map(|(_, given)| given)
+        self.values.iter().find(|(known, _)| known == name).map(|(_, given)| given)
     }
 
     /// A parameter's text, with `+` kept as a literal plus; `None` if it is absent or empty.
@@ -159,16 +161,16 @@ impl Params {
 
     /// The distinct, non-empty values of a parameter that may be repeated, sorted.
     #[must_use]
-    pub fn all(&self, name: &str) -> Vec<&str> {
+    pub fn values_of(&self, name: &str) -> Vec<&str> {
         self.ignored.0.lock().remove(name);
-        let named = self.replaced_values.iter().chain(&self.given).filter(|(known, _)| known == name);
+        let named = self.replaced_values.iter().chain(&self.values).filter(|(known, _)| known == name);
         let values: BTreeSet<&str> = named.map(|(_, given)| given.literal.as_str()).collect();
         values.into_iter().filter(|value| !value.is_empty()).collect()
     }
 
     /// All parameters whose names have this prefix, with the rest of the name. Empty values are included.
     pub fn with_prefix(&self, prefix: &str) -> impl Iterator<Item = (&str, &ParamValue)> {
-        self.given.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
+        self.values.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
     }
 
     /// Parses a parameter whose value must be one of `allowed`.
@@ -179,8 +181,12 @@ impl Params {
     /// A parameter's number.
     pub fn number<T: FromStr>(&self, name: &str) -> Result<Option<T>, Problem> {
         let read = |text: &str| {
-            let invalid =
-                |_| reject(name, format!("`{name}` must be a non-negative integer, not `{}`", shown(text)));
+            let invalid = |_| {
+                reject(
+                    name,
+                    format!("`{name}` must be a non-negative integer, not `{}`", truncate_for_echo(text)),
+                )
+            };
             text.trim().parse().map_err(invalid)
         };
         self.text(name).map(read).transpose()
@@ -198,7 +204,10 @@ impl Params {
         let time = read(text).or_else(|| self.form_text(name).and_then(read));
         time.map(Some).ok_or_else(|| {
             let examples = "2026-11-24, 2026-11-24T13:00:00Z or 2026-11-24T14:00:00+01:00";
-            reject(name, format!("`{}` is not a time from 1970 on, such as {examples}", shown(text)))
+            reject(
+                name,
+                format!("`{}` is not a time from 1970 on, such as {examples}", truncate_for_echo(text)),
+            )
         })
     }
 
@@ -214,7 +223,10 @@ pub fn choice<T: Copy>(name: &str, word: &str, allowed: &[(&'static str, T)]) ->
     found.map(|(_, choice)| *choice).ok_or_else(|| {
         let words: Vec<_> = allowed.iter().map(|(known, _)| *known).collect();
         let hint = did_you_mean(word, words.iter().copied());
-        reject(name, format!("`{name}` must be one of {}, not `{}`{hint}", words.join(", "), shown(word)))
+        reject(
+            name,
+            format!("`{name}` must be one of {}, not `{}`{hint}", words.join(", "), truncate_for_echo(word)),
+        )
     })
 }
 
@@ -222,12 +234,12 @@ fn reject(name: &str, detail: String) -> Problem {
     Problem { field: Some(name.to_owned().into()), detail: detail.into(), ..Code::MalformedQuery.into() }
 }
 
-fn shown(text: &str) -> String {
+fn truncate_for_echo(text: &str) -> String {
     text.chars().take(ECHOED_CHARS_MAX).collect()
 }
 
 /// The parameter with this name, in any case. A route that declares no parameters accepts every name.
-fn resolve(known: &[String], name: &str) -> Option<String> {
+fn canonical_name(known: &[String], name: &str) -> Option<String> {
     if known.is_empty() {
         return Some(name.to_owned());
     }
@@ -253,9 +265,9 @@ fn likely_intended<'a>(known: &'a [String], name: &str) -> Option<&'a str> {
     if name.starts_with("date") {
         return None;
     }
-    let is_near = |typed: &str, meant: &str| match edit_distance(typed, meant) {
-        0 | 1 => typed.len().min(meant.len()) >= 3,
-        2 => typed.len() >= 6 && typed.get(..1) == meant.get(..1),
+    let is_near = |typed: &str, intended: &str| match edit_distance(typed, intended) {
+        0 | 1 => typed.len().min(intended.len()) >= 3,
+        2 => typed.len() >= 6 && typed.get(..1) == intended.get(..1),
         _ => false,
     };
     known.iter().map(String::as_str).find(|known| match known.strip_suffix(WILDCARD_SUFFIX) {

@@ -132,7 +132,7 @@ impl Account {
     /// Wraps `data`, so that it counts as unread until its last byte is written.
     #[must_use]
     pub fn charge_until_written(&self, data: Bytes) -> Bytes {
-        Bytes::from_owner(Held { _charge: self.charge(data.len()), data })
+        Bytes::from_owner(ChargedBytes { _charge: self.charge(data.len()), data })
     }
 
     /// Moves the account to the end of the eviction order.
@@ -202,12 +202,12 @@ impl Drop for Charge {
     }
 }
 
-struct Held {
+struct ChargedBytes {
     data: Bytes,
     _charge: Charge,
 }
 
-impl AsRef<[u8]> for Held {
+impl AsRef<[u8]> for ChargedBytes {
     fn as_ref(&self) -> &[u8] {
         &self.data
     }

@@ -28,7 +28,7 @@ pub struct AgentFeed {
     view: Option<AgentSummary>,
     /// The reservations that the client knew about when the feed was interrupted.
     known_reservations: BTreeMap<ReservationId, HeldReservation>,
-    early: Vec<Arc<AgentEvent>>,
+    buffered_events: Vec<Arc<AgentEvent>>,
     /// The sessions that ended (`EventKind::Stopped`) while the socket was waiting for the agent's summary.
     /// That summary may still list them.
     stopped_sessions: BTreeSet<SessionId>,
@@ -57,7 +57,7 @@ impl AgentFeed {
             device,
             view: None,
             known_reservations: BTreeMap::new(),
-            early: Vec::new(),
+            buffered_events: Vec::new(),
             stopped_sessions: BTreeSet::new(),
             sent_alerts: BTreeSet::new(),
         }
@@ -66,7 +66,7 @@ impl AgentFeed {
     /// Discards the view. Events are buffered until a new summary arrives.
     pub fn reset(&mut self) {
         if let Some(view) = self.view.take() {
-            self.known_reservations = view.held;
+            self.known_reservations = view.reservations;
         }
     }
 
@@ -81,39 +81,39 @@ impl AgentFeed {
     /// Applies the agent's summary, and then applies the events that were buffered while the summary was
     /// pending.
     pub fn apply_summary(&mut self, summary: AgentSummary) -> Vec<FeedAction> {
-        let mut follows = vec![FeedAction::StateChanged];
+        let mut actions = vec![FeedAction::StateChanged];
         let shown = std::mem::take(&mut self.known_reservations);
         let stopped = std::mem::take(&mut self.stopped_sessions);
         for (reservation, held) in &shown {
-            if held.stage == Stage::Offered && !summary.held.contains_key(reservation) {
-                follows.push(FeedAction::OfferEnded(*reservation, OfferOutcome::Withdrawn));
+            if held.stage == Stage::Offered && !summary.reservations.contains_key(reservation) {
+                actions.push(FeedAction::OfferEnded(*reservation, OfferOutcome::Withdrawn));
             }
         }
         let is_changed = |(reservation, held): &(&ReservationId, &HeldReservation)| {
             shown.get(*reservation).is_none_or(|known| known.stage != held.stage)
         };
-        for (reservation, held) in summary.held.iter().filter(is_changed) {
+        for (reservation, held) in summary.reservations.iter().filter(is_changed) {
             match held.stage {
                 Stage::Engaged if stopped.contains(&held.session) => {}
-                Stage::Engaged => follows.push(FeedAction::Watch(held.session)),
-                Stage::Offered => follows.push(FeedAction::ShowOffer(*reservation, held.session)),
+                Stage::Engaged => actions.push(FeedAction::Watch(held.session)),
+                Stage::Offered => actions.push(FeedAction::ShowOffer(*reservation, held.session)),
                 Stage::Reserved => {}
             }
         }
         self.view = Some(summary);
-        for event in std::mem::take(&mut self.early) {
-            follows.extend(self.apply_event(&event));
+        for event in std::mem::take(&mut self.buffered_events) {
+            actions.extend(self.apply_event(&event));
         }
-        follows
+        actions
     }
 
     /// Applies an event of the agent's journal.
     pub fn apply_event(&mut self, event: &Arc<AgentEvent>) -> Vec<FeedAction> {
         let Some(view) = &mut self.view else {
-            self.early.push(Arc::clone(event));
+            self.buffered_events.push(Arc::clone(event));
             return Vec::new();
         };
-        let opens = matches!(event.what, AgentEventKind::Opened { .. });
+        let opens = matches!(event.kind, AgentEventKind::Opened { .. });
         if event.seq <= view.seq && !opens {
             return Vec::new();
         }
@@ -123,8 +123,8 @@ impl AgentFeed {
 
     /// The frame for an alert, or `None` if the alert was already shown. Duplicates are normal, because a
     /// session resends its alert until the alert ends.
-    pub fn new_alert_frame<'a>(&mut self, woken: &'a WorkbinAlert) -> Option<WorkbinAlertJson<'a>> {
-        let WorkbinAlert { session, alert, nick } = woken;
+    pub fn new_alert_frame<'a>(&mut self, workbin_alert: &'a WorkbinAlert) -> Option<WorkbinAlertJson<'a>> {
+        let WorkbinAlert { session, alert, nick } = workbin_alert;
         if self.sent_alerts.iter().any(|(_, known, seq)| (*known, *seq) == (*session, alert.seq)) {
             return None;
         }
@@ -146,7 +146,7 @@ impl AgentFeed {
     /// The reservation with this id, if the agent currently holds it.
     #[must_use]
     pub fn held_reservation(&self, reservation: ReservationId) -> Option<&HeldReservation> {
-        self.view.as_ref()?.held.get(&reservation)
+        self.view.as_ref()?.reservations.get(&reservation)
     }
 
     /// The agent's current state.
@@ -157,11 +157,11 @@ impl AgentFeed {
 }
 
 fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<FeedAction> {
-    match &event.what {
+    match &event.kind {
         AgentEventKind::Opened { held, work, .. } => {
-            (view.held, view.external_work) = (held.clone(), work.clone())
+            (view.reservations, view.external_work) = (held.clone(), work.clone())
         }
-        AgentEventKind::Ended { held } => view.held.clone_from(held),
+        AgentEventKind::Ended { held } => view.reservations.clone_from(held),
         AgentEventKind::BusySet { work, details } => {
             view.external_work.insert(work.clone(), *details);
         }
@@ -195,22 +195,22 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<FeedA
                 stage: Stage::Reserved,
                 terms: terms.clone(),
             };
-            view.held.insert(*reservation, held);
+            view.reservations.insert(*reservation, held);
         }
         AgentEventKind::Offered { reservation } => {
-            return stage(view, *reservation, Stage::Offered)
+            return set_stage(view, *reservation, Stage::Offered)
                 .map(|session| vec![FeedAction::ShowOffer(*reservation, session), FeedAction::StateChanged])
                 .unwrap_or_default();
         }
         AgentEventKind::Engaged { reservation } => return mark_engaged(view, *reservation),
-        AgentEventKind::Released { reservation, .. } => return released(view, *reservation, event),
+        AgentEventKind::Released { reservation, .. } => return release(view, *reservation, event),
         AgentEventKind::Unknown(_) => return Vec::new(),
     }
     vec![FeedAction::StateChanged]
 }
 
-fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> Option<SessionId> {
-    let held = view.held.get_mut(&reservation)?;
+fn set_stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> Option<SessionId> {
+    let held = view.reservations.get_mut(&reservation)?;
     held.stage = stage;
     Some(held.session)
 }
@@ -218,22 +218,24 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
 /// Marks the reservation as engaged, and ends its offer. There is no offer if the agent pulled the
 /// conversation (took it on their own initiative).
 fn mark_engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<FeedAction> {
-    let Some(session) = stage(view, reservation, Stage::Engaged) else { return Vec::new() };
-    let was_offered =
-        view.held.get(&reservation).is_some_and(|held| held.terms.purpose != ReservationPurpose::Pull);
+    let Some(session) = set_stage(view, reservation, Stage::Engaged) else { return Vec::new() };
+    let was_offered = view
+        .reservations
+        .get(&reservation)
+        .is_some_and(|held| held.terms.purpose != ReservationPurpose::Pull);
     let ended = was_offered.then_some(FeedAction::OfferEnded(reservation, OfferOutcome::Accepted));
     ended.into_iter().chain([FeedAction::Watch(session), FeedAction::StateChanged]).collect()
 }
 
-fn released(view: &mut AgentSummary, reservation: ReservationId, event: &AgentEvent) -> Vec<FeedAction> {
-    match view.held.remove(&reservation) {
+fn release(view: &mut AgentSummary, reservation: ReservationId, event: &AgentEvent) -> Vec<FeedAction> {
+    match view.reservations.remove(&reservation) {
         Some(held) if held.stage == Stage::Offered => {
-            let why = if event.at >= held.offer_deadline {
+            let outcome = if event.at >= held.offer_deadline {
                 OfferOutcome::TimedOut
             } else {
                 OfferOutcome::Withdrawn
             };
-            vec![FeedAction::OfferEnded(reservation, why), FeedAction::StateChanged]
+            vec![FeedAction::OfferEnded(reservation, outcome), FeedAction::StateChanged]
         }
         _ => vec![FeedAction::StateChanged],
     }
@@ -248,7 +250,7 @@ pub fn state(view: &AgentSummary) -> AgentState {
         (false, false) => Availability::NotReady,
     };
     let reason = view.reason.clone();
-    let busy = view.held.len();
+    let busy = view.reservations.len();
     let work = (view.external_work.iter())
         .map(|(work, details)| ExternalWorkJson {
             work: work.clone(),
@@ -277,7 +279,7 @@ pub struct OfferedSession {
     waiting_since: Option<Time>,
     first_message: Option<String>,
     nick: Option<String>,
-    invitation: Option<OfferCause>,
+    cause: Option<OfferCause>,
 }
 
 /// The invitation to a consultation or conference, or the transfer, that caused the offer.
@@ -291,7 +293,7 @@ struct OfferCause {
 
 impl OfferCause {
     fn new(request: &Event, summary: &Summary) -> Option<Self> {
-        let EventKind::ConsultRequested(consult) = &request.what else { return None };
+        let EventKind::ConsultRequested(consult) = &request.kind else { return None };
         let from = match &request.by {
             Actor::Staff(agent) => Some(agent.clone()),
             Actor::Party(id) => {
@@ -304,24 +306,22 @@ impl OfferCause {
 
     /// A transfer that nobody has accepted yet, with the note that its author wrote just before it.
     fn from_transfer<'a>(events: impl DoubleEndedIterator<Item = &'a Arc<Event>>) -> Option<Self> {
-        let mut earlier = events.rev().take_while(|event| !matches!(event.what, EventKind::Assigned { .. }));
-        let transfer = earlier.find(|event| matches!(event.what, EventKind::Transferred(_)))?;
+        let mut earlier = events.rev().take_while(|event| !matches!(event.kind, EventKind::Assigned { .. }));
+        let transfer = earlier.find(|event| matches!(event.kind, EventKind::Transferred(_)))?;
         let from = if let Actor::Staff(agent) = &transfer.by { Some(agent.clone()) } else { None };
-        let mut invited = Self { mode: None, from, note: None };
+        let mut cause = Self { mode: None, from, note: None };
         for event in earlier.filter(|event| event.by == transfer.by) {
-            match &event.what {
-                EventKind::Concluded { agent, .. } => {
-                    invited.from = invited.from.or_else(|| Some(agent.clone()))
-                }
+            match &event.kind {
+                EventKind::Concluded { agent, .. } => cause.from = cause.from.or_else(|| Some(agent.clone())),
                 EventKind::Note { text, .. } => {
-                    invited.note = Some(text.chars().take(PREVIEW_CHARS_MAX).collect());
+                    cause.note = Some(text.chars().take(PREVIEW_CHARS_MAX).collect());
                     break;
                 }
                 EventKind::Message { .. } => break,
                 _ => {}
             }
         }
-        Some(invited)
+        Some(cause)
     }
 }
 
@@ -331,24 +331,24 @@ impl OfferedSession {
     #[must_use]
     pub fn new(summary: Summary, pages: &[EventPage], request: Option<&Event>) -> Self {
         let events = || pages.iter().flat_map(|page| &page.events);
-        let invitation = request.map_or_else(
+        let cause = request.map_or_else(
             || OfferCause::from_transfer(events()),
             |request| OfferCause::new(request, &summary),
         );
-        let since = events().rev().find_map(|event| match &event.what {
+        let since = events().rev().find_map(|event| match &event.kind {
             EventKind::Queued { since, .. } => Some(*since),
             _ => None,
         });
-        let customer = events().find_map(|event| match &event.what {
+        let customer = events().find_map(|event| match &event.kind {
             EventKind::Joined(party) if party.role == Role::Customer => Some(party),
             _ => None,
         });
-        let parked = events().rfind(|event| matches!(event.what, EventKind::Parked(_)));
+        let parked = events().rfind(|event| matches!(event.kind, EventKind::Parked(_)));
         let first_after = |seq: Seq| {
             let is_customer = |by: &Actor| customer.is_some_and(|party| *by == Actor::Party(party.id));
             events()
                 .filter(|event| event.seq > seq && is_customer(&event.by))
-                .find_map(|it| it.what.main_text())
+                .find_map(|it| it.kind.main_text())
         };
         let first = parked.and_then(|parked| first_after(parked.seq)).or_else(|| first_after(Seq(0)));
         let nick = customer.map(|party| party.nick.clone());
@@ -356,25 +356,25 @@ impl OfferedSession {
             summary,
             waiting_since: since,
             nick,
-            invitation,
+            cause,
             first_message: first.map(|text| text.chars().take(PREVIEW_CHARS_MAX).collect()),
         }
     }
 }
 
-/// An offer as clients see it. If `about` is `None`, the offer has only the fields from the agent's journal,
+/// An offer as clients see it. If `offered` is `None`, the offer has only the fields from the agent's journal,
 /// and no details of the session.
 #[must_use]
 pub fn offer_json<'a>(
     reservation: ReservationId,
     held: &'a HeldReservation,
-    about: Option<&OfferedSession>,
+    offered: Option<&OfferedSession>,
 ) -> OfferDetails<'a> {
-    let invitation = about.and_then(|about| about.invitation.as_ref());
+    let cause = offered.and_then(|offered| offered.cause.as_ref());
     // Even if the consult request could not be read, the offer must not look like an ordinary assignment.
     let default_mode =
         matches!(held.terms.purpose, ReservationPurpose::Consult(_)).then_some(ConsultMode::Consult);
-    let (summary, head) = about.map(|about| (&about.summary, &about.summary.head)).unzip();
+    let (summary, head) = offered.map(|offered| (&offered.summary, &offered.summary.head)).unzip();
     let customer =
         summary.and_then(|summary| summary.parties.iter().find(|party| party.role == Role::Customer));
     OfferDetails {
@@ -384,17 +384,17 @@ pub fn offer_json<'a>(
         deadline: Moment(held.offer_deadline),
         service: head.map(|head| head.service.clone()),
         channel: head.and_then(|head| head.channel.clone()),
-        nick: customer.map(|party| party.nick.clone()).or_else(|| about?.nick.clone()),
+        nick: customer.map(|party| party.nick.clone()).or_else(|| offered?.nick.clone()),
         afterwards: head.is_some_and(|head| head.closed_at.is_some()),
         summary: summary.and_then(|summary| summary.data.get("system.summary").cloned()),
-        since: about.and_then(|about| about.waiting_since).map(Moment),
-        first: about.and_then(|about| about.first_message.clone()),
+        since: offered.and_then(|offered| offered.waiting_since).map(Moment),
+        first: offered.and_then(|offered| offered.first_message.clone()),
         agents: head.iter().flat_map(|head| &head.agents).map(|agent| agent.0.clone()).collect(),
         contact: head.map(|head| head.contact_attributes.clone()),
         weight: held.terms.weight,
         reasons: held.terms.reasons.as_deref().map(Into::into),
-        mode: invitation.and_then(|invited| invited.mode).or(default_mode).map(Into::into),
-        from: invitation.and_then(|invited| invited.from.as_ref()).map(|agent| agent.0.clone()),
-        note: invitation.and_then(|invited| invited.note.clone()),
+        mode: cause.and_then(|invited| invited.mode).or(default_mode).map(Into::into),
+        from: cause.and_then(|invited| invited.from.as_ref()).map(|agent| agent.0.clone()),
+        note: cause.and_then(|invited| invited.note.clone()),
     }
 }

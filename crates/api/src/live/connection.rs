@@ -15,7 +15,7 @@ use holdfast_api_types::frames::{CustomerServerFrame, RenewedToken, Resume, Staf
 use holdfast_audit::{Event, Outcome};
 use holdfast_base::limits::{
     DELIVERIES_PER_FLUSH, GOODBYE_GRACE_MS, PING_INTERVAL_MS, SOCKET_CLOSE_TIMEOUT_MS,
-    SOCKET_IDLE_TIMEOUT_MS, SOCKET_REQUESTS_MAX, WAITING_FRAMES_MAX,
+    SOCKET_IDLE_TIMEOUT_MS, SOCKET_PENDING_REQUESTS_MAX, WAITING_FRAMES_MAX,
 };
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
@@ -61,9 +61,9 @@ impl Client {
     pub(crate) fn for_staff(caller: &Caller, watches: usize) -> Result<Self, Problem> {
         let (principal, roster, board) = caller.socket_permit()?;
         let agent = caller.agent().ok().map(|(agent, device)| {
-            let side = AgentFeed::new(agent.clone(), device.to_owned());
+            let feed = AgentFeed::new(agent.clone(), device.to_owned());
             Box::new(AgentSocket {
-                feed: side,
+                feed,
                 roster,
                 board,
                 announced_watches: watches,
@@ -126,9 +126,9 @@ pub struct PendingRequest {
 #[derive(Debug)]
 pub struct Connection {
     pub(super) state: Arc<ApiState>,
-    pub(super) peer: Client,
+    pub(super) client: Client,
     pub(super) mailbox: Mailbox,
-    pub(super) asked: VecDeque<PendingRequest>,
+    pub(super) pending: VecDeque<PendingRequest>,
     pub(super) next_tag: u64,
     pub(super) watches: Subscriptions,
     pub(super) jobs: Jobs,
@@ -136,8 +136,8 @@ pub struct Connection {
     /// frame's session, so that no response overtakes an older event.
     pub(super) deferred_frames: VecDeque<Utf8Bytes>,
     pub(super) out: FrameBuffer,
-    pub(super) malformed: u32,
-    pub(super) leaving: ShutdownStage,
+    pub(super) malformed_count: u32,
+    pub(super) shutdown: ShutdownStage,
     /// The configuration under which the peer's grant was last checked.
     grant_checked_under: Weak<Center>,
 }
@@ -153,34 +153,34 @@ pub(super) enum ShutdownStage {
     Stopping,
 }
 
-enum Turn {
+enum SocketEvent {
     Delivery(Delivery),
-    Done(Box<FinishedJob>),
+    JobFinished(Box<FinishedJob>),
     Frame(Option<Result<Message, axum::Error>>),
     Timer,
     /// The staff member's credential is no longer valid, or their rights have changed.
     GrantLapsed(LapseReason),
-    Leaving,
+    Draining,
     Stopping,
 }
 
 struct RareEvents<'a> {
-    leaving: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
+    draining: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     stopping: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     timer: BoxFuture<()>,
     lapsed: BoxFuture<LapseReason>,
 }
 
 impl RareEvents<'_> {
-    fn poll(&mut self, cx: &mut Context<'_>, leaving: ShutdownStage) -> Poll<Turn> {
-        if leaving == ShutdownStage::Running && self.leaving.as_mut().poll(cx).is_ready() {
-            Poll::Ready(Turn::Leaving)
-        } else if leaving < ShutdownStage::Stopping && self.stopping.as_mut().poll(cx).is_ready() {
-            Poll::Ready(Turn::Stopping)
+    fn poll(&mut self, cx: &mut Context<'_>, shutdown: ShutdownStage) -> Poll<SocketEvent> {
+        if shutdown == ShutdownStage::Running && self.draining.as_mut().poll(cx).is_ready() {
+            Poll::Ready(SocketEvent::Draining)
+        } else if shutdown < ShutdownStage::Stopping && self.stopping.as_mut().poll(cx).is_ready() {
+            Poll::Ready(SocketEvent::Stopping)
         } else if self.timer.as_mut().poll(cx).is_ready() {
-            Poll::Ready(Turn::Timer)
+            Poll::Ready(SocketEvent::Timer)
         } else {
-            self.lapsed.as_mut().poll(cx).map(Turn::GrantLapsed)
+            self.lapsed.as_mut().poll(cx).map(SocketEvent::GrantLapsed)
         }
     }
 }
@@ -190,26 +190,26 @@ impl RareEvents<'_> {
 pub fn serve(
     mut socket: Box<WebSocket>,
     state: Arc<ApiState>,
-    peer: Client,
+    client: Client,
     first: Seq,
 ) -> impl Future<Output = ()> {
-    let peer = Box::new(peer);
+    let client = Box::new(client);
     async move {
-        let _counted = Counted::open(if peer.only_session.is_some() { "public" } else { "staff" });
+        let _counted = Counted::open(if client.only_session.is_some() { "public" } else { "staff" });
         let (mailbox, mut inbox) = Inbox::open();
         let mut connection = Connection {
             state: Arc::clone(&state),
             // Moving the box into a temporary frees its allocation now, instead of when the socket closes.
-            peer: *std::convert::identity(peer),
+            client: *std::convert::identity(client),
             mailbox,
-            asked: VecDeque::new(),
+            pending: VecDeque::new(),
             next_tag: 1,
             watches: Subscriptions::default(),
             jobs: Jobs::new(),
             deferred_frames: VecDeque::new(),
             out: FrameBuffer::default(),
-            malformed: 0,
-            leaving: ShutdownStage::Running,
+            malformed_count: 0,
+            shutdown: ShutdownStage::Running,
             grant_checked_under: Weak::new(),
         };
         connection.begin(first);
@@ -224,17 +224,17 @@ pub fn serve(
 
 impl Connection {
     fn begin(&mut self, first: Seq) {
-        if let Some(session) = self.peer.only_session {
+        if let Some(session) = self.client.only_session {
             self.watch(session, first);
         }
-        if self.peer.agent.as_ref().is_some_and(|at| at.announced_watches == 0) {
+        if self.client.agent.as_ref().is_some_and(|at| at.announced_watches == 0) {
             self.attach_agent();
         }
     }
 
     /// Subtracts `watches` from `AgentSocket::announced_watches`, and starts the agent's feed once that count reaches zero.
     pub(super) fn record_watches_started(&mut self, watches: usize) {
-        let Some(at) = self.peer.agent.as_mut().filter(|at| at.announced_watches > 0) else { return };
+        let Some(at) = self.client.agent.as_mut().filter(|at| at.announced_watches > 0) else { return };
         at.announced_watches = at.announced_watches.saturating_sub(watches);
         if at.announced_watches == 0 {
             self.attach_agent();
@@ -243,7 +243,7 @@ impl Connection {
 
     /// Subscribes to the agent's own journal, or subscribes again.
     pub(super) fn attach_agent(&mut self) {
-        if let Some(at) = &mut self.peer.agent {
+        if let Some(at) = &mut self.client.agent {
             at.feed.reset();
             jobs::attach_agent(&self.jobs, &self.state, at, self.mailbox.clone());
         }
@@ -252,26 +252,26 @@ impl Connection {
     async fn run(&mut self, socket: &mut WebSocket, inbox: &mut Inbox) -> CloseCause {
         let runtime = Arc::clone(&self.state.runtime);
         let state = Arc::clone(&self.state);
-        let leaving = std::pin::pin!(state.streams.sockets.draining());
+        let draining = std::pin::pin!(state.streams.sockets.draining());
         let stopping = std::pin::pin!(state.streams.ended());
         let mut last_frame_at = runtime.monotonic_nanos();
         let mut rare = RareEvents {
-            leaving,
+            draining,
             stopping,
             timer: runtime.sleep(self.until_next_tick()),
             lapsed: self.grant_lapsed(),
         };
-        let seldom = PollOnWake::default();
+        let on_wake = PollOnWake::default();
         loop {
             let reading = self.should_read();
-            let was = self.leaving;
-            let turn = tokio::select! {
-                Some(delivery) = inbox.recv() => Turn::Delivery(delivery),
-                Some(done) = self.jobs.next(), if !self.jobs.is_empty() => Turn::Done(Box::new(done)),
-                frame = socket.next(), if reading => Turn::Frame(frame),
-                turn = std::future::poll_fn(|cx| seldom.poll(cx, |cx| rare.poll(cx, was))) => turn,
+            let stage_before = self.shutdown;
+            let event = tokio::select! {
+                Some(delivery) = inbox.recv() => SocketEvent::Delivery(delivery),
+                Some(done) = self.jobs.next(), if !self.jobs.is_empty() => SocketEvent::JobFinished(Box::new(done)),
+                frame = socket.next(), if reading => SocketEvent::Frame(frame),
+                turn = std::future::poll_fn(|cx| on_wake.poll(cx, |cx| rare.poll(cx, stage_before))) => turn,
             };
-            if matches!(turn, Turn::Delivery(_))
+            if matches!(event, SocketEvent::Delivery(_))
                 && self.watches.has_several()
                 && inbox.len() < DELIVERIES_PER_FLUSH
             {
@@ -279,14 +279,14 @@ impl Connection {
                 // publish their events, so that one socket write carries them all.
                 tokio::task::yield_now().await;
             }
-            if matches!(turn, Turn::Frame(_)) || !reading {
+            if matches!(event, SocketEvent::Frame(_)) || !reading {
                 last_frame_at = runtime.monotonic_nanos();
             }
-            let is_tick = matches!(turn, Turn::Timer);
-            let silent =
+            let is_tick = matches!(event, SocketEvent::Timer);
+            let silent_ms =
                 if is_tick { runtime.monotonic_nanos().saturating_sub(last_frame_at) / 1_000_000 } else { 0 };
-            let result = self.handle_turn(turn, inbox, silent);
-            if self.leaving != was || is_tick {
+            let result = self.handle_event(event, inbox, silent_ms);
+            if self.shutdown != stage_before || is_tick {
                 rare.timer = runtime.sleep(self.until_next_tick());
             }
             let written = self.flush_frames(socket).await;
@@ -297,35 +297,40 @@ impl Connection {
     }
 
     fn grant_lapsed(&self) -> BoxFuture<LapseReason> {
-        match self.peer.grant.clone() {
+        match self.client.grant.clone() {
             Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.state))),
             None => Box::pin(std::future::pending()),
         }
     }
 
-    /// Handles one turn. `silent` is the time since the client's last frame, in milliseconds.
-    fn handle_turn(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), CloseCause> {
+    /// Handles one turn. `silent_ms` is the time since the client's last frame, in milliseconds.
+    fn handle_event(
+        &mut self,
+        event: SocketEvent,
+        inbox: &mut Inbox,
+        silent_ms: u64,
+    ) -> Result<(), CloseCause> {
         // `select!` picks randomly among ready branches, so another branch can win after the grant has
         // lapsed. Check the grant on every turn.
-        let grant = self.peer.grant.as_ref();
+        let grant = self.client.grant.as_ref();
         let lapse = grant.and_then(|grant| grant.recheck(&self.state, &mut self.grant_checked_under).err());
-        match lapse.map_or(turn, Turn::GrantLapsed) {
-            Turn::Delivery(first) => self.drain(first, inbox),
-            Turn::Done(done) => self.done(*done),
-            Turn::Frame(frame) => self.message(frame),
-            Turn::GrantLapsed(LapseReason::CredentialInvalid) => Err(CloseCause::InvalidToken),
+        match lapse.map_or(event, SocketEvent::GrantLapsed) {
+            SocketEvent::Delivery(first) => self.deliver_batch(first, inbox),
+            SocketEvent::JobFinished(done) => self.on_job_finished(*done),
+            SocketEvent::Frame(frame) => self.on_message(frame),
+            SocketEvent::GrantLapsed(LapseReason::CredentialInvalid) => Err(CloseCause::InvalidToken),
             // The client reconnects and gets its new rights.
-            Turn::GrantLapsed(LapseReason::RightsChanged) => Err(CloseCause::Reconnect),
-            Turn::Leaving => self.advance_shutdown(ShutdownStage::Draining),
-            Turn::Stopping => self.stop(),
-            Turn::Timer => self.tick(silent),
+            SocketEvent::GrantLapsed(LapseReason::RightsChanged) => Err(CloseCause::Reconnect),
+            SocketEvent::Draining => self.advance_shutdown(ShutdownStage::Draining),
+            SocketEvent::Stopping => self.stop(),
+            SocketEvent::Timer => self.tick(silent_ms),
         }
     }
 
     /// Writes the rendered frames. [`Self::run`] calls this even after a turn that ends the connection,
     /// because the frames rendered so far are still correct and in order.
     async fn flush_frames(&mut self, socket: &mut WebSocket) -> Result<(), CloseCause> {
-        if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
+        if let Some(recipient) = self.client.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
             // Boxed to keep idle sockets small.
             let checked = Box::pin(recipient.check(&self.state)).await;
             checked.map_err(|it| {
@@ -338,9 +343,9 @@ impl Connection {
     }
 
     fn should_read(&self) -> bool {
-        self.leaving < ShutdownStage::Stopping
+        self.shutdown < ShutdownStage::Stopping
             && self.deferred_frames.len() < WAITING_FRAMES_MAX
-            && self.asked.len() < SOCKET_REQUESTS_MAX
+            && self.pending.len() < SOCKET_PENDING_REQUESTS_MAX
     }
 
     fn check_open(&self) -> Result<(), CloseCause> {
@@ -348,11 +353,11 @@ impl Connection {
             crate::http::meter::count_shed("slow_reader");
             return Err(CloseCause::Reconnect);
         }
-        let done = self.leaving == ShutdownStage::Stopping && self.asked.is_empty();
+        let done = self.shutdown == ShutdownStage::Stopping && self.pending.is_empty();
         if done { Err(CloseCause::Reconnect) } else { Ok(()) }
     }
 
-    fn drain(&mut self, first: Delivery, inbox: &mut Inbox) -> Result<(), CloseCause> {
+    fn deliver_batch(&mut self, first: Delivery, inbox: &mut Inbox) -> Result<(), CloseCause> {
         let mut next = Some(first);
         let mut count = 0;
         while let Some(delivery) = next.take() {
@@ -373,7 +378,7 @@ impl Connection {
     }
 
     fn advance_shutdown(&mut self, to: ShutdownStage) -> Result<(), CloseCause> {
-        self.leaving = to;
+        self.shutdown = to;
         if to == ShutdownStage::GoodbyeSent {
             self.out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: GOODBYE_GRACE_MS } });
         }
@@ -383,7 +388,7 @@ impl Connection {
     /// The time until the next tick. During a shutdown, the next tick starts the next stage. Otherwise the
     /// tick is due at the next ping or at the token's expiry, whichever comes first.
     fn until_next_tick(&self) -> Duration {
-        match self.leaving {
+        match self.shutdown {
             ShutdownStage::Running => {}
             ShutdownStage::Draining => {
                 let runtime = &*self.state.runtime;
@@ -392,23 +397,25 @@ impl Connection {
             ShutdownStage::GoodbyeSent => return Duration::from_millis(GOODBYE_GRACE_MS),
             ShutdownStage::Stopping => return Duration::from_millis(SOCKET_CLOSE_TIMEOUT_MS),
         }
-        let left =
-            self.peer.expires_at.map(|expires| expires.since(self.state.runtime.now_without_jumps()).max(1));
+        let left = self
+            .client
+            .expires_at
+            .map(|expires| expires.since(self.state.runtime.now_without_jumps()).max(1));
         Duration::from_millis(left.unwrap_or(PING_INTERVAL_MS).min(PING_INTERVAL_MS))
     }
 
-    fn tick(&mut self, silent: u64) -> Result<(), CloseCause> {
-        match self.leaving {
+    fn tick(&mut self, silent_ms: u64) -> Result<(), CloseCause> {
+        match self.shutdown {
             ShutdownStage::Running => {}
             ShutdownStage::Draining => return self.advance_shutdown(ShutdownStage::GoodbyeSent),
             ShutdownStage::GoodbyeSent => return self.advance_shutdown(ShutdownStage::Stopping),
             ShutdownStage::Stopping => return Err(CloseCause::Reconnect),
         }
-        if silent >= SOCKET_IDLE_TIMEOUT_MS - PING_INTERVAL_MS / 2 {
+        if silent_ms >= SOCKET_IDLE_TIMEOUT_MS - PING_INTERVAL_MS / 2 {
             return Err(CloseCause::ClientGone);
         }
         self.renew_token_if_due();
-        if self.peer.expires_at.is_some_and(|expires| expires <= self.state.runtime.now_without_jumps()) {
+        if self.client.expires_at.is_some_and(|expires| expires <= self.state.runtime.now_without_jumps()) {
             return Err(CloseCause::InvalidToken);
         }
         self.out.frames.push(Message::Ping(bytes::Bytes::new()));
@@ -418,7 +425,7 @@ impl Connection {
     }
 
     fn renew_token_if_due(&mut self) {
-        let (Some(at), Some(expires)) = (&self.peer.agent, self.peer.expires_at) else { return };
+        let (Some(at), Some(expires)) = (&self.client.agent, self.client.expires_at) else { return };
         let Some(renewal) =
             at.renewal.filter(|renewal| renewal.is_short_lived && expires < renewal.renewable_until)
         else {
@@ -428,7 +435,7 @@ impl Connection {
             return;
         }
         if let Ok(next) = issue_token(&self.state, &at.feed.agent, &at.feed.device, renewal) {
-            self.peer.expires_at = Some(renewal.token_expiry(self.state.runtime.now()));
+            self.client.expires_at = Some(renewal.token_expiry(self.state.runtime.now()));
             let token = RenewedToken { token: next.token, expires_at: next.expires_at };
             self.out.push_staff(&StaffServerFrame::Token { token });
         }
@@ -441,10 +448,10 @@ impl Connection {
                 // The audit outcome is `Requested` instead of `FinishedJob`, because the session's owner has
                 // not checked access yet.
                 let event =
-                    Event::new(actor_name(&self.peer.principal.by), EVENTS_READ_ACTION).object(session);
+                    Event::new(actor_name(&self.client.principal.by), EVENTS_READ_ACTION).object(session);
                 self.state.audit_hourly(&event, Outcome::Requested);
             }
-            if from > Seq(0) && self.watches.has_many() {
+            if from > Seq(0) && self.watches.exceeds_undelayed_max() {
                 return self.resume(session);
             }
             self.attach(session, from, 0);
@@ -452,19 +459,19 @@ impl Connection {
     }
 
     /// Subscribes to a session, or subscribes again.
-    pub(super) fn attach(&self, session: SessionId, from: Seq, tries: u8) {
-        let reply = (self.mailbox.clone(), tries);
-        jobs::attach(&self.jobs, &self.state, self.peer.principal.clone(), (session, from), reply);
+    pub(super) fn attach(&self, session: SessionId, from: Seq, failures: u8) {
+        let reply = (self.mailbox.clone(), failures);
+        jobs::attach(&self.jobs, &self.state, self.client.principal.clone(), (session, from), reply);
     }
 
     /// The session id to put in a frame; `None` on a customer's socket, which has only one session.
     pub(super) fn frame_session_id(&self, session: SessionId) -> Option<SessionId> {
-        if self.peer.only_session.is_some() { None } else { Some(session) }
+        if self.client.only_session.is_some() { None } else { Some(session) }
     }
 
     /// Whether frames are rendered as staff see them.
     pub(super) const fn is_staff(&self) -> bool {
-        self.peer.only_session.is_none()
+        self.client.only_session.is_none()
     }
 }
 
@@ -473,7 +480,7 @@ impl Drop for Connection {
         for session in self.watches.sessions() {
             self.state.sessions().detach(session, &self.mailbox);
         }
-        if let Some(at) = &self.peer.agent {
+        if let Some(at) = &self.client.agent {
             at.roster.detach_agent(&at.feed.agent, &self.mailbox);
             sessions_to_leave(at).into_iter().for_each(|session| self.leave_silently(session));
         }

@@ -29,9 +29,9 @@ const ATTACH_FAILURES_MAX: u8 = 5;
 impl Connection {
     pub(super) fn deliver(&mut self, delivery: Delivery) -> Result<(), CloseCause> {
         match delivery {
-            Delivery::ActResult { tag, result } => self.answer(tag, result),
-            Delivery::Event { session, event } => self.event(session, &event),
-            Delivery::Typing { session, party, agent, on, preview } => {
+            Delivery::ActResult { tag, result } => self.on_act_result(tag, result),
+            Delivery::Event { session, event } => self.send_event(session, &event),
+            Delivery::Typing { session, party, agent, is_typing: on, preview } => {
                 if self.watches.contains(session) {
                     let agent = agent.as_ref().map(|agent| agent.0.as_str());
                     let typing = TypingIndicator { party: party.0, agent, on, preview: preview.as_deref() };
@@ -50,17 +50,19 @@ impl Connection {
                         .push_staff(&StaffServerFrame::Original { original, session: session.to_string() });
                 }
             }
-            Delivery::Ended { session, resume } => return self.ended(session, resume),
+            Delivery::Ended { session, resume } => return self.on_stream_ended(session, resume),
             Delivery::AgentEvent(event) => {
-                let follows =
-                    self.peer.agent.as_mut().map(|at| at.feed.apply_event(&event)).unwrap_or_default();
-                return self.follow(follows);
+                let actions =
+                    self.client.agent.as_mut().map(|at| at.feed.apply_event(&event)).unwrap_or_default();
+                return self.run_feed_actions(actions);
             }
             Delivery::WorkbinAlert(woken) => {
                 if let Some(mut alert) =
-                    self.peer.agent.as_mut().and_then(|at| at.feed.new_alert_frame(&woken))
+                    self.client.agent.as_mut().and_then(|at| at.feed.new_alert_frame(&woken))
                 {
-                    alert.nick.take_if(|_| Rights::new(&self.state.center(), &self.peer.principal).is_bot());
+                    alert
+                        .nick
+                        .take_if(|_| Rights::new(&self.state.center(), &self.client.principal).is_bot());
                     self.out.push_staff(&StaffServerFrame::Alert { alert });
                 }
             }
@@ -74,42 +76,42 @@ impl Connection {
         Ok(())
     }
 
-    fn answer(&mut self, tag: u64, result: Result<Receipt, RequestError>) {
-        let Some(at) = self.asked.iter().position(|asked| asked.tag == tag) else {
+    fn on_act_result(&mut self, tag: u64, result: Result<Receipt, RequestError>) {
+        let Some(at) = self.pending.iter().position(|pending| pending.tag == tag) else {
             return;
         };
         if let Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) = &result
-            && let Some(request) = self.asked[at].retry_request.take()
+            && let Some(request) = self.pending[at].retry_request.take()
         {
-            let asked = (tag, self.asked[at].session, *request);
+            let pending = (tag, self.pending[at].session, *request);
             return jobs::resolve_capacity(
                 &self.jobs,
                 &self.state,
-                self.peer.principal.clone(),
-                asked,
+                self.client.principal.clone(),
+                pending,
                 (**demand).clone(),
             );
         }
-        let Some(asked) = self.asked.remove(at) else {
+        let Some(pending) = self.pending.remove(at) else {
             return;
         };
-        if let Some(agent) = &asked.followed_agent {
-            asked.timer.finish(None);
-            return self.on_silent_join_result(agent, asked.session, result.is_ok());
+        if let Some(agent) = &pending.followed_agent {
+            pending.timer.finish(None);
+            return self.on_silent_join_result(agent, pending.session, result.is_ok());
         }
         match result {
             Ok(receipt) => {
-                asked.timer.finish(None);
-                let ack = Written::new(&asked.id, self.frame_session_id(asked.session), &receipt);
+                pending.timer.finish(None);
+                let ack = Written::new(&pending.id, self.frame_session_id(pending.session), &receipt);
                 self.out.push(CustomerServerFrame::Ack { ack });
-                if asked.watches_on_accept {
-                    self.watch(asked.session, Seq(0));
+                if pending.watches_on_accept {
+                    self.watch(pending.session, Seq(0));
                 }
             }
             Err(error) => {
                 let problem = Problem::from(error);
-                asked.timer.finish(Some(&problem));
-                self.reject(Some(&asked.id), Some(asked.session), &problem);
+                pending.timer.finish(Some(&problem));
+                self.reject(Some(&pending.id), Some(pending.session), &problem);
             }
         }
     }
@@ -120,9 +122,9 @@ impl Connection {
         self.out.push(CustomerServerFrame::Refused { refused });
     }
 
-    fn event(&mut self, session: SessionId, event: &Event) {
+    fn send_event(&mut self, session: SessionId, event: &Event) {
         if self.watches.advance(session, event.seq, self.state.runtime.monotonic_nanos()) {
-            if let (EventKind::Stopped { .. }, Some(at)) = (&event.what, &mut self.peer.agent) {
+            if let (EventKind::Stopped { .. }, Some(at)) = (&event.kind, &mut self.client.agent) {
                 at.feed.record_stopped(session);
             }
             let event = EventJson::new(event, self.is_staff());
@@ -133,11 +135,11 @@ impl Connection {
         }
     }
 
-    fn ended(&mut self, session: SessionId, resume: bool) -> Result<(), CloseCause> {
-        let Some(watch) = self.watches.get(session) else {
+    fn on_stream_ended(&mut self, session: SessionId, resume: bool) -> Result<(), CloseCause> {
+        let Some(watch) = self.watches.get_mut(session) else {
             return Ok(());
         };
-        if resume && self.leaving == ShutdownStage::Stopping {
+        if resume && self.shutdown == ShutdownStage::Stopping {
             return Err(CloseCause::Reconnect);
         }
         if resume {
@@ -153,12 +155,12 @@ impl Connection {
     /// Subscribes to a watched session again. If the session is inactive and many other sessions are
     /// resuming, the subscription is delayed.
     pub(super) fn resume(&mut self, session: SessionId) {
-        let Some(watch) = self.watches.get(session) else { return };
+        let Some(watch) = self.watches.get_mut(session) else { return };
         let last = watch.last_sent_seq;
-        let tries = watch.attach_failures;
-        let moved = watch.last_event_at;
-        match self.state.resubscribe_delay(moved) {
-            Duration::ZERO => self.attach(session, last, tries),
+        let failures = watch.attach_failures;
+        let last_event_at = watch.last_event_at;
+        match self.state.resubscribe_delay(last_event_at) {
+            Duration::ZERO => self.attach(session, last, failures),
             wait => {
                 watch.is_delayed = true;
                 jobs::delay_attach(&self.jobs, &self.state, session, wait);
@@ -169,18 +171,18 @@ impl Connection {
     /// Subscribes to the session again once the delay that `resume` imposed has elapsed.
     pub(super) fn resubscribe(&mut self, session: SessionId) {
         if self.watches.end_delay(session)
-            && let Some(watch) = self.watches.get(session)
+            && let Some(watch) = self.watches.get_mut(session)
         {
             let last = watch.last_sent_seq;
-            let tries = watch.attach_failures;
-            self.attach(session, last, tries);
+            let failures = watch.attach_failures;
+            self.attach(session, last, failures);
         }
     }
 
     fn end_watch(&mut self, session: SessionId) -> Result<(), CloseCause> {
         self.watches.end(session);
         self.state.sessions().stream_ended(session, &self.mailbox);
-        if self.peer.only_session.is_some() {
+        if self.client.only_session.is_some() {
             return Err(CloseCause::SessionEnded);
         }
         self.out
@@ -188,18 +190,20 @@ impl Connection {
         Ok(())
     }
 
-    pub(super) fn done(&mut self, done: FinishedJob) -> Result<(), CloseCause> {
+    pub(super) fn on_job_finished(&mut self, done: FinishedJob) -> Result<(), CloseCause> {
         match done {
-            FinishedJob::Attached(session, result) => self.attached(session, result)?,
-            FinishedJob::Page(session, result) => self.page(session, result)?,
+            FinishedJob::Attached(session, result) => self.on_attached(session, result)?,
+            FinishedJob::Page(session, result) => self.on_page(session, result)?,
             FinishedJob::SessionAttachDue(session) => self.resubscribe(session),
             FinishedJob::AgentAttachDue => self.attach_agent(),
             FinishedJob::Prioritized => {}
-            FinishedJob::CapacityResolved(tag, result) => self.answer(tag, result),
+            FinishedJob::CapacityResolved(tag, result) => self.on_act_result(tag, result),
             FinishedJob::Board(number, seen) => self.on_board_update(number, seen),
             FinishedJob::FollowedAgent(followed, summary) => self.on_followed_agent_update(followed, summary),
-            FinishedJob::OfferDetails(reservation, about) => self.offer(reservation, about.as_deref()),
-            FinishedJob::AgentAttached(result) => self.agent(result)?,
+            FinishedJob::OfferDetails(reservation, offered) => {
+                self.send_offer(reservation, offered.as_deref())
+            }
+            FinishedJob::AgentAttached(result) => self.on_agent_attached(result)?,
             FinishedJob::AgentResponse(id, Ok(receipt)) => {
                 let ack = Written::new(&id, None, &receipt);
                 self.out.push(CustomerServerFrame::Ack { ack });
@@ -209,8 +213,12 @@ impl Connection {
         self.retry_deferred_frames()
     }
 
-    fn attached(&mut self, session: SessionId, result: Result<Seq, RequestError>) -> Result<(), CloseCause> {
-        let Some(watch) = self.watches.get(session) else {
+    fn on_attached(
+        &mut self,
+        session: SessionId,
+        result: Result<Seq, RequestError>,
+    ) -> Result<(), CloseCause> {
+        let Some(watch) = self.watches.get_mut(session) else {
             // The client stopped watching the session in the meantime, so cancel the subscription.
             self.state.sessions().detach(session, &self.mailbox);
             return Ok(());
@@ -221,14 +229,14 @@ impl Connection {
                 watch.is_catching_up = false;
                 watch.attach_failures = 0;
             }
-            Err(RequestError::Behind) => {
-                jobs::fetch_page(&self.jobs, &self.state, self.peer.principal.clone(), session, last);
+            Err(RequestError::ReaderBehind) => {
+                jobs::fetch_page(&self.jobs, &self.state, self.client.principal.clone(), session, last);
             }
             Err(
                 RequestError::Rejected(Rejection::Stopped | Rejection::Closed) | RequestError::Quarantined,
             ) => {
                 watch.is_ending = true;
-                jobs::fetch_page(&self.jobs, &self.state, self.peer.principal.clone(), session, last);
+                jobs::fetch_page(&self.jobs, &self.state, self.client.principal.clone(), session, last);
             }
             // The client has more events than the node that responded. That node may be a former owner that
             // has not yet noticed its eviction, so retry.
@@ -237,26 +245,26 @@ impl Connection {
             {
                 return self.retry_attach(session);
             }
-            Err(RequestError::Rejected(rejection)) => return self.unreadable(session, &rejection.into()),
+            Err(RequestError::Rejected(rejection)) => return self.reject_watch(session, &rejection.into()),
             Err(_) => return self.retry_attach(session),
         }
         Ok(())
     }
 
-    fn page(
+    fn on_page(
         &mut self,
         session: SessionId,
         result: Result<EventPage, RequestError>,
     ) -> Result<(), CloseCause> {
         let page = match result {
             Ok(page) => page,
-            Err(RequestError::Rejected(rejection)) => return self.unreadable(session, &rejection.into()),
+            Err(RequestError::Rejected(rejection)) => return self.reject_watch(session, &rejection.into()),
             Err(_) => return self.retry_attach(session),
         };
         for event in &page.events {
-            self.event(session, event);
+            self.send_event(session, event);
         }
-        let Some(watch) = self.watches.get(session) else {
+        let Some(watch) = self.watches.get_mut(session) else {
             return Ok(());
         };
         watch.last_sent_seq = watch.last_sent_seq.max(page.next);
@@ -264,7 +272,7 @@ impl Connection {
         let last = watch.last_sent_seq;
         let ending = watch.is_ending;
         if page.has_more {
-            jobs::fetch_page(&self.jobs, &self.state, self.peer.principal.clone(), session, last);
+            jobs::fetch_page(&self.jobs, &self.state, self.client.principal.clone(), session, last);
         } else if ending {
             return self.end_watch(session);
         } else {
@@ -274,23 +282,23 @@ impl Connection {
     }
 
     fn retry_attach(&mut self, session: SessionId) -> Result<(), CloseCause> {
-        let Some(watch) = self.watches.get(session) else {
+        let Some(watch) = self.watches.get_mut(session) else {
             return Ok(());
         };
         watch.attach_failures += 1;
         let last = watch.last_sent_seq;
-        let tries = watch.attach_failures;
-        if tries > ATTACH_FAILURES_MAX {
+        let failures = watch.attach_failures;
+        if failures > ATTACH_FAILURES_MAX {
             return Err(CloseCause::Reconnect);
         }
-        self.attach(session, last, tries);
+        self.attach(session, last, failures);
         Ok(())
     }
 
-    fn unreadable(&mut self, session: SessionId, problem: &Problem) -> Result<(), CloseCause> {
+    fn reject_watch(&mut self, session: SessionId, problem: &Problem) -> Result<(), CloseCause> {
         self.watches.end(session);
         self.reject(None, Some(session), problem);
-        match self.peer.only_session {
+        match self.client.only_session {
             None => Ok(()),
             // The client must read the session again from the start.
             Some(_) if problem.code == Code::Rewound => Err(CloseCause::Reconnect),
@@ -298,12 +306,12 @@ impl Connection {
         }
     }
 
-    fn agent(&mut self, result: Result<AgentSummary, RequestError>) -> Result<(), CloseCause> {
+    fn on_agent_attached(&mut self, result: Result<AgentSummary, RequestError>) -> Result<(), CloseCause> {
         match result {
             Ok(summary) => {
-                let follows =
-                    self.peer.agent.as_mut().map(|at| at.feed.apply_summary(summary)).unwrap_or_default();
-                self.follow(follows)
+                let actions =
+                    self.client.agent.as_mut().map(|at| at.feed.apply_summary(summary)).unwrap_or_default();
+                self.run_feed_actions(actions)
             }
             Err(error @ RequestError::AgentRejected(_)) => {
                 self.reject(None, None, &error.into());
@@ -313,16 +321,17 @@ impl Connection {
         }
     }
 
-    fn follow(&mut self, follows: Vec<FeedAction>) -> Result<(), CloseCause> {
-        for step in follows {
+    fn run_feed_actions(&mut self, actions: Vec<FeedAction>) -> Result<(), CloseCause> {
+        for step in actions {
             match step {
                 FeedAction::ShowOffer(reservation, session) => {
-                    let held = self.peer.agent.as_ref().and_then(|at| at.feed.held_reservation(reservation));
+                    let held =
+                        self.client.agent.as_ref().and_then(|at| at.feed.held_reservation(reservation));
                     let purpose = held.map(|held| held.terms.purpose).unwrap_or_default();
                     jobs::fetch_offer(
                         &self.jobs,
                         &self.state,
-                        self.peer.principal.clone(),
+                        self.client.principal.clone(),
                         session,
                         purpose,
                         reservation,
@@ -335,7 +344,7 @@ impl Connection {
                 FeedAction::Watch(session) => self.watch(session, Seq(0)),
                 FeedAction::SignedOut => return Err(CloseCause::InvalidToken),
                 FeedAction::StateChanged => {
-                    if let Some(at) = &self.peer.agent {
+                    if let Some(at) = &self.client.agent {
                         self.out.push_staff(&StaffServerFrame::Agent { agent: at.feed.state() });
                     }
                 }
@@ -344,10 +353,10 @@ impl Connection {
         Ok(())
     }
 
-    fn offer(&mut self, reservation: ReservationId, about: Option<&OfferedSession>) {
-        let held = self.peer.agent.as_ref().and_then(|at| at.feed.held_reservation(reservation));
+    fn send_offer(&mut self, reservation: ReservationId, offered: Option<&OfferedSession>) {
+        let held = self.client.agent.as_ref().and_then(|at| at.feed.held_reservation(reservation));
         if let Some(held) = held.filter(|held| held.stage == holdfast_domain::agent::event::Stage::Offered) {
-            self.out.push_staff(&StaffServerFrame::Offer { offer: offer_json(reservation, held, about) });
+            self.out.push_staff(&StaffServerFrame::Offer { offer: offer_json(reservation, held, offered) });
         }
     }
 }

@@ -56,7 +56,7 @@ struct FollowedAgent {
 enum JoinState {
     Pending,
     /// The server joined on the follower's behalf, and leaves when the agent leaves or the subscription ends.
-    Silently,
+    JoinedSilently,
     AlreadyWatching,
     Rejected,
 }
@@ -66,7 +66,7 @@ impl Follows {
     pub fn joined_sessions(&self) -> impl Iterator<Item = SessionId> + '_ {
         let sessions = self.agents.values().flat_map(|followed| &followed.sessions);
         sessions
-            .filter(|(_, joined)| matches!(joined, JoinState::Silently | JoinState::Pending))
+            .filter(|(_, joined)| matches!(joined, JoinState::JoinedSilently | JoinState::Pending))
             .map(|(session, _)| *session)
     }
 }
@@ -77,26 +77,26 @@ enum FollowTarget {
     Agent(AgentId),
 }
 
-fn what(frame: &Frame<'_>) -> Result<FollowTarget, Problem> {
-    let wants = || Problem::malformed("what", "`what` must be `board` or an agent, such as `agent:ann`.");
-    match frame.what.as_deref().ok_or_else(wants)? {
+fn parse_target(frame: &Frame<'_>) -> Result<FollowTarget, Problem> {
+    let invalid = || Problem::malformed("what", "`what` must be `board` or an agent, such as `agent:ann`.");
+    match frame.what.as_deref().ok_or_else(invalid)? {
         "board" => Ok(FollowTarget::Board),
         other => other
             .strip_prefix("agent:")
             .map(|name| FollowTarget::Agent(AgentId(fold_name(name))))
-            .ok_or_else(wants),
+            .ok_or_else(invalid),
     }
 }
 
 impl Connection {
     pub(super) fn follow_target(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
-        let what = what(frame)?;
-        let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
+        let target = parse_target(frame)?;
+        let at = self.client.agent.as_mut().ok_or(Code::NotAllowed)?;
         at.follows.last_subscription += 1;
         let number = at.follows.last_subscription;
-        match what {
+        match target {
             FollowTarget::Board => {
-                let event = Event::new(actor_name(&self.peer.principal.by), "record_list").object("board");
+                let event = Event::new(actor_name(&self.client.principal.by), "record_list").object("board");
                 self.state.audit_hourly(&event, Outcome::Done);
                 at.follows.board =
                     Some(BoardSubscription { number, parts: frame.parts.clone(), last_frame_hash: None });
@@ -104,7 +104,7 @@ impl Connection {
             }
             FollowTarget::Agent(agent) => {
                 let center = at.roster.center();
-                let rights = Rights::new(&center, &self.peer.principal);
+                let rights = Rights::new(&center, &self.client.principal);
                 rights.require(Permission::Monitor)?;
                 let mut units = center.agents.get(&agent).into_iter().flat_map(|known| &known.units);
                 units.find(|unit| rights.covers(Permission::Monitor, unit, false)).ok_or(Code::NoTarget)?;
@@ -123,14 +123,14 @@ impl Connection {
 
     /// Ends a subscription, and leaves the conversations that the server joined for that subscription.
     pub(super) fn unfollow_target(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
-        let what = what(frame)?;
-        let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
-        match what {
+        let target = parse_target(frame)?;
+        let at = self.client.agent.as_mut().ok_or(Code::NotAllowed)?;
+        match target {
             FollowTarget::Board => at.follows.board = None,
             FollowTarget::Agent(agent) => {
                 let followed = at.follows.agents.remove(&agent);
                 for (session, joined) in followed.into_iter().flat_map(|followed| followed.sessions) {
-                    self.part(&agent, session, joined);
+                    self.unfollow_session(&agent, session, joined);
                 }
             }
         }
@@ -138,26 +138,31 @@ impl Connection {
     }
 
     /// Sends the board if it has changed, and waits for the next update.
-    pub(super) fn on_board_update(&mut self, number: u64, seen: watch::Receiver<OverviewSnapshot>) {
-        let Some(at) = self.peer.agent.as_mut() else { return };
+    pub(super) fn on_board_update(&mut self, number: u64, snapshots: watch::Receiver<OverviewSnapshot>) {
+        let Some(at) = self.client.agent.as_mut() else { return };
         let Some(board) = at.follows.board.as_mut().filter(|board| board.number == number) else { return };
-        let now = seen.borrow().clone();
+        let snapshot = snapshots.borrow().clone();
         if let Some((hash, text)) =
-            board_frame(&self.state, &at.board, &now, &self.peer.principal, board.parts.as_ref())
+            board_frame(&self.state, &at.board, &snapshot, &self.client.principal, board.parts.as_ref())
             && board.last_frame_hash.replace(hash) != Some(hash)
         {
             let pause = self.state.boards.delay_after_frame(text.len(), self.state.runtime.monotonic_nanos());
             self.out.frames.push(Message::Text(text));
             if let Some(pause) = pause {
-                return jobs::await_board_after(&self.jobs, number, seen, self.state.runtime.sleep(pause));
+                return jobs::await_board_after(
+                    &self.jobs,
+                    number,
+                    snapshots,
+                    self.state.runtime.sleep(pause),
+                );
             }
         }
         let changed = |shown| {
-            team_board_changed(&self.state, &at.board, &self.peer.principal, board.parts.as_ref(), shown)
+            team_board_changed(&self.state, &at.board, &self.client.principal, board.parts.as_ref(), shown)
         };
         match board.last_frame_hash.and_then(changed) {
-            Some(changed) => jobs::await_board_after(&self.jobs, number, seen, changed),
-            None => jobs::await_board(&self.jobs, number, seen, false),
+            Some(changed) => jobs::await_board_after(&self.jobs, number, snapshots, changed),
+            None => jobs::await_board(&self.jobs, number, snapshots, false),
         }
     }
 
@@ -168,32 +173,34 @@ impl Connection {
         (number, agent): (u64, AgentId),
         summary: Option<AgentSummary>,
     ) {
-        let Some(at) = self.peer.agent.as_mut() else { return };
+        let Some(at) = self.client.agent.as_mut() else { return };
         let Some(followed) = at.follows.agents.get_mut(&agent).filter(|known| known.number == number) else {
             return;
         };
         let mut gone = Vec::new();
-        let mut news = Vec::new();
+        let mut added = Vec::new();
         if let Some(summary) = summary {
-            let engaged = summary.held.values().filter(|held| held.stage == Stage::Engaged);
-            let has: Vec<SessionId> = engaged.map(|held| held.session).collect();
+            let engaged = summary.reservations.values().filter(|held| held.stage == Stage::Engaged);
+            let engaged_sessions: Vec<SessionId> = engaged.map(|held| held.session).collect();
             followed.sessions.retain(|session, joined| {
-                let stays = has.contains(session);
+                let stays = engaged_sessions.contains(session);
                 if !stays {
                     gone.push((*session, *joined));
                 }
                 stays
             });
-            news.extend(has.into_iter().filter(|session| !followed.sessions.contains_key(session)));
+            added.extend(
+                engaged_sessions.into_iter().filter(|session| !followed.sessions.contains_key(session)),
+            );
         }
         jobs::fetch_followed_agent(&self.jobs, &self.state, at, (number, agent.clone()), true);
-        gone.into_iter().for_each(|(session, joined)| self.part(&agent, session, joined));
-        news.into_iter().for_each(|session| self.join_for(&agent, session));
+        gone.into_iter().for_each(|(session, joined)| self.unfollow_session(&agent, session, joined));
+        added.into_iter().for_each(|session| self.join_silently(&agent, session));
     }
 
-    fn join_for(&mut self, agent: &AgentId, session: SessionId) {
+    fn join_silently(&mut self, agent: &AgentId, session: SessionId) {
         if self.watches.contains(session) {
-            self.mark(agent, session, JoinState::AlreadyWatching);
+            self.set_join_state(agent, session, JoinState::AlreadyWatching);
             return self.send_followed(agent, session, false);
         }
         // If the socket has reached its limit of watched conversations, the join is retried at the next poll
@@ -201,32 +208,36 @@ impl Connection {
         if self.watches.is_full() {
             return;
         }
-        let Ok(act) = join_act(&self.peer.principal, &self.state, "supervisor", Some("supervisors")) else {
+        let Ok(act) = join_act(&self.client.principal, &self.state, "supervisor", Some("supervisors")) else {
             return;
         };
-        self.mark(agent, session, JoinState::Pending);
+        self.set_join_state(agent, session, JoinState::Pending);
         let id = self.state.random_id();
         self.submit_as(session, &id, None, act, Some(agent.clone()));
     }
 
-    pub(super) fn on_silent_join_result(&mut self, agent: &AgentId, session: SessionId, is_in: bool) {
-        let followed = self.peer.agent.as_mut().and_then(|at| at.follows.agents.get_mut(agent));
+    pub(super) fn on_silent_join_result(&mut self, agent: &AgentId, session: SessionId, has_joined: bool) {
+        let followed = self.client.agent.as_mut().and_then(|at| at.follows.agents.get_mut(agent));
         if followed.is_none_or(|followed| !followed.sessions.contains_key(&session)) {
             // The conversation is no longer followed.
             return self.leave_silently(session);
         }
-        self.mark(agent, session, if is_in { JoinState::Silently } else { JoinState::Rejected });
-        if is_in {
+        self.set_join_state(
+            agent,
+            session,
+            if has_joined { JoinState::JoinedSilently } else { JoinState::Rejected },
+        );
+        if has_joined {
             self.send_followed(agent, session, false);
             self.watch(session, Seq(0));
         }
     }
 
-    fn part(&mut self, agent: &AgentId, session: SessionId, joined: JoinState) {
+    fn unfollow_session(&mut self, agent: &AgentId, session: SessionId, joined: JoinState) {
         match joined {
             JoinState::Pending | JoinState::Rejected => {}
             JoinState::AlreadyWatching => self.send_followed(agent, session, true),
-            JoinState::Silently => {
+            JoinState::JoinedSilently => {
                 self.leave_silently(session);
                 if self.watches.end(session) {
                     self.state.sessions().detach(session, &self.mailbox);
@@ -236,8 +247,8 @@ impl Connection {
         }
     }
 
-    fn mark(&mut self, agent: &AgentId, session: SessionId, joined: JoinState) {
-        let followed = self.peer.agent.as_mut().and_then(|at| at.follows.agents.get_mut(agent));
+    fn set_join_state(&mut self, agent: &AgentId, session: SessionId, joined: JoinState) {
+        let followed = self.client.agent.as_mut().and_then(|at| at.follows.agents.get_mut(agent));
         if let Some(followed) = followed {
             followed.sessions.insert(session, joined);
         }
@@ -252,10 +263,10 @@ impl Connection {
     /// removes the follower from the conversation after the absence timeout.
     pub(super) fn leave_silently(&self, session: SessionId) {
         let state = Arc::clone(&self.state);
-        let principal = self.peer.principal.clone();
+        let principal = self.client.principal.clone();
         let act = Act::Leave { then: AfterLeave::Keep };
         let request = ActRequest { by: principal.by.clone(), id: state.random_id(), known_seq: None, act };
-        let left = state.sessions().ask(principal, session, request);
+        let left = state.sessions().act(principal, session, request);
         state.runtime.spawn(Box::pin(async move {
             let _ = left.await;
         }));

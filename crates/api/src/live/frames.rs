@@ -22,12 +22,12 @@ use crate::policy::request::actor_name;
 const DISCARD_RESPONSE_TAG: u64 = 0;
 
 impl Connection {
-    pub(super) fn message(
+    pub(super) fn on_message(
         &mut self,
         message: Option<Result<Message, axum::Error>>,
     ) -> Result<(), CloseCause> {
         match message {
-            Some(Ok(Message::Text(text))) => self.text(text),
+            Some(Ok(Message::Text(text))) => self.on_text_frame(text),
             Some(Ok(Message::Ping(_) | Message::Pong(_))) => Ok(()),
             Some(Ok(Message::Binary(_))) => Err(CloseCause::ProtocolViolation),
             // An oversized message ends the stream with an error.
@@ -37,7 +37,7 @@ impl Connection {
     }
 
     pub(super) fn retry_deferred_frames(&mut self) -> Result<(), CloseCause> {
-        std::mem::take(&mut self.deferred_frames).into_iter().try_for_each(|text| self.text(text))
+        std::mem::take(&mut self.deferred_frames).into_iter().try_for_each(|text| self.on_text_frame(text))
     }
 
     /// Holds a frame until its session has caught up. After a takeover sessions catch up one after another,
@@ -45,18 +45,18 @@ impl Connection {
     fn defer_frame(&mut self, session: SessionId, text: Utf8Bytes) {
         if self.watches.mark_awaited(session) {
             self.resubscribe(session);
-            jobs::prioritize(&self.jobs, &self.state, self.peer.principal.clone(), session);
+            jobs::prioritize(&self.jobs, &self.state, self.client.principal.clone(), session);
         }
         self.deferred_frames.push_back(text);
     }
 
-    fn text(&mut self, text: Utf8Bytes) -> Result<(), CloseCause> {
+    fn on_text_frame(&mut self, text: Utf8Bytes) -> Result<(), CloseCause> {
         let (mut frame, body_act) = match self.parse(&text) {
             Ok(parsed) => parsed,
             Err(problem) => {
-                self.malformed += 1;
+                self.malformed_count += 1;
                 self.reject(None, None, &problem);
-                return if self.malformed > MALFORMED_FRAMES_MAX {
+                return if self.malformed_count > MALFORMED_FRAMES_MAX {
                     Err(CloseCause::ProtocolViolation)
                 } else {
                     Ok(())
@@ -69,14 +69,14 @@ impl Connection {
             self.out.push(CustomerServerFrame::Pong { pong: true });
             return Ok(());
         }
-        let id = match self.id(&frame) {
+        let id = match self.request_id(&frame) {
             Ok(id) => id,
             Err(problem) => {
                 self.reject(None, None, &problem);
                 return Ok(());
             }
         };
-        let session = self.session(&frame);
+        let session = self.target_session(&frame);
         if let Ok(Some(session)) = &session
             && self.watches.is_catching_up(*session)
             && !matches!(frame.op, Op::Watch | Op::Unwatch)
@@ -88,7 +88,7 @@ impl Connection {
         }
         let result = session.and_then(|session| self.dispatch(&mut frame, body_act, &id, session));
         if let Err(problem) = result {
-            let session = self.session(&frame).ok().flatten();
+            let session = self.target_session(&frame).ok().flatten();
             self.reject(Some(&id), session, &problem);
         }
         Ok(())
@@ -108,7 +108,7 @@ impl Connection {
         })
     }
 
-    fn id(&self, frame: &Frame<'_>) -> Result<MessageId, Problem> {
+    fn request_id(&self, frame: &Frame<'_>) -> Result<MessageId, Problem> {
         match frame.id.as_deref() {
             Some(id) => acts::parse_message_id(id),
             // Typing is not stored, so it needs no unique id.
@@ -117,13 +117,13 @@ impl Connection {
         }
     }
 
-    fn session(&self, frame: &Frame<'_>) -> Result<Option<SessionId>, Problem> {
+    fn target_session(&self, frame: &Frame<'_>) -> Result<Option<SessionId>, Problem> {
         let named = match frame.session.as_deref() {
-            None => return Ok(self.peer.only_session),
+            None => return Ok(self.client.only_session),
             Some(text) => SessionId::parse(text)
                 .ok_or_else(|| Problem::malformed("session", "`session` must be a session ID."))?,
         };
-        match self.peer.only_session {
+        match self.client.only_session {
             Some(only) if only != named => Err(Code::WrongSession.into()),
             _ => Ok(Some(named)),
         }
@@ -137,14 +137,14 @@ impl Connection {
         session: Option<SessionId>,
     ) -> Result<(), Problem> {
         match frame.op {
-            Op::State => return self.state(frame, id),
+            Op::State => return self.set_agent_state(frame, id),
             Op::Follow => return self.follow_target(frame),
             Op::Unfollow => return self.unfollow_target(frame),
             _ => {}
         }
         let session = acts::required("session", session)?;
         match frame.op {
-            Op::Watch | Op::Unwatch if self.peer.only_session.is_some() => {
+            Op::Watch | Op::Unwatch if self.client.only_session.is_some() => {
                 return Err(Code::NotAllowed.into());
             }
             Op::Watch if self.watches.is_full() => {
@@ -158,9 +158,9 @@ impl Connection {
             }
             Op::Join => {
                 let role = acts::required("as", frame.r#as.as_deref())?;
-                let act = join_act(&self.peer.principal, &self.state, role, frame.audience.as_deref())?;
+                let act = join_act(&self.client.principal, &self.state, role, frame.audience.as_deref())?;
                 self.state.audit_access(
-                    &Event::new(actor_name(&self.peer.principal.by), "join").object(session),
+                    &Event::new(actor_name(&self.client.principal.by), "join").object(session),
                     true,
                 );
                 self.submit(session, id, None, act);
@@ -169,12 +169,12 @@ impl Connection {
                 let after = frame.after.map(Seq);
                 // As over REST, the session decides who may respond to an offer.
                 if self.is_staff() && !matches!(op, Op::Accept | Op::Decline) {
-                    require_writer(&self.peer.principal)?;
+                    require_writer(&self.client.principal)?;
                 }
                 let act = body_act.unwrap_or_else(|| frame.take_act())?;
                 // The error for an unknown target suggests names, which a customer must not see.
                 let act = match self.is_staff() {
-                    true => lookup::resolve_target(&self.state.center(), &self.peer.principal, act)?,
+                    true => lookup::resolve_target(&self.state.center(), &self.client.principal, act)?,
                     false => act,
                 };
                 self.submit_for(op, session, (id, after), act);
@@ -187,9 +187,9 @@ impl Connection {
         if op == Op::Typing {
             // Typing is not acknowledged, so it is not tracked.
             let request =
-                ActRequest { by: self.peer.principal.by.clone(), id: id.0.clone(), known_seq: None, act };
+                ActRequest { by: self.client.principal.by.clone(), id: id.0.clone(), known_seq: None, act };
             let reply = (self.mailbox.clone(), DISCARD_RESPONSE_TAG);
-            self.state.sessions().submit(self.peer.principal.clone(), session, request, reply);
+            self.state.sessions().submit(self.client.principal.clone(), session, request, reply);
             return;
         }
         self.submit(session, id.0, id.1, act);
@@ -199,41 +199,41 @@ impl Connection {
         self.submit_as(session, id, after, act, None);
     }
 
-    /// Submits an act. `follows` names the followed agent if the server acts on behalf of a follower.
+    /// Submits an act. `followed_agent` names the followed agent if the server acts on behalf of a follower.
     pub(super) fn submit_as(
         &mut self,
         session: SessionId,
         id: &MessageId,
         after: Option<Seq>,
         act: Act,
-        follows: Option<AgentId>,
+        followed_agent: Option<AgentId>,
     ) {
         let tag = self.next_tag;
         self.next_tag += 1;
         let watch = matches!(act, Act::Accept { .. } | Act::Join { .. } | Act::Pull(_));
-        let sent = WriteTimer::start(&self.state.runtime).with_id(id);
+        let timer = WriteTimer::start(&self.state.runtime).with_id(id);
         let request =
-            ActRequest { by: self.peer.principal.by.clone(), id: id.clone(), known_seq: after, act };
-        let pending = request.act.may_need_capacity().then(|| Box::new(request.clone()));
-        self.asked.push_back(PendingRequest {
+            ActRequest { by: self.client.principal.by.clone(), id: id.clone(), known_seq: after, act };
+        let retry_request = request.act.may_need_capacity().then(|| Box::new(request.clone()));
+        self.pending.push_back(PendingRequest {
             tag,
             session,
             id: id.clone(),
             watches_on_accept: watch,
-            followed_agent: follows,
-            retry_request: pending,
-            timer: sent,
+            followed_agent,
+            retry_request,
+            timer,
         });
         self.state.sessions().submit(
-            self.peer.principal.clone(),
+            self.client.principal.clone(),
             session,
             request,
             (self.mailbox.clone(), tag),
         );
     }
 
-    fn state(&mut self, frame: &Frame<'_>, id: &MessageId) -> Result<(), Problem> {
-        let Some(at) = &self.peer.agent else {
+    fn set_agent_state(&mut self, frame: &Frame<'_>, id: &MessageId) -> Result<(), Problem> {
+        let Some(at) = &self.client.agent else {
             return Err(Code::NotAllowed.into());
         };
         let ready = acts::parse_is_ready(frame.state.as_deref())?;

@@ -55,14 +55,14 @@ pub fn attach(
     jobs: &Jobs,
     state: &Arc<ApiState>,
     principal: Principal,
-    at: (SessionId, Seq),
+    position: (SessionId, Seq),
     reply: (Mailbox, u8),
 ) {
     let state = Arc::clone(state);
-    let ((session, from), (mailbox, tries)) = (at, reply);
+    let ((session, from), (mailbox, failures)) = (position, reply);
     jobs.push(Box::pin(async move {
-        if tries > 0 {
-            state.runtime.sleep(Duration::from_millis(50 << tries.min(6))).await;
+        if failures > 0 {
+            state.runtime.sleep(Duration::from_millis(50 << failures.min(6))).await;
         }
         if let Err(error) = admit_reader(&state, &principal, session).await {
             return FinishedJob::Attached(session, Err(error));
@@ -93,10 +93,10 @@ pub fn fetch_page(jobs: &Jobs, api: &Arc<ApiState>, principal: Principal, sessio
 }
 
 /// Delays the next attempt to attach to a session.
-pub fn delay_attach(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, wait_for: Duration) {
-    let over = state.runtime.sleep(wait_for);
+pub fn delay_attach(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, delay: Duration) {
+    let sleep = state.runtime.sleep(delay);
     jobs.push(Box::pin(async move {
-        over.await;
+        sleep.await;
         FinishedJob::SessionAttachDue(session)
     }));
 }
@@ -104,9 +104,9 @@ pub fn delay_attach(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, wait
 /// Makes a session's owner load this session's journal before its other journals. An owner loads journals
 /// that have pending requests before journals that only have subscribers, so sending any request is enough.
 pub fn prioritize(jobs: &Jobs, state: &Arc<ApiState>, principal: Principal, session: SessionId) {
-    let asked = state.sessions().summary(principal, session);
+    let request = state.sessions().summary(principal, session);
     jobs.push(Box::pin(async move {
-        let _ = asked.await;
+        let _ = request.await;
         FinishedJob::Prioritized
     }));
 }
@@ -133,8 +133,8 @@ pub fn fetch_offer(
     purpose: ReservationPurpose,
     reservation: ReservationId,
 ) {
-    let about = read_offered_session(Arc::clone(state), principal, session, purpose);
-    jobs.push(Box::pin(async move { FinishedJob::OfferDetails(reservation, about.await.map(Box::new)) }));
+    let offered = read_offered_session(Arc::clone(state), principal, session, purpose);
+    jobs.push(Box::pin(async move { FinishedJob::OfferDetails(reservation, offered.await.map(Box::new)) }));
 }
 
 /// Reads the details that an offer shows: the session's state and its first events.
@@ -166,61 +166,66 @@ pub async fn read_offered_session(
 
 /// Waits for an update of the board. If `is_first` is set and the board already has a value, the job finishes
 /// immediately.
-pub fn await_board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<OverviewSnapshot>, is_first: bool) {
+pub fn await_board(
+    jobs: &Jobs,
+    number: u64,
+    mut snapshots: watch::Receiver<OverviewSnapshot>,
+    is_first: bool,
+) {
     jobs.push(Box::pin(async move {
-        if !is_first || seen.borrow_and_update().collected_at == Time(0) {
+        if !is_first || snapshots.borrow_and_update().collected_at == Time(0) {
             // `changed` cannot fail, because the watch channel's sender lives as long as the node.
-            let _ = seen.changed().await;
+            let _ = snapshots.changed().await;
         }
-        FinishedJob::Board(number, seen)
+        FinishedJob::Board(number, snapshots)
     }));
 }
 
 pub(super) fn await_board_after(
     jobs: &Jobs,
     number: u64,
-    mut seen: watch::Receiver<OverviewSnapshot>,
+    mut snapshots: watch::Receiver<OverviewSnapshot>,
     pause: BoxFuture<()>,
 ) {
     jobs.push(Box::pin(async move {
         pause.await;
-        let _ = seen.changed().await;
-        FinishedJob::Board(number, seen)
+        let _ = snapshots.changed().await;
+        FinishedJob::Board(number, snapshots)
     }));
 }
 
-/// Fetches a followed agent's state. If `again` is set, waits for the polling interval first.
+/// Fetches a followed agent's state. If `is_repeat` is set, waits for the polling interval first.
 pub fn fetch_followed_agent(
     jobs: &Jobs,
     state: &Arc<ApiState>,
-    at: &AgentSocket,
-    whom: (u64, AgentId),
-    again: bool,
+    socket: &AgentSocket,
+    followed: (u64, AgentId),
+    is_repeat: bool,
 ) {
-    let roster = at.roster.clone();
-    let pause = again.then(|| state.runtime.sleep(FOLLOW_POLL_INTERVAL));
+    let roster = socket.roster.clone();
+    let pause = is_repeat.then(|| state.runtime.sleep(FOLLOW_POLL_INTERVAL));
     jobs.push(Box::pin(async move {
         if let Some(pause) = pause {
             pause.await;
         }
-        let summary = roster.agent_summary(whom.1.clone()).await.ok();
-        FinishedJob::FollowedAgent(whom, summary)
+        let summary = roster.agent_summary(followed.1.clone()).await.ok();
+        FinishedJob::FollowedAgent(followed, summary)
     }));
 }
 
 /// Sends a request to the agent's own journal.
-pub fn send_agent_act(jobs: &Jobs, at: &AgentSocket, id: MessageId, act: AgentAct) {
-    let wait = at.roster.act_as_agent(at.feed.agent.clone(), id.clone(), act);
+pub fn send_agent_act(jobs: &Jobs, socket: &AgentSocket, id: MessageId, act: AgentAct) {
+    let wait = socket.roster.act_as_agent(socket.feed.agent.clone(), id.clone(), act);
     jobs.push(Box::pin(async move { FinishedJob::AgentResponse(id, wait.await) }));
 }
 
 /// Attaches to the agent's own journal. A device that was signed out for inactivity is signed in again,
 /// because its token is still valid.
-pub fn attach_agent(jobs: &Jobs, state: &Arc<ApiState>, at: &AgentSocket, mailbox: Mailbox) {
+pub fn attach_agent(jobs: &Jobs, state: &Arc<ApiState>, socket: &AgentSocket, mailbox: Mailbox) {
     let state = Arc::clone(state);
-    let roster = at.roster.clone();
-    let agent = at.feed.agent.clone();
-    let device = at.feed.device.clone();
+    let roster = socket.roster.clone();
+    let agent = socket.feed.agent.clone();
+    let device = socket.feed.device.clone();
     jobs.push(Box::pin(async move {
         FinishedJob::AgentAttached(roster.sign_in_and_attach(&state, agent, device, mailbox).await)
     }));

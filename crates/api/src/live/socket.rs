@@ -74,15 +74,15 @@ pub async fn write(
         return Ok(());
     }
     let bytes = frames.iter().map(|frame| if let Message::Text(text) = frame { text.len() } else { 0 }).sum();
-    let all = async {
+    let write_all = async {
         for frame in frames.drain(..) {
             socket.feed(frame).await?;
         }
         socket.flush().await
     };
-    let mut all = std::pin::pin!(all);
+    let mut write_all = std::pin::pin!(write_all);
     // The kernel usually accepts the whole write immediately, and then no timer is needed.
-    if let Some(done) = all.as_mut().now_or_never() {
+    if let Some(done) = write_all.as_mut().now_or_never() {
         return done.map_err(|_| CloseCause::ClientGone);
     }
     let _charge = account.charge(bytes);
@@ -90,7 +90,7 @@ pub async fn write(
         // The client was evicted to free memory. A close frame would only queue behind the unread frames, so
         // do not send one. The future is boxed to keep idle sockets small.
         () = Box::pin(account.evicted()) => Err(CloseCause::ClientGone),
-        done = all => done.map_err(|_| CloseCause::ClientGone),
+        done = write_all => done.map_err(|_| CloseCause::ClientGone),
         () = state.runtime.sleep(Duration::from_millis(SOCKET_WRITE_TIMEOUT_MS)) => {
             crate::http::meter::count_shed("slow_reader");
             Err(CloseCause::Reconnect)
@@ -99,8 +99,8 @@ pub async fn write(
 }
 
 /// Sends the close frame, and briefly waits for the client's close frame, so that the close code is not lost.
-pub async fn close(socket: &mut WebSocket, end: CloseCause, state: &ApiState) {
-    let Some((code, reason)) = end.frame() else {
+pub async fn close(socket: &mut WebSocket, cause: CloseCause, state: &ApiState) {
+    let Some((code, reason)) = cause.frame() else {
         return;
     };
     let reason = Utf8Bytes::from(reason);

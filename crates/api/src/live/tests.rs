@@ -18,7 +18,7 @@ const SESSION: SessionId = SessionId([5; 16]);
 const RESERVATION: ReservationId = ReservationId(9);
 
 fn event(seq: u64, at: u64, what: AgentEventKind) -> Arc<AgentEvent> {
-    Arc::new(AgentEvent { seq: Seq(seq), at: Time(at), request_id: None, what })
+    Arc::new(AgentEvent { seq: Seq(seq), at: Time(at), request_id: None, kind: what })
 }
 
 fn reserved(seq: u64) -> Arc<AgentEvent> {
@@ -39,12 +39,12 @@ fn summary(seq: u64, held: BTreeMap<ReservationId, HeldReservation>) -> AgentSum
         ready: true,
         reason: None,
         capacity: 2,
-        held,
+        reservations: held,
         external_work: BTreeMap::new(),
     }
 }
 
-fn side() -> AgentFeed {
+fn feed() -> AgentFeed {
     AgentFeed::new(AgentId("ann".into()), "desk".into())
 }
 
@@ -55,7 +55,7 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
         follows.iter().filter(|step| **step == FeedAction::ShowOffer(RESERVATION, SESSION)).count()
     };
 
-    let mut early = side();
+    let mut early = feed();
     assert!(early.apply_event(&reserved(3)).is_empty() && early.apply_event(&offered).is_empty());
     let mut all = early.apply_summary(summary(2, BTreeMap::new()));
     all.extend(early.apply_event(&offered));
@@ -68,7 +68,7 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
         stage: Stage::Offered,
         terms: Default::default(),
     };
-    let mut late = side();
+    let mut late = feed();
     assert!(late.apply_event(&offered).is_empty());
     let all = late.apply_summary(summary(4, [(RESERVATION, held)].into()));
     assert_eq!(shown(&all), 1);
@@ -86,7 +86,7 @@ fn a_session_that_stopped_before_the_summary_arrived_is_not_watched_again() {
         terms: Default::default(),
     };
     for stopped in [false, true] {
-        let mut side = side();
+        let mut side = feed();
         if stopped {
             side.record_stopped(SESSION);
         }
@@ -103,7 +103,7 @@ fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
         (event(5, 100, release.clone()), OfferOutcome::TimedOut),
         (event(5, 99, release), OfferOutcome::Withdrawn),
     ] {
-        let mut side = side();
+        let mut side = feed();
         side.apply_summary(summary(2, BTreeMap::new()));
         side.apply_event(&reserved(3));
         side.apply_event(&event(4, 1, AgentEventKind::Offered { reservation: RESERVATION }));
@@ -113,7 +113,7 @@ fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
 
 #[test]
 fn a_new_agent_journal_starts_at_seq_one_and_keeps_the_reservations() {
-    let mut side = side();
+    let mut side = feed();
     side.apply_summary(summary(40, BTreeMap::new()));
     let held = HeldReservation {
         session: SESSION,
@@ -134,7 +134,7 @@ fn a_new_agent_journal_starts_at_seq_one_and_keeps_the_reservations() {
 
 #[test]
 fn only_a_sign_out_of_this_device_ends_the_feed() {
-    let mut side = side();
+    let mut side = feed();
     side.apply_summary(summary(1, BTreeMap::new()));
     let out = |device: &str| AgentEventKind::SignedOut { device: device.into(), absent: false };
     assert_eq!(side.apply_event(&event(2, 1, out("phone"))), [FeedAction::StateChanged]);

@@ -55,7 +55,7 @@ impl Subscriptions {
     }
 
     /// Whether the socket watches more sessions than one person would work on at once.
-    pub(super) fn has_many(&self) -> bool {
+    pub(super) fn exceeds_undelayed_max(&self) -> bool {
         self.0.len() > UNDELAYED_WATCHES_MAX
     }
 
@@ -72,7 +72,7 @@ impl Subscriptions {
     }
 
     /// The watch of a conversation, if the client has one.
-    pub fn get(&mut self, session: SessionId) -> Option<&mut Watch> {
+    pub fn get_mut(&mut self, session: SessionId) -> Option<&mut Watch> {
         self.0.get_mut(&session)
     }
 

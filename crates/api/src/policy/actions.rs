@@ -31,7 +31,7 @@ impl Caller {
             let principal = self.acting_principal(Permission::RunActions)?;
             let request =
                 ActRequest { by: principal.by.clone(), id, known_seq: None, act: Act::Action(command) };
-            Ok(self.state.sessions().ask(principal, session, request).await?)
+            Ok(self.state.sessions().act(principal, session, request).await?)
         };
         let event = self.audit_event(action).object(session).detail(detail.unwrap_or_default());
         self.state.audit_change(event, work).await

@@ -17,7 +17,7 @@ impl ApiState {
     /// Records a rejection that anonymous clients can cause. The stored entries are aggregated by minute.
     pub fn audit_aggregated(&self, event: &Event) {
         self.audit_line(event, false);
-        self.audit_log.get().inspect(|log| log.record_repeated(event));
+        self.audit_log.get().inspect(|log| log.record_aggregated(event));
     }
 
     /// Records a read that clients repeat by themselves: once an hour for each actor and object, without a log
@@ -40,7 +40,7 @@ impl ApiState {
     ) -> Result<T, Problem> {
         let change = self.begin_change(event).await?;
         let result = work.await;
-        change.finish(outcome(&result), None).await;
+        change.finish(outcome_of(&result), None).await;
         result
     }
 
@@ -56,8 +56,8 @@ impl ApiState {
 
     fn audit_line(&self, event: &Event, allowed: bool) {
         let separator = if event.object.is_empty() || event.detail.is_empty() { "" } else { " " };
-        let whom = format!("{}{separator}{}", event.object, event.detail);
-        self.audit(event.actor.clone(), event.action, whom, allowed);
+        let subject = format!("{}{separator}{}", event.object, event.detail);
+        self.audit(event.actor.clone(), event.action, subject, allowed);
     }
 }
 
@@ -83,7 +83,7 @@ impl AuditedChange<'_> {
 }
 
 /// The outcome of a handler's result. After a server error, the change may have taken effect.
-pub fn outcome<T>(result: &Result<T, Problem>) -> Outcome {
+pub fn outcome_of<T>(result: &Result<T, Problem>) -> Outcome {
     match result {
         Ok(_) => Outcome::Done,
         Err(problem) if problem.code.spec().status >= 500 => Outcome::Unknown,

@@ -27,12 +27,17 @@ impl Caller {
         current_block(self, &summary.head).await
     }
 
-    /// Blocks the customer for `length` milliseconds and closes the chat, or without it lifts the block. Returns
+    /// Blocks the customer for `duration_ms` milliseconds and closes the chat, or without it lifts the block. Returns
     /// the block that then applies.
-    pub async fn set_block(&self, session: SessionId, length: Option<u64>) -> Result<Option<Block>, Problem> {
+    pub async fn set_block(
+        &self,
+        session: SessionId,
+        duration_ms: Option<u64>,
+    ) -> Result<Option<Block>, Problem> {
         self.require_contact_features()?;
-        let event = self.audit_event(if length.is_some() { "customer_block" } else { "customer_unblock" });
-        let until = length.map(|length| self.state.runtime.now().plus(length));
+        let event =
+            self.audit_event(if duration_ms.is_some() { "customer_block" } else { "customer_unblock" });
+        let until = duration_ms.map(|duration_ms| self.state.runtime.now().plus(duration_ms));
         self.state.audit_change(event.object(session), change_block(self, session, until)).await
     }
 }
@@ -90,7 +95,7 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
         return Ok(None);
     }
     let page = caller.state.router.page(system(), head.id, Seq(0), 1).await?;
-    match page.events.first().map(|event| &event.what) {
+    match page.events.first().map(|event| &event.kind) {
         Some(EventKind::Created(init)) => Ok(init.channel.as_deref().cloned()),
         _ => Err(Code::Unknown.into()),
     }
@@ -98,14 +103,14 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
 
 /// Closes the chat in the caller's name, or in the system's if the caller has left it.
 async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
-    let ask = |principal: Principal| {
+    let close_as = |principal: Principal| {
         let request =
             ActRequest { by: principal.by.clone(), id: request_id(caller), known_seq: None, act: Act::Close };
         caller.state.router.act(principal, session, request)
     };
-    let mut result = ask(caller.principal.clone()).await;
+    let mut result = close_as(caller.principal.clone()).await;
     if matches!(result, Err(RequestError::Rejected(Rejection::NotInSession | Rejection::NotAllowed))) {
-        result = ask(system()).await;
+        result = close_as(system()).await;
     }
     match result {
         Ok(_) | Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {}

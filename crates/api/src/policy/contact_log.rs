@@ -11,14 +11,14 @@ use holdfast_domain::contact::{
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::session::{RecordState, Rejection};
-use holdfast_shard_api::background::supplied::supplied_by;
+use holdfast_shard_api::background::supplied::read_supplied_facts;
 use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter};
 use holdfast_store::contacts::{Hasher, HistoryEntry, HistoryQuery};
 use holdfast_store::rows::ReadError;
 
 use super::ApiState;
-use super::contacts::errors::{problem, unavailable};
+use super::contacts::errors::{directory_problem, unavailable};
 use super::contacts::notify_session;
 use super::reply_address::{readdress_act, typed_address};
 
@@ -59,14 +59,18 @@ impl ContactLog<'_> {
                 let profile = reader.link(session).await?.map_or(survivor, |link| link.contact);
                 return Ok(vec![(profile, ContactChange::Linked { session })]);
             }
-            Change::ReplyAddress { conversation, address } => {
+            Change::SetReplyAddress { conversation, address } => {
                 let session = conversation.session;
                 let address_hash = self.address_hash(session, address);
                 return Ok(vec![(survivor, ContactChange::Readdressed { session, address_hash })]);
             }
-            Change::Edit { edit, .. } if removes(edit) => ContactChange::Removed {
+            Change::Edit { edit, .. } if removes_data(edit) => ContactChange::Removed {
                 attributes: edit.remove.clone(),
-                identifiers: edit.remove_identifiers.iter().map(|one| self.hash(one, &one.scope)).collect(),
+                identifiers: edit
+                    .remove_identifiers
+                    .iter()
+                    .map(|identifier| self.identifier_hash(identifier, &identifier.scope))
+                    .collect(),
                 tags: edit.remove_tags.clone(),
             },
             Change::DeleteNote { note, .. } => ContactChange::NoteDeleted { note: *note },
@@ -79,7 +83,7 @@ impl ContactLog<'_> {
             Change::Edit { .. }
             | Change::FindOrCreate { .. }
             | Change::AddNote { .. }
-            | Change::AddNoteThrough { .. }
+            | Change::AddNoteViaSession { .. }
             | Change::AddItem { .. }
             | Change::ImportRow(_) => return Ok(Vec::new()),
         };
@@ -88,7 +92,7 @@ impl ContactLog<'_> {
         Ok(contact.iter().flat_map(Contact::profiles).map(|profile| (profile.id, logged.clone())).collect())
     }
 
-    fn hash(&self, identifier: &Identifier, scope: &str) -> String {
+    fn identifier_hash(&self, identifier: &Identifier, scope: &str) -> String {
         let parts = [identifier.kind.name(), scope, identifier.value.as_str()].map(str::as_bytes);
         format!("{:032x}", Hasher::new(&self.router.secret()).hash("logged identifier", &parts))
     }
@@ -102,9 +106,9 @@ impl ContactLog<'_> {
     /// A key that identifies the visitor behind a conversation. Two conversations of a contact have the same
     /// key if blocking through either has the same effect.
     fn visitor_key(&self, conversation: &SessionFacts, is_verified: bool) -> String {
-        match conversation.identifiers.iter().find(|one| one.verified) {
+        match conversation.identifiers.iter().find(|identifier| identifier.verified) {
             _ if is_verified => "verified".to_owned(),
-            Some(identity) => self.hash(identity, &identity.scope),
+            Some(identity) => self.identifier_hash(identity, &identity.scope),
             None => "anonymous".to_owned(),
         }
     }
@@ -125,20 +129,22 @@ impl ContactLog<'_> {
                 remove_identifiers.retain(|held| {
                     [held.scope.as_str(), ""]
                         .into_iter()
-                        .any(|scope| identifiers.contains(&self.hash(held, scope)))
+                        .any(|scope| identifiers.contains(&self.identifier_hash(held, scope)))
                 });
                 let remove = attributes.clone();
                 let remove_tags = tags.clone();
                 let edit = Edit { remove, remove_identifiers, remove_tags, ..Edit::default() };
-                if !removes(&edit) {
+                if !removes_data(&edit) {
                     return Ok(());
                 }
                 Change::Edit { contact: id, version: contact.version(), edit }
             }
             (ContactChange::NoteDeleted { note }, Some(_)) => Change::DeleteNote { contact: id, note: *note },
-            (ContactChange::Merged { member }, Some(_)) => {
-                Change::Merge { contact: id, from: *member, values: std::collections::BTreeMap::new() }
-            }
+            (ContactChange::Merged { member }, Some(_)) => Change::Merge {
+                contact: id,
+                from: *member,
+                chosen_attributes: std::collections::BTreeMap::new(),
+            },
             (ContactChange::Split { member }, Some(_)) => Change::Split { contact: id, member: *member },
             (ContactChange::Blocked { unit, visitor, until }, Some(contact)) => {
                 let Some(conversation) = self.find_visitor_session(&contact, unit, visitor).await? else {
@@ -169,7 +175,7 @@ impl ContactLog<'_> {
             }
         }
         let conversation = self.router.contacts().session_facts(&summary.head);
-        self.apply(Change::ReplyAddress { conversation, address: String::new() }).await.map(drop)
+        self.apply(Change::SetReplyAddress { conversation, address: String::new() }).await.map(drop)
     }
 
     /// Finds any recent conversation of this visitor. The conversation that led to the block is usually
@@ -202,7 +208,7 @@ impl ContactLog<'_> {
         let (head, link) = reader.head_and_link(session).await.map_err(unavailable)?;
         let Some(head) = head.filter(|_| contact.is_some() || link.is_some()) else { return Ok(()) };
         let conversation =
-            supplied_by(&*self.router.journals(), &reader, &head).await.map_err(|_| Code::Unknown)?;
+            read_supplied_facts(&*self.router.journals(), &reader, &head).await.map_err(|_| Code::Unknown)?;
         let written = self.apply(Change::Relink { conversation, contact, identifiers: Vec::new() }).await?;
         match written.and_then(|written| written.link).filter(|_| head.state != RecordState::Closed) {
             Some(link) => notify_session(self.state, session, link).await,
@@ -219,11 +225,11 @@ impl ContactLog<'_> {
             Ok(written) => Ok(Some(written)),
             Err(DirectoryError::Rejected(NoContact | NotMerged | SameContact)) => Ok(None),
             Err(DirectoryError::Rejected(VersionConflict { .. })) => Err(Code::Unknown.into()),
-            Err(error) => Err(problem(error)),
+            Err(error) => Err(directory_problem(error)),
         }
     }
 }
 
-fn removes(edit: &Edit) -> bool {
+fn removes_data(edit: &Edit) -> bool {
     !(edit.remove.is_empty() && edit.remove_identifiers.is_empty() && edit.remove_tags.is_empty())
 }

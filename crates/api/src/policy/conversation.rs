@@ -19,27 +19,27 @@ use holdfast_domain::session::event::{Actor, EventKind, MessageRedacted};
 use holdfast_domain::session::{Head, RecordState, Rejection};
 use holdfast_history::fingerprints::{Fingerprint, Fingerprints};
 use holdfast_history::redaction::unlist_redacted;
-use holdfast_history::related::{Relation, Relative};
+use holdfast_history::related::{RelatedSession, Relation};
 use holdfast_integrations::knowledge::assist::{ModelMasks, Transcript};
 use holdfast_routing::WaitReport;
 use holdfast_search::Excerpts;
 use holdfast_shard_api::background::erasure::Holds as _;
 use holdfast_shard_api::background::{Scan, SourceError};
-use holdfast_shard_api::contacts::into_erased;
+use holdfast_shard_api::contacts::into_erasure_result;
 use holdfast_shard_api::messaging::replay::ReplayProgress;
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_statistics::aggregate::Breakdown;
 use holdfast_store::addresses::AddressFlags;
 
-use super::audit::{EVENTS_READ_ACTION, outcome};
-use super::contacts::errors::problem;
+use super::audit::{EVENTS_READ_ACTION, outcome_of};
+use super::contacts::errors::directory_problem;
 use super::contacts::find_contact;
 use super::files::{self, Link};
 use super::records::by_contact::TextQuery;
 use super::records::contact_links::link_head;
 use super::records::scan::excerpts;
-use super::reports::record::compute;
+use super::reports::record::compute_breakdown;
 use super::stream::{self, Reader};
 use super::through::{related_summary, still_holds};
 use super::{ApiState, Caller, Permission, Reach, Rights, Staff};
@@ -91,7 +91,7 @@ async fn has_acted(
         let page = state.router.page(principal.clone(), session, from, EVENTS_PER_PAGE).await?;
         let is_found = page.events.iter().any(|event| {
             event.by == principal.by
-                || matches!(&event.what, EventKind::Created(init) if init.creator == principal.by)
+                || matches!(&event.kind, EventKind::Created(init) if init.creator == principal.by)
         });
         if is_found || !page.has_more || page.next <= from {
             return Ok(is_found);
@@ -119,7 +119,7 @@ async fn own_reader(state: &ApiState, staff: &Staff, session: SessionId) -> Resu
 impl Caller {
     /// A conversation of the caller's own units.
     pub async fn session_permit(&self, session: SessionId) -> Result<SessionPermit, Problem> {
-        self.issue(session, ReadKind::Summary, own_summary(&self.state, self, session).await)
+        self.issue_permit(session, ReadKind::Summary, own_summary(&self.state, self, session).await)
     }
 
     /// Like [`Self::session_permit`], but also one in a customer's history, by `through` or a unit's `reads`.
@@ -134,7 +134,7 @@ impl Caller {
                 Some(related) => related,
                 None => own_summary(&self.state, self, session).await,
             };
-        self.issue(session, read, found)
+        self.issue_permit(session, read, found)
     }
 
     /// The state from which to decide for the caller. A bot account's own has no addresses, so the result must
@@ -147,7 +147,7 @@ impl Caller {
         Ok(self.router.summary(system, own.head.id).await?)
     }
 
-    fn issue(
+    fn issue_permit(
         &self,
         session: SessionId,
         read: ReadKind,
@@ -155,7 +155,7 @@ impl Caller {
     ) -> Result<SessionPermit, Problem> {
         let event = |action| self.audit_event(action).object(session);
         match read {
-            ReadKind::Summary => self.state.audit_hourly(&event("record_read"), outcome(&found)),
+            ReadKind::Summary => self.state.audit_hourly(&event("record_read"), outcome_of(&found)),
             ReadKind::Transcript => self.state.audit_access(&event("transcript_read"), found.is_ok()),
             ReadKind::Matches => self.state.audit_access(&event("record_search"), found.is_ok()),
         }
@@ -182,7 +182,7 @@ impl Caller {
         };
         let response = response.await;
         if !is_live {
-            self.state.audit_hourly(&event, outcome(&response));
+            self.state.audit_hourly(&event, outcome_of(&response));
         }
         response
     }
@@ -333,7 +333,7 @@ impl SessionPermit {
 
     /// Its figures as the caller sees them, and the last event that they include.
     pub async fn figures(&self) -> Result<(Breakdown, Seq), Problem> {
-        compute(&*self.caller.router, &self.principal, self.summary.head.id).await
+        compute_breakdown(&*self.caller.router, &self.principal, self.summary.head.id).await
     }
 }
 
@@ -355,14 +355,14 @@ pub async fn replay_suppression(router: &dyn StaffRouter, decision: &Decision) -
         return Ok(());
     };
     let keys: Vec<_> = fingerprints.chunks(Fingerprint::BYTES).map(Bytes::copy_from_slice).collect();
-    let (prints, all) = (Fingerprints::new(router), Fingerprint::read_all(&keys));
+    let (fingerprinter, all) = (Fingerprints::new(router), Fingerprint::read_all(&keys));
     let own = MergedThread { thread: *thread, session: *session };
     for MergedThread { thread, session } in [&[own][..], &merged[..]].concat() {
-        prints.store_redacted(thread, session, &all).await.map_err(|_| Code::Unknown)?;
+        fingerprinter.store_redacted(thread, session, &all).await.map_err(|_| Code::Unknown)?;
         // A reply token names only the conversation, whose thread is unknown without its head.
         let (head, _) = router.contacts().stored_head_and_link(session).await.map_err(unavailable)?;
         if head.is_none() && session != thread {
-            prints.store_redacted(session, session, &all).await.map_err(|_| Code::Unknown)?;
+            fingerprinter.store_redacted(session, session, &all).await.map_err(|_| Code::Unknown)?;
         }
     }
     Ok(())
@@ -422,11 +422,12 @@ impl RedactPermit {
     pub async fn related(
         &self,
         state: &ApiState,
-        follow: &[Relation],
+        relations: &[Relation],
     ) -> Result<Vec<(Relation, Self)>, Problem> {
-        let mut related = state.privacy(&*self.router).related(vec![Head::clone(&self.head)], follow).await?;
+        let mut related =
+            state.privacy(&*self.router).related(vec![Head::clone(&self.head)], relations).await?;
         related.retain(|it| !it.head.erased && it.head.id != self.head.id);
-        let permit = |Relative { head, relation }| {
+        let permit = |RelatedSession { head, relation }| {
             let mut principal = self.principal.clone();
             principal.units.extend((relation != Relation::Earlier).then(|| head.unit.clone()));
             (relation, Self { router: Arc::clone(&self.router), principal, head: Arc::new(head) })
@@ -447,9 +448,9 @@ impl RedactPermit {
         if !self.router.center().has_mailbox() {
             return Ok(());
         }
-        let prints = Fingerprints::new(&*self.router);
-        let all = texts.iter().filter_map(|text| prints.compute(text)).collect();
-        prints
+        let fingerprinter = Fingerprints::new(&*self.router);
+        let all = texts.iter().filter_map(|text| fingerprinter.compute(text)).collect();
+        fingerprinter
             .store_redacted(self.head.thread_id(), self.head.id, &all)
             .await
             .map_err(|_| Code::Unknown.into())
@@ -460,14 +461,14 @@ impl RedactPermit {
         if !self.router.center().has_mailbox() {
             return (self.head.thread_id(), Bytes::new());
         }
-        let prints = Fingerprints::new(&*self.router);
-        let all = texts.iter().filter_map(|text| prints.compute(text));
+        let fingerprinter = Fingerprints::new(&*self.router);
+        let all = texts.iter().filter_map(|text| fingerprinter.compute(text));
         (self.head.thread_id(), all.flat_map(|it| it.to_bytes()).collect())
     }
 
     /// Waits until the head that lists show reflects the redaction with this seq.
     pub async fn await_head(&self, state: &ApiState, seq: Seq) -> Result<(), Problem> {
-        let shown = |head: Head| {
+        let listed_fields = |head: Head| {
             (head.contact_attributes, head.excerpt, head.follow_up, head.parking, head.disposition)
         };
         for pause in HEAD_POLL_DELAYS_MS {
@@ -476,7 +477,10 @@ impl RedactPermit {
                 self.router.contacts().stored_head_and_link(self.head.id).await.map_err(unavailable)?;
             let Some(stored) = stored else { continue };
             // A repeated redaction may return the seq of an event that has left the head unchanged.
-            if stored.erased || stored.seq >= seq || shown(stored) == shown(self.scan().await?.state.head()) {
+            if stored.erased
+                || stored.seq >= seq
+                || listed_fields(stored) == listed_fields(self.scan().await?.state.head())
+            {
                 return Ok(());
             }
         }
@@ -491,7 +495,7 @@ impl RedactPermit {
     /// Removes from the contact's profile a value that this conversation added.
     pub async fn redact_profile(&self, value: contact::SessionFacts) -> Result<(), Problem> {
         let response = self.router.send(Request::Contact(Box::new(ContactRequest::Redact(value)))).await?;
-        into_erased(response.into_contact()?).map(drop).map_err(problem)
+        into_erasure_result(response.into_contact()?).map(drop).map_err(directory_problem)
     }
 
     /// The identity for reading and redacting the conversation.
@@ -500,7 +504,7 @@ impl RedactPermit {
     }
 
     /// Whether a legal hold covers the conversation.
-    pub async fn is_held(&self, state: &ApiState) -> Result<bool, Problem> {
+    pub async fn is_on_hold(&self, state: &ApiState) -> Result<bool, Problem> {
         state.privacy(&*self.router).is_held(self.head.id).await.map_err(unavailable)
     }
 

@@ -8,7 +8,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email::{CC_ADDRESSES_MAX, REPLY_CC_KEY, split_addresses};
 use holdfast_domain::session::event::{
-    Correction, LinkKind, Merge, SessionLinked, TAGS_MAX, TagChange, Target,
+    Correction, LinkKind, Merge, SessionLinked, TAGS_MAX, TagChange, TransferTarget,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
@@ -35,13 +35,13 @@ impl Caller {
         &self,
         session: SessionId,
         id: MessageId,
-        late: Correction,
+        correction: Correction,
     ) -> Result<Receipt, Problem> {
-        let detail = if matches!(late, Correction::LateNote { .. }) { "note" } else { "tags" };
+        let detail = if matches!(correction, Correction::LateNote { .. }) { "note" } else { "tags" };
         let work = async {
             // An API key reads the records in which it has acted, so writing must not open one.
             self.session_permit(session).await?;
-            self.correct(session, id, None, late).await
+            self.correct(session, id, None, correction).await
         };
         self.state.audit_change(self.audit_event("record_amend").object(session).detail(detail), work).await
     }
@@ -80,12 +80,12 @@ impl Caller {
     /// Adds the source's Cc and tags to the target's, and gives an unassigned target the source's assignee.
     async fn carry_over(&self, source: &Summary, target: &Summary) -> Result<(), Problem> {
         let center = self.state.center();
-        let assignee = |of: &Summary| of.head.inbox.as_ref().map(|inbox| inbox.assignee.clone());
+        let assignee = |summary: &Summary| summary.head.inbox.as_ref().map(|inbox| inbox.assignee.clone());
         let is_unassigned = assignee(target) == Some(None);
         let agent = assignee(source)
             .flatten()
             .filter(|it| is_unassigned && center.is_team_member(it, &target.head.unit));
-        let assign = agent.map(|agent| Act::Transfer { target: Target::Agent(agent) });
+        let assign = agent.map(|agent| Act::Transfer { target: TransferTarget::Agent(agent) });
         let copy = merged_cc(source, target).map(|cc| Act::ChangeUserdata {
             set: BTreeMap::from([(REPLY_CC_KEY.to_owned(), cc)]),
             remove: Vec::new(),
@@ -95,17 +95,17 @@ impl Caller {
             let principal = self.acting_principal(Permission::Write)?;
             let request =
                 ActRequest { by: principal.by.clone(), id: self.state.random_id(), known_seq: None, act };
-            self.state.sessions().ask(principal, target.head.id, request).await?;
+            self.state.sessions().act(principal, target.head.id, request).await?;
         }
         Ok(())
     }
 
     /// Later email in either thread must not quote what was redacted in the other.
     async fn share_redactions(&self, source: &Head, target: &Head) -> Result<(), Problem> {
-        let prints = Fingerprints::new(&*self.router);
+        let fingerprints = Fingerprints::new(&*self.router);
         for (from, to) in [(source, target), (target, source)] {
-            let redacted = prints.read_redacted(from.thread_id()).await.map_err(|_| Code::Unknown)?;
-            prints.store_redacted(to.thread_id(), to.id, &redacted).await.map_err(|_| Code::Unknown)?;
+            let redacted = fingerprints.read_redacted(from.thread_id()).await.map_err(|_| Code::Unknown)?;
+            fingerprints.store_redacted(to.thread_id(), to.id, &redacted).await.map_err(|_| Code::Unknown)?;
         }
         Ok(())
     }
@@ -119,14 +119,14 @@ impl Caller {
     ) -> Result<(), Problem> {
         let is_alike = source.head.channel == target.head.channel && source.head.unit == target.head.unit;
         let channels = source.staffing.channel.as_deref().zip(target.staffing.channel.as_deref());
-        let Some((one, other)) = channels.filter(|_| is_alike) else {
+        let Some((source_channel, target_channel)) = channels.filter(|_| is_alike) else {
             return Err(Problem::malformed(
                 "into",
                 "`into` must be a conversation of the same channel and unit.",
             ));
         };
-        let addresses = [one.reply_address.as_str(), other.reply_address.as_str()];
-        if ChannelAddress::is_same_sender(&one.reply_address, &other.reply_address) {
+        let addresses = [source_channel.reply_address.as_str(), target_channel.reply_address.as_str()];
+        if ChannelAddress::is_same_sender(&source_channel.reply_address, &target_channel.reply_address) {
             return Ok(());
         }
         let router = &*self.router;
@@ -155,7 +155,7 @@ impl Caller {
         let principal = self.acting_principal(Permission::Write)?;
         let request =
             ActRequest { by: principal.by.clone(), id, known_seq: after, act: Act::Correct(correction) };
-        match self.state.sessions().ask(principal, session, request).await {
+        match self.state.sessions().act(principal, session, request).await {
             Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {
                 Err(Code::AlreadyClosed.into())
             }

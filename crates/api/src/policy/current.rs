@@ -20,7 +20,7 @@ use super::contacts::errors::unavailable;
 const CHECKED_SESSIONS_MAX: usize = 10;
 /// How many earlier chats are listed, and among how many of the contact's conversations they are searched.
 const EARLIER_CHATS_MAX: usize = 10;
-const SEARCHED: usize = 50;
+const SEARCHED_SESSIONS_MAX: usize = 50;
 /// How long a closed chat is offered for its unread reply, in milliseconds.
 const UNREAD_REPLY_TTL_MS: u64 = 30 * 86_400_000;
 /// How many of its last events are searched for that reply.
@@ -40,25 +40,25 @@ impl ApiState {
     /// and its last event.
     pub(crate) async fn current_session(
         &self,
-        name: &str,
+        service_name: &str,
         service: &Service,
         subject: &str,
     ) -> Result<Option<(SessionId, Seq)>, Problem> {
-        let mut candidates = self.chats_of(name, service, subject, CHECKED_SESSIONS_MAX).await?;
-        let newest = candidates.iter().map(|(head, _)| head.started).max();
+        let mut candidates = self.chats_of(service_name, service, subject, CHECKED_SESSIONS_MAX).await?;
+        let newest = candidates.iter().map(|(head, _)| head.started_at).max();
         let now = self.runtime.now();
         candidates.retain(|(head, _)| {
             head.closed_at
-                .is_none_or(|ended| Some(head.started) == newest && now.since(ended) < UNREAD_REPLY_TTL_MS)
+                .is_none_or(|ended| Some(head.started_at) == newest && now.since(ended) < UNREAD_REPLY_TTL_MS)
         });
         candidates.sort_by_key(|(head, _)| head.closed_at.is_some());
         for (head, contact) in candidates {
-            let summary = match self.entry(&head, &contact).await? {
+            let summary = match self.creator_access(&head, &contact).await? {
                 CreatorAccess::Allowed(summary) => summary,
                 CreatorAccess::Denied => continue,
                 CreatorAccess::Blocked => return Ok(None),
             };
-            if summary.head.closed_at.is_none() || ends_unread(&self.tail(&summary).await?) {
+            if summary.head.closed_at.is_none() || ends_unread(&self.last_events(&summary).await?) {
                 return Ok(Some((head.id, summary.seq)));
             }
         }
@@ -68,31 +68,31 @@ impl ApiState {
     /// The newest chats that this verified subject may open, or `only` that one.
     pub(crate) async fn earlier_chats(
         &self,
-        name: &str,
+        service_name: &str,
         service: &Service,
         subject: &str,
         only: Option<SessionId>,
     ) -> Result<Vec<EarlierChat>, Problem> {
-        let mut candidates = self.chats_of(name, service, subject, SEARCHED).await?;
+        let mut candidates = self.chats_of(service_name, service, subject, SEARCHED_SESSIONS_MAX).await?;
         candidates.retain(|(head, _)| only.is_none_or(|only| head.id == only));
         let mut chats = Vec::new();
         for (head, contact) in candidates.into_iter().take(EARLIER_CHATS_MAX) {
-            let summary = match self.entry(&head, &contact).await? {
+            let summary = match self.creator_access(&head, &contact).await? {
                 CreatorAccess::Allowed(summary) => summary,
                 CreatorAccess::Denied => continue,
                 CreatorAccess::Blocked => return Ok(Vec::new()),
             };
             let start = self.sessions().page(creator(), head.id, Seq(0), TAIL_EVENTS_MAX).await?;
-            let tail = if start.has_more { self.tail(&summary).await? } else { Vec::new() };
+            let tail = if start.has_more { self.last_events(&summary).await? } else { Vec::new() };
             let was_removed = start.events.iter().chain(&tail).any(|event| {
                 matches!(
-                    event.what,
+                    event.kind,
                     EventKind::Left { party: CREATOR_PARTY, reason: LeaveReason::Removed, .. }
                 )
             });
             if !was_removed {
                 let own = start.events.iter().filter(|event| event.by == Actor::Party(CREATOR_PARTY));
-                let preview = own.filter_map(|event| event.what.main_text()).find_map(one_line_excerpt);
+                let preview = own.filter_map(|event| event.kind.main_text()).find_map(one_line_excerpt);
                 chats.push(EarlierChat { head: summary.head, last_seq: summary.seq, preview });
             }
         }
@@ -103,20 +103,20 @@ impl ApiState {
     /// not enough, because staff can merge contacts.
     async fn chats_of(
         &self,
-        name: &str,
+        service_name: &str,
         service: &Service,
         subject: &str,
         limit: usize,
     ) -> Result<Vec<(Head, Arc<Contact>)>, Problem> {
         let reader = self.channels.get().ok_or(Code::Unknown)?.router().contacts();
-        let identifiers =
-            IdentifierPolicy::new(&self.center(), Some(name)).identifiers(&BTreeMap::new(), Some(subject));
+        let identifiers = IdentifierPolicy::new(&self.center(), Some(service_name))
+            .identifiers(&BTreeMap::new(), Some(subject));
         let query = HistoryQuery { units: vec![service.unit.clone()], limit, ..HistoryQuery::default() };
         let mut chats = Vec::new();
         for contact in reader.holders(&identifiers).await.map_err(unavailable)?.into_iter().map(Arc::new) {
             for entry in reader.history(&contact, &query).await.map_err(unavailable)?.entries {
                 let HistoryEntry::Conversation { head, .. } = entry else { continue };
-                if head.service == name
+                if head.service == service_name
                     && head.signed_subject.as_deref() == Some(subject)
                     && head.channel.is_none()
                 {
@@ -124,11 +124,11 @@ impl ApiState {
                 }
             }
         }
-        chats.sort_by_key(|(head, _)| Reverse(head.started));
+        chats.sort_by_key(|(head, _)| Reverse(head.started_at));
         Ok(chats)
     }
 
-    async fn entry(&self, head: &Head, contact: &Contact) -> Result<CreatorAccess, Problem> {
+    async fn creator_access(&self, head: &Head, contact: &Contact) -> Result<CreatorAccess, Problem> {
         let reader = self.channels.get().ok_or(Code::Unknown)?.router().contacts();
         let Some(link) = reader.link(head.id).await.map_err(unavailable)? else {
             return Ok(CreatorAccess::Denied);
@@ -149,7 +149,7 @@ impl ApiState {
         })
     }
 
-    async fn tail(&self, summary: &Summary) -> Result<Vec<Arc<Event>>, Problem> {
+    async fn last_events(&self, summary: &Summary) -> Result<Vec<Arc<Event>>, Problem> {
         let from = Seq((summary.seq.0 + 1).saturating_sub(TAIL_EVENTS_MAX as u64));
         Ok(self.sessions().page(creator(), summary.head.id, from, TAIL_EVENTS_MAX).await?.events)
     }
@@ -172,7 +172,7 @@ fn ends_unread(events: &[Arc<Event>]) -> bool {
     let mut is_closed = false;
     for event in events {
         let is_own = event.by == Actor::Party(CREATOR_PARTY);
-        match event.what {
+        match event.kind {
             EventKind::Notice(Notice::Read(_)) => is_unread &= !is_own,
             _ if is_closed => {}
             EventKind::Left {

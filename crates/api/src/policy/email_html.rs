@@ -23,6 +23,6 @@ impl Caller {
             page => page?,
         };
         let event = page.events.first().filter(|event| event.seq == seq);
-        event.and_then(|event| inflate(event.what.html()?)).ok_or_else(|| Code::NoMessage.into())
+        event.and_then(|event| inflate(event.kind.html()?)).ok_or_else(|| Code::NoMessage.into())
     }
 }

@@ -36,8 +36,8 @@ pub struct Follower {
     state: Arc<ApiState>,
     principal: Principal,
     session: SessionId,
-    last: Seq,
-    attached: bool,
+    last_seq: Seq,
+    is_attached: bool,
     pending: Option<Delivery>,
     mailbox: Mailbox,
     inbox: Inbox,
@@ -47,15 +47,15 @@ pub struct Follower {
 impl Follower {
     /// Creates a reader that starts after the event `last`.
     #[must_use]
-    pub fn new(state: Arc<ApiState>, principal: Principal, session: SessionId, last: Seq) -> Self {
+    pub fn new(state: Arc<ApiState>, principal: Principal, session: SessionId, last_seq: Seq) -> Self {
         let (mailbox, inbox) = Inbox::open();
         let _open = state.streams.requests.track();
         Self {
             state,
             principal,
             session,
-            last,
-            attached: false,
+            last_seq,
+            is_attached: false,
             pending: None,
             mailbox,
             inbox,
@@ -66,15 +66,15 @@ impl Follower {
     /// Waits for the next update.
     pub async fn next(&mut self) -> Result<SessionUpdate, RequestError> {
         loop {
-            if !self.attached {
+            if !self.is_attached {
                 let state = Arc::clone(&self.state);
-                let news = tokio::select! {
+                let update = tokio::select! {
                     news = self.catch_up() => news?,
                     // This node is stopping or isolated, so no response will arrive.
                     () = state.streams.ended() => Some(SessionUpdate::Ended { should_resume: true }),
                 };
-                if let Some(news) = news {
-                    return Ok(news);
+                if let Some(update) = update {
+                    return Ok(update);
                 }
                 continue;
             }
@@ -91,47 +91,48 @@ impl Follower {
             };
             if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.state.streams.has_ended() {
                 // The owner has changed. Subscribe at the new owner.
-                self.attached = false;
+                self.is_attached = false;
                 continue;
             }
-            if let Some(news) = self.take(delivery) {
-                return Ok(news);
+            if let Some(update) = self.handle_delivery(delivery) {
+                return Ok(update);
             }
         }
     }
 
     async fn catch_up(&mut self) -> Result<Option<SessionUpdate>, RequestError> {
         let router = self.state.sessions();
-        let over = match router
-            .attach(self.principal.clone(), self.session, self.last, self.mailbox.clone())
+        let is_ended = match router
+            .attach(self.principal.clone(), self.session, self.last_seq, self.mailbox.clone())
             .await
         {
             Ok(_) => {
-                self.attached = true;
+                self.is_attached = true;
                 return Ok(None);
             }
-            Err(RequestError::Behind) => false,
+            Err(RequestError::ReaderBehind) => false,
             // No more events will follow, but the stored events are still readable.
             Err(
                 RequestError::Rejected(Rejection::Stopped | Rejection::Closed) | RequestError::Quarantined,
             ) => true,
             Err(error) => return Err(error),
         };
-        let page = client_page(&self.state, self.principal.clone(), self.session, self.last, EVENTS_PER_PAGE)
-            .await?;
+        let page =
+            client_page(&self.state, self.principal.clone(), self.session, self.last_seq, EVENTS_PER_PAGE)
+                .await?;
         let page = paging::fit_to_budget(page);
-        self.last = self.last.max(page.next);
+        self.last_seq = self.last_seq.max(page.next);
         if !page.events.is_empty() {
             return Ok(Some(SessionUpdate::Events(page.events)));
         }
-        Ok((over && !page.has_more).then_some(SessionUpdate::Ended { should_resume: false }))
+        Ok((is_ended && !page.has_more).then_some(SessionUpdate::Ended { should_resume: false }))
     }
 
-    fn take(&mut self, delivery: Delivery) -> Option<SessionUpdate> {
+    fn handle_delivery(&mut self, delivery: Delivery) -> Option<SessionUpdate> {
         match delivery {
             Delivery::Event { event, .. } => {
                 let mut events = Vec::new();
-                self.keep(event, &mut events);
+                self.push_if_new(event, &mut events);
                 let mut bytes = 0;
                 while events.len() < DELIVERIES_PER_FLUSH && self.pending.is_none() {
                     bytes += events.last().map_or(0, |event| paging::event_bytes(event));
@@ -139,7 +140,7 @@ impl Follower {
                         break;
                     }
                     match self.inbox.try_recv() {
-                        Ok(Delivery::Event { event, .. }) => self.keep(event, &mut events),
+                        Ok(Delivery::Event { event, .. }) => self.push_if_new(event, &mut events),
                         // Only events are batched. Any other delivery is kept for the next call.
                         Ok(other) => self.pending = Some(other),
                         Err(_) => break,
@@ -147,7 +148,7 @@ impl Follower {
                 }
                 (!events.is_empty()).then_some(SessionUpdate::Events(events))
             }
-            Delivery::Typing { party, agent, on, preview, .. } => {
+            Delivery::Typing { party, agent, is_typing: on, preview, .. } => {
                 agent.is_none().then_some(SessionUpdate::Typing { party, is_typing: on, preview })
             }
             Delivery::Ended { resume, .. } => Some(SessionUpdate::Ended { should_resume: resume }),
@@ -159,9 +160,9 @@ impl Follower {
         }
     }
 
-    fn keep(&mut self, event: Arc<Event>, events: &mut Vec<Arc<Event>>) {
-        if event.seq > self.last {
-            self.last = event.seq;
+    fn push_if_new(&mut self, event: Arc<Event>, events: &mut Vec<Arc<Event>>) {
+        if event.seq > self.last_seq {
+            self.last_seq = event.seq;
             events.push(event);
         }
     }

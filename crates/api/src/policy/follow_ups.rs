@@ -15,7 +15,7 @@ use holdfast_shard_api::{Principal, RecordPage, RequestError, StaffRouter, Summa
 use holdfast_store::addresses::AddressFlags;
 use holdfast_store::contacts::Hasher;
 
-use super::audit::outcome;
+use super::audit::outcome_of;
 use super::contacts::errors::unavailable;
 use super::initiator::Initiator;
 use super::{ApiState, Caller, Permission, Rights, Staff};
@@ -49,7 +49,7 @@ pub fn latest_follow_up_count(router: &dyn StaffRouter, principal: &Principal) -
 }
 
 /// An identity that reads what agents see, in the caller's units.
-fn reader(caller: &Staff) -> Principal {
+fn unit_reader(caller: &Staff) -> Principal {
     Principal::in_units(Actor::Integration("through".into()), caller.principal.units.clone())
 }
 
@@ -69,8 +69,8 @@ pub(super) async fn listed_summary(
     if head.is_none_or(|head| rights.covers_record(Permission::ReadConversation, &head)) {
         return Ok(None);
     }
-    let summary = router.summary(reader(caller), session).await?;
-    Ok(summary.head.open_follow_up().is_some().then(|| (summary, reader(caller))))
+    let summary = router.summary(unit_reader(caller), session).await?;
+    Ok(summary.head.open_follow_up().is_some().then(|| (summary, unit_reader(caller))))
 }
 
 impl Caller {
@@ -98,11 +98,11 @@ impl Caller {
     pub async fn follow_up_permit(&self, session: SessionId) -> Result<FollowUpPermit<'_>, Problem> {
         let found = async {
             self.rights().require(Permission::FollowUp)?;
-            let summary = self.router.summary(reader(self), session).await?;
+            let summary = self.router.summary(unit_reader(self), session).await?;
             if summary.head.follow_up.is_none() { Err(Code::NoSession.into()) } else { Ok(summary) }
         };
         let found: Result<Summary, Problem> = found.await;
-        self.state.audit_hourly(&self.audit_event("record_read").object(session), outcome(&found));
+        self.state.audit_hourly(&self.audit_event("record_read").object(session), outcome_of(&found));
         Ok(FollowUpPermit { caller: self, summary: self.with_corrected_address(found?).await? })
     }
 
@@ -121,14 +121,18 @@ impl Caller {
 
     /// A blocked customer gets no follow-up. The caller has checked the right to block.
     pub(super) async fn dismiss_blocked(&self, session: SessionId) -> Result<(), Problem> {
-        match self.resolve(session, None).await {
+        match self.resolve_follow_up(session, None).await {
             // An unknown outcome still needs a person.
             Ok(()) | Err(RequestError::Rejected(Rejection::ActionUnresolved)) => Ok(()),
             Err(error) => Err(error.into()),
         }
     }
 
-    async fn resolve(&self, session: SessionId, replied_in: Option<SessionId>) -> Result<(), RequestError> {
+    async fn resolve_follow_up(
+        &self,
+        session: SessionId,
+        replied_in: Option<SessionId>,
+    ) -> Result<(), RequestError> {
         // The act sets a state, so a client's retry needs no id of its own.
         let id = MessageId(format!("follow-up-{:032x}", self.state.runtime.random()));
         let act = Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false });
@@ -149,7 +153,7 @@ impl FollowUpPermit<'_> {
     pub async fn dismiss(&self) -> Result<(), Problem> {
         let caller = self.caller;
         let session = self.summary.head.id;
-        let work = async { Ok(caller.resolve(session, None).await?) };
+        let work = async { Ok(caller.resolve_follow_up(session, None).await?) };
         caller.state.audit_change(caller.audit_event("follow_up_dismiss").object(session), work).await
     }
 
@@ -158,9 +162,9 @@ impl FollowUpPermit<'_> {
     pub async fn mark_replied(&self, last: SessionId, reply: SessionId) -> Result<(), Problem> {
         let session = self.summary.head.id;
         if self.summary.head.channel.is_none() && last != session && last != reply {
-            self.caller.resolve(last, Some(reply)).await?;
+            self.caller.resolve_follow_up(last, Some(reply)).await?;
         }
-        Ok(self.caller.resolve(session, Some(reply)).await?)
+        Ok(self.caller.resolve_follow_up(session, Some(reply)).await?)
     }
 
     /// Follows its thread to the end.
@@ -171,7 +175,7 @@ impl FollowUpPermit<'_> {
             next_id: self.next_in_thread(self.summary.head.id).await?,
         };
         for _ in 0..SKIPPED_SESSIONS_MAX {
-            match router.summary(reader(self.caller), end.next_id).await {
+            match router.summary(unit_reader(self.caller), end.next_id).await {
                 Ok(summary) => end.last = summary,
                 Err(RequestError::Rejected(Rejection::Erased)) => {}
                 Err(RequestError::Rejected(Rejection::NoSession)) => return Ok(end),
@@ -185,7 +189,7 @@ impl FollowUpPermit<'_> {
     /// The conversation into which the end of its thread was merged, unless that was erased.
     pub async fn merge_target(&self, end: &ThreadEnd) -> Result<Option<SessionId>, Problem> {
         let Some(target) = end.last.head.merged_into() else { return Ok(None) };
-        match self.caller.router.summary(reader(self.caller), target).await {
+        match self.caller.router.summary(unit_reader(self.caller), target).await {
             Err(RequestError::Rejected(Rejection::Erased | Rejection::NoSession)) => Ok(None),
             found => Ok(found.map(|_| Some(target))?),
         }
@@ -199,7 +203,7 @@ impl FollowUpPermit<'_> {
         let scan = scan.ok_or(Code::SessionErased)?;
         let mut is_dismissed = false;
         let visits = scan.for_each(|event| {
-            if let EventKind::FollowUpResolved(resolved) = &event.what {
+            if let EventKind::FollowUpResolved(resolved) = &event.kind {
                 is_dismissed = resolved.replied_in.is_none();
             }
         });

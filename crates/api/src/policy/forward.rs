@@ -44,7 +44,7 @@ struct SelectedMessage {
     event: Event,
 }
 
-fn invalid() -> Problem {
+fn invalid_forward() -> Problem {
     Problem::malformed("forward", "`forward` must name 1 to 100 messages or files that the customer can see.")
 }
 
@@ -63,13 +63,14 @@ impl Caller {
     /// Reads a selection of an open conversation, for a new one in this service.
     pub async fn forward_content(
         &self,
-        asked: &Forward,
+        request: &Forward,
         service: &Service,
     ) -> Result<ForwardContent, Problem> {
-        let source = SessionId::parse(&asked.session).ok_or(Code::NoSession)?;
-        let count = asked.messages.len() + asked.related.iter().map(|it| it.messages.len()).sum::<usize>();
-        if !(1..=MESSAGES_MAX).contains(&count) || asked.related.iter().any(|it| it.messages.is_empty()) {
-            return Err(invalid());
+        let source = SessionId::parse(&request.session).ok_or(Code::NoSession)?;
+        let count =
+            request.messages.len() + request.related.iter().map(|it| it.messages.len()).sum::<usize>();
+        if !(1..=MESSAGES_MAX).contains(&count) || request.related.iter().any(|it| it.messages.is_empty()) {
+            return Err(invalid_forward());
         }
         let conversation = self.record_permit(source, None, ReadKind::Transcript).await?;
         let head = &conversation.summary().head;
@@ -91,8 +92,8 @@ impl Caller {
             text: String::new(),
             files: Vec::new(),
         };
-        let mut selected = forwarded.select_related(head, &asked.related).await?;
-        selected.extend(forwarded.select(conversation.reader().principal, source, &asked.messages).await?);
+        let mut selected = forwarded.select_related(head, &request.related).await?;
+        selected.extend(forwarded.select(conversation.reader().principal, source, &request.messages).await?);
         selected.sort_by_key(|it| it.event.at);
         for message in selected {
             forwarded.add(message, service).await?;
@@ -126,18 +127,18 @@ impl ForwardContent {
     async fn select_related(
         &mut self,
         own: &Head,
-        asked: &[RelatedMessages],
+        request: &[RelatedMessages],
     ) -> Result<Vec<SelectedMessage>, Problem> {
         let (caller, mut selected) = (self.caller.clone(), Vec::new());
-        if asked.is_empty() {
+        if request.is_empty() {
             return Ok(selected);
         }
         let mut related =
             caller.state.privacy(&*caller.router).related(vec![own.clone()], Relation::MAY_QUOTE).await?;
-        for RelatedMessages { session, messages } in asked {
-            let session = SessionId::parse(session).ok_or_else(invalid)?;
+        for RelatedMessages { session, messages } in request {
+            let session = SessionId::parse(session).ok_or_else(invalid_forward)?;
             let found = related.iter().position(|it| it.head.id == session && it.head.unit == own.unit);
-            if related.swap_remove(found.ok_or_else(invalid)?).relation == Relation::Forward {
+            if related.swap_remove(found.ok_or_else(invalid_forward)?).relation == Relation::Forward {
                 // A node of the previous release would not follow the link.
                 if caller.state.center().level < 7 {
                     return Err(Code::LevelTooLow.into());
@@ -166,7 +167,7 @@ impl ForwardContent {
             from = (page.has_more && page.next > start).then_some(page.next);
             for event in page.events {
                 amendments.collect(&event);
-                if let EventKind::Joined(party) = &event.what {
+                if let EventKind::Joined(party) = &event.kind {
                     authors.insert(party.id, (party.role, party.nick.clone()));
                 } else if event.audience == Audience::All && seqs.contains(&event.seq.0) {
                     selected.push(event);
@@ -182,13 +183,13 @@ impl ForwardContent {
                 };
                 Some(SelectedMessage { session, author, event: amendments.apply(event)?.into_owned() })
             });
-        Some(current.collect::<Vec<_>>()).filter(|all| all.len() == seqs.len()).ok_or_else(invalid)
+        Some(current.collect::<Vec<_>>()).filter(|all| all.len() == seqs.len()).ok_or_else(invalid_forward)
     }
 
     async fn add(&mut self, selected: SelectedMessage, service: &Service) -> Result<(), Problem> {
         let SelectedMessage { session, author: (role, author), event } = selected;
-        if let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what {
-            let copy = FileCopy { session, key: FileId::parse(file).ok_or_else(invalid)?.key };
+        if let EventKind::Notice(Notice::File { file_id: file, name, bytes, mime, .. }) = &event.kind {
+            let copy = FileCopy { session, key: FileId::parse(file).ok_or_else(invalid_forward)?.key };
             let rules = FileRules::with_defaults(service.files.as_ref(), true);
             rules.admit_type(mime).and_then(|()| rules.admit_size(*bytes))?;
             if !files::file_store(&self.caller.state)?.is_available(copy).await? {
@@ -197,24 +198,24 @@ impl ForwardContent {
             let name = without_credentials(name);
             self.text += &forward::quote_file(&name);
             self.files.push((copy, name, *bytes));
-        } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.what {
+        } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.kind {
             // An email's folded quote may hold messages that were not selected.
-            let new = if let EventKind::Message { .. } = event.what {
-                event.what.unfolded_text()
+            let new = if let EventKind::Message { .. } = event.kind {
+                event.kind.unfolded_text()
             } else {
                 Some(text.as_str())
             };
             let Some(text) = new else { return Ok(()) };
             // The text is stored as typed, so that redaction finds it. An earlier forward quotes a customer.
             let is_markdown = role != Role::Customer
-                && matches!(event.what, EventKind::Message { .. })
+                && matches!(event.kind, EventKind::Message { .. })
                 && forward::split_remark_and_quote(text).1.is_empty();
             let mark = if is_markdown { forward::OUR_MESSAGE_MARK } else { "" };
             let day = format!("{mark}{:.10}", Moment(event.at).to_string());
             self.text +=
                 &forward::quote_message(&day, &without_credentials(&author), &without_credentials(text));
         } else {
-            return Err(invalid());
+            return Err(invalid_forward());
         }
         Ok(())
     }
@@ -255,8 +256,13 @@ impl ForwardContent {
                 length: Some(bytes),
             };
             // The file leaves the system, so it is cleaned whatever its type.
-            let content =
-                files::text_for_staff(files::file_store(&self.caller.state)?.clone(), copy, 0, bytes, bytes);
+            let content = files::stream_without_links(
+                files::file_store(&self.caller.state)?.clone(),
+                copy,
+                0,
+                bytes,
+                bytes,
+            );
             files::upload(&self.caller.state, file, 0, content).await?;
         }
         Ok(())

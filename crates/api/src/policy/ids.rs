@@ -74,7 +74,7 @@ impl IdempotencyHeader {
             Some(key) if caller.is_anonymous() && key.len() < CREATION_KEY_CHARS_MIN => {
                 Err(Problem { field: Some("Idempotency-Key".into()), ..Code::CreationKeyShort.into() })
             }
-            Some(key) => Ok(SessionId(digest(&[service, &caller.text(), key]))),
+            Some(key) => Ok(SessionId(digest(&[service, &caller.hash_input(), key]))),
         }
     }
 }
@@ -97,7 +97,7 @@ impl Creator<'_> {
         matches!(self, Self::Anonymous)
     }
 
-    fn text(&self) -> String {
+    fn hash_input(&self) -> String {
         match self {
             Self::Anonymous => String::new(),
             Self::Identity(subject) => format!("identity:{subject}"),

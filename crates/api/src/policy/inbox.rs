@@ -105,9 +105,9 @@ impl Caller {
                 }
                 InboxView::Waiting => self.waiting_page(queue, true, paging).await?,
                 InboxView::Unattended => {
-                    self.team_list(UnitList::Unattended, agent, queue, true, paging).await?
+                    self.team_page(UnitList::Unattended, agent, queue, true, paging).await?
                 }
-                InboxView::Open => self.team_list(UnitList::Open, agent, queue, true, paging).await?,
+                InboxView::Open => self.team_page(UnitList::Open, agent, queue, true, paging).await?,
                 InboxView::Parked | InboxView::FollowUp | InboxView::All => InboxRows::default(),
             }
             .rows;
@@ -142,9 +142,9 @@ impl Caller {
                 self.agent_work_page(agent.or_else(|| rights.account().cloned()), paging).await
             }
             InboxView::Waiting => self.waiting_page(queue, false, paging).await,
-            InboxView::Unattended => self.team_list(UnitList::Unattended, agent, queue, false, paging).await,
-            InboxView::Open => self.team_list(UnitList::Open, agent, queue, false, paging).await,
-            InboxView::Parked => self.parked(agent, paging).await,
+            InboxView::Unattended => self.team_page(UnitList::Unattended, agent, queue, false, paging).await,
+            InboxView::Open => self.team_page(UnitList::Open, agent, queue, false, paging).await,
+            InboxView::Parked => self.parked_page(agent, paging).await,
             InboxView::FollowUp => {
                 self.rights().require(Permission::FollowUp)?;
                 Ok(self.router.follow_ups(self.principal.units.clone(), paging).await?.into())
@@ -187,7 +187,7 @@ impl Caller {
         self.with_live_state(page.into()).await.rows.pop().ok_or_else(|| Code::NoSession.into())
     }
 
-    async fn team_list(
+    async fn team_page(
         &self,
         list: UnitList,
         agent: Option<AgentId>,
@@ -219,7 +219,9 @@ impl Caller {
         let mut held: Vec<SessionId> = Vec::new();
         if paging.cursor.is_none() {
             let summary = self.router.agent_summary(agent.clone()).await?;
-            held.extend(summary.held.values().filter(|it| it.stage == Stage::Engaged).map(|it| it.session));
+            held.extend(
+                summary.reservations.values().filter(|it| it.stage == Stage::Engaged).map(|it| it.session),
+            );
         }
         // The cursor of a workbin in another unit would reveal the number of its conversations.
         let may_open = center.agents.get(&agent).is_some_and(|found| self.may_open_personal(&agent, found));
@@ -236,7 +238,7 @@ impl Caller {
         let mut heads = heads?;
         let page = page?;
         heads.retain(|(id, _)| page.heads.iter().all(|(parked, _)| parked != id));
-        heads.sort_by_key(|(_, head)| head.started);
+        heads.sort_by_key(|(_, head)| head.started_at);
         heads.extend(page.heads);
         Ok(self.with_live_state(RecordPage { heads, cursor: page.cursor }.into()).await)
     }
@@ -287,7 +289,7 @@ impl Caller {
         Ok(InboxRows { rows, cursor, is_partial: !found.silent_shards.is_empty() })
     }
 
-    async fn parked(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
+    async fn parked_page(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.state.center();
         let rights = self.rights();
         let units = self.principal.units.clone();

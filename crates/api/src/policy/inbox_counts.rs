@@ -93,8 +93,8 @@ impl Caller {
             self.unit_counts(UnitList::Unattended),
             self.unit_counts(UnitList::Parked),
         )?;
-        let channels = paired_counts([&open[..], &unattended[..]], |counts| &counts.channels).into_iter();
-        let agents = by_agent.then(|| paired_counts([&open[..], &parked[..]], |counts| &counts.agents));
+        let channels = paired_counts([&open[..], &unattended[..]], |counts| &counts.by_channel).into_iter();
+        let agents = by_agent.then(|| paired_counts([&open[..], &parked[..]], |counts| &counts.by_agent));
         let agents = agents.into_iter().flatten().filter(|(agent, _)| own.is_none() || own == agent.as_ref());
         Ok(InboxCounts {
             open: open.iter().map(|counts| counts.total).sum(),

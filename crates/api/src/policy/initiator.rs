@@ -34,9 +34,10 @@ impl Initiator {
         let mut current = session;
         let mut has_customer_returned = false;
         for _ in 0..THREAD_SESSIONS_MAX {
-            let first =
-                read_page(state, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
-            let Some(EventKind::Created(init)) = first.as_ref().map(|event| &event.what) else { break };
+            let first = read_page_as_system(state, current, Seq(0), 1)
+                .await?
+                .and_then(|page| page.events.into_iter().next());
+            let Some(EventKind::Created(init)) = first.as_ref().map(|event| &event.kind) else { break };
             let starter = match &init.creator {
                 Actor::Integration(_) => return Ok(Self::NoAgent),
                 Actor::Party(_) if init.channel.is_some() => return Ok(Self::NoAgent),
@@ -103,7 +104,7 @@ pub async fn client_page(
     let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
         return Ok(page);
     };
-    if matches!(&page.events[0].what, EventKind::Created(init) if !init.may_have_initiator()) {
+    if matches!(&page.events[0].kind, EventKind::Created(init) if !init.may_have_initiator()) {
         return Ok(page);
     }
     let initiator = Box::pin(Initiator::resolve(state, session)).await.map_err(|_| RequestError::Unknown)?;
@@ -129,9 +130,9 @@ fn deciding_session(init: &SessionInit) -> Option<SessionId> {
 async fn has_customer_written(state: &ApiState, session: SessionId) -> Result<bool, Problem> {
     let mut customer = None;
     let mut from = Seq(0);
-    while let Some(page) = read_page(state, session, from, EVENTS_PER_PAGE).await? {
+    while let Some(page) = read_page_as_system(state, session, from, EVENTS_PER_PAGE).await? {
         for event in &page.events {
-            if let EventKind::Joined(party) = &event.what
+            if let EventKind::Joined(party) = &event.kind
                 && party.role == Role::Customer
             {
                 customer.get_or_insert(Actor::Party(party.id));
@@ -149,16 +150,16 @@ async fn has_customer_written(state: &ApiState, session: SessionId) -> Result<bo
 
 /// Whether it is a message or file, other than bulk or forged email.
 fn is_personal_content(event: &Event) -> bool {
-    let kind = event.what.meta().and_then(|meta| meta.facts.get(email::KIND_FACT));
+    let kind = event.kind.meta().and_then(|meta| meta.facts.get(email::KIND_FACT));
     let is_content = matches!(
-        event.what,
+        event.kind,
         EventKind::Message { .. } | EventKind::AttachmentPending(_) | EventKind::Notice(Notice::File { .. })
     );
     is_content && kind.is_none_or(|kind| kind == email::KIND_PERSONAL)
 }
 
 /// `None` if the conversation is erased, missing or damaged.
-async fn read_page(
+async fn read_page_as_system(
     state: &ApiState,
     session: SessionId,
     from: Seq,

@@ -28,7 +28,7 @@ impl Caller {
     pub async fn board(&self) -> Response {
         let state = &self.state;
         let router = &*self.router;
-        let (seen, today, ()) = tokio::join!(
+        let (overview, today, ()) = tokio::join!(
             recent_overview(state, router),
             today::fresh_figures(state, router, &self.principal),
             self.refresh_counts(),
@@ -39,8 +39,8 @@ impl Caller {
         let unattended = UnattendedCache::latest(router, &self.principal)
             .and_then(|it| it.count(&center, &self.principal));
         let view = CallerView { center: &center, principal: &self.principal, parts: None };
-        let snapshot = state.boards.snapshot(router, &seen);
-        let board = view.board(&seen, &snapshot.index, &router.queues(), today.as_deref());
+        let snapshot = state.boards.snapshot(router, &overview);
+        let board = view.board(&overview, &snapshot.index, &router.queues(), today.as_deref());
         Json(Board { follow_ups, unattended, ..board }).into_response()
     }
 

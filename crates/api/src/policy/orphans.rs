@@ -27,7 +27,7 @@ pub(crate) type Orphans = BTreeMap<WorkbinId, BTreeSet<String>>;
 pub struct OrphanCache(tokio::sync::Mutex<Option<Scan>>);
 
 struct Scan {
-    version: u64,
+    config_version: u64,
     at: u64,
     orphans: Arc<Orphans>,
 }
@@ -39,21 +39,22 @@ pub(super) async fn find_orphans(
     let mut last = state.orphan_workbins.0.lock().await;
     let center = state.center();
     let now = state.runtime.monotonic_nanos();
-    let is_fresh =
-        |scan: &&Scan| scan.version == center.version && now.saturating_sub(scan.at) < SCAN_INTERVAL_NANOS;
+    let is_fresh = |scan: &&Scan| {
+        scan.config_version == center.version && now.saturating_sub(scan.at) < SCAN_INTERVAL_NANOS
+    };
     if let Some(scan) = last.as_ref().filter(is_fresh) {
         return Ok(scan.orphans.clone());
     }
     let former = router.former_workbins().await?;
-    let reads: Vec<_> = former.into_iter().map(|workbin| left_in(workbin, &center, router)).collect();
+    let reads: Vec<_> = former.into_iter().map(|workbin| orphaned_units(workbin, &center, router)).collect();
     let mut orphans: Orphans = stream::iter(reads).buffered(CONCURRENT_READS).try_collect().await?;
     orphans.retain(|_, units| !units.is_empty());
     let orphans = Arc::new(orphans);
-    *last = Some(Scan { version: center.version, at: now, orphans: orphans.clone() });
+    *last = Some(Scan { config_version: center.version, at: now, orphans: orphans.clone() });
     Ok(orphans)
 }
 
-async fn left_in(
+async fn orphaned_units(
     workbin: WorkbinId,
     center: &Center,
     router: &dyn StaffRouter,

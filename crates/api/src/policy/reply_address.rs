@@ -23,21 +23,20 @@ use super::{Caller, Permission};
 const ADDRESS_KEY: &str = "customer.email";
 
 fn emails(identifiers: &[Identifier]) -> Vec<String> {
-    let emails = identifiers.iter().filter(|one| one.kind == IdentifierKind::Email);
-    emails.map(|one| one.value.to_lowercase()).collect()
+    let emails = identifiers.iter().filter(|identifier| identifier.kind == IdentifierKind::Email);
+    emails.map(|identifier| identifier.value.to_lowercase()).collect()
 }
 
 /// A contact's email addresses. An unverified address that only a customer typed may be a typo, so it is
 /// included only if it equals `current`.
 fn contact_emails(contact: &Contact, current: &str) -> Vec<String> {
-    let is_entered = |one: &Identifier| {
-        let is_source =
-            |it: &ValueSource| matches!(&it.value, LookupValue::Identifier(held) if held.value == one.value);
+    let is_entered = |identifier: &Identifier| {
+        let is_source = |it: &ValueSource| matches!(&it.value, LookupValue::Identifier(held) if held.value == identifier.value);
         let mut sources = contact.profiles().iter().flat_map(|profile| &profile.sources);
         sources.any(|source| source.session.is_none() && is_source(source))
     };
     let mut held = contact.usable_identifiers();
-    held.retain(|one| one.verified || one.value == current || is_entered(one));
+    held.retain(|identifier| identifier.verified || identifier.value == current || is_entered(identifier));
     emails(&held)
 }
 
@@ -83,7 +82,7 @@ fn edited_address(
     current: &str,
     contact: &Contact,
     edit: &Edit,
-    concerned: AffectedSession,
+    affected: AffectedSession,
 ) -> Option<String> {
     let added = emails(&edit.add_identifiers);
     let removed = emails(&edit.remove_identifiers);
@@ -95,14 +94,16 @@ fn edited_address(
     if is_removed {
         // Staff may have added the right address, or merged its contact, before they removed the wrong one.
         let mut own = contact.usable_identifiers();
-        let is_added = |one: &Identifier| contact.first_typist(one) == Some(concerned.session);
-        let owns_contact = concerned.owns_contact
+        let is_added = |identifier: &Identifier| contact.first_typist(identifier) == Some(affected.session);
+        let owns_contact = affected.owns_contact
             || edit.remove_identifiers.iter().any(is_added) && contact.names().len() <= 1;
-        own.retain(|one| !removed.contains(&one.value) && (owns_contact || is_added(one)));
+        own.retain(|identifier| {
+            !removed.contains(&identifier.value) && (owns_contact || is_added(identifier))
+        });
         stated.extend(sole_email(&own));
     }
     replacement_address(current, &stated, &held)
-        .filter(|_| concerned.is_certain)
+        .filter(|_| affected.is_certain)
         .or_else(|| is_removed.then(String::new))
 }
 
@@ -160,19 +161,19 @@ impl Caller {
         let changed = [emails(&edit.add_identifiers), emails(&edit.remove_identifiers)].concat();
         // With `through`, the new address also moves the conversation out of another person's contact.
         let center = self.state.center();
-        let matters = edit.via_session.is_some() || center.mail.is_some() || center.has_mailbox();
-        if changed.is_empty() || !matters {
+        let is_relevant = edit.via_session.is_some() || center.mail.is_some() || center.has_mailbox();
+        if changed.is_empty() || !is_relevant {
             return Ok(());
         }
-        for concerned in self.affected_sessions(contact, edit).await? {
-            let summary = match own_summary(&self.state, self, concerned.session).await {
+        for affected in self.affected_sessions(contact, edit).await? {
+            let summary = match own_summary(&self.state, self, affected.session).await {
                 Ok((summary, _)) => self.with_corrected_address(summary).await?,
                 // The caller may not read it, or it was erased.
                 Err(problem) if problem.code.spec().status < 500 => continue,
                 Err(problem) => return Err(problem),
             };
             let current = typed_address(&summary);
-            if let Some(address) = current.and_then(|it| edited_address(&it, contact, edit, concerned)) {
+            if let Some(address) = current.and_then(|it| edited_address(&it, contact, edit, affected)) {
                 self.readdress_thread(id, &summary, address).await?;
             }
         }
@@ -203,19 +204,19 @@ impl Caller {
             include_items: false,
         };
         let mut found = Vec::new();
-        let mut people = BTreeSet::new();
+        let mut customers = BTreeSet::new();
         for entry in reader.history(contact, &query).await.map_err(unavailable)?.entries {
             let HistoryEntry::Conversation { head, verified } = entry else { continue };
             let name =
                 reader.link(head.id).await.map_err(unavailable)?.and_then(|link| link.supplied_values?.name);
-            people.insert(name.map(|name| name.to_lowercase()).ok_or(head.thread.unwrap_or(head.id)));
+            customers.insert(name.map(|name| name.to_lowercase()).ok_or(head.thread.unwrap_or(head.id)));
             found.push((head.id, verified));
         }
-        let concerned = |(session, verified): (SessionId, bool)| {
-            let is_certain = verified || people.len() == 1;
+        let affected = |(session, verified): (SessionId, bool)| {
+            let is_certain = verified || customers.len() == 1;
             AffectedSession { session, is_certain, owns_contact: is_certain }
         };
-        Ok(found.into_iter().map(concerned).collect())
+        Ok(found.into_iter().map(affected).collect())
     }
 
     /// Changes the address in a conversation and in the others of its thread, which are the same customer's. The
@@ -254,7 +255,7 @@ impl Caller {
         let session = summary.head.id;
         let act = readdress_act(summary, &address);
         let conversation = self.router.contacts().session_facts(&summary.head);
-        let change = Change::ReplyAddress { conversation, address };
+        let change = Change::SetReplyAddress { conversation, address };
         if summary.head.state != RecordState::Closed {
             let request = ActRequest { by: principal.by.clone(), id: id.clone(), known_seq: None, act };
             match self.router.act(principal, session, request).await {

@@ -49,7 +49,7 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        let path = session_of(parts, state).await?;
+        let path = session_from_path(parts, state).await?;
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
         let (claim, expires) = state.signer.verify(token, state.runtime.now_without_jumps())?;
         let is_resumed = matches!(claim, Claim::Resumed { .. } | Claim::Emailed { .. });
@@ -72,12 +72,12 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
     }
 }
 
-async fn session_of(parts: &mut Parts, state: &Arc<ApiState>) -> Result<SessionId, Problem> {
-    let text = path(parts, state, "session").await;
+async fn session_from_path(parts: &mut Parts, state: &Arc<ApiState>) -> Result<SessionId, Problem> {
+    let text = path_param(parts, state, "session").await;
     text.as_deref().and_then(SessionId::parse).ok_or_else(|| Code::NoSession.into())
 }
 
-async fn path(parts: &mut Parts, state: &Arc<ApiState>, name: &str) -> Option<String> {
+async fn path_param(parts: &mut Parts, state: &Arc<ApiState>, name: &str) -> Option<String> {
     let params = RawPathParams::from_request_parts(parts, state).await.ok()?;
     params.iter().find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
 }
@@ -90,7 +90,7 @@ impl FromRequestParts<Arc<ApiState>> for SessionPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        session_of(parts, state).await.map(Self)
+        session_from_path(parts, state).await.map(Self)
     }
 }
 
@@ -102,7 +102,7 @@ impl FromRequestParts<Arc<ApiState>> for PartyPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        let text = path(parts, state, "party").await;
+        let text = path_param(parts, state, "party").await;
         let number = text.and_then(|text| text.parse().ok());
         number.map(|number| Self(PartyId(number))).ok_or_else(|| Code::NoParty.into())
     }
@@ -116,7 +116,7 @@ impl FromRequestParts<Arc<ApiState>> for SeqPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        let number = path(parts, state, "seq").await.and_then(|text| text.parse().ok());
+        let number = path_param(parts, state, "seq").await.and_then(|text| text.parse().ok());
         number.map(|number| Self(Seq(number))).ok_or_else(|| Code::NoFile.into())
     }
 }

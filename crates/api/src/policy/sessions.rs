@@ -56,7 +56,7 @@ impl<'a> Sessions<'a> {
     }
 
     /// See [`SessionRouter::act`].
-    pub fn ask(&self, principal: Principal, session: SessionId, request: ActRequest) -> Reply<Receipt> {
+    pub fn act(&self, principal: Principal, session: SessionId, request: ActRequest) -> Reply<Receipt> {
         self.0.act(principal, session, without_credentials(request))
     }
 
@@ -101,7 +101,11 @@ impl<'a> Sessions<'a> {
     ) -> Result<(SessionId, Receipt), RequestError> {
         credentials::remove(&mut first.text);
         self.0
-            .send(Request::Continue { session: customer.session, party: customer.party, first })
+            .send(Request::Continue {
+                session: customer.session,
+                party: customer.party,
+                first_message: first,
+            })
             .await?
             .into_reopened()
     }

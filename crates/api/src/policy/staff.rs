@@ -100,7 +100,7 @@ pub async fn authenticate(parts: &Parts, state: &ApiState) -> Result<Staff, Code
     // just have changed the password, or created the account during the user's first single sign-on. Reload
     // the configuration and retry.
     if found.as_ref().err() == Some(&Code::TokenExpired)
-        && may_be_behind(token, state)
+        && may_config_be_stale(token, state)
         && let Some(router) = parts.extensions.get::<Backend>()
     {
         router.refresh_center().await;
@@ -114,13 +114,13 @@ pub async fn authenticate(parts: &Parts, state: &ApiState) -> Result<Staff, Code
     Ok(Staff { origin: Origin::from_parts(parts, state), ..found })
 }
 
-fn may_be_behind(token: &str, state: &ApiState) -> bool {
+fn may_config_be_stale(token: &str, state: &ApiState) -> bool {
     let center = state.center();
     let has_other_password = || match state.signer.verify(token, state.runtime.now_without_jumps()) {
-        Ok((Claim::Staff { agent, sign_in_fingerprint: password, .. }, _)) => center
+        Ok((Claim::Staff { agent, sign_in_fingerprint: fingerprint, .. }, _)) => center
             .agents
             .get(&agent)
-            .is_some_and(|known| password != password_fingerprint(known.effective_password_hash())),
+            .is_some_and(|known| fingerprint != password_fingerprint(known.effective_password_hash())),
         Ok(_) | Err(_) => false,
     };
     !center.sign_in.is_empty() || has_other_password()
@@ -141,12 +141,12 @@ fn authenticate_even_temporary(token: &str, state: &ApiState) -> Result<Staff, C
     if token.starts_with(keys::PREFIX) {
         let center = state.center();
         let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
-        let holder = StaffCredential::ApiKey {
+        let credential = StaffCredential::ApiKey {
             name: name.to_owned(),
             key_fingerprint: password_fingerprint(&key.hash),
         };
-        let principal = holder.principal(state).ok_or(Code::TokenInvalid)?;
-        let grant = Grant::new(holder, &principal, None);
+        let principal = credential.principal(state).ok_or(Code::TokenInvalid)?;
+        let grant = Grant::new(credential, &principal, None);
         return Ok(Staff {
             principal,
             is_maintenance: key.is_maintenance,
@@ -158,17 +158,15 @@ fn authenticate_even_temporary(token: &str, state: &ApiState) -> Result<Staff, C
         });
     }
     let (claim, expires) = state.signer.verify(token, state.runtime.now_without_jumps())?;
-    let Claim::Staff { agent, device, sign_in_fingerprint: password, renewable_until: until } = claim else {
+    let Claim::Staff { agent, device, sign_in_fingerprint: fingerprint, renewable_until: until } = claim
+    else {
         return Err(Code::TokenInvalid);
     };
-    let renewal = Renewal {
-        fingerprint: password,
-        renewable_until: until.unwrap_or(expires),
-        is_short_lived: until.is_some(),
-    };
-    let holder = StaffCredential::Agent { agent, device: device.clone(), renewal };
-    let principal = holder.principal(state).ok_or(Code::TokenExpired)?;
-    let grant = Grant::new(holder, &principal, Some(expires)).bound_to_team_reading(state);
+    let renewal =
+        Renewal { fingerprint, renewable_until: until.unwrap_or(expires), is_short_lived: until.is_some() };
+    let credential = StaffCredential::Agent { agent, device: device.clone(), renewal };
+    let principal = credential.principal(state).ok_or(Code::TokenExpired)?;
+    let grant = Grant::new(credential, &principal, Some(expires)).bound_to_team_reading(state);
     Ok(Staff {
         principal,
         is_maintenance: false,

@@ -93,7 +93,7 @@ pub struct ApiState {
     pub audit_log: OnceLock<AuditLog>,
     /// Holds `routes::RouteState`, whose types this module must not import.
     pub(crate) route_state: OnceLock<Box<dyn Any + Send + Sync>>,
-    audit: AuditSink,
+    audit_sink: AuditSink,
 }
 
 impl std::fmt::Debug for ApiState {
@@ -110,7 +110,7 @@ impl ApiState {
         signer: Signer,
         runtime: Arc<dyn Runtime>,
         audit: AuditSink,
-        (bounds, proxies): (CreationsPerMinute, TrustedProxies),
+        (creation_limits, proxies): (CreationsPerMinute, TrustedProxies),
         files: Option<Files>,
     ) -> Arc<Self> {
         Arc::new(Self {
@@ -121,7 +121,7 @@ impl ApiState {
             heartbeats: Default::default(),
             identity_providers: Providers::default(),
             sign_in_limiter: SignInLimiter::default(),
-            creation_limiter: CreationLimiter::new(bounds),
+            creation_limiter: CreationLimiter::new(creation_limits),
             proxies,
             responses: ResponsesCache::default(),
             knowledge: OnceLock::new(),
@@ -139,13 +139,13 @@ impl ApiState {
             outbound: OnceLock::new(),
             audit_log: OnceLock::new(),
             route_state: OnceLock::new(),
-            audit,
+            audit_sink: audit,
         })
     }
 
     /// Writes an audit line.
-    pub fn audit(&self, who: String, what: &'static str, whom: String, allowed: bool) {
-        (self.audit)(AuditLine { actor: who, action: what, object: whom, is_allowed: allowed });
+    pub fn audit(&self, actor: String, action: &'static str, object: String, allowed: bool) {
+        (self.audit_sink)(AuditLine { actor, action, object, is_allowed: allowed });
     }
 
     /// Runs CPU-heavy or blocking work on another thread, so that chats are not delayed. The work continues
@@ -201,9 +201,9 @@ impl ApiState {
     /// connections. A client that has not yet received the instruction may open new connections to this node.
     pub async fn drain_requests(&self) {
         let requests = &self.streams.requests;
-        let some = requests.count() > 0;
+        let has_requests = requests.count() > 0;
         requests.drain(&*self.runtime, GOODBYE_GRACE_MS).await;
-        if some {
+        if has_requests {
             // Wait for the requests that the clients sent before they were notified.
             self.runtime.sleep(Duration::from_millis(IN_TRANSIT_WAIT_MS)).await;
         }
@@ -232,14 +232,14 @@ impl ApiState {
         }));
     }
 
-    /// How long a subscription waits before it resumes after a failover. `moved` is the monotonic time of the
+    /// How long a subscription waits before it resumes after a failover. `last_event_at` is the monotonic time of the
     /// subscription's last event, or 0 if there was no event. Active conversations do not wait.
-    pub fn resubscribe_delay(&self, moved: u64) -> Duration {
+    pub fn resubscribe_delay(&self, last_event_at: u64) -> Duration {
         let now = self.runtime.monotonic_nanos();
-        if moved > 0 && now.saturating_sub(moved) < QUIET_AFTER_MS * 1_000_000 {
+        if last_event_at > 0 && now.saturating_sub(last_event_at) < QUIET_AFTER_MS * 1_000_000 {
             return Duration::ZERO;
         }
-        self.streams.pacer.delay(now / 1_000, self.runtime.random() as u64)
+        self.streams.pacer.next_delay(now / 1_000, self.runtime.random() as u64)
     }
 }
 

@@ -59,7 +59,7 @@ pub(crate) async fn events_for(
     }
     let limit = params.number("limit")?.unwrap_or(EVENTS_PER_PAGE).clamp(1, EVENTS_PER_PAGE);
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(LONG_POLL_MAX_SECS);
-    let page = paging::fit_to_budget(poll(&state, &reader, params.resume_seq()?, limit, wait).await?);
+    let page = paging::fit_to_budget(long_poll(&state, &reader, params.resume_seq()?, limit, wait).await?);
     if let Some(recipient) = recipient {
         recipient.check(&state).await?;
     }
@@ -83,19 +83,19 @@ fn max_duration(headers: &HeaderMap) -> Option<Duration> {
     Some(Duration::from_millis(expected).saturating_sub(Duration::from_secs(1)))
 }
 
-async fn poll(
+async fn long_poll(
     state: &Arc<ApiState>,
     reader: &Reader,
     from: Seq,
     limit: usize,
-    wait: u64,
+    wait_secs: u64,
 ) -> Result<EventPage, Problem> {
     let mut page = client_page(state, reader.principal.clone(), reader.session, from, limit).await?;
     // The widget continues from its last event instead of `next`, so it would never get past an empty page.
     while page.events.is_empty() && page.has_more && limit == EVENTS_PER_PAGE {
         page = client_page(state, reader.principal.clone(), reader.session, page.next, limit).await?;
     }
-    if wait == 0 || !page.events.is_empty() || page.has_more || page.phase == Phase::Stopped {
+    if wait_secs == 0 || !page.events.is_empty() || page.has_more || page.phase == Phase::Stopped {
         return Ok(page);
     }
     let runtime = &*state.runtime;
@@ -105,13 +105,13 @@ async fn poll(
     let mut events = tokio::select! {
         events = next_events(&mut follower) => events?,
         () = wait_for_expiry(state, reader.expires_at) => return Err(Code::TokenExpired.into()),
-        () = runtime.sleep(Duration::from_secs(wait)) => Vec::new(),
+        () = runtime.sleep(Duration::from_secs(wait_secs)) => Vec::new(),
         () = state.streams.requests.wait_for_turn(runtime, runtime.random()), if ends_on_drain => Vec::new(),
     };
     page.has_more = events.len() > limit;
     events.truncate(limit);
     page.next = events.last().map_or(page.next, |event| event.seq);
-    page.phase = events.iter().fold(page.phase, |phase, event| match event.what {
+    page.phase = events.iter().fold(page.phase, |phase, event| match event.kind {
         EventKind::Closed { .. } => phase.max(Phase::Offline),
         EventKind::Stopped { .. } => Phase::Stopped,
         _ => phase,
@@ -157,60 +157,60 @@ type QueuedFrame = (SseEvent, Charge);
 /// The state of a stream: its events, its random drain turn (`None` once `resume` is sent), and its deadline.
 type StreamState = (Arc<ApiState>, Follower, Option<u128>, BoxFuture<()>);
 
-/// Each step yields a burst of frames; the last one yields `ended` or `refused`.
+/// Each step yields a burst of frames; the last one yields `end_frame` or `rejection_frame`.
 fn frames(
     source: StreamState,
-    until: Option<Time>,
+    expires_at: Option<Time>,
     recipient: Option<Recipient>,
-    staff: bool,
+    is_staff: bool,
 ) -> impl Stream<Item = Frame> {
     use futures_util::StreamExt as _;
     stream::unfold(Some(source), move |state| async move {
         let (api, mut follower, turn, mut deadline) = state?;
-        let news = tokio::select! {
+        let update = tokio::select! {
             biased;
-            () = wait_for_expiry(&api, until) => {
-                return Some((vec![refused(&Code::TokenExpired.into())], None));
+            () = wait_for_expiry(&api, expires_at) => {
+                return Some((vec![rejection_frame(&Code::TokenExpired.into())], None));
             }
             () = api.streams.requests.wait_for_turn(&*api.runtime, turn.unwrap_or(0)), if turn.is_some() => {
                 let resume = sse_event(&StreamPayload::Resume(Resume { within_ms: GOODBYE_GRACE_MS }));
                 return Some((vec![resume], Some((api, follower, None, deadline))));
             }
-            () = &mut deadline => return Some((vec![ended(true)], None)),
+            () = &mut deadline => return Some((vec![end_frame(true)], None)),
             news = follower.next() => news,
         };
-        if let Some(recipient) =
-            recipient.filter(|_| matches!(news, Ok(SessionUpdate::Events(_) | SessionUpdate::Typing { .. })))
+        if let Some(recipient) = recipient
+            .filter(|_| matches!(update, Ok(SessionUpdate::Events(_) | SessionUpdate::Typing { .. })))
             && let Err(problem) = Box::pin(recipient.check(&api)).await
         {
-            return Some((vec![refused(&problem)], None));
+            return Some((vec![rejection_frame(&problem)], None));
         }
         let proceed = |burst, follower| Some((burst, Some((api, follower, turn, deadline))));
-        match news {
+        match update {
             Ok(SessionUpdate::Events(events)) => {
-                proceed(events.iter().map(|event| frame(event, staff)).collect(), follower)
+                proceed(events.iter().map(|event| event_frame(event, is_staff)).collect(), follower)
             }
             Ok(SessionUpdate::Typing { party, is_typing: on, preview }) => {
                 let typing = TypingIndicator { party: party.0, agent: None, on, preview: preview.as_deref() };
                 proceed(vec![sse_event(&StreamPayload::Typing(typing))], follower)
             }
-            Ok(SessionUpdate::Ended { should_resume: resume }) => Some((vec![ended(resume)], None)),
-            Err(error) => Some((vec![refused(&error.into())], None)),
+            Ok(SessionUpdate::Ended { should_resume: resume }) => Some((vec![end_frame(resume)], None)),
+            Err(error) => Some((vec![rejection_frame(&error.into())], None)),
         }
     })
     .flat_map(|burst: Vec<QueuedFrame>| stream::iter(burst.into_iter().map(|(frame, _)| Ok(frame))))
 }
 
-fn frame(event: &Event, staff: bool) -> QueuedFrame {
-    let (frame, charge) = sse_event(&StreamPayload::Event(EventJson::new(event, staff)));
+fn event_frame(event: &Event, is_staff: bool) -> QueuedFrame {
+    let (frame, charge) = sse_event(&StreamPayload::Event(EventJson::new(event, is_staff)));
     (frame.id(event.seq.0.to_string()), charge)
 }
 
-fn ended(resume: bool) -> QueuedFrame {
+fn end_frame(resume: bool) -> QueuedFrame {
     sse_event(&StreamPayload::Ended(StreamEnd { resume }))
 }
 
-fn refused(problem: &Problem) -> QueuedFrame {
+fn rejection_frame(problem: &Problem) -> QueuedFrame {
     sse_event(&StreamPayload::Refused(problem.into()))
 }
 

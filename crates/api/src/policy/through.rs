@@ -113,13 +113,14 @@ async fn is_routed_to(state: &ApiState, principal: &Principal, summary: &Summary
     // Check the session's parties too, because a transfer reaches the agent's journal slightly after it
     // reaches the session.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
-    let holds = status.held.values().filter(|held| held.session == session).any(|held| match held.stage {
-        // An agent can pull a conversation (take it without an offer). The agent's capacity is then reserved
-        // before the session agrees, so the reservation alone grants no access.
-        Stage::Reserved if held.terms.purpose == ReservationPurpose::Pull => is_present,
-        Stage::Reserved | Stage::Offered => true,
-        Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
-    });
+    let holds =
+        status.reservations.values().filter(|held| held.session == session).any(|held| match held.stage {
+            // An agent can pull a conversation (take it without an offer). The agent's capacity is then reserved
+            // before the session agrees, so the reservation alone grants no access.
+            Stage::Reserved if held.terms.purpose == ReservationPurpose::Pull => is_present,
+            Stage::Reserved | Stage::Offered => true,
+            Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
+        });
     let is_assignee = summary.head.inbox.as_ref().is_some_and(|inbox| inbox.assignee.as_ref() == Some(agent));
     Ok((holds || is_assignee) && Initiator::resolve(state, session).await?.allows_history_for(agent))
 }

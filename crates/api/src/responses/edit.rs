@@ -73,7 +73,7 @@ fn edit_entry(all: &mut dyn TableLike, name: &str, old: &Wording, new: Option<&W
         set(entry, "category", new.category.as_ref().map(value));
     }
     if new.units != old.units {
-        set(entry, "units", list(&new.units));
+        set(entry, "units", array_item(&new.units));
     }
     if new.text != old.text {
         set(entry, "text", (!new.text.is_empty()).then(|| text_item(&new.text)));
@@ -89,8 +89,8 @@ pub(crate) fn set_effects<'a>(
     let mut document: DocumentMut = text.parse().ok()?;
     for (name, effects) in edits {
         let entry = document.get_mut("response")?.get_mut(name)?.as_table_like_mut()?;
-        set(entry, "add_tags", list(&effects.add_tags));
-        set(entry, "remove_tags", list(&effects.remove_tags));
+        set(entry, "add_tags", array_item(&effects.add_tags));
+        set(entry, "remove_tags", array_item(&effects.remove_tags));
         set(entry, "queue", effects.queue.as_ref().map(value));
         set(entry, "agent", effects.agent.as_ref().map(value));
         set(entry, "then", effects.then.map(|then| value(then.name())));
@@ -99,7 +99,7 @@ pub(crate) fn set_effects<'a>(
     Some(document.to_string())
 }
 
-fn list(names: &[String]) -> Option<Item> {
+fn array_item(names: &[String]) -> Option<Item> {
     (!names.is_empty()).then(|| value(names.iter().collect::<toml_edit::Array>()))
 }
 

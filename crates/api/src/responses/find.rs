@@ -1,7 +1,7 @@
 //! Searches responses and renders the matches: by shortcut first, then by name, category and text.
 
 use holdfast_api_types::content::ContentJson;
-use holdfast_config::center::flow::templates::{Budget, TemplateError};
+use holdfast_config::center::flow::templates::{FuelBudget, TemplateError};
 use holdfast_text::matching::search_key;
 use holdfast_text::normalize::fold_name;
 use serde::Serialize;
@@ -59,26 +59,26 @@ pub fn find(
     responses: &Responses,
     units: &[String],
     query: &str,
-    known: &TemplateVars,
-    most: usize,
+    vars: &TemplateVars,
+    limit: usize,
 ) -> Listing {
     let query = Query { literal: fold_name(query), normalized: search_key(query) };
     let own = responses.iter().filter(|(_, response)| response.is_usable_by(units));
     let mut matches: Vec<_> = own
-        .filter_map(|(name, response)| Some((query.rank(name, response, known)?, name, response)))
+        .filter_map(|(name, response)| Some((query.rank(name, response, vars)?, name, response)))
         .collect();
     matches.sort_by_key(|(rank, name, _)| (*rank, *name));
     let mut listing = Listing::default();
-    let mut budget = Budget::default();
+    let mut budget = FuelBudget::default();
     let mut bytes = 0;
-    for (_, name, response) in matches.into_iter().take(most) {
-        let template = response.text.text([known.language.as_str()]);
-        let text = known.render(template, &mut budget).unwrap_or_else(|error| {
+    for (_, name, response) in matches.into_iter().take(limit) {
+        let template = response.text.text([vars.language.as_str()]);
+        let text = vars.render(template, &mut budget).unwrap_or_else(|error| {
             listing.failures.push((name.clone(), error));
             template.to_owned()
         });
         bytes += text.len();
-        listing.matches.push(filled(name, response, template, text));
+        listing.matches.push(to_found(name, response, template, text));
         if bytes >= LISTING_BYTES_MAX {
             break;
         }
@@ -95,10 +95,10 @@ struct Query {
 
 impl Query {
     /// How well a response matches; smaller is better.
-    fn rank(&self, name: &str, response: &Response, known: &TemplateVars) -> Option<usize> {
+    fn rank(&self, name: &str, response: &Response, vars: &TemplateVars) -> Option<usize> {
         let shortcut = response.shortcut.as_deref().unwrap_or_default();
         let category = response.category.as_deref().unwrap_or_default();
-        let text = response.text.text([known.language.as_str()]);
+        let text = response.text.text([vars.language.as_str()]);
         let by_key = |text: &str, fits: fn(&str, &str) -> bool| {
             !self.normalized.is_empty() && fits(&search_key(text), &self.normalized)
         };
@@ -121,7 +121,7 @@ impl Query {
     }
 }
 
-fn filled(name: &str, response: &Response, template: &str, text: String) -> Found {
+fn to_found(name: &str, response: &Response, template: &str, text: String) -> Found {
     // Use the content in the same language as the text.
     let language = response.text.0.iter().find(|(_, text)| *text == template).map(|(language, _)| language);
     let content = language.and_then(|language| response.content.get(language));

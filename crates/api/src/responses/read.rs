@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_api_types::content::ContentJson;
 use holdfast_base::limits;
-use holdfast_config::center::flow::templates::{Budget, TemplateKind, check_text};
+use holdfast_config::center::flow::templates::{FuelBudget, TemplateKind, check_text};
 use holdfast_config::center::{TranslatedText, explain_errors};
 use holdfast_domain::session::content::{Content, RichPart};
 use holdfast_files::library::LibraryId;
@@ -108,23 +108,25 @@ fn read_with(
     let mut found = toml::Table::new();
     let mut attach = |path: &str| {
         let stored = file.files.as_ref().and_then(|files| LibraryId::parse(files.get_ref().get(path)?));
-        let id = find(path, stored).map_err(|why| format!("the file `{path}` {why}"))?;
+        let id = find(path, stored).map_err(|reason| format!("the file `{path}` {reason}"))?;
         found.insert(path.to_owned(), id.to_string().into());
         Ok((path.rsplit(['/', '\\']).next().unwrap_or(path).to_owned(), id))
     };
-    let mut budget = Budget::default();
+    let mut budget = FuelBudget::default();
     for (key, entry) in file.response {
         let start = entry.span().start;
         let entry = entry.into_inner();
         let attached = entry.file.as_deref().map(&mut attach).transpose();
-        let checked = attached.and_then(|file| response(entry, file)).and_then(|response| match old {
+        let checked = attached.and_then(|file| parse_response(entry, file)).and_then(|response| match old {
             Some(old) => check_templates(&response, old.get(&key), &mut budget).map(|()| response),
             None => Ok(response),
         });
         match checked {
             Ok(response) => drop(responses.insert(key, response)),
             // `line_of` scans the text, so call it only for errors. There are at most `PROBLEMS_MAX` errors.
-            Err(why) => findings.push(format!("{name}:{}: response.{key}: {why}", line_of(text, start))),
+            Err(reason) => {
+                findings.push(format!("{name}:{}: response.{key}: {reason}", line_of(text, start)))
+            }
         }
         if findings.len() >= limits::CONFIG_PROBLEMS_MAX {
             return Err(findings);
@@ -145,11 +147,11 @@ fn read_with(
     if findings.is_empty() { Ok((responses, stored)) } else { Err(findings) }
 }
 
-fn check_templates(new: &Response, old: Option<&Response>, budget: &mut Budget) -> Result<(), String> {
+fn check_templates(new: &Response, old: Option<&Response>, budget: &mut FuelBudget) -> Result<(), String> {
     for (language, text) in &new.text.0 {
         if old.is_none_or(|old| old.text.0.get(language) != Some(text)) {
             check_text(text, TemplateKind::StandardResponse, budget)
-                .map_err(|error| format!("`text{}`: {error}", dotted(language)))?;
+                .map_err(|error| format!("`text{}`: {error}", key_suffix(language)))?;
         }
     }
     Ok(())
@@ -164,13 +166,13 @@ fn parse(name: &str, text: &str) -> Result<ResponsesFile, Vec<String>> {
         return Err(vec![format!("{name}: is larger than {} bytes", limits::RESPONSES_BYTES)]);
     }
     holdfast_config::center::check_nesting(text)
-        .map_err(|(line, why)| vec![format!("{name}:{line}: {why}")])?;
+        .map_err(|(line, reason)| vec![format!("{name}:{line}: {reason}")])?;
     let (_, mut errors) = toml::de::DeTable::parse_recoverable(text);
     if !errors.is_empty() {
         errors.truncate(limits::CONFIG_PROBLEMS_MAX);
         return Err(explain_errors(text, &errors)
             .iter()
-            .map(|(line, why)| format!("{name}:{line}: {why}"))
+            .map(|(line, reason)| format!("{name}:{line}: {reason}"))
             .collect());
     }
     toml::from_str(text).map_err(|error| {
@@ -179,7 +181,7 @@ fn parse(name: &str, text: &str) -> Result<ResponsesFile, Vec<String>> {
     })
 }
 
-fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response, String> {
+fn parse_response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response, String> {
     let Entry { add_tags, remove_tags, queue, agent, then, snooze_hours, .. } = entry;
     let effects = Effects { add_tags, remove_tags, queue, agent, then, snooze_hours };
     effects.check()?;
@@ -220,19 +222,19 @@ fn parse_content(table: toml::Table) -> Result<BTreeMap<String, Content>, String
     } else {
         table.into_iter().collect()
     };
-    let one = |(language, value): (String, toml::Value)| {
+    let parse_entry = |(language, value): (String, toml::Value)| {
         let json: ContentJson = value
             .try_into()
-            .map_err(|e: toml::de::Error| format!("`content{}`: {}", dotted(&language), e.message()))?;
+            .map_err(|e: toml::de::Error| format!("`content{}`: {}", key_suffix(&language), e.message()))?;
         let content = json.into_content().map_err(|problem| problem.detail.to_string())?;
         let rich = RichPart::Content(content);
         rich.check().map_err(|rejection| rejection.to_string())?;
         let RichPart::Content(content) = rich else { return Err(String::new()) };
         Ok((language.to_ascii_lowercase(), content))
     };
-    each.into_iter().map(one).collect()
+    each.into_iter().map(parse_entry).collect()
 }
 
-fn dotted(language: &str) -> String {
+fn key_suffix(language: &str) -> String {
     if language.is_empty() { String::new() } else { format!(".{language}") }
 }

@@ -7,17 +7,17 @@ use super::*;
 
 const DEMO: &str = include_str!("../../../../config/demo-responses.toml");
 
-fn known(languages: &[&str]) -> TemplateVars {
-    let mut known = TemplateVars::default();
-    known.language = languages.concat();
-    known
+fn template_vars(languages: &[&str]) -> TemplateVars {
+    let mut vars = TemplateVars::default();
+    vars.language = languages.concat();
+    vars
 }
 
 #[test]
 fn responses_are_found_by_shortcut_name_category_and_text() {
     let responses = read("demo", DEMO).expect("the demo's responses are valid");
     let names = |typed: &str| {
-        let found = find(&responses, &[], typed, &known(&["en"]), 20).matches;
+        let found = find(&responses, &[], typed, &template_vars(&["en"]), 20).matches;
         found.into_iter().map(|found| found.name).collect::<Vec<_>>()
     };
     assert_eq!(names("ref").first().map(String::as_str), Some("refund"), "the shortcut");
@@ -32,7 +32,7 @@ fn responses_are_found_by_shortcut_name_category_and_text() {
 fn text_and_content_use_the_customers_language() {
     let responses = read("demo", DEMO).expect("the demo's responses are valid");
     let titles = |languages: &[&str]| {
-        let found = find(&responses, &[], "del", &known(languages), 1).matches.remove(0);
+        let found = find(&responses, &[], "del", &template_vars(languages), 1).matches.remove(0);
         let content = found.content.expect("a list");
         (found.text.lines().next().unwrap_or_default().to_owned(), content.items[0].title.clone())
     };

@@ -19,8 +19,8 @@ use crate::policy::{ApiState, Streams};
 
 /// Puts the layers around a listener's routes.
 pub fn with_middleware(router: Router<Arc<ApiState>>, surface: Surface, state: Arc<ApiState>) -> Router {
-    let router =
-        guarded(router, &state).layer(middleware::from_fn_with_state((Arc::clone(&state), surface), observe));
+    let router = with_guards(router, &state)
+        .layer(middleware::from_fn_with_state((Arc::clone(&state), surface), observe));
     let router = if surface == Surface::Public { router.layer(cors()) } else { router };
     router.with_state(state)
 }
@@ -32,15 +32,15 @@ pub fn with_ops_middleware(router: Router<Arc<ApiState>>, state: Arc<ApiState>) 
         add_security_headers(response.headers_mut());
         response
     };
-    guarded(router, &state).layer(middleware::map_response(secure)).with_state(state)
+    with_guards(router, &state).layer(middleware::map_response(secure)).with_state(state)
 }
 
-fn guarded(router: Router<Arc<ApiState>>, state: &Arc<ApiState>) -> Router<Arc<ApiState>> {
+fn with_guards(router: Router<Arc<ApiState>>, state: &Arc<ApiState>) -> Router<Arc<ApiState>> {
     router
         .method_not_allowed_fallback(|| async { Problem::from(Code::WrongMethod) })
         .layer(DefaultBodyLimit::max(REQUEST_BYTES_MAX))
         .layer(middleware::from_fn_with_state(Arc::clone(state), reject_if_isolated))
-        .layer(CatchPanicLayer::custom(panicked))
+        .layer(CatchPanicLayer::custom(panic_response))
 }
 
 /// Allows any origin, because widgets run on any site. This is safe, because tokens are sent in a header and
@@ -61,7 +61,7 @@ fn cors() -> CorsLayer {
         .max_age(std::time::Duration::from_secs(86_400))
 }
 
-fn panicked(_: Box<dyn Any + Send + 'static>) -> Response {
+fn panic_response(_: Box<dyn Any + Send + 'static>) -> Response {
     // The panic message is not logged, because it may contain customer data.
     tracing::error!("a handler panicked");
     Problem::from(Code::Internal).into_response()
@@ -76,13 +76,13 @@ async fn reject_if_isolated(State(state): State<Arc<ApiState>>, request: Request
     unless_isolated(&state.streams, next.run(request)).await
 }
 
-async fn unless_isolated(streams: &Streams, answer: impl Future<Output = Response>) -> Response {
+async fn unless_isolated(streams: &Streams, handler: impl Future<Output = Response>) -> Response {
     if streams.is_isolated() {
         return Problem::from(Code::Partitioned).into_response();
     }
     tokio::select! {
         biased;
-        response = answer => response,
+        response = handler => response,
         // The request may have reached an owner, so its outcome is unknown.
         () = streams.until_isolated() => Problem::from(Code::Unknown).into_response(),
     }
@@ -124,11 +124,11 @@ async fn observe(
         seconds,
         "answered"
     );
-    finish(&mut response, id);
+    add_response_headers(&mut response, id);
     response
 }
 
-fn finish(response: &mut Response, id: HeaderValue) {
+fn add_response_headers(response: &mut Response, id: HeaderValue) {
     let headers = response.headers_mut();
     headers.insert(REQUEST_ID, id);
     add_security_headers(headers);

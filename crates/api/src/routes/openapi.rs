@@ -85,7 +85,7 @@ pub(crate) fn admin_on_ops() -> Router<Arc<ApiState>> {
 #[must_use]
 pub fn ops_only_document() -> OpenApi {
     let mut document = admin::ops_routes().into_openapi();
-    complete_all(&mut document, OPS_PROBLEM_SCHEMA);
+    add_all_defaults(&mut document, OPS_PROBLEM_SCHEMA);
     let mut schemas = vec![(OPS_PROBLEM_SCHEMA.to_owned(), ProblemJson::schema())];
     ProblemJson::schemas(&mut schemas);
     document.components.get_or_insert_default().schemas.extend(schemas);
@@ -102,11 +102,11 @@ fn query_parameters(document: &OpenApi) -> RouteParams {
         RefOr::T(parameter) if parameter.parameter_in == ParameterIn::Query => Some(parameter.name.clone()),
         RefOr::T(_) | RefOr::Ref(_) => None,
     };
-    let of = |item: &PathItem| {
+    let names_of = |item: &PathItem| {
         let parameters = item.get.iter().flat_map(|operation| operation.parameters.iter().flatten());
         parameters.filter_map(query).collect()
     };
-    RouteParams(document.paths.paths.iter().map(|(path, item)| (path.clone(), of(item))).collect())
+    RouteParams(document.paths.paths.iter().map(|(path, item)| (path.clone(), names_of(item))).collect())
 }
 
 /// Splits the routes of any API into a router and a document. The caller adds the schema `Problem`.
@@ -119,11 +119,11 @@ where
     let mut head = OpenApi::new(info.description(Some(description)).build(), Paths::new());
     head.components.get_or_insert_default().add_security_scheme("bearer", bearer);
     let (router, mut document) = OpenApiRouter::with_openapi(head).merge(routes).split_for_parts();
-    complete_all(&mut document, "Problem");
+    add_all_defaults(&mut document, "Problem");
     (router, document)
 }
 
-fn complete_all(document: &mut OpenApi, problem: &str) {
+fn add_all_defaults(document: &mut OpenApi, problem: &str) {
     for (path, item) in &mut document.paths.paths {
         operations(item).for_each(|operation| add_operation_defaults(path, operation, problem));
     }

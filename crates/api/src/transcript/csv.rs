@@ -25,12 +25,12 @@ const COLUMNS: [&str; 13] = [
     "contact_id",
 ];
 
-/// Formats records as CSV rows. If `first` is true, the output starts with the header row.
+/// Formats records as CSV rows. If `with_header` is true, the output starts with the header row.
 #[must_use]
-pub fn write(heads: &[(SessionId, Head)], separator: u8, first: bool) -> Vec<u8> {
+pub fn write(heads: &[(SessionId, Head)], separator: u8, with_header: bool) -> Vec<u8> {
     let mut out = csv::WriterBuilder::new().delimiter(separator).from_writer(Vec::new());
     // Writing to memory does not fail.
-    if first {
+    if with_header {
         let _ = out.write_record(COLUMNS);
     }
     for (session, head) in heads {
@@ -46,12 +46,12 @@ fn cells(session: SessionId, head: &Head) -> Vec<String> {
         RecordStateJson::from(head.state).as_str().to_owned(),
         head.service.clone(),
         head.unit.clone(),
-        Moment(head.started).to_string(),
+        Moment(head.started_at).to_string(),
         head.closed_at.map(|time| Moment(time).to_string()).unwrap_or_default(),
         Moment(head.last_event_at).to_string(),
         agents.join(" "),
         head.disposition.clone().unwrap_or_default(),
-        head.messages.to_string(),
+        head.message_count.to_string(),
         head.signed_subject.clone().unwrap_or_default(),
     ]
     .map(|cell| escape_formulas(&cell).into_owned());

@@ -32,7 +32,7 @@ use crate::policy::{ApiState, client_page};
 
 /// The maximum number of retries per page once the response has begun, and the pause before each retry.
 const PAGE_RETRIES_MAX: usize = 5;
-const RETRY_PAUSE: Duration = Duration::from_millis(500);
+const RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// The format of a transcript.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub enum Format {
 }
 
 /// The format that a request asks for, in the parameter `format` or the `Accept` header.
-pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
+pub fn requested_format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
     let accept = headers.get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or_default();
     let fallback = if accept.contains("/xml") { Format::Xml } else { Format::Json };
     Ok(params.choice("format", &[("json", Format::Json), ("xml", Format::Xml)])?.unwrap_or(fallback))
@@ -58,27 +58,34 @@ pub async fn respond(state: Arc<ApiState>, reader: Reader, format: Format) -> Re
     let first = paging::fit_to_budget(first);
     let first_charge = unread::charge(paging::page_bytes(&first));
     let edits = unread::charge(0);
-    let kind = match format {
+    let content_type = match format {
         Format::Json => "application/json",
         Format::Xml => "application/xml; charset=utf-8",
     };
     let writer = Writer::new(format, reader.session, reader.is_staff, &first);
-    let amendments = amendments(&state, &reader, &first, &edits).await?;
-    let pages =
-        Pages { state, reader, writer, amendments, _edits: edits, next: Step::Page(first, first_charge) };
-    Ok(([(header::CONTENT_TYPE, kind)], Body::from_stream(stream::try_unfold(pages, step))).into_response())
+    let amendments = collect_amendments(&state, &reader, &first, &edits).await?;
+    let pages = Pages {
+        state,
+        reader,
+        writer,
+        amendments,
+        _amendments_charge: edits,
+        next: Step::Page(first, first_charge),
+    };
+    Ok(([(header::CONTENT_TYPE, content_type)], Body::from_stream(stream::try_unfold(pages, next_chunk)))
+        .into_response())
 }
 
 /// Finds the edited and retracted messages of a conversation on a channel, such as WhatsApp, by reading all
 /// of its events in advance. Web chats are skipped, because their messages cannot be changed.
-async fn amendments(
+async fn collect_amendments(
     state: &ApiState,
     reader: &Reader,
     first: &EventPage,
     charge: &Charge,
 ) -> Result<Amendments, Problem> {
     let mut amendments = Amendments::default();
-    let created = first.events.first().map(|event| &event.what);
+    let created = first.events.first().map(|event| &event.kind);
     if !matches!(created, Some(EventKind::Created(init)) if init.channel.is_some()) {
         return Ok(amendments);
     }
@@ -99,7 +106,7 @@ async fn amendments(
 enum Step {
     Page(EventPage, Charge),
     Fetch(Seq),
-    Over,
+    Done,
 }
 
 struct Pages {
@@ -107,13 +114,13 @@ struct Pages {
     reader: Reader,
     writer: Writer,
     amendments: Amendments,
-    _edits: Charge,
+    _amendments_charge: Charge,
     next: Step,
 }
 
 /// Fetches a page after the response has begun. Temporary errors, such as a timeout under load, are retried,
 /// because a failure at this point aborts the body.
-async fn later_page(state: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
+async fn fetch_with_retries(state: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
     let mut retries = 0;
     loop {
         match client_page(state, reader.principal.clone(), reader.session, from, EVENTS_PER_PAGE).await {
@@ -122,19 +129,21 @@ async fn later_page(state: &ApiState, reader: &Reader, from: Seq) -> Result<Even
             }
             result => return result,
         }
-        state.runtime.sleep(RETRY_PAUSE).await;
+        state.runtime.sleep(RETRY_DELAY).await;
     }
 }
 
-async fn step(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
-    let page = match std::mem::replace(&mut pages.next, Step::Over) {
-        Step::Over => return Ok(None),
+async fn next_chunk(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
+    let page = match std::mem::replace(&mut pages.next, Step::Done) {
+        Step::Done => return Ok(None),
         Step::Page(page, _charge) => page,
-        Step::Fetch(from) => paging::fit_to_budget(later_page(&pages.state, &pages.reader, from).await?),
+        Step::Fetch(from) => {
+            paging::fit_to_budget(fetch_with_retries(&pages.state, &pages.reader, from).await?)
+        }
     };
     let mut out = Vec::with_capacity(paging::page_bytes(&page) + page.events.len() * 256 + 256);
     for event in page.events.iter().filter_map(|event| pages.amendments.apply(event)) {
-        pages.writer.event(&mut out, &event);
+        pages.writer.write_event(&mut out, &event);
     }
     if page.has_more {
         pages.next = Step::Fetch(page.next);
@@ -147,13 +156,13 @@ async fn step(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
 /// Writes one transcript, event by event.
 #[derive(Debug)]
 pub struct Writer {
-    form: Form,
-    staff: bool,
-    started: bool,
+    format: FormatState,
+    is_staff: bool,
+    has_started: bool,
 }
 
 #[derive(Debug)]
-enum Form {
+enum FormatState {
     Json(SessionId, &'static str),
     Xml(xml::Xml),
 }
@@ -161,48 +170,49 @@ enum Form {
 impl Writer {
     /// A writer for this format. `first` is the transcript's first page.
     #[must_use]
-    pub fn new(format: Format, session: SessionId, staff: bool, first: &EventPage) -> Self {
-        let form = match format {
-            Format::Json => Form::Json(session, SessionState::from(first.phase).as_str()),
-            Format::Xml => Form::Xml(xml::Xml::new(session, first.events.first().map(|event| event.at))),
+    pub fn new(format: Format, session: SessionId, is_staff: bool, first: &EventPage) -> Self {
+        let format = match format {
+            Format::Json => FormatState::Json(session, SessionState::from(first.phase).as_str()),
+            Format::Xml => {
+                FormatState::Xml(xml::Xml::new(session, first.events.first().map(|event| event.at)))
+            }
         };
-        Self { form, staff, started: false }
+        Self { format, is_staff, has_started: false }
     }
 
-    /// Writes one event.
-    pub fn event(&mut self, out: &mut Vec<u8>, event: &Event) {
+    pub fn write_event(&mut self, out: &mut Vec<u8>, event: &Event) {
         let first = self.start_once(out);
-        match &mut self.form {
-            Form::Json(..) => {
+        match &mut self.format {
+            FormatState::Json(..) => {
                 if !first {
                     out.push(b',');
                 }
                 // Writing to a `Vec` cannot fail, and every event serializes.
-                let _ = serde_json::to_writer(out, &EventJson::new(event, self.staff));
+                let _ = serde_json::to_writer(out, &EventJson::new(event, self.is_staff));
             }
-            Form::Xml(xml) => xml.event(out, event, self.staff),
+            FormatState::Xml(xml) => xml.write_event(out, event, self.is_staff),
         }
     }
 
     /// Writes what follows the last event.
     pub fn end(&mut self, out: &mut Vec<u8>) {
         self.start_once(out);
-        match &self.form {
-            Form::Json(..) => out.extend_from_slice(b"]}"),
-            Form::Xml(_) => out.extend_from_slice(b"</chatTranscript>\n"),
+        match &self.format {
+            FormatState::Json(..) => out.extend_from_slice(b"]}"),
+            FormatState::Xml(_) => out.extend_from_slice(b"</chatTranscript>\n"),
         }
     }
 
     /// On the first call, writes the start of the document and returns `true`. Later calls return `false`.
     fn start_once(&mut self, out: &mut Vec<u8>) -> bool {
-        if std::mem::replace(&mut self.started, true) {
+        if std::mem::replace(&mut self.has_started, true) {
             return false;
         }
-        match &self.form {
-            Form::Json(session, state) => out.extend_from_slice(
+        match &self.format {
+            FormatState::Json(session, state) => out.extend_from_slice(
                 format!(r#"{{"session":"{session}","state":"{state}","events":["#).as_bytes(),
             ),
-            Form::Xml(xml) => xml.begin(out),
+            FormatState::Xml(xml) => xml.begin(out),
         }
         true
     }

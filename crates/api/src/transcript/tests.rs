@@ -30,24 +30,19 @@ fn event(seq: u64, by: u32, what: EventKind) -> Arc<Event> {
         audience: Audience::All,
         request_id: None,
         masked_count: 0,
-        what,
+        kind: what,
     })
 }
 
-fn write(format: Format, staff: bool, events: &[Arc<Event>]) -> String {
+fn write(format: Format, is_staff: bool, events: &[Arc<Event>]) -> String {
     let events_now = events.to_vec();
-    let voices = Vec::new();
-    let first = EventPage {
-        events: events_now,
-        next: Seq(9),
-        has_more: false,
-        phase: Phase::Online,
-        parties: voices,
-    };
-    let mut writer = Writer::new(format, SessionId([1; 16]), staff, &first);
+    let parties = Vec::new();
+    let first =
+        EventPage { events: events_now, next: Seq(9), has_more: false, phase: Phase::Online, parties };
+    let mut writer = Writer::new(format, SessionId([1; 16]), is_staff, &first);
     let mut out = Vec::new();
     for event in events {
-        writer.event(&mut out, event);
+        writer.write_event(&mut out, event);
     }
     writer.end(&mut out);
     String::from_utf8(out).unwrap()
@@ -154,11 +149,11 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         contact_attributes: BTreeMap::from([("name".into(), contact.into())]),
         signed_subject: Some(identity.into()),
         agents: vec![AgentId("ann".into()), AgentId("ben".into())],
-        started: Time(0),
+        started_at: Time(0),
         closed_at: None,
         last_event_at: Time(1),
         disposition: Some(disposition.into()),
-        messages: 3,
+        message_count: 3,
         queue: None,
         last_agent: None,
         contact_id: None,

@@ -47,9 +47,9 @@ impl Xml {
     }
 
     /// Writes an event, if the format has an element for it.
-    pub fn event(&mut self, out: &mut Vec<u8>, event: &Event, staff: bool) {
+    pub fn write_event(&mut self, out: &mut Vec<u8>, event: &Event, is_staff: bool) {
         let before = out.len();
-        if self.element(&mut Writer::new(&mut *out), event, staff).is_err() {
+        if self.write_element(&mut Writer::new(&mut *out), event, is_staff).is_err() {
             // Writing to memory does not fail, but never leave half an element.
             out.truncate(before);
         } else if out.len() > before {
@@ -58,28 +58,28 @@ impl Xml {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no element")]
-    fn element(&mut self, xml: &mut Out<'_>, event: &Event, staff: bool) -> io::Result<()> {
+    fn write_element(&mut self, xml: &mut Out<'_>, event: &Event, is_staff: bool) -> io::Result<()> {
         let common = CommonAttributes::new(event, self.started);
-        match &event.what {
+        match &event.kind {
             EventKind::Created(init) => {
-                self.initial_userdata = visible(init, staff);
+                self.initial_userdata = visible_userdata(init, is_staff);
                 Ok(())
             }
             EventKind::Joined(party) => {
                 let is_customer = party.role == Role::Customer;
                 let data =
                     if is_customer { std::mem::take(&mut self.initial_userdata) } else { BTreeMap::new() };
-                new_party(xml, &common, party, (staff, &data))
+                new_party(xml, &common, party, (is_staff, &data))
             }
             EventKind::Message { text, rich, .. } => {
                 let message = common.open_element(xml, "message", common.by).write_inner_content(|xml| {
                     text_element(xml, "msgText", &[], text)?;
-                    items(xml, &rich_as_json(rich.as_deref()))
+                    write_userdata(xml, &rich_as_json(rich.as_deref()))
                 });
                 message.map(drop)
             }
             EventKind::Notice(notice) => self::notice(xml, &common, notice),
-            EventKind::FileDeleted { file, .. } => common.notice(
+            EventKind::FileDeleted { file_seq: file, .. } => common.notice(
                 xml,
                 "SYS_COMMAND",
                 "file-deleted",
@@ -100,10 +100,10 @@ impl Xml {
 /// The attributes that every element has.
 struct CommonAttributes {
     by: Option<PartyId>,
-    shift: u64,
+    time_shift_secs: u64,
     visibility: &'static str,
     receiver: Option<PartyId>,
-    event: u64,
+    event_id: u64,
 }
 
 impl CommonAttributes {
@@ -115,7 +115,13 @@ impl CommonAttributes {
             Audience::Only(party) => ("ALL", Some(party)),
         };
         let by = if let Actor::Party(party) = event.by { Some(party) } else { None };
-        Self { by, shift: event.at.since(started) / 1_000, visibility, receiver, event: event.seq.0 }
+        Self {
+            by,
+            time_shift_secs: event.at.since(started) / 1_000,
+            visibility,
+            receiver,
+            event_id: event.seq.0,
+        }
     }
 
     fn open_element<'x, 'o>(
@@ -127,9 +133,9 @@ impl CommonAttributes {
         let receiver = self.receiver.map(|party| user_id(Some(party)));
         xml.create_element(name)
             .with_attribute(("userId", user_id(user).as_str()))
-            .with_attribute(("timeShift", self.shift.to_string().as_str()))
+            .with_attribute(("timeShift", self.time_shift_secs.to_string().as_str()))
             .with_attribute(("visibility", self.visibility))
-            .with_attribute(("eventId", self.event.to_string().as_str()))
+            .with_attribute(("eventId", self.event_id.to_string().as_str()))
             .with_attributes(receiver.as_deref().map(|receiver| ("receiverId", receiver)))
     }
 
@@ -142,7 +148,7 @@ impl CommonAttributes {
     ) -> io::Result<()> {
         let notice = self.open_element(xml, "notice", self.by).write_inner_content(|xml| {
             text_element(xml, "noticeText", &[("noticeType", kind)], text)?;
-            items(xml, data)
+            write_userdata(xml, data)
         });
         notice.map(drop)
     }
@@ -152,9 +158,13 @@ fn user_id(party: Option<PartyId>) -> String {
     party.map_or_else(String::new, |party| format!("{:016X}", party.0))
 }
 
-fn visible(init: &SessionInit, staff: bool) -> BTreeMap<String, String> {
-    let own = |key: &str| staff || key.starts_with("customer.");
-    init.data.iter().filter(|(key, _)| own(key)).map(|(key, value)| (key.clone(), value.clone())).collect()
+fn visible_userdata(init: &SessionInit, is_staff: bool) -> BTreeMap<String, String> {
+    let is_visible = |key: &str| is_staff || key.starts_with("customer.");
+    init.data
+        .iter()
+        .filter(|(key, _)| is_visible(key))
+        .map(|(key, value)| (key.clone(), value.clone()))
+        .collect()
 }
 
 fn new_party(
@@ -163,7 +173,7 @@ fn new_party(
     party: &Party,
     extra: (bool, &BTreeMap<String, String>),
 ) -> io::Result<()> {
-    let (staff, data) = extra;
+    let (is_staff, data) = extra;
     let (user, protocol) = match party.role {
         Role::Customer => ("CLIENT", "FLEX"),
         Role::Agent | Role::Bot => ("AGENT", "BASIC"),
@@ -172,7 +182,7 @@ fn new_party(
         Role::System => ("SYSTEM", "NONE"),
     };
     // Customers do not see sign-in names.
-    let person = party.agent.as_ref().filter(|_| staff).map_or("", |agent| agent.0.as_str());
+    let person = party.agent.as_ref().filter(|_| is_staff).map_or("", |agent| agent.0.as_str());
     common.open_element(xml, "newParty", Some(party.id)).write_inner_content(|xml| {
         xml.create_element("userInfo")
             .with_attribute(("personId", person))
@@ -182,9 +192,12 @@ fn new_party(
             .with_attribute(("timeZoneOffset", "0"))
             .write_empty()?;
         if party.role == Role::Bot {
-            return items(xml, &BTreeMap::from([("GCTI_Chat_PartyStyle".to_owned(), "BOT".to_owned())]));
+            return write_userdata(
+                xml,
+                &BTreeMap::from([("GCTI_Chat_PartyStyle".to_owned(), "BOT".to_owned())]),
+            );
         }
-        items(xml, data)
+        write_userdata(xml, data)
     })?;
     Ok(())
 }
@@ -201,7 +214,7 @@ fn rich_as_json(rich: Option<&RichPart>) -> BTreeMap<String, String> {
     BTreeMap::from([(json.0.to_owned(), json.1.unwrap_or_default())])
 }
 
-fn items(xml: &mut Out<'_>, data: &BTreeMap<String, String>) -> io::Result<()> {
+fn write_userdata(xml: &mut Out<'_>, data: &BTreeMap<String, String>) -> io::Result<()> {
     if data.is_empty() {
         return Ok(());
     }
@@ -221,7 +234,7 @@ fn notice(xml: &mut Out<'_>, common: &CommonAttributes, notice: &Notice) -> io::
             ("USER_CUSTOM", data.as_str(), BTreeMap::from([("name".to_owned(), name.clone())]))
         }
         Notice::NickChanged(nick) => ("USER_UPDATE_NICK", nick.as_str(), BTreeMap::new()),
-        Notice::File { file, name, bytes, mime, .. } => {
+        Notice::File { file_id: file, name, bytes, mime, .. } => {
             let data = [("file-id", file.clone()), ("file-name", name.clone()), ("mime-type", mime.clone())];
             let mut data: BTreeMap<_, _> =
                 data.into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
@@ -238,9 +251,9 @@ fn party_left(
     xml: &mut Out<'_>,
     common: &CommonAttributes,
     party: PartyId,
-    why: (LeaveReason, AfterLeave),
+    departure: (LeaveReason, AfterLeave),
 ) -> io::Result<()> {
-    let (code, text) = match why {
+    let (code, text) = match departure {
         (LeaveReason::Requested, AfterLeave::Keep) => (None, "left by own wish"),
         (LeaveReason::Requested, AfterLeave::CloseIfNoAgent) => {
             (Some("1"), "left with request to close if no agents")
@@ -276,10 +289,10 @@ fn text_element(xml: &mut Out<'_>, name: &str, attributes: &[(&str, &str)], text
 /// Replaces characters that XML 1.0 forbids. Inputs have no control characters, but may have U+FFFE or
 /// U+FFFF.
 fn replace_invalid_chars(text: &str) -> Cow<'_, str> {
-    let held =
+    let is_allowed =
         |c: char| matches!(c, '\t' | '\n' | '\r') || (c >= ' ' && !matches!(c, '\u{fffe}' | '\u{ffff}'));
-    if text.chars().all(held) {
+    if text.chars().all(is_allowed) {
         return Cow::Borrowed(text);
     }
-    Cow::Owned(text.chars().map(|c| if held(c) { c } else { '\u{fffd}' }).collect())
+    Cow::Owned(text.chars().map(|c| if is_allowed(c) { c } else { '\u{fffd}' }).collect())
 }

@@ -4,12 +4,12 @@ use holdfast_audit::{Class, Entry, Event, Filter, Outcome, contains, expire, res
 use holdfast_base::types::Time;
 use holdfast_store::rows::doubles::Fault;
 
-use crate::support::{DAY, HOUR, MARCH_1_MS, Node, session};
+use crate::support::{DAY_MS, HOUR_MS, MARCH_1_MS, Node, session};
 
 /// An entry of each class about one conversation: at the end of February, and in the first two hours of March.
 async fn node_with_entries() -> Node {
     let node = Node::start();
-    for time in [MARCH_1_MS - 1, MARCH_1_MS, MARCH_1_MS + HOUR] {
+    for time in [MARCH_1_MS - 1, MARCH_1_MS, MARCH_1_MS + HOUR_MS] {
         node.set_time(time);
         for class in [Class::Change, Class::Access] {
             node.log.record(class, &Event::new("agent:sue", "test").object(session(1)), Outcome::Done);
@@ -27,19 +27,19 @@ async fn copies(node: &Node) -> Vec<Entry> {
 async fn only_periods_that_have_ended_expire_with_their_copies() {
     let node = node_with_entries().await;
     assert_eq!(expire(&*node.store, Time(MARCH_1_MS - 1)).await, Ok(0));
-    assert_eq!(expire(&*node.store, Time(MARCH_1_MS + HOUR + 1)).await, Ok(3));
+    assert_eq!(expire(&*node.store, Time(MARCH_1_MS + HOUR_MS + 1)).await, Ok(3));
     let left = node.all().await;
     let times: Vec<_> = left.iter().map(|entry| (entry.class, entry.at.0 - MARCH_1_MS)).collect();
-    assert_eq!(times, [(Class::Access, HOUR), (Class::Change, HOUR), (Class::Change, 0)]);
+    assert_eq!(times, [(Class::Access, HOUR_MS), (Class::Change, HOUR_MS), (Class::Change, 0)]);
     assert_eq!(copies(&node).await, left);
-    for (cutoff, deleted) in [(HOUR + HOUR / 4, 1), (DAY - 1, 0), (DAY, 2)] {
+    for (cutoff, deleted) in [(HOUR_MS + HOUR_MS / 4, 1), (DAY_MS - 1, 0), (DAY_MS, 2)] {
         assert_eq!(expire(&*node.store, Time(MARCH_1_MS + cutoff)).await, Ok(deleted));
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_expiry_that_is_interrupted_anywhere_leaves_no_row_after_the_next() {
-    let april = Time(MARCH_1_MS + 31 * DAY);
+    let april = Time(MARCH_1_MS + 31 * DAY_MS);
     // Five periods take three writes each.
     for writes in 0..15 {
         let node = node_with_entries().await;

@@ -9,7 +9,7 @@ use holdfast_base::types::Time;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
-use crate::support::{DAY, HOUR, MARCH_1_MS, Node, session};
+use crate::support::{DAY_MS, HOUR_MS, MARCH_1_MS, Node, session};
 
 const ACTORS: [&str; 3] = ["agent:ann", "agent:ben", "key:ann"];
 const ACTIONS: [&str; 2] = ["sign_in", "record_read"];
@@ -17,7 +17,7 @@ const ACTIONS: [&str; 2] = ["sign_in", "record_read"];
 fn boundary_times() -> impl Strategy<Value = u64> {
     let days = prop::sample::select(vec![0, 1, 30, 31, 61, 400]);
     (days, 0..3_u64, 0..3_u64)
-        .prop_map(|(days, hours, millis)| MARCH_1_MS + days * DAY + hours * HOUR + millis - 1)
+        .prop_map(|(days, hours, millis)| MARCH_1_MS + days * DAY_MS + hours * HOUR_MS + millis - 1)
 }
 
 proptest! {
@@ -83,7 +83,7 @@ async fn names_match_without_prefix_or_case_and_ids_also_in_the_detail() {
 #[tokio::test(start_paused = true)]
 async fn one_page_scans_a_bounded_number_of_rows_and_partitions() {
     let rare = Filter { action: Some("rare".into()), ..Filter::default() };
-    for (entries, step) in [(SCANNED_ROWS_MAX as u64 + 10, 1), (3 * SCANNED_PARTITIONS_MAX as u64, HOUR)] {
+    for (entries, step) in [(SCANNED_ROWS_MAX as u64 + 10, 1), (3 * SCANNED_PARTITIONS_MAX as u64, HOUR_MS)] {
         let node = Node::start();
         node.log.record(Class::Change, &Event::new("system", "rare"), Outcome::Done);
         for number in 1..=entries {

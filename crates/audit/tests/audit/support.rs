@@ -11,8 +11,8 @@ use holdfast_runtime::paused::PausedClock;
 use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 use holdfast_store::rows::{Mutation, Table};
 
-pub const HOUR: u64 = 3_600_000;
-pub const DAY: u64 = 24 * HOUR;
+pub const HOUR_MS: u64 = 3_600_000;
+pub const DAY_MS: u64 = 24 * HOUR_MS;
 /// 2026-03-01, 00:00 UTC.
 pub const MARCH_1_MS: u64 = 1_772_323_200_000;
 

@@ -79,7 +79,7 @@ async fn failed_sign_ins_are_summed_by_account_and_minute() {
     let node = Node::start();
     let fail = |actor: &str, host: u8| {
         let address = Some([192, 0, 2, host].into());
-        node.log.record_repeated(&Event { client_address: address, ..Event::new(actor, "sign_in") });
+        node.log.record_aggregated(&Event { client_address: address, ..Event::new(actor, "sign_in") });
     };
     (0..100).for_each(|host| fail("agent:ann", host));
     (0..3).for_each(|_| fail("agent:ben", 9));

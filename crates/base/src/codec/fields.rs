@@ -147,10 +147,10 @@ impl<'b, F> Fields<'b, F> {
 
     fn parse_map(row: &'b [u8]) -> Result<Self, decode::Error> {
         let mut decoder = Decoder::new(row);
-        let mut left = decoder.map()?;
+        let mut remaining = decoder.map()?;
         let mut fields = Vec::new();
-        while left != Some(0) {
-            if left.is_none() && decoder.datatype()? == minicbor::data::Type::Break {
+        while remaining != Some(0) {
+            if remaining.is_none() && decoder.datatype()? == minicbor::data::Type::Break {
                 break;
             }
             let key = decoder.u64()?;
@@ -158,7 +158,7 @@ impl<'b, F> Fields<'b, F> {
             decoder.skip()?;
             let value = row.get(start..decoder.position()).unwrap_or_default();
             fields.push((key, value));
-            left = left.map(|left| left - 1);
+            remaining = remaining.map(|remaining| remaining - 1);
         }
         Ok(Self { fields, format: PhantomData })
     }

@@ -11,7 +11,7 @@ pub fn hex(bytes: &[u8]) -> String {
 }
 
 /// Reads a golden file, relative to the repository. Each line is a name, a space and hexadecimal bytes.
-pub fn golden(file: &str) -> BTreeMap<String, Vec<u8>> {
+pub fn read_golden(file: &str) -> BTreeMap<String, Vec<u8>> {
     let text =
         std::fs::read_to_string(format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"))).unwrap_or_default();
     let unhex = |text: &str| hex::decode(text).expect("hexadecimal");
@@ -26,9 +26,9 @@ pub fn assert_golden<T: PartialEq + Debug>(
     samples: &[(impl AsRef<str>, T)],
     encode: impl Fn(&T) -> Vec<u8>,
     decode: impl Fn(&[u8]) -> Decoded<T>,
-    as_written_today: impl Fn(Vec<u8>) -> Vec<u8>,
+    to_current_encoding: impl Fn(Vec<u8>) -> Vec<u8>,
 ) {
-    let mut lines = golden(file);
+    let mut lines = read_golden(file);
     let mut missing = String::new();
     for (name, value) in samples {
         let name = name.as_ref();
@@ -38,7 +38,7 @@ pub fn assert_golden<T: PartialEq + Debug>(
             continue;
         };
         assert_eq!(decode(&line).as_ref(), Ok(value), "decoding `{name}` of {file}");
-        assert_eq!(written, hex(&as_written_today(line)), "encoding `{name}` of {file}");
+        assert_eq!(written, hex(&to_current_encoding(line)), "encoding `{name}` of {file}");
     }
     assert!(missing.is_empty(), "give each sample its own name, and add these lines to {file}:\n{missing}");
     assert!(lines.is_empty(), "{file} has lines without a sample: {:?}", lines.keys());

@@ -76,7 +76,7 @@ pub const CASSANDRA_READ_SPLITS_MAX: usize = 64;
 /// request is then rejected.
 pub const CASSANDRA_SESSION_WAIT_MS: u64 = 1_000;
 /// Initial reconnect backoff in milliseconds. It doubles up to [`CASSANDRA_RECONNECT_MAX_MS`].
-pub const CASSANDRA_RECONNECT_MS: u64 = 100;
+pub const CASSANDRA_RECONNECT_MIN_MS: u64 = 100;
 /// Maximum reconnect backoff, in milliseconds.
 pub const CASSANDRA_RECONNECT_MAX_MS: u64 = 2_000;
 /// Milliseconds between checks of how long the driver session has been idle.
@@ -87,6 +87,6 @@ pub const CASSANDRA_PROBE_AFTER_MS: u64 = 1_000;
 /// milliseconds.
 pub const CASSANDRA_REPLACE_SESSION_AFTER_MS: u64 = 5_000;
 /// Consecutive failures that open the circuit breaker. The failures must also span [`CASSANDRA_CIRCUIT_OPEN_AFTER_MS`].
-pub const CASSANDRA_CIRCUIT_FAULTS: u32 = 4;
+pub const CASSANDRA_CIRCUIT_OPEN_FAILURES: u32 = 4;
 /// Milliseconds for which requests must keep failing before the circuit breaker opens.
 pub const CASSANDRA_CIRCUIT_OPEN_AFTER_MS: u64 = 1_500;

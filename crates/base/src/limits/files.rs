@@ -6,7 +6,7 @@ pub const SESSION_FILES_MAX: usize = 200;
 /// The highest file size limit that a service may set, in bytes.
 pub const FILE_BYTES_MAX: u64 = 5 << 30;
 /// Maximum bytes of a file that is kept in the conversation store instead of a directory or bucket.
-pub const STORED_FILE_BYTES: u64 = 100 << 20;
+pub const IN_STORE_FILE_BYTES_MAX: u64 = 100 << 20;
 /// Maximum bytes of the file of a standard response.
 pub const RESPONSE_FILE_BYTES: u64 = 10 << 20;
 /// The longest retention period of files that a service may set, in milliseconds: ten years.

@@ -34,7 +34,7 @@ pub const MAILBOX_CAPACITY: usize = 1024;
 /// The most deliveries that a socket renders between two flushes.
 pub const DELIVERIES_PER_FLUSH: usize = 64;
 /// Pending requests per WebSocket. At this limit the server stops reading from the socket.
-pub const SOCKET_REQUESTS_MAX: usize = 64;
+pub const SOCKET_PENDING_REQUESTS_MAX: usize = 64;
 /// Idle milliseconds after which a session counts as quiet. After a change of owner, WebSockets resume their
 /// quiet sessions later, so that active sessions recover first.
 pub const QUIET_AFTER_MS: u64 = 15_000;
@@ -202,7 +202,7 @@ pub const SERVICE_TEXT_BYTES: usize = 8 * 1024;
 /// Maximum entries of one list in the configuration.
 pub const CONFIG_LIST_MAX: usize = 1_000;
 /// Sessions that may wait in one queue.
-pub const QUEUE_LIMIT_MAX: u32 = 100_000;
+pub const QUEUED_SESSIONS_MAX: u32 = 100_000;
 /// The highest event rate and burst size that a service may set for one party (participant).
 pub const PARTY_EVENT_RATE_MAX: u32 = 1_000_000;
 /// The longest duration that the configuration accepts, in milliseconds: 366 days.
@@ -346,7 +346,7 @@ pub const DRILL_STORE_TIMEOUT_MS: u64 = 2_000;
 /// When a drill asks a node to exit or freeze, the node responds first and then waits this many milliseconds.
 pub const DRILL_ACTION_DELAY_MS: u64 = 100;
 /// Attempts to undrain a node after a drill. They are [`DRILL_ACTION_DELAY_MS`] apart.
-pub const DRILL_UNDRAIN_TRIES: usize = 600;
+pub const DRILL_UNDRAIN_ATTEMPTS: usize = 600;
 /// The duration of a temporary fault of `holdfast drill`.
 pub const DRILL_FAULT_DURATION: std::time::Duration = std::time::Duration::from_secs(10);
 /// The timeout of a drill's request to a node.

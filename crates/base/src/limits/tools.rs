@@ -4,7 +4,7 @@
 use super::{QUIET_AFTER_MS, QUIET_RESUME_DELAY_MAX_MS};
 
 /// Bytes that a load client buffers before it passes them to the thread that writes the history.
-pub const HISTORY_ACTOR_BUFFER_BYTES: usize = 16 * 1024;
+pub const HISTORY_CLIENT_BUFFER_BYTES: usize = 16 * 1024;
 /// Buffers that may be queued for the thread that writes the history. Beyond that, the clients wait.
 pub const HISTORY_BUFFERS_IN_FLIGHT: usize = 1_024;
 /// Maximum bytes of a line in a history or in a corpus of sample conversations. A 32 KiB text fits even if
@@ -20,10 +20,9 @@ pub const LOAD_CONNECT_TIMEOUT: std::time::Duration = std::time::Duration::from_
 pub const LOAD_RESPONSE_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(15);
 /// The delay before a load client retries after a temporary error. Jitter shortens the delay by up to half.
 pub const LOAD_RETRY_DELAY: std::time::Duration = std::time::Duration::from_millis(200);
-/// A load client's initial reconnect backoff. It doubles up to [`LOAD_RECONNECT_WAIT_MAX`].
-pub const LOAD_RECONNECT_WAIT: std::time::Duration = std::time::Duration::from_millis(50);
-/// A load client's maximum reconnect backoff.
-pub const LOAD_RECONNECT_WAIT_MAX: std::time::Duration = std::time::Duration::from_millis(500);
+/// A load client's initial reconnect backoff. It doubles up to [`LOAD_RECONNECT_BACKOFF_MAX`].
+pub const LOAD_RECONNECT_BACKOFF: std::time::Duration = std::time::Duration::from_millis(50);
+pub const LOAD_RECONNECT_BACKOFF_MAX: std::time::Duration = std::time::Duration::from_millis(500);
 /// A load client counts as idle after this long without activity. If an idle client loses its connection, it
 /// delays its reconnect, so that active conversations resume first.
 pub const LOAD_IDLE_AFTER: std::time::Duration = std::time::Duration::from_millis(QUIET_AFTER_MS);
@@ -48,7 +47,7 @@ pub const LOAD_OWNERS_POLL_INTERVAL: std::time::Duration = std::time::Duration::
 /// The checker shrinks a history to a minimal example of a finding. The first value limits the input: if more
 /// lines than this relate to the finding, the checker does not shrink them. The second value is the maximum
 /// number of attempts to remove lines.
-pub const CHECK_SHRINK_LIMITS: (usize, usize) = (20_000, 5_000);
+pub const CHECK_SHRINK_LINES_AND_ATTEMPTS: (usize, usize) = (20_000, 5_000);
 /// Transcripts that are read back concurrently.
 pub const LOAD_CONCURRENT_READ_BACKS: usize = 16;
 /// An open-loop test sends messages on a fixed schedule. It skips any message that is overdue by more than

@@ -15,7 +15,7 @@ pub enum ConsultMode {
 /// How an agent got an assignment.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Row)]
-pub enum Via {
+pub enum AssignedVia {
     #[default]
     #[row(0)] Offer,
     #[row(1)] Pull,

@@ -11,9 +11,9 @@ mod workbin;
 
 use std::fmt;
 
-pub use collaboration::{ConsultMode, Via};
+pub use collaboration::{AssignedVia, ConsultMode};
 pub use contact::{ContactId, DisclosedContact, PreviousSession};
-pub use reservation::{Alert, InboxAlert, Invitation, ReservationPurpose, ReservationTerms};
+pub use reservation::{Alert, ConsultInvitation, InboxAlert, ReservationPurpose, ReservationTerms};
 pub use workbin::{WorkbinEntry, WorkbinId};
 
 use crate::codec::Row;

@@ -48,7 +48,7 @@ pub enum ReservationPurpose {
 
 /// A session's request to reserve a named colleague for a consult or conference.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Invitation {
+pub struct ConsultInvitation {
     /// The same in every retry.
     #[peer(1)]
     pub reservation: ReservationId,

@@ -16,7 +16,7 @@ pub struct Requirements {
     #[row(1)]
     pub weight: u32,
     #[row(2)]
-    pub prefer: Option<AgentPreference>,
+    pub preference: Option<AgentPreference>,
     /// In the order in which they open. Empty means one tier: the request's queue, without skills.
     #[row(3)]
     pub tiers: Vec<Tier>,
@@ -37,7 +37,7 @@ pub struct TagPriority {
 
 impl Default for Requirements {
     fn default() -> Self {
-        Self { weight: 1, prefer: None, tiers: Vec::new(), tag_priority: None }
+        Self { weight: 1, preference: None, tiers: Vec::new(), tag_priority: None }
     }
 }
 
@@ -88,7 +88,7 @@ pub struct RoutingRequest {
     #[peer(3)]
     pub waiting_since: Time,
     /// Gets the first offer while signed in, and is waited for as long as an offer lasts.
-    /// [`Requirements::prefer`] overrides it.
+    /// [`Requirements::preference`] overrides it.
     #[peer(4)]
     pub preferred_agent: Option<AgentId>,
     /// Agents who just declined or missed an offer. They are asked last but not excluded, or a lone agent
@@ -129,7 +129,7 @@ impl RoutingRequest {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Availability {
     pub queues: Vec<String>,
-    pub ready: bool,
+    pub is_ready: bool,
     /// Unreserved capacity; 0 while the agent is not ready or in a cooldown.
     pub free_capacity: u32,
     /// How many more consults of weight 0 the agent may take.
@@ -137,7 +137,7 @@ pub struct Availability {
     /// When the agent last became ready, or was assigned or finished work.
     pub idle_since: Time,
     /// The capacity that conversations, open offers and external work take.
-    pub load: u32,
+    pub used_capacity: u32,
     pub capacity: u32,
 }
 
@@ -214,7 +214,7 @@ pub struct WaitEstimate {
     pub position: u32,
     /// In seconds; `None` if the queue had too few recent answers.
     #[peer(2)]
-    pub wait_s: Option<u32>,
+    pub wait_secs: Option<u32>,
 }
 
 // They hold configured names only.

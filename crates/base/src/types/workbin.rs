@@ -5,7 +5,7 @@ use std::fmt;
 use super::{AgentId, Seq, Time};
 use crate::codec::{Decoded, Field, Fields, Row, Writer, not_redacted};
 
-const PERSONAL: &str = "agent:";
+const PERSONAL_PREFIX: &str = "agent:";
 
 /// A workbin. Its text form is `agent:NAME` or the name of a group workbin.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -19,7 +19,7 @@ impl WorkbinId {
     /// Parses the text form. The workbin need not exist.
     #[must_use]
     pub fn parse(text: &str) -> Self {
-        match text.strip_prefix(PERSONAL) {
+        match text.strip_prefix(PERSONAL_PREFIX) {
             Some(agent) => Self::Agent(AgentId(agent.to_owned())),
             None => Self::Group(text.to_owned()),
         }
@@ -29,7 +29,7 @@ impl WorkbinId {
 impl fmt::Display for WorkbinId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Agent(agent) => write!(f, "{PERSONAL}{}", agent.0),
+            Self::Agent(agent) => write!(f, "{PERSONAL_PREFIX}{}", agent.0),
             Self::Group(name) => f.write_str(name),
         }
     }

@@ -6,7 +6,7 @@ use holdfast_base::limits;
 /// The breaker's state. Times are monotonic milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Circuit {
-    open: bool,
+    is_open: bool,
     consecutive_failures: u32,
     first_failure_at: u64,
     last_response_at: u64,
@@ -14,7 +14,7 @@ pub(crate) struct Circuit {
 
 impl Circuit {
     pub(crate) fn is_open(&self) -> bool {
-        self.open
+        self.is_open
     }
 
     pub(crate) fn silence_ms(&self, now: u64) -> u64 {
@@ -23,8 +23,8 @@ impl Circuit {
 
     /// Records a response, which shows that a quorum is available. Returns true if that closes the circuit.
     pub(crate) fn record_response(&mut self, now: u64) -> bool {
-        let closes = self.open;
-        *self = Self { open: false, consecutive_failures: 0, first_failure_at: 0, last_response_at: now };
+        let closes = self.is_open;
+        *self = Self { is_open: false, consecutive_failures: 0, first_failure_at: 0, last_response_at: now };
         closes
     }
 
@@ -36,10 +36,10 @@ impl Circuit {
             self.first_failure_at = now;
         }
         self.consecutive_failures = self.consecutive_failures.saturating_add(1);
-        let opens = !self.open
-            && self.consecutive_failures >= limits::CASSANDRA_CIRCUIT_FAULTS
+        let opens = !self.is_open
+            && self.consecutive_failures >= limits::CASSANDRA_CIRCUIT_OPEN_FAILURES
             && now.saturating_sub(self.first_failure_at) >= limits::CASSANDRA_CIRCUIT_OPEN_AFTER_MS;
-        self.open |= opens;
+        self.is_open |= opens;
         opens
     }
 }

@@ -4,16 +4,16 @@ use scylla::errors::{DbError, ExecutionError, RequestAttemptError};
 
 use crate::stats::Fault;
 
-pub(crate) fn of(error: &ExecutionError) -> Fault {
+pub(crate) fn classify(error: &ExecutionError) -> Fault {
     match error {
         ExecutionError::RequestTimeout(_) => Fault::Timeout,
         ExecutionError::EmptyPlan | ExecutionError::ConnectionPoolError(_) => Fault::Connection,
-        ExecutionError::LastAttemptError(attempt) => of_attempt(attempt),
+        ExecutionError::LastAttemptError(attempt) => classify_attempt(attempt),
         _ => Fault::Other,
     }
 }
 
-fn of_attempt(error: &RequestAttemptError) -> Fault {
+fn classify_attempt(error: &RequestAttemptError) -> Fault {
     match error {
         RequestAttemptError::BrokenConnectionError(_) => Fault::Connection,
         RequestAttemptError::UnableToAllocStreamId => Fault::Overloaded,

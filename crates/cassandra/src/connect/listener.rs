@@ -21,7 +21,7 @@ const NON_SPECULATIVE_ATTEMPT: AttemptId = AttemptId(TRACKED_REQUESTS_MAX);
 #[derive(Debug)]
 pub struct SpeculationListener {
     stats: Arc<Stats>,
-    started: AtomicUsize,
+    request_count: AtomicUsize,
     /// The server of the ordinary attempt, by request id.
     first_servers: Box<[Mutex<Option<SocketAddr>>]>,
 }
@@ -31,13 +31,13 @@ impl SpeculationListener {
     #[must_use]
     pub fn new(stats: Arc<Stats>) -> Self {
         let first_servers = (0..TRACKED_REQUESTS_MAX).map(|_| Mutex::default()).collect();
-        Self { stats, started: AtomicUsize::new(0), first_servers }
+        Self { stats, request_count: AtomicUsize::new(0), first_servers }
     }
 }
 
 impl HistoryListener for SpeculationListener {
     fn log_request_start(&self) -> RequestId {
-        RequestId(self.started.fetch_add(1, Relaxed) % TRACKED_REQUESTS_MAX)
+        RequestId(self.request_count.fetch_add(1, Relaxed) % TRACKED_REQUESTS_MAX)
     }
 
     fn log_request_success(&self, _: RequestId) {}

@@ -39,17 +39,15 @@ pub enum ConnectError {
         detail: String,
     },
     /// No server responded, or the cluster rejected the connection.
-    #[error("cannot connect to Cassandra at {points}: {source}")]
+    #[error("cannot connect to Cassandra at {contact_points}: {source}")]
     Driver {
-        /// The contact points.
-        points: String,
+        contact_points: String,
         /// The driver's error.
         source: Box<NewSessionError>,
     },
-    #[error("no Cassandra server is in datacenter `{wanted}`; the cluster has {found:?}")]
+    #[error("no Cassandra server is in datacenter `{configured}`; the cluster has {found:?}")]
     EmptyDatacenter {
-        /// The configured datacenter.
-        wanted: String,
+        configured: String,
         /// The cluster's datacenters.
         found: Vec<String>,
     },
@@ -80,15 +78,15 @@ pub async fn maintenance_session(options: &Options) -> Result<Session, ConnectEr
 }
 
 pub(super) async fn store_session(options: &Options, stats: &Arc<Stats>) -> Result<Session, ConnectError> {
-    let silence = Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS);
-    open_session(options, execution_profile(options, stats).build(), silence).await
+    let keepalive_timeout = Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS);
+    open_session(options, execution_profile(options, stats).build(), keepalive_timeout).await
 }
 
-/// A connection is closed when a keepalive request gets no response within `silence`.
+/// A connection is closed when a keepalive request gets no response within `keepalive_timeout`.
 async fn open_session(
     options: &Options,
     profile: ExecutionProfile,
-    silence: Duration,
+    keepalive_timeout: Duration,
 ) -> Result<Session, ConnectError> {
     if !options.is_keyspace_unquoted() {
         let name = &options.keyspace;
@@ -97,9 +95,9 @@ async fn open_session(
              a letter"
         )));
     }
-    let session = builder(options, profile)?.keepalive_timeout(silence).build().await;
+    let session = builder(options, profile)?.keepalive_timeout(keepalive_timeout).build().await;
     let session = session.map_err(|source| ConnectError::Driver {
-        points: options.contact_points.join(", "),
+        contact_points: options.contact_points.join(", "),
         source: Box::new(source),
     })?;
     check_datacenter(&session, &options.datacenter)?;
@@ -156,14 +154,14 @@ pub(super) fn balancing_policy(options: &Options, shuffle: bool) -> Arc<dyn Load
 }
 
 /// Checks that the datacenter has a server. Otherwise the driver could not route any request.
-fn check_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
+fn check_datacenter(session: &Session, configured: &str) -> Result<(), ConnectError> {
     let state = session.get_cluster_state();
     let mut found: Vec<String> =
         state.get_nodes_info().iter().filter_map(|node| node.datacenter.clone()).collect();
     found.sort();
     found.dedup();
-    if found.iter().any(|name| name == wanted) {
+    if found.iter().any(|name| name == configured) {
         return Ok(());
     }
-    Err(ConnectError::EmptyDatacenter { wanted: wanted.to_owned(), found })
+    Err(ConnectError::EmptyDatacenter { configured: configured.to_owned(), found })
 }

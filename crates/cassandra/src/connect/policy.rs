@@ -57,7 +57,7 @@ impl RetrySession for RetryState {
 pub(crate) fn retry_decision(
     error: &RequestAttemptError,
     idempotent: bool,
-    once: &mut bool,
+    has_retried: &mut bool,
 ) -> RetryDecision {
     let next = RetryDecision::RetryNextTarget(None);
     match error {
@@ -71,10 +71,10 @@ pub(crate) fn retry_decision(
             | DbError::TruncateError
             | DbError::IsBootstrapping => next,
             // This coordinator's view of the live replicas may be stale, so try one other coordinator.
-            DbError::Unavailable { .. } if !std::mem::replace(once, true) => next,
+            DbError::Unavailable { .. } if !std::mem::replace(has_retried, true) => next,
             // Enough replicas sent digests, but the one that was asked for the data did not respond.
             DbError::ReadTimeout { received, required, data_present: false, .. } if received >= required => {
-                if std::mem::replace(once, true) {
+                if std::mem::replace(has_retried, true) {
                     RetryDecision::DontRetry
                 } else {
                     next
@@ -92,15 +92,15 @@ pub(crate) fn retry_decision(
 /// doubled.
 #[derive(Debug)]
 pub struct Speculation {
-    after: Duration,
+    min_delay: Duration,
     stats: Arc<Stats>,
 }
 
 impl Speculation {
-    /// `after` is the minimum delay.
+    /// `min_delay` is the minimum delay.
     #[must_use]
-    pub fn new(after: Duration, stats: Arc<Stats>) -> Self {
-        Self { after, stats }
+    pub fn new(min_delay: Duration, stats: Arc<Stats>) -> Self {
+        Self { min_delay, stats }
     }
 }
 
@@ -112,6 +112,9 @@ impl SpeculativeExecutionPolicy for Speculation {
 
     fn retry_interval(&self, _: &Context) -> Duration {
         let medians = self.stats.median().saturating_mul(limits::CASSANDRA_SPECULATE_LATENCY_FACTOR);
-        medians.clamp(self.after, self.after.max(Duration::from_millis(limits::CASSANDRA_SPECULATE_MAX_MS)))
+        medians.clamp(
+            self.min_delay,
+            self.min_delay.max(Duration::from_millis(limits::CASSANDRA_SPECULATE_MAX_MS)),
+        )
     }
 }

@@ -22,28 +22,28 @@ const PROBE_KEY: FenceKey = FenceKey { generation: 0, number: 0 };
 /// Runs until the store is closed.
 pub(crate) async fn maintain_session(shared: Arc<Shared>) {
     let mut backoff =
-        Backoff::from_millis(limits::CASSANDRA_RECONNECT_MS, limits::CASSANDRA_RECONNECT_MAX_MS);
-    while !shared.closing.load(Acquire) {
+        Backoff::from_millis(limits::CASSANDRA_RECONNECT_MIN_MS, limits::CASSANDRA_RECONNECT_MAX_MS);
+    while !shared.is_closing.load(Acquire) {
         if try_connect(&shared).await {
             backoff.reset();
         } else {
             shared.runtime.sleep(backoff.next_delay()).await;
         }
-        if let Some(link) = shared.link.load_full() {
+        if let Some(prepared_session) = shared.session.load_full() {
             // The driver reconnects by itself, which is usually faster than a new session.
-            monitor(&shared, &link).await;
+            monitor(&shared, &prepared_session).await;
         }
     }
     shared.is_available.send_replace(false);
     shared.stats.is_connected.store(false, Relaxed);
-    shared.link.store(None);
+    shared.session.store(None);
 }
 
 /// Makes one attempt to open a session and replace the current one.
 async fn try_connect(shared: &Arc<Shared>) -> bool {
     match establish(shared).await {
-        Ok(link) => {
-            shared.install(link);
+        Ok(prepared_session) => {
+            shared.install(prepared_session);
             tracing::info!(keyspace = shared.options.keyspace, "connected to Cassandra");
             true
         }
@@ -64,33 +64,33 @@ async fn try_connect(shared: &Arc<Shared>) -> bool {
 
 async fn establish(shared: &Arc<Shared>) -> Result<PreparedSession, ConnectError> {
     let session = Arc::new(store_session(&shared.options, &shared.stats).await?);
-    (shared.check)(session.clone()).await.map_err(ConnectError::SchemaMismatch)?;
+    (shared.session_check)(session.clone()).await.map_err(ConnectError::SchemaMismatch)?;
     let listener: Arc<dyn HistoryListener> = Arc::new(SpeculationListener::new(shared.stats.clone()));
     let prepared = PreparedStatements::new(&session, &shared.options, &listener).await?;
-    let link = PreparedSession { session, prepared, listener };
+    let prepared_session = PreparedSession { session, prepared, listener };
     // Installing the session closes the circuit breaker, so first verify that a quorum responds.
-    let fence_check = read::check_fence(shared, &link, PROBE_KEY, RequestKind::Probe).await;
+    let fence_check = read::check_fence(shared, &prepared_session, PROBE_KEY, RequestKind::Probe).await;
     fence_check.map_err(|error| ConnectError::NoQuorum(error.0))?;
-    Ok(link)
+    Ok(prepared_session)
 }
 
 /// Probes an idle session. Returns when the store is closed, or has been unresponsive for so long that the
 /// servers' addresses may have changed.
-async fn monitor(shared: &Arc<Shared>, link: &PreparedSession) {
-    while !shared.closing.load(Acquire) {
+async fn monitor(shared: &Arc<Shared>, prepared_session: &PreparedSession) {
+    while !shared.is_closing.load(Acquire) {
         shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_IDLE_CHECK_MS)).await;
-        let connections = link.session.get_metrics().get_total_connections();
+        let connections = prepared_session.session.get_metrics().get_total_connections();
         shared.stats.connections.store(i64::try_from(connections).unwrap_or(i64::MAX), Relaxed);
-        let (open, silent) = {
+        let (open, silence_ms) = {
             let circuit = shared.circuit.lock();
-            (circuit.is_open(), circuit.silence_ms(shared.now()))
+            (circuit.is_open(), circuit.silence_ms(shared.now_ms()))
         };
-        if silent < limits::CASSANDRA_PROBE_AFTER_MS {
+        if silence_ms < limits::CASSANDRA_PROBE_AFTER_MS {
             continue;
         }
         // This updates the circuit breaker, like any other request.
-        let fence_state = read::check_fence(shared, link, PROBE_KEY, RequestKind::Probe).await;
-        if fence_state.is_err() && open && silent > limits::CASSANDRA_REPLACE_SESSION_AFTER_MS {
+        let fence_state = read::check_fence(shared, prepared_session, PROBE_KEY, RequestKind::Probe).await;
+        if fence_state.is_err() && open && silence_ms > limits::CASSANDRA_REPLACE_SESSION_AFTER_MS {
             return;
         }
     }

@@ -16,16 +16,16 @@ use crate::options::Tls;
 pub(crate) fn client_config(tls: &Tls) -> Result<Arc<ClientConfig>, ConnectError> {
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
     let mut roots = RootCertStore::empty();
-    for certificate in certificates(&tls.ca)? {
-        roots.add(certificate).map_err(|e| bad(&tls.ca, &e))?;
+    for certificate in read_certificates(&tls.ca_file)? {
+        roots.add(certificate).map_err(|e| tls_error(&tls.ca_file, &e))?;
     }
     if roots.is_empty() {
-        return Err(bad(&tls.ca, &"the file contains no certificate"));
+        return Err(tls_error(&tls.ca_file, &"the file contains no certificate"));
     }
     let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider.clone()).build();
-    let verifier = verifier.map_err(|e| bad(&tls.ca, &e))?;
+    let verifier = verifier.map_err(|e| tls_error(&tls.ca_file, &e))?;
     let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
-    let builder = builder.map_err(|e| bad(&tls.ca, &e))?;
+    let builder = builder.map_err(|e| tls_error(&tls.ca_file, &e))?;
     let builder = if tls.skip_host_name_check {
         builder.dangerous().with_custom_certificate_verifier(Arc::new(AnyHostNameVerifier(verifier)))
     } else {
@@ -34,20 +34,20 @@ pub(crate) fn client_config(tls: &Tls) -> Result<Arc<ClientConfig>, ConnectError
     let config = match &tls.identity {
         None => builder.with_no_client_auth(),
         Some((chain, key)) => {
-            let private = PrivateKeyDer::from_pem_file(key).map_err(|e| bad(key, &e))?;
-            let ours = builder.with_client_auth_cert(certificates(chain)?, private);
-            ours.map_err(|e| bad(chain, &e))?
+            let private = PrivateKeyDer::from_pem_file(key).map_err(|e| tls_error(key, &e))?;
+            let ours = builder.with_client_auth_cert(read_certificates(chain)?, private);
+            ours.map_err(|e| tls_error(chain, &e))?
         }
     };
     Ok(Arc::new(config))
 }
 
-fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, ConnectError> {
-    let all = CertificateDer::pem_file_iter(path).map_err(|e| bad(path, &e))?;
-    all.collect::<Result<Vec<_>, _>>().map_err(|e| bad(path, &e))
+fn read_certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, ConnectError> {
+    let all = CertificateDer::pem_file_iter(path).map_err(|e| tls_error(path, &e))?;
+    all.collect::<Result<Vec<_>, _>>().map_err(|e| tls_error(path, &e))
 }
 
-fn bad(path: &Path, detail: &dyn std::fmt::Display) -> ConnectError {
+fn tls_error(path: &Path, detail: &dyn std::fmt::Display) -> ConnectError {
     ConnectError::Tls { name: path.display().to_string(), detail: detail.to_string() }
 }
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_store::cluster_rows::Cluster;
+use holdfast_store::cluster_rows::ClusterRow;
 
 use crate::schema::SchemaStatus;
 use crate::schema::keyspace::Keyspace;
@@ -29,7 +29,7 @@ pub struct Facts {
     pub keyspace: Option<Keyspace>,
     pub tables: BTreeMap<String, TableOptions>,
     /// The cluster row; `None` if no node has started yet or it could not be read.
-    pub cluster: Option<Cluster>,
+    pub cluster: Option<ClusterRow>,
     /// The fences of the newest fenced generation; `None` if there is none or they could not be read.
     pub fences: Option<FenceRows>,
     /// Servers of all datacenters.

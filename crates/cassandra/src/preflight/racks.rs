@@ -39,8 +39,8 @@ impl Placement {
         }
         // Cassandra gives each rack one replica, and may put all remaining ones in the same rack.
         let (replicas, count) = (factor as usize, racks.len());
-        let most = replicas.saturating_sub(count) + 1;
-        if 2 * most >= replicas {
+        let max_per_rack = replicas.saturating_sub(count) + 1;
+        if 2 * max_per_rack >= replicas {
             let message =
                 format!("rack {any} can hold a majority of the replicas, so its loss stops the store");
             return if self.has_sites {

@@ -57,13 +57,13 @@ impl ReadShape {
 #[derive(Debug)]
 pub(crate) struct WaitingRead {
     pub partition: Bytes,
-    answer: oneshot::Sender<Vec<Row>>,
+    reply: oneshot::Sender<Vec<Row>>,
 }
 
 #[derive(Debug)]
 pub(crate) struct CombinedRead {
     pub shape: ReadShape,
-    pub asked: Vec<WaitingRead>,
+    pub reads: Vec<WaitingRead>,
 }
 
 /// The queue of combinable reads. It has no lock, clock or I/O.
@@ -85,16 +85,16 @@ impl ReadQueue {
             return None;
         }
         let (answer, answered) = oneshot::channel();
-        let asked = WaitingRead { partition, answer };
+        let read = WaitingRead { partition, reply: answer };
         let has_room = |combined_read: &&mut CombinedRead| {
-            let is_new = combined_read.asked.iter().all(|other| other.partition != asked.partition);
+            let is_new = combined_read.reads.iter().all(|other| other.partition != read.partition);
             combined_read.shape == shape
-                && combined_read.asked.len() < limits::CASSANDRA_COMBINED_READ_PARTITIONS
+                && combined_read.reads.len() < limits::CASSANDRA_COMBINED_READ_PARTITIONS
                 && is_new
         };
         match self.by_shape.iter_mut().find(has_room) {
-            Some(combined_read) => combined_read.asked.push(asked),
-            None => self.by_shape.push_back(CombinedRead { shape, asked: vec![asked] }),
+            Some(combined_read) => combined_read.reads.push(read),
+            None => self.by_shape.push_back(CombinedRead { shape, reads: vec![read] }),
         }
         Some(answered)
     }
@@ -129,7 +129,7 @@ impl Drop for Permit {
 /// Decides how to read a slice, and queues it if it is to be combined.
 pub(super) fn plan_read(shared: &Arc<Shared>, slice: &Slice) -> ReadPlan {
     let Some(shape) = ReadShape::if_combinable(slice) else { return ReadPlan::Alone(None) };
-    match shared.together.lock().enqueue(shape, slice.partition.clone()) {
+    match shared.read_queue.lock().enqueue(shape, slice.partition.clone()) {
         None => ReadPlan::Alone(Some(Permit(shared.clone()))),
         Some(answer) => ReadPlan::Combined(answer),
     }
@@ -140,49 +140,53 @@ pub(super) fn plan_read(shared: &Arc<Shared>, slice: &Slice) -> ReadPlan {
 pub(super) async fn await_combined(slice: &Slice, answer: oneshot::Receiver<Vec<Row>>) -> Option<Page> {
     let rows = answer.await.ok()?;
     let mut collector = RowCollector::new(slice);
-    rows.into_iter().for_each(|row| collector.take(row));
+    rows.into_iter().for_each(|row| collector.push(row));
     Some(Page { rows: collector.rows, has_more: collector.is_full })
 }
 
 /// Sends the oldest waiting reads in a new task.
 fn send_next(shared: &Arc<Shared>) {
-    let Some(combined_read) = shared.together.lock().complete_request() else { return };
+    let Some(combined_read) = shared.read_queue.lock().complete_request() else { return };
     let (runtime, shared) = (shared.runtime.clone(), shared.clone());
     runtime.spawn(Box::pin(async move {
-        let turn = Permit(shared.clone());
-        if let Some(link) = shared.link.load_full() {
-            with_permit(turn, ask(&shared, &link, combined_read)).await;
+        let permit = Permit(shared.clone());
+        if let Some(session) = shared.session.load_full() {
+            with_permit(permit, send_combined(&shared, &session, combined_read)).await;
         }
     }));
 }
 
 /// Runs `work` under a permit. Releases the permit early if `work` is slow, so that a hung server does not
 /// block other reads.
-pub(super) async fn with_permit<T>(turn: Permit, work: impl Future<Output = T>) -> T {
+pub(super) async fn with_permit<T>(permit: Permit, work: impl Future<Output = T>) -> T {
     let mut work = std::pin::pin!(work);
     tokio::select! {
         biased;
         done = &mut work => return done,
-        () = turn.0.runtime.sleep(turn.0.stats.slow_threshold()) => {}
+        () = permit.0.runtime.sleep(permit.0.stats.slow_threshold()) => {}
     }
-    drop(turn);
+    drop(permit);
     work.await
 }
 
-async fn ask(shared: &Shared, link: &PreparedSession, CombinedRead { shape, asked }: CombinedRead) {
-    let statement = &link.prepared.of(shape.table).combined_read[usize::from(shape.to.is_some())];
-    let partitions: Vec<&Bytes> = asked.iter().map(|asked| &asked.partition).collect();
-    shared.stats.sent(RequestKind::Read);
+async fn send_combined(
+    shared: &Shared,
+    session: &PreparedSession,
+    CombinedRead { shape, reads }: CombinedRead,
+) {
+    let statement = &session.prepared.of(shape.table).combined_read[usize::from(shape.to.is_some())];
+    let partitions: Vec<&Bytes> = reads.iter().map(|reads| &reads.partition).collect();
+    shared.stats.record_start(RequestKind::Read);
     let began = shared.runtime.monotonic_nanos();
     let answer = match &shape.to {
-        None => link.session.execute_unpaged(statement, (partitions, &shape.from)).await,
-        Some(to) => link.session.execute_unpaged(statement, (partitions, &shape.from, to)).await,
+        None => session.session.execute_unpaged(statement, (partitions, &shape.from)).await,
+        Some(to) => session.session.execute_unpaged(statement, (partitions, &shape.from, to)).await,
     };
-    shared.record_completion(RequestKind::Read, began, answer.as_ref().err().map(fault::of));
+    shared.record_completion(RequestKind::Read, began, answer.as_ref().err().map(fault::classify));
     let rows = answer.ok().and_then(|answer| answer.into_rows_result().ok());
     let Some(mut found) = rows.and_then(|rows| group_by_partition(rows.rows().ok()?)) else { return };
-    shared.stats.combined_reads.fetch_add(asked.len() as u64 - 1, Relaxed);
-    for WaitingRead { partition, answer } in asked {
+    shared.stats.combined_reads.fetch_add(reads.len() as u64 - 1, Relaxed);
+    for WaitingRead { partition, reply: answer } in reads {
         let rows = found.remove(&partition).unwrap_or_default();
         if rows.len() <= limits::CASSANDRA_COMBINED_READ_ROWS {
             // The caller may have been canceled.

@@ -27,25 +27,25 @@ pub(super) mod smaller;
 enum Replicas {
     Quorum,
     /// A quorum, even in a table whose reads are serial.
-    Committed,
+    NonSerialQuorum,
     All,
 }
 
 /// Reads a slice, by itself or combined with similar reads.
 pub(super) async fn read_slice(
     shared: &Arc<Shared>,
-    link: &PreparedSession,
+    session: &PreparedSession,
     slice: Slice,
 ) -> Result<Page, ReadError> {
     let _permit = acquire_permit(shared).await?;
     match combined::plan_read(shared, &slice) {
-        ReadPlan::Alone(None) => read_paged(shared, link, slice, Replicas::Quorum).await,
-        ReadPlan::Alone(Some(turn)) => {
-            combined::with_permit(turn, read_paged(shared, link, slice, Replicas::Quorum)).await
+        ReadPlan::Alone(None) => read_paged(shared, session, slice, Replicas::Quorum).await,
+        ReadPlan::Alone(Some(permit)) => {
+            combined::with_permit(permit, read_paged(shared, session, slice, Replicas::Quorum)).await
         }
         ReadPlan::Combined(response) => match combined::await_combined(&slice, response).await {
             Some(page) => Ok(page),
-            None => read_paged(shared, link, slice, Replicas::Quorum).await,
+            None => read_paged(shared, session, slice, Replicas::Quorum).await,
         },
     }
 }
@@ -53,31 +53,31 @@ pub(super) async fn read_slice(
 /// Reads a slice from every replica. Read repair copies the rows to those that lack them.
 pub(super) async fn read_all_replicas(
     shared: &Shared,
-    link: &PreparedSession,
+    session: &PreparedSession,
     slice: Slice,
 ) -> Result<Page, ReadError> {
     let _permit = acquire_permit(shared).await?;
-    read_paged(shared, link, slice, Replicas::All).await
+    read_paged(shared, session, slice, Replicas::All).await
 }
 
 /// Reads a slice without Paxos.
 pub(super) async fn read_committed(
     shared: &Shared,
-    link: &PreparedSession,
+    session: &PreparedSession,
     slice: Slice,
 ) -> Result<Page, ReadError> {
     let _permit = acquire_permit(shared).await?;
-    read_paged(shared, link, slice, Replicas::Committed).await
+    read_paged(shared, session, slice, Replicas::NonSerialQuorum).await
 }
 
 /// Waits briefly if the node is at its limit of concurrent reads. A few list or report queries at once are
 /// enough to reach that limit.
 async fn acquire_permit(shared: &Shared) -> Result<SemaphorePermit<'_>, ReadError> {
-    if let Ok(permit) = shared.reading.try_acquire() {
+    if let Ok(permit) = shared.read_permits.try_acquire() {
         return Ok(permit);
     }
     let permit = tokio::select! {
-        permit = shared.reading.acquire() => permit.ok(),
+        permit = shared.read_permits.acquire() => permit.ok(),
         () = shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_SESSION_WAIT_MS)) => None,
     };
     permit.ok_or_else(|| ReadError("too many reads in flight".into()))
@@ -85,26 +85,26 @@ async fn acquire_permit(shared: &Shared) -> Result<SemaphorePermit<'_>, ReadErro
 
 async fn read_paged(
     shared: &Shared,
-    link: &PreparedSession,
+    session: &PreparedSession,
     slice: Slice,
     replicas: Replicas,
 ) -> Result<Page, ReadError> {
     let mut collector = RowCollector::new(&slice);
     // A stack of the ranges that remain to be read.
     let mut ranges = vec![(slice.from.clone(), slice.to.clone())];
-    let mut halved = 0;
+    let mut splits = 0;
     while let Some((from, to)) = ranges.pop() {
         if collector.is_full || to.as_ref().is_some_and(|to| *to <= from) {
             continue;
         }
         let range = Slice { from, to, ..slice.clone() };
-        match read_range(shared, link, &range, replicas, &mut collector).await {
+        match read_range(shared, session, &range, replicas, &mut collector).await {
             Ok(()) => {}
             Err(RangeError { fault: Fault::ReplicaFailure, error }) => {
-                halved += 1;
+                splits += 1;
                 let rest = collector.unread_range(&range);
                 let pieces = smaller::split_range(rest);
-                if pieces.len() < 2 || halved > limits::CASSANDRA_READ_SPLITS_MAX {
+                if pieces.len() < 2 || splits > limits::CASSANDRA_READ_SPLITS_MAX {
                     return Err(ReadError(error));
                 }
                 shared.stats.split_ranges.fetch_add(1, Relaxed);
@@ -124,12 +124,12 @@ struct RangeError {
 
 async fn read_range(
     shared: &Shared,
-    link: &PreparedSession,
+    session: &PreparedSession,
     range: &Slice,
     replicas: Replicas,
     collector: &mut RowCollector,
 ) -> Result<(), RangeError> {
-    let statements = &link.prepared.of(range.table).slices;
+    let statements = &session.prepared.of(range.table).slices;
     let statement = &statements[usize::from(range.to.is_some())][usize::from(range.reverse)];
     let mut state = PagingState::start();
     while !collector.is_full {
@@ -137,24 +137,24 @@ async fn read_range(
         statement.set_page_size(collector.page_size());
         match replicas {
             Replicas::Quorum => {}
-            Replicas::Committed => statement.set_consistency(Consistency::LocalQuorum),
+            Replicas::NonSerialQuorum => statement.set_consistency(Consistency::LocalQuorum),
             Replicas::All => statement.set_consistency(Consistency::All),
         }
-        shared.stats.sent(RequestKind::Read);
+        shared.stats.record_start(RequestKind::Read);
         let began = shared.runtime.monotonic_nanos();
         let response = match &range.to {
             None => {
                 let values = (&range.partition, &range.from);
-                link.session.execute_single_page(&statement, values, state).await
+                session.session.execute_single_page(&statement, values, state).await
             }
             Some(to) => {
                 let values = (&range.partition, &range.from, to);
-                link.session.execute_single_page(&statement, values, state).await
+                session.session.execute_single_page(&statement, values, state).await
             }
         };
-        let failed = response.as_ref().err().map(fault::of);
+        let failed = response.as_ref().err().map(fault::classify);
         match replicas {
-            Replicas::Quorum | Replicas::Committed => {
+            Replicas::Quorum | Replicas::NonSerialQuorum => {
                 shared.record_completion(RequestKind::Read, began, failed)
             }
             // One missing replica must not open the circuit breaker.
@@ -165,7 +165,7 @@ async fn read_range(
         let rows = response.into_rows_result().map_err(|e| unreadable(e.to_string()))?;
         for row in rows.rows::<(Bytes, Bytes)>().map_err(|e| unreadable(e.to_string()))? {
             let (clustering, value) = row.map_err(|e| unreadable(e.to_string()))?;
-            collector.take(Row { clustering, value });
+            collector.push(Row { clustering, value });
         }
         match next {
             PagingStateResponse::NoMorePages => return Ok(()),
@@ -176,7 +176,7 @@ async fn read_range(
 }
 
 fn range_error(error: &ExecutionError) -> RangeError {
-    RangeError { fault: fault::of(error), error: error.to_string() }
+    RangeError { fault: fault::classify(error), error: error.to_string() }
 }
 
 /// The rows that were read, up to the slice's limits.
@@ -230,7 +230,7 @@ impl RowCollector {
         i32::try_from(rows.max(2)).unwrap_or(i32::MAX)
     }
 
-    pub(super) fn take(&mut self, row: Row) {
+    pub(super) fn push(&mut self, row: Row) {
         let weight = row.clustering.len() + row.value.len();
         let too_many = self.rows.len() >= self.max_rows;
         let too_large = !self.rows.is_empty() && self.bytes.saturating_add(weight) > self.max_bytes;
@@ -256,15 +256,15 @@ impl RowCollector {
 /// exists. The liveness probe makes the same read, but passes a different `kind` for the metrics.
 pub(super) async fn check_fence(
     shared: &Shared,
-    link: &PreparedSession,
-    of: FenceKey,
+    session: &PreparedSession,
+    key: FenceKey,
     kind: RequestKind,
 ) -> Result<FenceState, ReadError> {
-    let values = (fences::partition(of), fences::clustering(0), fences::clustering(of.number));
-    shared.stats.sent(kind);
+    let values = (fences::partition(key), fences::clustering(0), fences::clustering(key.number));
+    shared.stats.record_start(kind);
     let began = shared.runtime.monotonic_nanos();
-    let response = link.session.execute_unpaged(&link.prepared.fence_check, values).await;
-    shared.record_completion(kind, began, response.as_ref().err().map(fault::of));
+    let response = session.session.execute_unpaged(&session.prepared.fence_check, values).await;
+    shared.record_completion(kind, began, response.as_ref().err().map(fault::classify));
     let response = response.map_err(|e| ReadError(e.to_string()))?;
     let rows = response.into_rows_result().map_err(|e| ReadError(e.to_string()))?;
     Ok(if rows.rows_num() == 0 { FenceState::Clean } else { FenceState::Fenced })

@@ -24,8 +24,8 @@ pub async fn read(session: &Session, keyspace: &str) -> Result<Option<Keyspace>,
         "read the keyspace",
         found.maybe_first_row::<(BTreeMap<String, String>, Option<bool>)>(),
     )?;
-    Ok(row.map(|(shown, durable)| Keyspace {
-        replication: Replication::from_column(&shown),
+    Ok(row.map(|(replication, durable)| Keyspace {
+        replication: Replication::from_column(&replication),
         durable_writes: durable.unwrap_or(true),
     }))
 }
@@ -33,27 +33,27 @@ pub async fn read(session: &Session, keyspace: &str) -> Result<Option<Keyspace>,
 /// Returns the statement that creates the keyspace, or `None` if a suitable one exists.
 ///
 /// # Errors
-/// The existing keyspace is unsuitable or differs from `wanted`, or there is none and no replication was
+/// The existing keyspace is unsuitable or differs from `requested`, or there is none and no replication was
 /// given.
 pub fn create_statement_if_missing(
     keyspace: &str,
     found: Option<&Keyspace>,
-    wanted: Option<&Replication>,
+    requested: Option<&Replication>,
 ) -> Result<Option<String>, SchemaError> {
-    match (found, wanted) {
+    match (found, requested) {
         (None, None) => Err(SchemaError::NoKeyspace(keyspace.to_owned())),
-        (None, Some(wanted)) => Ok(Some(format!(
+        (None, Some(requested)) => Ok(Some(format!(
             "CREATE KEYSPACE IF NOT EXISTS {keyspace} WITH replication = {} AND durable_writes = true",
-            wanted.to_cql()
+            requested.to_cql()
         ))),
         (Some(Keyspace { replication: Replication::Other(class), .. }), _) => {
             Err(SchemaError::UnsupportedStrategy { keyspace: keyspace.to_owned(), class: class.clone() })
         }
-        (Some(found), Some(wanted)) if found.replication != *wanted => {
+        (Some(found), Some(requested)) if found.replication != *requested => {
             Err(SchemaError::ReplicationMismatch {
                 keyspace: keyspace.to_owned(),
                 found: found.replication.to_string(),
-                wanted: wanted.to_string(),
+                requested: requested.to_string(),
             })
         }
         (Some(found), _) if !found.durable_writes => Err(SchemaError::NotDurable(keyspace.to_owned())),

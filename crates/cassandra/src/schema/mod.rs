@@ -19,12 +19,11 @@ pub use status::SchemaStatus;
 /// Why the schema could not be read or applied.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SchemaError {
-    #[error("Cassandra failed to {what}: {why}")]
+    #[error("Cassandra failed to {operation}: {reason}")]
     RequestFailed {
-        /// The operation.
-        what: &'static str,
+        operation: &'static str,
         /// The server's or driver's error.
-        why: String,
+        reason: String,
     },
     /// The keyspace does not exist, and no replication was given to create it.
     #[error(
@@ -43,10 +42,10 @@ pub enum SchemaError {
         class: String,
     },
     #[error(
-        "keyspace {keyspace} has replication {found}, not {wanted}, and this command never changes it: see \
+        "keyspace {keyspace} has replication {found}, not {requested}, and this command never changes it: see \
          docs/runbook/cassandra.md#replication"
     )]
-    ReplicationMismatch { keyspace: String, found: String, wanted: String },
+    ReplicationMismatch { keyspace: String, found: String, requested: String },
     /// The keyspace's writes bypass the commit log.
     #[error(
         "keyspace {0} has durable_writes = false, so acknowledged writes would not survive a restart: set \
@@ -65,10 +64,10 @@ pub enum SchemaError {
 
 /// Converts a driver error, adding the name of the operation.
 pub(super) fn with_context<T, E: Display>(
-    what: &'static str,
+    operation: &'static str,
     result: Result<T, E>,
 ) -> Result<T, SchemaError> {
-    result.map_err(|error| SchemaError::RequestFailed { what, why: error.to_string() })
+    result.map_err(|error| SchemaError::RequestFailed { operation, reason: error.to_string() })
 }
 
 /// Compares a keyspace with this binary's steps. A missing keyspace lacks all of them.

@@ -41,7 +41,7 @@ pub struct StepsTable<'a> {
     runtime: Arc<dyn Runtime>,
 }
 
-type Read = (
+type StepsRow = (
     Option<i32>,
     Option<Uuid>,
     Option<String>,
@@ -98,7 +98,7 @@ impl<'a> StepsTable<'a> {
         let found = with_context("read the schema_steps table", found)?;
         let found = with_context("read the schema_steps table", found.into_rows_result())?;
         let mut state = MigrationState::default();
-        for row in with_context("read the schema_steps table", found.rows::<Read>())? {
+        for row in with_context("read the schema_steps table", found.rows::<StepsRow>())? {
             state.add(with_context("read the schema_steps table", row)?);
         }
         Ok(state)
@@ -133,7 +133,7 @@ impl<'a> StepsTable<'a> {
         &self,
         lease: &Lease,
         step: u32,
-        note: &StepProgress,
+        progress: &StepProgress,
     ) -> Result<bool, SchemaError> {
         let query = format!(
             "UPDATE {} SET name = ?, statements = ?, total = ?, digest = ?, needs = ?, release = ?, applied_by = ?, \
@@ -141,15 +141,15 @@ impl<'a> StepsTable<'a> {
             self.table
         );
         let values = (
-            note.name.as_str(),
-            int(note.applied_statements),
-            int(note.total_statements),
-            note.digest.as_str(),
-            int(note.min_version),
-            note.release.as_str(),
-            note.applied_by.as_str(),
-            i64::try_from(note.applied_at_ms).unwrap_or(i64::MAX),
-            int(step),
+            progress.name.as_str(),
+            to_i32(progress.applied_statements),
+            to_i32(progress.total_statements),
+            progress.digest.as_str(),
+            to_i32(progress.min_version),
+            progress.release.as_str(),
+            progress.applied_by.as_str(),
+            i64::try_from(progress.applied_at_ms).unwrap_or(i64::MAX),
+            to_i32(step),
             lease.run_id,
         );
         self.run_transaction(query, values).await
@@ -189,36 +189,36 @@ impl<'a> StepsTable<'a> {
 }
 
 impl MigrationState {
-    fn add(&mut self, row: Read) {
+    fn add(&mut self, row: StepsRow) {
         let (step, run, owner, seconds, name, statements, total, digest, needs, release, by, at) = row;
         if let Some(run) = run {
-            let (owner, seconds) = (owner.unwrap_or_default(), count(seconds));
+            let (owner, seconds) = (owner.unwrap_or_default(), to_u32(seconds));
             self.lease = Some(Lease { run_id: run, owner, ttl_secs: seconds });
         }
         let Some(step) = step else { return };
-        let note = StepProgress {
+        let progress = StepProgress {
             name: name.unwrap_or_default(),
-            applied_statements: count(statements),
-            total_statements: count(total),
+            applied_statements: to_u32(statements),
+            total_statements: to_u32(total),
             digest: digest.unwrap_or_default(),
-            min_version: count(needs),
+            min_version: to_u32(needs),
             release: release.unwrap_or_default(),
             applied_by: by.unwrap_or_default(),
             applied_at_ms: at.and_then(|at| u64::try_from(at).ok()).unwrap_or(0),
         };
-        self.progress.insert(count(Some(step)), note);
+        self.progress.insert(to_u32(Some(step)), progress);
     }
 }
 
-fn count(number: Option<i32>) -> u32 {
+fn to_u32(number: Option<i32>) -> u32 {
     number.and_then(|number| u32::try_from(number).ok()).unwrap_or(0)
 }
 
-fn int(number: u32) -> i32 {
+fn to_i32(number: u32) -> i32 {
     i32::try_from(number).unwrap_or(i32::MAX)
 }
 
 /// At least one second, because a TTL of 0 never expires.
 fn ttl(seconds: u32) -> i32 {
-    int(seconds.max(1))
+    to_i32(seconds.max(1))
 }

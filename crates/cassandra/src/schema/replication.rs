@@ -17,13 +17,13 @@ pub enum Replication {
 impl Replication {
     /// Parses the `replication` column of `system_schema.keyspaces`.
     #[must_use]
-    pub fn from_column(shown: &BTreeMap<String, String>) -> Self {
-        let class = shown.get("class").map_or("none", String::as_str);
+    pub fn from_column(column: &BTreeMap<String, String>) -> Self {
+        let class = column.get("class").map_or("none", String::as_str);
         let class = class.rsplit('.').next().unwrap_or(class);
         if class != "NetworkTopologyStrategy" {
             return Self::Other(class.to_owned());
         }
-        let factors = shown.iter().filter(|(name, _)| *name != "class");
+        let factors = column.iter().filter(|(name, _)| *name != "class");
         // Transient replication, such as `3/1`, is unsupported and counts as 0.
         Self::Network(
             factors.map(|(name, factor)| (name.clone(), factor.trim().parse().unwrap_or(0))).collect(),
@@ -73,9 +73,10 @@ impl FromStr for Replication {
         for part in text.split(',').map(str::trim) {
             let (name, factor) =
                 part.rsplit_once(':').ok_or_else(|| format!("{part:?} is not {SYNTAX_HINT}"))?;
-            let plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
-            let known = !name.is_empty() && name.chars().all(plain);
-            let factor = factor.parse::<u32>().ok().filter(|factor| known && (1..=15).contains(factor));
+            let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
+            let is_name_valid = !name.is_empty() && name.chars().all(is_allowed);
+            let factor =
+                factor.parse::<u32>().ok().filter(|factor| is_name_valid && (1..=15).contains(factor));
             let factor = factor.ok_or_else(|| format!("{part:?} is not {SYNTAX_HINT}"))?;
             if name.eq_ignore_ascii_case("SimpleStrategy") {
                 return Err(format!("SimpleStrategy does not support datacenters; use {SYNTAX_HINT}"));

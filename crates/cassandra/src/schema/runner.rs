@@ -74,19 +74,19 @@ pub struct Runner<'a> {
     session: &'a Session,
     runtime: Arc<dyn Runtime>,
     config: MigrationConfig,
-    book: StepsTable<'a>,
+    steps_table: StepsTable<'a>,
     lease: Lease,
-    did: usize,
+    applied_count: usize,
 }
 
 impl<'a> Runner<'a> {
     /// Prepares a run with a new random id.
     #[must_use]
     pub fn new(session: &'a Session, runtime: Arc<dyn Runtime>, config: MigrationConfig) -> Self {
-        let book = StepsTable::for_keyspace(session, &config.keyspace);
+        let steps_table = StepsTable::for_keyspace(session, &config.keyspace);
         let run = Uuid::from_u128(runtime.random());
         let lease = Lease { run_id: run, owner: config.owner.clone(), ttl_secs: config.lease_secs };
-        Self { session, runtime, config, book, lease, did: 0 }
+        Self { session, runtime, config, steps_table, lease, applied_count: 0 }
     }
 
     /// Applies the missing statements, and returns their number. If a later release has applied a compatible
@@ -94,23 +94,25 @@ impl<'a> Runner<'a> {
     ///
     /// # Errors
     /// See [`SchemaError`]. The next run resumes after the last recorded statement.
-    pub async fn run(mut self, say: &mut (dyn FnMut(Progress) + Send)) -> Result<usize, SchemaError> {
-        self.make_keyspace(say).await?;
+    pub async fn run(mut self, report: &mut (dyn FnMut(Progress) + Send)) -> Result<usize, SchemaError> {
+        self.ensure_keyspace(report).await?;
         // Check before taking the lease, so that nothing is written to a later release's keyspace.
-        if let SchemaStatus::Newer { .. } = self.compatible_status(&self.book.read().await?.progress)? {
+        if let SchemaStatus::Newer { .. } =
+            self.compatible_status(&self.steps_table.read().await?.progress)?
+        {
             return Ok(0);
         }
-        self.book.create_if_missing().await?;
-        self.take(say).await?;
-        let done = self.steps(say).await;
+        self.steps_table.create_if_missing().await?;
+        self.acquire_lease(report).await?;
+        let done = self.apply_steps(report).await;
         if !matches!(done, Err(SchemaError::SimulatedKill(_))) {
             // Release the lease even after an error, so that the next run need not wait for it to expire.
-            self.book.release_lease(&self.lease).await?;
+            self.steps_table.release_lease(&self.lease).await?;
         }
-        done.map(|()| self.did)
+        done.map(|()| self.applied_count)
     }
 
-    async fn make_keyspace(&self, say: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
+    async fn ensure_keyspace(&self, report: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
         let found = keyspace::read(self.session, &self.config.keyspace).await?;
         let make = keyspace::create_statement_if_missing(
             &self.config.keyspace,
@@ -119,31 +121,33 @@ impl<'a> Runner<'a> {
         )?;
         if let Some(statement) = make {
             self.execute_schema_change(statement).await?;
-            say(Progress::KeyspaceCreated(self.config.keyspace.clone()));
+            report(Progress::KeyspaceCreated(self.config.keyspace.clone()));
         }
         Ok(())
     }
 
-    fn compatible_status(&self, notes: &status::ProgressByStep) -> Result<SchemaStatus, SchemaError> {
-        match status::status_of(notes, &self.config.steps) {
-            refused @ (SchemaStatus::TooNew { .. } | SchemaStatus::StepMismatch { .. }) => {
-                Err(SchemaError::Incompatible(refused))
+    fn compatible_status(&self, progress: &status::ProgressByStep) -> Result<SchemaStatus, SchemaError> {
+        match status::status_of(progress, &self.config.steps) {
+            incompatible @ (SchemaStatus::TooNew { .. } | SchemaStatus::StepMismatch { .. }) => {
+                Err(SchemaError::Incompatible(incompatible))
             }
             known => Ok(known),
         }
     }
 
-    async fn take(&self, say: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
+    async fn acquire_lease(&self, report: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
         let mut waited = Duration::ZERO;
         let pause = Duration::from_millis(limits::SCHEMA_LEASE_POLL_MS);
         let mut reported_run = None;
         loop {
-            if self.book.acquire_lease(&self.lease).await? || self.book.renew_lease(&self.lease).await? {
+            if self.steps_table.acquire_lease(&self.lease).await?
+                || self.steps_table.renew_lease(&self.lease).await?
+            {
                 return Ok(());
             }
-            let Some(other) = self.book.read().await?.lease else { continue };
+            let Some(other) = self.steps_table.read().await?.lease else { continue };
             if reported_run.as_ref() != Some(&other.run_id) {
-                say(Progress::WaitingForLease {
+                report(Progress::WaitingForLease {
                     owner: other.owner.clone(),
                     expires_in_secs: other.ttl_secs,
                 });
@@ -157,39 +161,39 @@ impl<'a> Runner<'a> {
         }
     }
 
-    async fn steps(&mut self, say: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
+    async fn apply_steps(&mut self, report: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
         loop {
             // Reread the progress, because the previous lease holder may have advanced it.
-            let notes = self.book.read().await?.progress;
-            self.compatible_status(&notes)?;
+            let progress = self.steps_table.read().await?.progress;
+            self.compatible_status(&progress)?;
             let steps = self.config.steps.clone();
-            let Some((step, place)) = status::next_statement(&notes, &steps) else { return Ok(()) };
-            self.statement(step, place).await?;
+            let Some((step, index)) = status::next_statement(&progress, &steps) else { return Ok(()) };
+            self.apply_statement(step, index).await?;
             let statements = step.statements();
-            say(Progress::StatementApplied {
+            report(Progress::StatementApplied {
                 step: (step.number, step.name),
-                position: (place + 1, statements.len()),
-                statement: statements.get(place).map(|text| headline(text)).unwrap_or_default(),
+                position: (index + 1, statements.len()),
+                statement: statements.get(index).map(|text| headline(text)).unwrap_or_default(),
             });
         }
     }
 
-    async fn statement(&mut self, step: &Step, place: usize) -> Result<(), SchemaError> {
+    async fn apply_statement(&mut self, step: &Step, index: usize) -> Result<(), SchemaError> {
         let statements = step.statements();
         let text = statements
-            .get(place)
+            .get(index)
             .map(|text| steps::with_keyspace(text, &self.config.keyspace))
             .unwrap_or_default();
-        self.require_lease(self.book.renew_lease(&self.lease).await?).await?;
+        self.require_lease(self.steps_table.renew_lease(&self.lease).await?).await?;
         self.execute_schema_change(text).await?;
-        self.did += 1;
-        if self.config.kill_after_statements.is_some_and(|most| self.did > most) {
-            return Err(SchemaError::SimulatedKill(self.did - 1));
+        self.applied_count += 1;
+        if self.config.kill_after_statements.is_some_and(|limit| self.applied_count > limit) {
+            return Err(SchemaError::SimulatedKill(self.applied_count - 1));
         }
         let count = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
         let note = StepProgress {
             name: step.name.to_owned(),
-            applied_statements: count(place + 1),
+            applied_statements: count(index + 1),
             total_statements: count(statements.len()),
             digest: step.digest(),
             min_version: step.min_version(),
@@ -197,7 +201,7 @@ impl<'a> Runner<'a> {
             applied_by: self.config.owner.clone(),
             applied_at_ms: self.runtime.now().0,
         };
-        self.require_lease(self.book.record_progress(&self.lease, step.number, &note).await?).await
+        self.require_lease(self.steps_table.record_progress(&self.lease, step.number, &note).await?).await
     }
 
     /// Turns a lost lease into an error that names the new holder.
@@ -205,7 +209,7 @@ impl<'a> Runner<'a> {
         if held {
             return Ok(());
         }
-        let other = self.book.read().await?.lease;
+        let other = self.steps_table.read().await?.lease;
         Err(SchemaError::LeaseLost(
             other.map_or_else(|| "it has since finished".to_owned(), |lease| lease.owner),
         ))

@@ -67,9 +67,9 @@ impl std::fmt::Display for SchemaStatus {
             Self::Newer { applied_step: step, known_step: known } => {
                 write!(f, "the schema is newer (step {step}, this release supports {known}) but compatible")
             }
-            Self::TooNew { applied_step: step, min_version: needs, known_step: known } => write!(
+            Self::TooNew { applied_step: step, min_version, known_step: known } => write!(
                 f,
-                "the schema is too new (step {step} needs a release that supports step {needs}, this one \
+                "the schema is too new (step {step} needs a release that supports step {min_version}, this one \
                  supports {known}): run a newer release"
             ),
             Self::StepMismatch { step, release } => write!(
@@ -83,20 +83,20 @@ impl std::fmt::Display for SchemaStatus {
 
 /// The status of a keyspace with these notes.
 #[must_use]
-pub fn status_of(notes: &ProgressByStep, steps: &[Step]) -> SchemaStatus {
+pub fn status_of(progress: &ProgressByStep, steps: &[Step]) -> SchemaStatus {
     let known = steps.last().map_or(0, |step| step.number);
     let done = |step: &Step| {
-        notes.get(&step.number).is_some_and(|note| note.applied_statements >= note.total_statements)
+        progress.get(&step.number).is_some_and(|note| note.applied_statements >= note.total_statements)
     };
     for step in steps {
-        if let Some(note) = notes.get(&step.number).filter(|note| note.digest != step.digest()) {
+        if let Some(note) = progress.get(&step.number).filter(|note| note.digest != step.digest()) {
             return SchemaStatus::StepMismatch { step: step.number, release: note.release.clone() };
         }
     }
-    let newest = notes.keys().next_back().copied().unwrap_or(0);
-    let needs = notes.range(known + 1..).map(|(_, note)| note.min_version).max().unwrap_or(0);
-    if needs > known {
-        return SchemaStatus::TooNew { applied_step: newest, min_version: needs, known_step: known };
+    let newest = progress.keys().next_back().copied().unwrap_or(0);
+    let min_version = progress.range(known + 1..).map(|(_, note)| note.min_version).max().unwrap_or(0);
+    if min_version > known {
+        return SchemaStatus::TooNew { applied_step: newest, min_version, known_step: known };
     }
     let steps: Vec<u32> = steps.iter().filter(|step| !done(step)).map(|step| step.number).collect();
     match (steps.is_empty(), newest > known) {
@@ -108,9 +108,9 @@ pub fn status_of(notes: &ProgressByStep, steps: &[Step]) -> SchemaStatus {
 
 /// The step and index of the first statement that has not been applied.
 #[must_use]
-pub fn next_statement<'s>(notes: &ProgressByStep, steps: &'s [Step]) -> Option<(&'s Step, usize)> {
+pub fn next_statement<'s>(progress: &ProgressByStep, steps: &'s [Step]) -> Option<(&'s Step, usize)> {
     steps.iter().find_map(|step| {
-        let done = notes.get(&step.number).map_or(0, |note| note.applied_statements as usize);
+        let done = progress.get(&step.number).map_or(0, |note| note.applied_statements as usize);
         (done < step.statements().len()).then_some((step, done))
     })
 }

@@ -59,12 +59,12 @@ impl Step {
     /// A hash of the statements that ignores comments and whitespace.
     #[must_use]
     pub fn digest(&self) -> String {
-        let plain: Vec<String> = self
+        let normalized: Vec<String> = self
             .statements()
             .iter()
-            .map(|one| one.split_whitespace().collect::<Vec<_>>().join(" "))
+            .map(|statement| statement.split_whitespace().collect::<Vec<_>>().join(" "))
             .collect();
-        format!("{:016x}", xxh3_64(plain.join(";").as_bytes()))
+        format!("{:016x}", xxh3_64(normalized.join(";").as_bytes()))
     }
 }
 
@@ -98,7 +98,11 @@ pub fn split_statements(text: &str) -> Vec<String> {
             last.push('\n');
         }
     }
-    found.iter().map(|one| one.trim().to_owned()).filter(|one| !one.is_empty()).collect()
+    found
+        .iter()
+        .map(|statement| statement.trim().to_owned())
+        .filter(|statement| !statement.is_empty())
+        .collect()
 }
 
 /// Substitutes the keyspace's name in a statement.
@@ -110,9 +114,9 @@ pub fn with_keyspace(statement: &str, keyspace: &str) -> String {
 /// A short form for progress messages, such as `CREATE TABLE journal`.
 #[must_use]
 pub fn headline(statement: &str) -> String {
-    let plain = statement
+    let normalized = statement
         .replace(&format!("{KEYSPACE_PLACEHOLDER}."), "")
         .replace("IF NOT EXISTS ", "")
         .replace("IF EXISTS ", "");
-    plain.split_whitespace().take(3).collect::<Vec<_>>().join(" ")
+    normalized.split_whitespace().take(3).collect::<Vec<_>>().join(" ")
 }

@@ -1,6 +1,6 @@
 //! The circuit breaker, on a simulated clock.
 
-use holdfast_base::limits::{CASSANDRA_CIRCUIT_FAULTS, CASSANDRA_CIRCUIT_OPEN_AFTER_MS};
+use holdfast_base::limits::{CASSANDRA_CIRCUIT_OPEN_AFTER_MS, CASSANDRA_CIRCUIT_OPEN_FAILURES};
 
 use crate::connect::circuit::Circuit;
 
@@ -15,7 +15,7 @@ fn a_burst_of_failures_does_not_open_the_circuit() {
 #[test]
 fn sustained_failures_open_the_circuit_once() {
     let mut circuit = Circuit::default();
-    for i in 0..CASSANDRA_CIRCUIT_FAULTS - 1 {
+    for i in 0..CASSANDRA_CIRCUIT_OPEN_FAILURES - 1 {
         assert!(
             !circuit.record_failure(CASSANDRA_CIRCUIT_OPEN_AFTER_MS * u64::from(i)),
             "too few failures to open the circuit"
@@ -39,7 +39,7 @@ fn a_response_resets_the_failures_and_closes_the_circuit() {
             "the circuit was already closed"
         );
     }
-    let opened = (0..CASSANDRA_CIRCUIT_FAULTS)
+    let opened = (0..CASSANDRA_CIRCUIT_OPEN_FAILURES)
         .any(|i| circuit.record_failure(1_000_000 + u64::from(i) * CASSANDRA_CIRCUIT_OPEN_AFTER_MS));
     assert!(opened, "failures without a response open the circuit");
     assert!(circuit.record_response(2_000_000) && !circuit.is_open(), "a response closes the circuit");

@@ -15,10 +15,10 @@ fn slice() -> Slice {
 fn an_extra_row_shows_that_more_follow() {
     let mut collector = RowCollector::new(&Slice { limit: 2, ..slice() });
     assert_eq!(collector.page_size(), 3, "the page size should be the limit plus one");
-    collector.take(row(b"1", b"v"));
-    collector.take(row(b"2", b"v"));
+    collector.push(row(b"1", b"v"));
+    collector.push(row(b"2", b"v"));
     assert!(!collector.is_full, "rows up to the limit fit");
-    collector.take(row(b"3", b"v"));
+    collector.push(row(b"3", b"v"));
     assert!(collector.is_full && collector.rows.len() == 2, "a row beyond the limit is dropped");
 }
 
@@ -31,12 +31,12 @@ fn a_record_of_two_parts_takes_one_request() {
 fn pages_follow_the_size_of_the_rows() {
     let mut collector = RowCollector::new(&slice());
     assert_eq!(collector.page_size(), 1_025, "1,024 rows of 1 KiB, plus one extra row");
-    collector.take(row(b"1", &vec![0; CASSANDRA_PAGE_BYTES]));
+    collector.push(row(b"1", &vec![0; CASSANDRA_PAGE_BYTES]));
     assert_eq!(collector.page_size(), 2, "large rows come in small pages");
     let small = RowCollector::new(&Slice { bytes_max: 10, ..slice() });
     assert_eq!(small.page_size(), 2, "a small byte limit gives a small page");
     let mut tiny = RowCollector::new(&slice());
-    tiny.take(row(b"1", b""));
+    tiny.push(row(b"1", b""));
     assert_eq!(
         tiny.page_size(),
         i32::try_from(CASSANDRA_PAGE_ROWS).expect("the limit fits in i32"),
@@ -49,17 +49,17 @@ fn the_unread_part_starts_after_the_last_row() {
     let range = Slice { from: Bytes::from_static(b"b"), to: Some(Bytes::from_static(b"d")), ..slice() };
     let mut collector = RowCollector::new(&range);
     assert_eq!(collector.unread_range(&range), (range.from.clone(), range.to.clone()), "nothing was read");
-    collector.take(row(b"a", b"of an earlier range"));
+    collector.push(row(b"a", b"of an earlier range"));
     assert_eq!(
         collector.unread_range(&range),
         (range.from.clone(), range.to.clone()),
         "rows of an earlier range are ignored"
     );
-    collector.take(row(b"c", b""));
+    collector.push(row(b"c", b""));
     assert_eq!(collector.unread_range(&range), (Bytes::from_static(b"c\0"), range.to.clone()), "forward");
     let back = Slice { reverse: true, ..range.clone() };
     let mut collector = RowCollector::new(&back);
-    collector.take(row(b"c", b""));
+    collector.push(row(b"c", b""));
     assert_eq!(
         collector.unread_range(&back),
         (range.from.clone(), Some(Bytes::from_static(b"c"))),

@@ -22,7 +22,7 @@ fn queues(per_partition: usize, total: usize) -> WriteQueues {
 
 fn item(table: Table, partition: u8, rows: usize, value: &[u8]) -> PendingWrite {
     let puts = (0..rows).map(|row| put(table, &Bytes::from(vec![partition]), &row.to_be_bytes(), value));
-    PendingWrite { group: split_by_partition(puts.collect()).remove(0), ticket: None }
+    PendingWrite { group: split_by_partition(puts.collect()).remove(0), completion: None }
 }
 
 fn urgent(partition: u8) -> PendingWrite {
@@ -52,19 +52,19 @@ fn assert_one_request(mut requests: Vec<WriteRequest>, expected: &[u8]) -> Write
 fn writes_wait_for_the_end_of_a_pause_unless_a_takeover_needs_them() {
     let mut queues = queues(2, 10);
     let first = assert_one_request(queues.push([urgent(1)]), &[1]);
-    assert!(queues.pause());
+    assert!(queues.try_start_pause());
     assert!(queues.try_send_alone(urgent(2).group).is_err());
     assert!(queues.push([urgent(2), background(3)]).is_empty());
     assert!(queues.complete(&first, STORED).is_empty() && queues.flush().is_empty());
     assert_one_request(queues.resume(), &[2, 3]);
-    assert!(queues.pause());
+    assert!(queues.try_start_pause());
     for table in [Table::Heads, Table::Fences] {
         assert_one_request(queues.push([item(table, 4, 1, b"v"), urgent(5)]), &[4, 5]);
-        assert!(!queues.pause(), "an active pause must not start a second timer");
+        assert!(!queues.try_start_pause(), "an active pause must not start a second timer");
     }
     assert_one_request(queues.push([large(6)]), &[6]);
-    assert!(!queues.pause() && queues.resume().is_empty());
-    assert!(!queues.pause(), "an idle node sends its next write at once");
+    assert!(!queues.try_start_pause() && queues.resume().is_empty());
+    assert!(!queues.try_start_pause(), "an idle node sends its next write at once");
 }
 
 #[test]
@@ -161,7 +161,7 @@ proptest! {
                 pushed += 1;
                 let item = if partition < 3 { urgent(partition) } else { background(partition) };
                 let alone = queues.try_send_alone(item.group);
-                alone.map_or_else(|group| queues.push([PendingWrite { group, ticket: None }]), |request| vec![request])
+                alone.map_or_else(|group| queues.push([PendingWrite { group, completion: None }]), |request| vec![request])
             } else {
                 let request = in_flight.swap_remove(usize::from(partition) % in_flight.len());
                 completed += request.items.len();

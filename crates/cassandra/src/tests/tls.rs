@@ -18,7 +18,7 @@ struct SelfSignedFiles {
     key: PathBuf,
 }
 
-fn signed(directory: &Path, file: &str, name: &str) -> SelfSignedFiles {
+fn self_signed(directory: &Path, file: &str, name: &str) -> SelfSignedFiles {
     let made = rcgen::generate_simple_self_signed(vec![name.to_owned()]).expect("a valid certificate");
     let (chain, key) = (directory.join(format!("{file}.pem")), directory.join(format!("{file}.key")));
     std::fs::write(&chain, made.cert.pem()).expect("the file should be writable");
@@ -60,11 +60,11 @@ async fn handshake_succeeds(server: ServerConfig, tls: &Tls) -> bool {
 #[tokio::test]
 async fn only_trusted_certificates_are_accepted() {
     let directory = tempfile::tempdir().expect("a temporary directory");
-    let by_address = signed(directory.path(), "address", "127.0.0.1");
-    let by_name = signed(directory.path(), "name", "cassandra-1.example");
-    let us = signed(directory.path(), "us", "holdfast");
+    let by_address = self_signed(directory.path(), "address", "127.0.0.1");
+    let by_name = self_signed(directory.path(), "name", "cassandra-1.example");
+    let us = self_signed(directory.path(), "us", "holdfast");
     let trust = |ca: &SelfSignedFiles, any_name| Tls {
-        ca: ca.chain.clone(),
+        ca_file: ca.chain.clone(),
         identity: None,
         skip_host_name_check: any_name,
     };
@@ -102,11 +102,12 @@ async fn only_trusted_certificates_are_accepted() {
 fn an_error_names_the_unusable_file() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let missing = directory.path().join("missing.pem");
-    let error = client_config(&Tls { ca: missing, ..Tls::default() }).expect_err("no such file").to_string();
+    let error =
+        client_config(&Tls { ca_file: missing, ..Tls::default() }).expect_err("no such file").to_string();
     assert!(error.contains("missing.pem"), "{error}");
     let empty = directory.path().join("empty.pem");
     std::fs::write(&empty, "").expect("the file should be writable");
-    let error = client_config(&Tls { ca: empty, ..Tls::default() })
+    let error = client_config(&Tls { ca_file: empty, ..Tls::default() })
         .expect_err("an empty file should be rejected")
         .to_string();
     assert!(error.contains("empty.pem") && error.contains("no certificate"), "{error}");

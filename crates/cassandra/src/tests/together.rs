@@ -38,7 +38,7 @@ fn waiting_reads_of_the_same_shape_are_combined() {
     }
     let asked = |waiting: &mut ReadQueue| {
         let combined_read = waiting.complete_request().expect("a read is queued");
-        combined_read.asked.into_iter().map(|asked| asked.partition).collect::<Vec<_>>()
+        combined_read.reads.into_iter().map(|asked| asked.partition).collect::<Vec<_>>()
     };
     assert_eq!(asked(&mut waiting), [0, 2, 4].map(partition));
     assert_eq!(asked(&mut waiting), [1, 3].map(partition));
@@ -62,7 +62,7 @@ fn a_combined_request_is_bounded_and_has_distinct_partitions() {
         );
     }
     let sizes = [waiting.complete_request(), waiting.complete_request()]
-        .map(|combined_read| combined_read.map(|c| c.asked.len()));
+        .map(|combined_read| combined_read.map(|c| c.reads.len()));
     assert_eq!(
         sizes,
         [Some(CASSANDRA_COMBINED_READ_PARTITIONS), Some(2)],

@@ -63,7 +63,7 @@ impl PartitionWrites {
 pub(crate) fn split_by_partition(mutations: Vec<Mutation>) -> Vec<PartitionWrites> {
     let mut groups: Vec<PartitionWrites> = Vec::with_capacity(1);
     for mutation in mutations {
-        let (key, change, bytes) = place(mutation);
+        let (key, change, bytes) = into_change(mutation);
         let fits = |group: &&mut PartitionWrites| {
             group.key == key
                 && group.changes.len() < limits::CASSANDRA_BATCH_ROWS
@@ -91,7 +91,7 @@ pub(crate) fn batch_bytes(mutations: &[Mutation]) -> usize {
     mutations.iter().map(weigh).sum()
 }
 
-fn place(mutation: Mutation) -> (PartitionKey, Change, usize) {
+fn into_change(mutation: Mutation) -> (PartitionKey, Change, usize) {
     let bytes = batch_bytes(std::slice::from_ref(&mutation));
     let (table, partition, change) = match mutation {
         Mutation::Put { table, partition, clustering, value, timestamp } => {

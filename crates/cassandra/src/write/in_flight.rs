@@ -59,10 +59,10 @@ impl InFlight {
 
     async fn run(&self) -> Result<(), WriteError> {
         let request = self.request.as_ref().expect("a completed request is not sent again");
-        let Some(link) = self.shared.link.load_full() else {
+        let Some(session) = self.shared.session.load_full() else {
             return Err(WriteError::Unknown("not connected to Cassandra".into()));
         };
-        let mut sending = std::pin::pin!(send(&self.shared, &link, request));
+        let mut sending = std::pin::pin!(send(&self.shared, &session, request));
         tokio::select! {
             biased;
             result = &mut sending => return result,
@@ -77,7 +77,11 @@ impl InFlight {
     /// Notifies the waiting callers and releases the queues. Returns the requests to send.
     fn complete(&mut self, result: &Result<(), WriteError>) -> Vec<WriteRequest> {
         let Some(request) = self.request.take() else { return Vec::new() };
-        request.items.iter().filter_map(|item| item.ticket.as_ref()).for_each(|ticket| ticket.ended(result));
+        request
+            .items
+            .iter()
+            .filter_map(|item| item.completion.as_ref())
+            .for_each(|ticket| ticket.complete_group(result));
         let completion = Completion { was_slow: self.is_slow.load(Relaxed), is_stored: result.is_ok() };
         with_queues(&self.shared, |queues| queues.complete(&request, completion))
     }
@@ -94,12 +98,12 @@ impl Drop for InFlight {
     }
 }
 
-async fn send(shared: &Shared, link: &PreparedSession, request: &WriteRequest) -> Result<(), WriteError> {
+async fn send(shared: &Shared, session: &PreparedSession, request: &WriteRequest) -> Result<(), WriteError> {
     let stats = &shared.stats;
-    stats.sent(RequestKind::Write);
+    stats.record_start(RequestKind::Write);
     let began = shared.runtime.monotonic_nanos();
-    let result = execute(link, request).await;
-    shared.record_completion(RequestKind::Write, began, result.as_ref().err().map(fault::of));
+    let result = execute(session, request).await;
+    shared.record_completion(RequestKind::Write, began, result.as_ref().err().map(fault::classify));
     stats.rows_written.fetch_add(request.rows as u64, Relaxed);
     stats.bytes_written.fetch_add(request.bytes as u64, Relaxed);
     if request.rows > 1 {
@@ -111,41 +115,41 @@ async fn send(shared: &Shared, link: &PreparedSession, request: &WriteRequest) -
 
 /// Sends a single row as a prepared statement, and several as an unlogged batch, which the server applies as
 /// one mutation per partition.
-async fn execute(link: &PreparedSession, request: &WriteRequest) -> Result<(), ExecutionError> {
-    let statement = |Values { key, change }: &Values<'_>| {
-        let statements = link.prepared.of(key.table);
+async fn execute(session: &PreparedSession, request: &WriteRequest) -> Result<(), ExecutionError> {
+    let statement = |BindValues { key, change }: &BindValues<'_>| {
+        let statements = session.prepared.of(key.table);
         match change {
             Change::Put { .. } => &statements.put,
             Change::Delete { .. } => &statements.delete,
             Change::DeletePartition => &statements.delete_partition,
         }
     };
-    let values: Vec<Values<'_>> = request.items.iter().flat_map(values).collect();
+    let values: Vec<BindValues<'_>> = request.items.iter().flat_map(values).collect();
     if let [only] = &values[..] {
-        link.session.execute_unpaged(statement(only), only).await?;
+        session.session.execute_unpaged(statement(only), only).await?;
         return Ok(());
     }
     let texts = values.iter().map(|values| BatchStatement::from(statement(values).clone())).collect();
     let mut batch = Batch::new_with_statements(BatchType::Unlogged, texts);
     batch.set_is_idempotent(true);
-    batch.set_history_listener(link.listener.clone());
-    link.session.batch(&batch, values).await?;
+    batch.set_history_listener(session.listener.clone());
+    session.session.batch(&batch, values).await?;
     Ok(())
 }
 
-fn values(item: &PendingWrite) -> impl Iterator<Item = Values<'_>> {
+fn values(item: &PendingWrite) -> impl Iterator<Item = BindValues<'_>> {
     let key = &item.group.key;
-    item.group.changes.iter().map(move |change| Values { key, change })
+    item.group.changes.iter().map(move |change| BindValues { key, change })
 }
 
 /// The bind values of one statement, in placeholder order. They are serialized directly from the borrowed
 /// row.
-struct Values<'a> {
+struct BindValues<'a> {
     key: &'a PartitionKey,
     change: &'a Change,
 }
 
-impl SerializeRow for Values<'_> {
+impl SerializeRow for BindValues<'_> {
     fn serialize(
         &self,
         context: &RowSerializationContext<'_>,

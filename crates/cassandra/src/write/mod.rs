@@ -23,36 +23,36 @@ pub(super) mod queues;
 /// timeout, it could wait indefinitely behind an inline request whose caller has stopped polling it.
 const BACKGROUND_WAIT: Duration = Duration::from_millis(50);
 
-/// A group of writes that is queued or in flight. `ticket` is `None` if the caller's own task sends the
+/// A group of writes that is queued or in flight. `completion` is `None` if the caller's own task sends the
 /// request.
 #[derive(Debug)]
 pub(super) struct PendingWrite {
     pub group: PartitionWrites,
-    pub ticket: Option<Arc<Ticket>>,
+    pub completion: Option<Arc<BatchCompletion>>,
 }
 
 /// One caller's batch, which completes with the last of its groups.
 #[derive(Debug)]
-pub(super) struct Ticket {
-    left: AtomicUsize,
-    failed: Mutex<Option<WriteError>>,
+pub(super) struct BatchCompletion {
+    remaining_groups: AtomicUsize,
+    error: Mutex<Option<WriteError>>,
     reply: Mutex<Option<oneshot::Sender<Result<(), WriteError>>>>,
 }
 
-impl Ticket {
+impl BatchCompletion {
     /// A ticket for this number of groups, and the receiver of its result.
     fn new(groups: usize) -> (Arc<Self>, oneshot::Receiver<Result<(), WriteError>>) {
         let (reply, result) = oneshot::channel();
-        let left = AtomicUsize::new(groups);
-        (Arc::new(Self { left, failed: Mutex::default(), reply: Mutex::new(Some(reply)) }), result)
+        let remaining_groups = AtomicUsize::new(groups);
+        (Arc::new(Self { remaining_groups, error: Mutex::default(), reply: Mutex::new(Some(reply)) }), result)
     }
 
-    fn ended(&self, result: &Result<(), WriteError>) {
+    fn complete_group(&self, result: &Result<(), WriteError>) {
         if let Err(error) = result {
-            *self.failed.lock() = Some(error.clone());
+            *self.error.lock() = Some(error.clone());
         }
-        if self.left.fetch_sub(1, AcqRel) == 1 {
-            let result = self.failed.lock().take().map_or(Ok(()), Err);
+        if self.remaining_groups.fetch_sub(1, AcqRel) == 1 {
+            let result = self.error.lock().take().map_or(Ok(()), Err);
             let reply = self.reply.lock().take();
             // The caller may have been canceled.
             let _ = reply.map(|reply| reply.send(result));
@@ -95,8 +95,8 @@ fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> SubmittedBa
             Err(group) => groups.push(group),
         }
     }
-    let (ticket, result) = Ticket::new(groups.len());
-    let items = groups.into_iter().map(|group| PendingWrite { group, ticket: Some(ticket.clone()) });
+    let (completion, result) = BatchCompletion::new(groups.len());
+    let items = groups.into_iter().map(|group| PendingWrite { group, completion: Some(completion.clone()) });
     in_flight::spawn_requests(shared, with_queues(shared, |queues| queues.push(items)));
     SubmittedBatch::Queued(result)
 }
@@ -104,11 +104,11 @@ fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> SubmittedBa
 /// Changes the queues, updates the gauge of waiting writes, and starts the pause timer if `write_pace` is
 /// set.
 fn with_queues<T>(shared: &Arc<Shared>, change: impl FnOnce(&mut queues::WriteQueues) -> T) -> T {
-    let mut queues = shared.queues.lock();
+    let mut queues = shared.write_queues.lock();
     let result = change(&mut queues);
     let waiting = i64::try_from(queues.waiting_count()).unwrap_or(i64::MAX);
     shared.stats.queued_groups.store(waiting, std::sync::atomic::Ordering::Relaxed);
-    let pauses = !shared.options.write_pace.is_zero() && queues.pause();
+    let pauses = !shared.options.min_write_interval.is_zero() && queues.try_start_pause();
     drop(queues);
     // Without a runtime the process is exiting.
     if pauses && tokio::runtime::Handle::try_current().is_ok() {
@@ -118,7 +118,7 @@ fn with_queues<T>(shared: &Arc<Shared>, change: impl FnOnce(&mut queues::WriteQu
 }
 
 fn resume_later(shared: &Arc<Shared>) {
-    let (pause, paused) = (shared.runtime.sleep(shared.options.write_pace), shared.clone());
+    let (pause, paused) = (shared.runtime.sleep(shared.options.min_write_interval), shared.clone());
     shared.runtime.spawn(Box::pin(async move {
         pause.await;
         in_flight::spawn_requests(&paused, with_queues(&paused, queues::WriteQueues::resume));

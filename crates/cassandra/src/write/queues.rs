@@ -22,7 +22,7 @@ use super::group::{PartitionKey, PartitionWrites};
 #[derive(Debug, Default)]
 pub(crate) struct WriteRequest {
     pub items: Vec<PendingWrite>,
-    pub partitions: usize,
+    pub partition_count: usize,
     pub rows: usize,
     pub bytes: usize,
 }
@@ -34,12 +34,12 @@ pub(crate) struct WriteQueues {
     ready: VecDeque<PartitionKey>,
     /// The number of requests in flight, excluding slow ones that were reported to [`Self::mark_slow`].
     in_flight: usize,
-    waiting: usize,
+    waiting_count: usize,
     /// Partitions whose last request failed. Such a partition shares no request with others until one of its
     /// writes succeeds. Otherwise, a row that the server always rejects could block the other partitions.
     failed_partitions: HashSet<PartitionKey>,
     bounds: InFlightLimits,
-    /// Whether a request was made since the last [`Self::pause`].
+    /// Whether a request was made since the last [`Self::try_start_pause`].
     has_sent: bool,
     is_paused: bool,
 }
@@ -72,7 +72,7 @@ impl WriteQueues {
             queues,
             ready,
             in_flight: 0,
-            waiting: 0,
+            waiting_count: 0,
             failed_partitions: failed,
             bounds,
             has_sent: false,
@@ -81,7 +81,7 @@ impl WriteQueues {
     }
 
     pub(crate) fn waiting_count(&self) -> usize {
-        self.waiting
+        self.waiting_count
     }
 
     #[cfg(test)]
@@ -103,7 +103,12 @@ impl WriteQueues {
         self.in_flight += 1;
         self.has_sent = true;
         let (rows, bytes) = (group.changes.len(), group.bytes);
-        Ok(WriteRequest { items: vec![PendingWrite { group, ticket: None }], partitions: 1, rows, bytes })
+        Ok(WriteRequest {
+            items: vec![PendingWrite { group, completion: None }],
+            partition_count: 1,
+            rows,
+            bytes,
+        })
     }
 
     /// Queues the items of one batch, and returns the requests to send.
@@ -115,16 +120,16 @@ impl WriteQueues {
             }
             queue.waiting_bytes += item.group.bytes;
             queue.waiting.push_back(item);
-            self.waiting += 1;
+            self.waiting_count += 1;
         }
         self.take_due()
     }
 
     /// Records the end of a request, and returns the requests to send.
-    pub(crate) fn complete(&mut self, request: &WriteRequest, how: Completion) -> Vec<WriteRequest> {
-        self.in_flight -= usize::from(!how.was_slow);
+    pub(crate) fn complete(&mut self, request: &WriteRequest, completion: Completion) -> Vec<WriteRequest> {
+        self.in_flight -= usize::from(!completion.was_slow);
         for key in request.partition_keys() {
-            if how.is_stored {
+            if completion.is_stored {
                 self.failed_partitions.remove(key);
             } else if self.failed_partitions.len() < limits::CASSANDRA_ISOLATED_PARTITIONS_MAX {
                 self.failed_partitions.insert(key.clone());
@@ -147,7 +152,7 @@ impl WriteQueues {
     }
 
     /// Starts a pause if a request was just made. After `true`, the caller must call [`Self::resume`].
-    pub(crate) fn pause(&mut self) -> bool {
+    pub(crate) fn try_start_pause(&mut self) -> bool {
         std::mem::take(&mut self.has_sent) && !std::mem::replace(&mut self.is_paused, true)
     }
 
@@ -200,8 +205,8 @@ impl WriteQueues {
         while let Some(key) = self.ready.pop_front() {
             let has_failed = self.failed_partitions.contains(&key);
             let queue = self.queues.get_mut(&key).expect("a ready queue exists");
-            let taken = if has_failed && request.partitions > 0 { 0 } else { request.fill_from(queue) };
-            self.waiting -= taken;
+            let taken = if has_failed && request.partition_count > 0 { 0 } else { request.fill_from(queue) };
+            self.waiting_count -= taken;
             queue.in_flight += usize::from(taken > 0);
             queue.is_ready = !queue.waiting.is_empty() && queue.in_flight < self.bounds.per_partition;
             if queue.waiting.is_empty() && !has_failed {
@@ -228,7 +233,7 @@ impl WriteRequest {
     /// Takes the first items of a queue while they fit, and returns their number. An empty request takes at
     /// least one.
     fn fill_from(&mut self, queue: &mut Queue) -> usize {
-        let (max_rows, max_bytes) = match self.partitions {
+        let (max_rows, max_bytes) = match self.partition_count {
             0 => (limits::CASSANDRA_BATCH_ROWS, limits::CASSANDRA_BATCH_BYTES),
             limits::CASSANDRA_COMBINED_WRITE_PARTITIONS.. => return 0,
             _ => (limits::CASSANDRA_COMBINED_WRITE_ROWS, limits::CASSANDRA_COMBINED_WRITE_BYTES),
@@ -244,7 +249,7 @@ impl WriteRequest {
             self.items.extend(queue.waiting.pop_front());
         }
         let taken = self.items.len() - before;
-        self.partitions += usize::from(taken > 0);
+        self.partition_count += usize::from(taken > 0);
         taken
     }
 }

@@ -6,11 +6,11 @@ use http::Method;
 use serde_json::{Value, json};
 
 use super::{Gateway, interactive, require_success};
-use crate::json::Lenient as _;
+use crate::json::LenientJson as _;
 use crate::signature::{from_hex, hex};
 use crate::{
-    Download, ErrorClass, FileCipher, InboundEvent, InboundKind, InboundMessage, MediaRef, Outcome,
-    OutgoingFile, Reason, Request, Response, Step, gunzip,
+    Download, ErrorClass, FailureReason, FileCipher, InboundEvent, InboundKind, InboundMessage, MediaRef,
+    Outcome, OutgoingFile, Request, Response, Step, gunzip,
 };
 
 /// The largest interactive reply after decompression.
@@ -24,7 +24,7 @@ pub(super) enum UploadState {
 
 pub(super) const REQUESTS_PER_UPLOAD: usize = 2;
 
-pub(super) fn pre_upload(gateway: &Gateway<'_>, size: u64) -> Request {
+pub(super) fn pre_upload_request(gateway: &Gateway<'_>, size: u64) -> Request {
     // Apple documents `size`, and existing clients send `MMCS-Size`.
     let size = size.to_string();
     gateway.request(Method::GET, "preUpload").header("size", &size).header("mmcs-size", size)
@@ -36,9 +36,9 @@ pub(super) fn upload(
     file: &OutgoingFile,
     key: [u8; 32],
     responses: &[Response],
-) -> Result<UploadState, Reason> {
+) -> Result<UploadState, FailureReason> {
     Ok(match responses {
-        [] => UploadState::Next(pre_upload(gateway, file.size)),
+        [] => UploadState::Next(pre_upload_request(gateway, file.size)),
         [slot] => {
             let request = Request::post(response_field(slot, "upload-url")?);
             UploadState::Next(request.file("application/octet-stream", file, Some(FileCipher { key })))
@@ -62,11 +62,11 @@ pub(super) fn download(
     gateway: &Gateway<'_>,
     media: &MediaRef,
     responses: &[Response],
-) -> Result<Step, Reason> {
-    let reference = serde_json::from_str(&media.locator).map_err(|_| incomplete())?;
+) -> Result<Step, FailureReason> {
+    let reference = serde_json::from_str(&media.locator).map_err(|_| incomplete_reference())?;
     let cipher = Some(cipher(&reference)?);
     match responses {
-        [] => Ok(Step::Request(pre_download(gateway, &reference)?)),
+        [] => Ok(Step::Request(pre_download_request(gateway, &reference)?)),
         [located] => {
             let request = Request::get(response_field(located, "download-url")?);
             Ok(Step::Download(Download { cipher, ..Download::new(request, media) }))
@@ -80,14 +80,14 @@ pub(super) fn fetch_large_reply(
     gateway: &Gateway<'_>,
     event: &InboundEvent,
     responses: &[Response],
-) -> Result<Step, Reason> {
+) -> Result<Step, FailureReason> {
     let done = |kind| Step::Done(Outcome::Resolved(Box::new(InboundEvent { kind, ..event.clone() })));
     let InboundKind::Deferred { locator } = &event.kind else { return Ok(done(event.kind.clone())) };
     let reference: Value = serde_json::from_str(locator).unwrap_or_default();
     let step = match responses {
-        [] => pre_download(gateway, &reference).map(Step::Request),
+        [] => pre_download_request(gateway, &reference).map(Step::Request),
         [located] => response_field(located, "download-url").map(|url| Step::Request(Request::get(url))),
-        [_, encrypted] => decode_payload(gateway, &reference, encrypted).map(Step::Request),
+        [_, encrypted] => decode_request(gateway, &reference, encrypted).map(Step::Request),
         [.., decoded] => require_success(decoded).map(|()| {
             let decoded = decoded.json();
             done(interactive::parse_reply(decoded.get("interactiveData").unwrap_or(&decoded)))
@@ -101,27 +101,32 @@ pub(super) fn fetch_large_reply(
     }
 }
 
-pub(super) fn response_field(response: &Response, name: &str) -> Result<String, Reason> {
+pub(super) fn response_field(response: &Response, name: &str) -> Result<String, FailureReason> {
     require_success(response)?;
-    response.json()[name].non_blank().ok_or_else(|| Reason::from_status(response))
+    response.json()[name].non_blank().ok_or_else(|| FailureReason::from_status(response))
 }
 
-fn pre_download(gateway: &Gateway<'_>, reference: &Value) -> Result<Request, Reason> {
+fn pre_download_request(gateway: &Gateway<'_>, reference: &Value) -> Result<Request, FailureReason> {
     let from_digits = || Some(STANDARD.encode(from_hex(reference["signature"].as_str()?)?));
-    let signature = reference["signature-base64"].non_blank().or_else(from_digits).ok_or_else(incomplete)?;
+    let signature =
+        reference["signature-base64"].non_blank().or_else(from_digits).ok_or_else(incomplete_reference)?;
     let (url, owner) =
-        reference["url"].non_blank().zip(reference["owner"].non_blank()).ok_or_else(incomplete)?;
+        reference["url"].non_blank().zip(reference["owner"].non_blank()).ok_or_else(incomplete_reference)?;
     let request = gateway.request(Method::GET, "preDownload");
     Ok(request.header("url", url).header("owner", owner).header("signature", signature))
 }
 
-fn decode_payload(gateway: &Gateway<'_>, reference: &Value, encrypted: &Response) -> Result<Request, Reason> {
+fn decode_request(
+    gateway: &Gateway<'_>,
+    reference: &Value,
+    encrypted: &Response,
+) -> Result<Request, FailureReason> {
     if !encrypted.status.is_success() {
         return Err(storage_error(encrypted));
     }
     let mut bytes = encrypted.body.to_vec();
-    cipher(reference)?.apply(0, &mut bytes).map_err(|_| incomplete())?;
-    let payload = gunzip(&bytes.into(), REPLY_BYTES_MAX).map_err(|_| incomplete())?;
+    cipher(reference)?.apply(0, &mut bytes).map_err(|_| incomplete_reference())?;
+    let payload = gunzip(&bytes.into(), REPLY_BYTES_MAX).map_err(|_| incomplete_reference())?;
     let bid = reference["bid"].as_str().unwrap_or(interactive::EXTENSION_BUNDLE_ID);
     Ok(gateway
         .request(Method::POST, "decodePayload")
@@ -129,21 +134,26 @@ fn decode_payload(gateway: &Gateway<'_>, reference: &Value, encrypted: &Response
         .bytes("application/octet-stream", payload))
 }
 
-fn cipher(reference: &Value) -> Result<FileCipher, Reason> {
+fn cipher(reference: &Value) -> Result<FileCipher, FailureReason> {
     let digits = reference["key"].as_str().unwrap_or(reference["decryption-key"].text());
     let key = digits.strip_prefix("00").and_then(from_hex).and_then(|key| key.try_into().ok());
-    key.map(|key| FileCipher { key }).ok_or_else(incomplete)
+    key.map(|key| FileCipher { key }).ok_or_else(incomplete_reference)
 }
 
-fn incomplete() -> Reason {
-    Reason::new(ErrorClass::ContentRejected, "Apple's reference to the content is incomplete or invalid.")
+fn incomplete_reference() -> FailureReason {
+    FailureReason::new(
+        ErrorClass::ContentRejected,
+        "Apple's reference to the content is incomplete or invalid.",
+    )
 }
 
 /// Storage URLs carry their own authorization and expire in seconds, so a new attempt gets a valid one.
-fn storage_error(response: &Response) -> Reason {
+fn storage_error(response: &Response) -> FailureReason {
     match response.status.as_u16() {
-        status @ (401 | 403 | 410) => Reason::new(ErrorClass::Transient, "Apple's storage link expired.")
-            .with_code(format!("HTTP {status}")),
-        _ => Reason::from_status(response),
+        status @ (401 | 403 | 410) => {
+            FailureReason::new(ErrorClass::Transient, "Apple's storage link expired.")
+                .with_code(format!("HTTP {status}"))
+        }
+        _ => FailureReason::from_status(response),
     }
 }

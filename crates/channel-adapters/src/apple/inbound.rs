@@ -4,7 +4,7 @@ use percent_encoding::percent_decode_str;
 use serde_json::Value;
 
 use super::interactive;
-use crate::json::{self, Lenient as _};
+use crate::json::{self, LenientJson as _};
 use crate::render::readable;
 use crate::{
     Address, EntryPoint, IgnoreReason, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef,
@@ -16,7 +16,7 @@ pub(super) const ATTACHMENT_PLACEHOLDER: char = '\u{FFFC}';
 /// The capabilities that decide how content is sent.
 const CAPABILITIES: [&str; 4] = ["QUICK", "LIST", "TIME", "FORM"];
 
-pub(super) fn event(request: &RawRequest, body_limit: usize) -> InboundEvent {
+pub(super) fn parse_event(request: &RawRequest, body_limit: usize) -> InboundEvent {
     let body = request.decoded_body(body_limit).map(|body| json::parse(&body)).unwrap_or_default();
     let field = |name: &str, header: &str| {
         body[name]
@@ -43,7 +43,7 @@ pub(super) fn event(request: &RawRequest, body_limit: usize) -> InboundEvent {
         ..Profile::default()
     };
     let addresses = vec![Address::user(customer)];
-    InboundEvent { account, addresses, provider_id, sent_at: None, profile, kind: kind(&body) }
+    InboundEvent { account, addresses, provider_id, sent_at: None, profile, kind: parse_kind(&body) }
 }
 
 /// The known capabilities of the device, in upper case and separated by commas.
@@ -54,7 +54,7 @@ fn device_capabilities(request: &RawRequest) -> Option<String> {
     Some(CAPABILITIES.into_iter().filter(is_listed).collect::<Vec<_>>().join(","))
 }
 
-fn kind(body: &Value) -> InboundKind {
+fn parse_kind(body: &Value) -> InboundKind {
     let name = body["type"].text();
     match name {
         "typing_start" => return InboundKind::Typing(true),

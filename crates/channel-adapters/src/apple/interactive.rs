@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::TITLE_MAX;
-use crate::json::Lenient as _;
+use super::TITLE_CHARS_MAX;
+use crate::json::LenientJson as _;
 use crate::render::text::truncate;
 use crate::render::{payload, readable};
 use crate::{Answer, Content, ContentKind, FieldInput, InboundKind, InboundMessage, Item, LengthUnit, Time};
@@ -28,7 +28,7 @@ pub(super) fn message_body(seq: u64, text: &str, content: &Content) -> Option<Va
     } else {
         text.to_owned()
     };
-    let title = truncate(&title, TITLE_MAX, LengthUnit::Chars);
+    let title = truncate(&title, TITLE_CHARS_MAX, LengthUnit::Chars);
     let (name, feature) = match content.kind {
         ContentKind::QuickReplies => {
             let choice = |item: &Item| json!({"identifier": item.id, "title": item.title});
@@ -100,7 +100,7 @@ fn form(text: &str, content: &Content) -> Option<Value> {
     if fields.iter().any(|field| field.id.chars().count() > PAGE_ID_CHARS_MAX) {
         return None;
     }
-    let pages = fields.iter().enumerate().map(|(index, field)| page(field, fields.get(index + 1)));
+    let pages = fields.iter().enumerate().map(|(index, field)| form_page(field, fields.get(index + 1)));
     let data = json!({
         "startPageIdentifier": fields.first()?.id,
         "showSummary": true,
@@ -110,7 +110,7 @@ fn form(text: &str, content: &Content) -> Option<Value> {
     Some(json!({"template": "messageForms", "version": "1.2", "data": data}))
 }
 
-fn page(field: &Item, next: Option<&Item>) -> Value {
+fn form_page(field: &Item, next: Option<&Item>) -> Value {
     let next = next.map(|next| &next.id);
     let input = |keyboard: &str| {
         let options = json!({

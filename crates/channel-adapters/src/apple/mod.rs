@@ -7,19 +7,19 @@ mod send;
 mod token;
 
 use crate::{
-    Capabilities, ChannelAdapter, CheckReport, ChoiceLimits, Context, ConversationInfo, ErrorClass, FileRule,
-    Finding, Forward, InboundBatch, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest,
-    Reason, Request, Response, Secret, Setup, Step,
+    Capabilities, ChannelAdapter, CheckReport, ChoiceLimits, Context, ConversationInfo, ErrorClass,
+    FailureReason, FileRule, Finding, Forward, InboundBatch, InvalidSignature, Job, LengthUnit, Outcome,
+    ProviderProfile, RawRequest, Request, Response, Secret, Setup, Step,
 };
 
 /// The default of `api_url`.
 pub const API_URL: &str = "https://mspgw.push.apple.com";
 
 /// Apple publishes no limit for text.
-const TEXT_MAX: usize = 10_000;
+const TEXT_CHARS_MAX: usize = 10_000;
 /// The limit of the title of a message bubble, also used for the texts of its items.
-const TITLE_MAX: usize = 512;
-const FILE_BYTES: u64 = 100_000_000;
+const TITLE_CHARS_MAX: usize = 512;
+const FILE_BYTES_MAX: u64 = 100_000_000;
 
 /// A business at Apple.
 #[derive(Clone, Debug)]
@@ -36,7 +36,7 @@ impl ChannelAdapter for Apple {
         &self.business_id
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
             media_hosts: &["*.icloud-content.com", "*.icloud.com", "*.apple.com"],
             ..ProviderProfile::default()
@@ -55,16 +55,16 @@ impl ChannelAdapter for Apple {
 
     fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
         token::verify(self, cx.now, request)?;
-        let events = vec![inbound::event(request, self.provider().body_bytes_max)];
+        let events = vec![inbound::parse_event(request, self.provider_profile().body_bytes_max)];
         Ok(InboundBatch { response: Response::default(), events })
     }
 
     fn capabilities(&self, _: &Context, conversation: &ConversationInfo) -> Capabilities {
         let device = conversation.device.as_deref().unwrap_or_default();
         let has = |name: &str| device.split(',').any(|capability| capability == name);
-        let picker = ChoiceLimits::new(100, TITLE_MAX, TITLE_MAX);
+        let picker = ChoiceLimits::new(100, TITLE_CHARS_MAX, TITLE_CHARS_MAX);
         Capabilities {
-            file_rules: vec![FileRule::new(&["*"], FILE_BYTES, TEXT_MAX)],
+            file_rules: vec![FileRule::new(&["*"], FILE_BYTES_MAX, TEXT_CHARS_MAX)],
             // Quick replies do not display a text of their own.
             quick_replies: has("QUICK").then_some(ChoiceLimits {
                 min_items: 2,
@@ -75,21 +75,23 @@ impl ChannelAdapter for Apple {
             // A rich link requires the bytes of an image.
             link: None,
             list: has("LIST").then_some(ChoiceLimits {
-                description_max: TITLE_MAX,
+                description_max: TITLE_CHARS_MAX,
                 is_multi_select: true,
                 ..picker
             }),
-            time: has("TIME").then_some(picker),
-            forms: has("FORM"),
-            typing: true,
-            ..Capabilities::text_only(TEXT_MAX, LengthUnit::Chars)
+            time_picker: has("TIME").then_some(picker),
+            has_forms: has("FORM"),
+            has_typing: true,
+            ..Capabilities::text_only(TEXT_CHARS_MAX, LengthUnit::Chars)
         }
     }
 
     fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
         let step = |gateway: Gateway<'_>| match job {
-            Job::Send(delivery) => send::message(&gateway, cx, delivery, responses),
-            Job::Typing { to, on, .. } if responses.is_empty() => Ok(send::typing(&gateway, cx, to, *on)),
+            Job::Send(delivery) => send::send_step(&gateway, cx, delivery, responses),
+            Job::Typing { to, is_typing: on, .. } if responses.is_empty() => {
+                Ok(send::typing_step(&gateway, cx, to, *on))
+            }
             Job::Download(media) => attachments::download(&gateway, media, responses),
             Job::Resolve(event) => attachments::fetch_large_reply(&gateway, event, responses),
             Job::Check => check(&gateway, responses),
@@ -118,21 +120,23 @@ impl Gateway<'_> {
 }
 
 /// Apple has no status endpoint. Asking for an upload URL authenticates, and sends nothing to a customer.
-fn check(gateway: &Gateway<'_>, responses: &[Response]) -> Result<Step, Reason> {
+fn check(gateway: &Gateway<'_>, responses: &[Response]) -> Result<Step, FailureReason> {
     let Some(response) = responses.first() else {
-        return Ok(Step::Request(attachments::pre_upload(gateway, 1)));
+        return Ok(Step::Request(attachments::pre_upload_request(gateway, 1)));
     };
     attachments::response_field(response, "upload-url")?;
     let findings = vec![Finding::passed("Apple accepted the credentials.")];
     Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() })))
 }
 
-fn require_success(response: &Response) -> Result<(), Reason> {
+fn require_success(response: &Response) -> Result<(), FailureReason> {
     match response.status.as_u16() {
         200..=299 => Ok(()),
-        status @ (401 | 403) => Err(Reason::new(ErrorClass::AuthExpired, "Apple rejected the credentials.")
-            .with_code(format!("HTTP {status}"))
-            .with_fix("Check `msp_id`, `secret`, and that the business is linked to your platform.")),
-        _ => Err(Reason::from_status(response)),
+        status @ (401 | 403) => {
+            Err(FailureReason::new(ErrorClass::AuthExpired, "Apple rejected the credentials.")
+                .with_code(format!("HTTP {status}"))
+                .with_fix("Check `msp_id`, `secret`, and that the business is linked to your platform."))
+        }
+        _ => Err(FailureReason::from_status(response)),
     }
 }

@@ -10,23 +10,24 @@ use super::{Gateway, interactive, require_success};
 use crate::json::without_nulls;
 use crate::render::readable;
 use crate::signature::{hex, hmac_sha256};
-use crate::{Address, Context, Delivery, ErrorClass, PartBody, Reason, Request, Response, Step};
+use crate::{Address, Context, Delivery, ErrorClass, FailureReason, PartBody, Request, Response, Step};
 
-pub(super) fn message(
+pub(super) fn send_step(
     gateway: &Gateway<'_>,
     cx: &Context,
     delivery: &Delivery,
     responses: &[Response],
-) -> Result<Step, Reason> {
+) -> Result<Step, FailureReason> {
     // Every retry has the same id, so that Apple can recognize it.
     let id = uuid_from_seed(delivery.correlation_id.as_bytes());
-    let plain = |text: &str| json!({"type": "text", "body": text.replace(ATTACHMENT_PLACEHOLDER, "")});
-    let (body, earlier) = match &delivery.part.body {
-        PartBody::Text(text) | PartBody::Template { text, .. } => (plain(text), 0),
-        PartBody::Image { url, caption } => (plain(&readable::join_lines([caption, url])), 0),
-        PartBody::Content { text, content } => {
-            (interactive::message_body(delivery.part.seq, text, content).unwrap_or_else(|| plain(text)), 0)
-        }
+    let text_body = |text: &str| json!({"type": "text", "body": text.replace(ATTACHMENT_PLACEHOLDER, "")});
+    let (body, upload_responses) = match &delivery.part.body {
+        PartBody::Text(text) | PartBody::Template { text, .. } => (text_body(text), 0),
+        PartBody::Image { url, caption } => (text_body(&readable::join_lines([caption, url])), 0),
+        PartBody::Content { text, content } => (
+            interactive::message_body(delivery.part.seq, text, content).unwrap_or_else(|| text_body(text)),
+            0,
+        ),
         PartBody::File { file, caption } => {
             match attachments::upload(gateway, file, file_key(cx), responses)? {
                 UploadState::Next(request) => return Ok(Step::Request(request)),
@@ -38,7 +39,7 @@ pub(super) fn message(
             }
         }
     };
-    let Some(response) = responses.get(earlier) else {
+    let Some(response) = responses.get(upload_responses) else {
         let request = post(gateway, &id, &delivery.to, body);
         let request = if delivery.is_from_human { request } else { request.header("auto-reply", "true") };
         return Ok(Step::Request(request.delivering()));
@@ -49,11 +50,11 @@ pub(super) fn message(
         410 => (ErrorClass::OptedOut, "The customer has left the conversation."),
         _ => return require_success(response).map(|()| Step::sent(Some(id))),
     };
-    Err(Reason::new(class, text).with_code(format!("HTTP {}", response.status.as_u16())))
+    Err(FailureReason::new(class, text).with_code(format!("HTTP {}", response.status.as_u16())))
 }
 
-pub(super) fn typing(gateway: &Gateway<'_>, cx: &Context, to: &Address, on: bool) -> Step {
-    let body = json!({"type": if on { "typing_start" } else { "typing_end" }});
+pub(super) fn typing_step(gateway: &Gateway<'_>, cx: &Context, to: &Address, is_typing: bool) -> Step {
+    let body = json!({"type": if is_typing { "typing_start" } else { "typing_end" }});
     Step::Request(post(gateway, &uuid_from_seed(&cx.random), to, body))
 }
 

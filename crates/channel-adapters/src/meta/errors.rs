@@ -6,72 +6,81 @@ use crate::ErrorClass::{
     AuthExpired, ConfigError, ContentRejected, QuotaExceeded, RateLimited, RecipientUnreachable, Transient,
     Unexpected, WindowClosed,
 };
-use crate::Reason;
-use crate::json::Lenient;
+use crate::FailureReason;
+use crate::json::LenientJson;
 
-const WINDOW_CLOSED: &str = "The reply window has closed.";
+const WINDOW_CLOSED_TEXT: &str = "The reply window has closed.";
 
 /// Classifies an error object of a response or a receipt; `None` if it has no code.
-pub(super) fn classify(error: &Value) -> Option<Reason> {
+pub(super) fn classify(error: &Value) -> Option<FailureReason> {
     let code = error["code"].number()?;
     let subcode = error["error_subcode"].number();
-    let known = subcode.and_then(by_subcode).or_else(|| general(code)).or_else(|| whatsapp(code));
-    let reason = known.or_else(|| whatsapp_account(code)).unwrap_or_else(|| {
+    let known =
+        subcode.and_then(by_subcode).or_else(|| by_general_code(code)).or_else(|| by_whatsapp_code(code));
+    let reason = known.or_else(|| by_whatsapp_account_code(code)).unwrap_or_else(|| {
         let text = "Meta reported an error.";
         let reason = if error["is_transient"] == true {
-            Reason::ambiguous(text)
+            FailureReason::ambiguous(text)
         } else {
-            Reason::new(Unexpected, text)
+            FailureReason::new(Unexpected, text)
         };
         reason.with_fix("Look up the code in Meta's list of error codes.")
     });
     Some(reason.with_code(subcode.map_or_else(|| code.to_string(), |subcode| format!("{code}/{subcode}"))))
 }
 
-fn by_subcode(subcode: u64) -> Option<Reason> {
+fn by_subcode(subcode: u64) -> Option<FailureReason> {
     Some(match subcode {
-        2_018_278 | 2_018_065 | 2_534_022 => Reason::new(WindowClosed, WINDOW_CLOSED),
-        2_018_108 | 1_545_041 | 2_018_001 | 2_534_014 => {
-            Reason::new(RecipientUnreachable, "The customer cannot receive messages from this account.")
-        }
-        1_893_063 => Reason::new(ConfigError, "Meta has restricted this page from sending messages.")
+        2_018_278 | 2_018_065 | 2_534_022 => FailureReason::new(WindowClosed, WINDOW_CLOSED_TEXT),
+        2_018_108 | 1_545_041 | 2_018_001 | 2_534_014 => FailureReason::new(
+            RecipientUnreachable,
+            "The customer cannot receive messages from this account.",
+        ),
+        1_893_063 => FailureReason::new(ConfigError, "Meta has restricted this page from sending messages.")
             .with_fix("Read the notice in the page's support inbox."),
-        2_018_276 => Reason::new(ConfigError, "The app is not approved for the Human Agent feature.")
+        2_018_276 => FailureReason::new(ConfigError, "The app is not approved for the Human Agent feature.")
             .with_fix("Request the feature in App Review, or set `human_agent = false`."),
-        2_018_300 | 2_534_037 => Reason::new(ConfigError, "Another app controls this conversation.")
+        2_018_300 | 2_534_037 => FailureReason::new(ConfigError, "Another app controls this conversation.")
             .with_fix("Make this app the default in the account's conversation routing settings."),
-        2_534_041 => Reason::new(ConfigError, "The Instagram account does not allow access to its messages.")
-            .with_fix("Allow access to messages in the Instagram app's settings for connected tools."),
-        2_018_047 | 2_018_109 | 2_018_008 => Reason::new(ContentRejected, "Meta rejected the file."),
+        2_534_041 => {
+            FailureReason::new(ConfigError, "The Instagram account does not allow access to its messages.")
+                .with_fix("Allow access to messages in the Instagram app's settings for connected tools.")
+        }
+        2_018_047 | 2_018_109 | 2_018_008 => FailureReason::new(ContentRejected, "Meta rejected the file."),
         _ => return None,
     })
 }
 
-fn general(code: u64) -> Option<Reason> {
+fn by_general_code(code: u64) -> Option<FailureReason> {
     Some(match code {
-        0 | 102 | 190 => Reason::new(AuthExpired, "Meta rejected the access token.")
+        0 | 102 | 190 => FailureReason::new(AuthExpired, "Meta rejected the access token.")
             .with_fix("Generate a new token and put it into the channel's `token`."),
-        1 | 131_000 => Reason::ambiguous("Meta reported an unknown error."),
-        2 | 1200 => Reason::new(Transient, "Meta is temporarily unavailable."),
-        4 | 17 | 32 | 613 | 80_001..=80_008 => Reason::new(RateLimited, "Meta's rate limit was reached."),
-        3 | 10 | 200..=299 => Reason::new(ConfigError, "The token lacks a permission.")
+        1 | 131_000 => FailureReason::ambiguous("Meta reported an unknown error."),
+        2 | 1200 => FailureReason::new(Transient, "Meta is temporarily unavailable."),
+        4 | 17 | 32 | 613 | 80_001..=80_008 => {
+            FailureReason::new(RateLimited, "Meta's rate limit was reached.")
+        }
+        3 | 10 | 200..=299 => FailureReason::new(ConfigError, "The token lacks a permission.")
             .with_fix("Generate a token with the messaging permissions, and give it access to this account."),
-        33 => Reason::new(ConfigError, "The business phone number was deleted.")
+        33 => FailureReason::new(ConfigError, "The business phone number was deleted.")
             .with_fix("Check `phone_number_id`."),
-        100 => Reason::new(ContentRejected, "Meta rejected a parameter of the request."),
-        368 => Reason::new(ConfigError, "Meta has blocked the account for a policy violation.")
+        100 => FailureReason::new(ContentRejected, "Meta rejected a parameter of the request."),
+        368 => FailureReason::new(ConfigError, "Meta has blocked the account for a policy violation.")
             .with_fix("Read the notice in Meta's Business Support Home."),
-        551 => Reason::new(RecipientUnreachable, "The customer cannot receive messages from this account."),
+        551 => FailureReason::new(
+            RecipientUnreachable,
+            "The customer cannot receive messages from this account.",
+        ),
         _ => return None,
     })
 }
 
-fn whatsapp(code: u64) -> Option<Reason> {
+fn by_whatsapp_code(code: u64) -> Option<FailureReason> {
     let (class, text) = match code {
         130_429 => (RateLimited, "The phone number's throughput limit was reached."),
         131_056 => (RateLimited, "Too many messages were sent to this customer in a short time."),
         131_016 | 131_057 | 133_004 => (Transient, "WhatsApp is temporarily unavailable."),
-        131_047 => (WindowClosed, WINDOW_CLOSED),
+        131_047 => (WindowClosed, WINDOW_CLOSED_TEXT),
         131_048 => (QuotaExceeded, "WhatsApp limits this number because customers reported spam."),
         131_049 | 130_472 => (QuotaExceeded, "WhatsApp withheld this marketing message from the customer."),
         131_050 => (ContentRejected, "The customer has stopped marketing messages."),
@@ -91,10 +100,10 @@ fn whatsapp(code: u64) -> Option<Reason> {
         132_002..=132_999 => (ContentRejected, "WhatsApp rejected the template or its values."),
         _ => return None,
     };
-    Some(Reason::new(class, text))
+    Some(FailureReason::new(class, text))
 }
 
-fn whatsapp_account(code: u64) -> Option<Reason> {
+fn by_whatsapp_account_code(code: u64) -> Option<FailureReason> {
     let (text, fix) = match code {
         131_005 => ("The token lacks a permission.", "Generate a token with `whatsapp_business_messaging`."),
         131_030 => (
@@ -109,5 +118,5 @@ fn whatsapp_account(code: u64) -> Option<Reason> {
         }
         _ => return None,
     };
-    Some(Reason::new(ConfigError, text).with_fix(fix))
+    Some(FailureReason::new(ConfigError, text).with_fix(fix))
 }

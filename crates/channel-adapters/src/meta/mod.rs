@@ -7,15 +7,15 @@ pub mod whatsapp;
 use http::Method;
 use serde_json::Value;
 
-use crate::json::{self, Lenient};
+use crate::json::{self, LenientJson};
 use crate::signature::{constant_time_eq, from_hex, hex, hmac_sha1, hmac_sha256};
 use crate::{
-    ErrorClass, Finding, Forward, IgnoreReason, InboundBatch, InboundEvent, InvalidSignature, Outcome,
-    RawRequest, Reason, Request, Response, Secret, Step,
+    ErrorClass, FailureReason, Finding, Forward, IgnoreReason, InboundBatch, InboundEvent, InvalidSignature,
+    Outcome, RawRequest, Request, Response, Secret, Step,
 };
 
-const SIGNATURE: &str = "x-hub-signature-256";
-const LEGACY_SIGNATURE: &str = "x-hub-signature";
+const SIGNATURE_HEADER: &str = "x-hub-signature-256";
+const LEGACY_SIGNATURE_HEADER: &str = "x-hub-signature";
 
 /// The token that Meta presents when it verifies the webhook URL. It does not reveal the secret.
 fn verification_token(app_secret: &Secret) -> String {
@@ -23,7 +23,7 @@ fn verification_token(app_secret: &Secret) -> String {
 }
 
 fn signing_secret<'a>(app_secrets: &'a [Secret], request: &RawRequest) -> Option<&'a Secret> {
-    let signature = from_hex(request.header(SIGNATURE)?.strip_prefix("sha256=")?)?;
+    let signature = from_hex(request.header(SIGNATURE_HEADER)?.strip_prefix("sha256=")?)?;
     app_secrets
         .iter()
         .find(|secret| constant_time_eq(&hmac_sha256(secret.expose().as_bytes(), &request.body), &signature))
@@ -37,7 +37,7 @@ fn parse_webhook(
     read_entry: impl Fn(&Value) -> Vec<InboundEvent>,
 ) -> Result<InboundBatch, InvalidSignature> {
     if request.method == Method::GET {
-        let response = challenge(app_secrets, request).ok_or(InvalidSignature)?;
+        let response = answer_challenge(app_secrets, request).ok_or(InvalidSignature)?;
         return Ok(InboundBatch { response, events: Vec::new() });
     }
     signing_secret(app_secrets, request).ok_or(InvalidSignature)?;
@@ -50,7 +50,7 @@ fn parse_webhook(
     Ok(InboundBatch { response: Response::default(), events })
 }
 
-fn challenge(app_secrets: &[Secret], request: &RawRequest) -> Option<Response> {
+fn answer_challenge(app_secrets: &[Secret], request: &RawRequest) -> Option<Response> {
     let token = request.parameter("hub.verify_token")?;
     let is_ours = app_secrets
         .iter()
@@ -77,12 +77,12 @@ fn upstream_request(
     retain_in_array(&mut body, "entry", prune);
     let key = secret.expose().as_bytes();
     let body = body.to_string();
+    request.headers.retain(|(name, _)| {
+        ![SIGNATURE_HEADER, LEGACY_SIGNATURE_HEADER, "content-type"].contains(&name.as_str())
+    });
     request
-        .headers
-        .retain(|(name, _)| ![SIGNATURE, LEGACY_SIGNATURE, "content-type"].contains(&name.as_str()));
-    request
-        .header(SIGNATURE, format!("sha256={}", hex(&hmac_sha256(key, body.as_bytes()))))
-        .header(LEGACY_SIGNATURE, format!("sha1={}", hex(&hmac_sha1(key, body.as_bytes()))))
+        .header(SIGNATURE_HEADER, format!("sha256={}", hex(&hmac_sha256(key, body.as_bytes()))))
+        .header(LEGACY_SIGNATURE_HEADER, format!("sha1={}", hex(&hmac_sha1(key, body.as_bytes()))))
         .bytes("application/json", body)
 }
 
@@ -106,31 +106,31 @@ fn own_correlation_id(data: &Value) -> Option<String> {
         .then(|| data.text().to_owned())
 }
 
-fn success_body(response: &Response) -> Result<Value, Reason> {
+fn success_body(response: &Response) -> Result<Value, FailureReason> {
     let body = response.json();
     if response.status.is_success() && body.is_object() && body["error"].is_null() {
         return Ok(body);
     }
     let reason = errors::classify(&body["error"]);
-    let by_status = Reason::from_status(response);
+    let by_status = FailureReason::from_status(response);
     Err(match reason {
         Some(reason) if reason.class == ErrorClass::Unexpected && by_status.class.is_temporary() => {
-            Reason { code: reason.code, ..by_status }
+            FailureReason { code: reason.code, ..by_status }
         }
-        Some(reason) => Reason { retry_after: by_status.retry_after, ..reason },
+        Some(reason) => FailureReason { retry_after: by_status.retry_after, ..reason },
         None => by_status,
     })
 }
 
-fn id_in_response(response: &Response, pointer: &str) -> Result<String, Reason> {
+fn id_in_response(response: &Response, pointer: &str) -> Result<String, FailureReason> {
     success_body(response)?
         .pointer(pointer)
         .and_then(Value::non_blank)
-        .ok_or_else(|| Reason::from_status(response))
+        .ok_or_else(|| FailureReason::from_status(response))
 }
 
 /// A job of one request that has no result.
-fn single_request(responses: &[Response], request: impl FnOnce() -> Request) -> Result<Step, Reason> {
+fn single_request(responses: &[Response], request: impl FnOnce() -> Request) -> Result<Step, FailureReason> {
     match responses.first() {
         None => Ok(Step::Request(request())),
         Some(response) => success_body(response).map(|_| Step::Done(Outcome::Finished)),
@@ -138,16 +138,16 @@ fn single_request(responses: &[Response], request: impl FnOnce() -> Request) -> 
 }
 
 /// Gives a failed lookup of an id the right fix: Meta reports an unknown id as an invalid parameter.
-fn with_wrong_id_fix(reason: Reason, key: &str) -> Reason {
+fn with_wrong_id_fix(reason: FailureReason, key: &str) -> FailureReason {
     if !matches!(reason.class, ErrorClass::ContentRejected | ErrorClass::Unexpected) {
         return reason;
     }
     let text = format!("Meta does not know this `{key}`, or the token has no access to it.");
     let fix = format!("Copy `{key}` again, and give the token access to that account.");
-    Reason { code: reason.code, ..Reason::new(ErrorClass::ConfigError, text).with_fix(fix) }
+    FailureReason { code: reason.code, ..FailureReason::new(ErrorClass::ConfigError, text).with_fix(fix) }
 }
 
-fn failed_finding(reason: &Reason) -> Finding {
+fn failed_finding(reason: &FailureReason) -> Finding {
     Finding::failed(reason.to_string(), reason.fix.as_deref().unwrap_or("Run the check again later."))
 }
 

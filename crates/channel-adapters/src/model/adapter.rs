@@ -14,7 +14,7 @@ pub trait ChannelAdapter: Send + Sync {
     /// [`account`]: super::InboundEvent::account
     fn account(&self) -> &str;
 
-    fn provider(&self) -> ProviderProfile;
+    fn provider_profile(&self) -> ProviderProfile;
 
     fn setup(&self, cx: &Context) -> Setup;
 

@@ -45,7 +45,7 @@ impl Address {
         Self { scheme: AddressScheme::User, value: value.into() }
     }
 
-    /// The stored form, `SCHEME:VALUE`.
+    /// The stored form, `SCHEME:VALUE_FORMAT`.
     #[must_use]
     pub fn encode(&self) -> String {
         format!("{}:{}", self.scheme.name(), self.value)

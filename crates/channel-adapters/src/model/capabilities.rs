@@ -3,7 +3,7 @@
 /// The content that a channel displays natively. Everything else falls back to text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Capabilities {
-    pub unit: LengthUnit,
+    pub length_unit: LengthUnit,
     /// The unit of titles and descriptions, if it differs.
     pub label_unit: Option<LengthUnit>,
     pub text_max: usize,
@@ -15,14 +15,14 @@ pub struct Capabilities {
     pub undeliverable_images: &'static [&'static str],
     pub quick_replies: Option<ChoiceLimits>,
     pub list: Option<ChoiceLimits>,
-    pub time: Option<ChoiceLimits>,
+    pub time_picker: Option<ChoiceLimits>,
     pub cards: Option<CardLimits>,
-    /// A link with a button or preview; only `text`, `title` and `description` apply.
+    /// A link with a button or preview; only `text_max`, `title_max` and `description_max` apply.
     pub link: Option<ChoiceLimits>,
-    pub forms: bool,
-    pub templates: bool,
-    pub quotes: bool,
-    pub typing: bool,
+    pub has_forms: bool,
+    pub has_templates: bool,
+    pub has_quotes: bool,
+    pub has_typing: bool,
     /// The longest button payload in bytes; at least 32.
     pub payload_bytes_max: usize,
 }
@@ -30,23 +30,23 @@ pub struct Capabilities {
 impl Capabilities {
     /// A channel that carries only text.
     #[must_use]
-    pub const fn text_only(text: usize, unit: LengthUnit) -> Self {
+    pub const fn text_only(text_max: usize, length_unit: LengthUnit) -> Self {
         Self {
-            unit,
+            length_unit,
             label_unit: None,
-            text_max: text,
+            text_max,
             file_rules: Vec::new(),
             url_image_caption_max: None,
             undeliverable_images: &[],
             quick_replies: None,
             list: None,
-            time: None,
+            time_picker: None,
             cards: None,
             link: None,
-            forms: false,
-            templates: false,
-            quotes: false,
-            typing: false,
+            has_forms: false,
+            has_templates: false,
+            has_quotes: false,
+            has_typing: false,
             payload_bytes_max: 200,
         }
     }
@@ -78,11 +78,11 @@ pub enum LengthUnit {
 impl LengthUnit {
     /// The length of the text in this unit.
     #[must_use]
-    pub fn length(self, text: &str) -> usize {
+    pub fn length(self, text_max: &str) -> usize {
         match self {
-            Self::Chars => text.chars().count(),
-            Self::Utf16 => text.encode_utf16().count(),
-            Self::Bytes => text.len(),
+            Self::Chars => text_max.chars().count(),
+            Self::Utf16 => text_max.encode_utf16().count(),
+            Self::Bytes => text_max.len(),
         }
     }
 }
@@ -100,12 +100,8 @@ pub struct FileRule {
 impl FileRule {
     /// A rule for these media types.
     #[must_use]
-    pub fn new(types: &[&str], max_bytes: u64, caption: usize) -> Self {
-        Self {
-            media_types: types.iter().map(|&name| name.to_owned()).collect(),
-            max_bytes,
-            caption_max: caption,
-        }
+    pub fn new(types: &[&str], max_bytes: u64, caption_max: usize) -> Self {
+        Self { media_types: types.iter().map(|&name| name.to_owned()).collect(), max_bytes, caption_max }
     }
 
     /// Whether it covers a file of this type and size.
@@ -136,15 +132,8 @@ pub struct ChoiceLimits {
 impl ChoiceLimits {
     /// Single choice among 1 to `max_items`, without descriptions.
     #[must_use]
-    pub const fn new(max_items: usize, text: usize, title: usize) -> Self {
-        Self {
-            min_items: 1,
-            max_items,
-            text_max: text,
-            title_max: title,
-            description_max: 0,
-            is_multi_select: false,
-        }
+    pub const fn new(max_items: usize, text_max: usize, title_max: usize) -> Self {
+        Self { min_items: 1, max_items, text_max, title_max, description_max: 0, is_multi_select: false }
     }
 }
 
@@ -155,10 +144,10 @@ pub struct CardLimits {
     pub max_cards: usize,
     /// The longest text above the cards; 0 if text must be a separate message.
     pub text_max: usize,
-    pub title: usize,
-    pub description: usize,
+    pub title_max: usize,
+    pub description_max: usize,
     pub max_actions: usize,
-    pub action_title: usize,
+    pub action_title_max: usize,
     pub shape: CardShape,
 }
 
@@ -167,7 +156,7 @@ pub struct CardLimits {
 pub enum CardShape {
     Any,
     /// Every card has an image, and either each has one link or each has the same number of answers. Title
-    /// and description share one field, whose limit is `description`.
+    /// and description share one field, whose limit is `description_max`.
     Uniform,
     /// Every card has exactly one action, which is a link.
     LinkOnly,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Address, AddressScheme, Reason, Response, Time};
+use super::{Address, AddressScheme, FailureReason, Response, Time};
 
 /// The content of one webhook request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,14 +30,14 @@ pub struct InboundEvent {
 impl InboundEvent {
     /// An event that is only counted.
     #[must_use]
-    pub fn ignored(account: &str, why: IgnoreReason) -> Self {
+    pub fn ignored(account: &str, reason: IgnoreReason) -> Self {
         Self {
             account: account.to_owned(),
             addresses: Vec::new(),
             provider_id: String::new(),
             sent_at: None,
             profile: Profile::default(),
-            kind: InboundKind::Ignored(why),
+            kind: InboundKind::Ignored(reason),
         }
     }
 
@@ -224,7 +224,7 @@ pub enum ReceiptStatus {
     Sent,
     Delivered,
     Read,
-    Failed(Reason),
+    Failed(FailureReason),
 }
 
 /// A file that is still at the provider.

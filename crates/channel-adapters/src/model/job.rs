@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::{
-    Address, Body, ConversationInfo, ErrorClass, FileCipher, InboundEvent, MediaRef, Part, RawRequest,
-    Reason, Request, Response, Secret, Time,
+    Address, Body, ConversationInfo, ErrorClass, FailureReason, FileCipher, InboundEvent, MediaRef, Part,
+    RawRequest, Request, Response, Secret, Time,
 };
 
 /// Something to do at the provider. Each attempt starts again with no responses.
@@ -15,7 +15,7 @@ pub enum Job {
     /// Ends with a successful [`Step::Download`].
     Download(MediaRef),
     /// Ends with [`Outcome::Finished`].
-    Typing { to: Address, on: bool, conversation: ConversationInfo },
+    Typing { to: Address, is_typing: bool, conversation: ConversationInfo },
     /// Fetches the content of a deferred event, or the profile of a message's sender. Ends with [`Outcome::Resolved`].
     Resolve(Box<InboundEvent>),
     /// Ends with [`Outcome::Token`].
@@ -54,7 +54,7 @@ impl Forward {
     /// The request with its query, body and end-to-end headers unchanged.
     #[must_use]
     pub fn unchanged_request(&self) -> Request {
-        const PER_HOP: [&str; 11] = [
+        const HOP_BY_HOP_HEADERS: [&str; 11] = [
             "host",
             "connection",
             "content-length",
@@ -73,7 +73,7 @@ impl Forward {
         let mut request = Request::new(method.clone(), format!("{}{separator}{query}", self.upstream_url));
         request.headers = headers
             .iter()
-            .filter(|(name, _)| !PER_HOP.contains(&name.as_str()))
+            .filter(|(name, _)| !HOP_BY_HOP_HEADERS.contains(&name.as_str()))
             .filter_map(|(name, value)| Some((name.as_str().to_owned(), value.to_str().ok()?.to_owned())))
             .collect();
         request.body = if body.is_empty() { Body::Empty } else { Body::Bytes(body.clone()) };
@@ -98,15 +98,18 @@ pub enum Step {
     /// with it.
     Download(Download),
     Done(Outcome),
-    Retry(Reason),
-    Fail(Reason),
+    Retry(FailureReason),
+    Fail(FailureReason),
 }
 
 impl Step {
     /// Fails a job that the provider has no equivalent for.
     #[must_use]
-    pub fn unsupported(what: &str) -> Self {
-        Self::Fail(Reason::new(ErrorClass::ContentRejected, format!("This channel does not support {what}.")))
+    pub fn unsupported(feature: &str) -> Self {
+        Self::Fail(FailureReason::new(
+            ErrorClass::ContentRejected,
+            format!("This channel does not support {feature}."),
+        ))
     }
 
     /// Ends a send.
@@ -116,9 +119,9 @@ impl Step {
     }
 }
 
-impl From<Reason> for Step {
+impl From<FailureReason> for Step {
     /// Retries or fails, according to the reason's class.
-    fn from(reason: Reason) -> Self {
+    fn from(reason: FailureReason) -> Self {
         if reason.class.is_temporary() { Self::Retry(reason) } else { Self::Fail(reason) }
     }
 }

@@ -57,7 +57,7 @@ impl ErrorClass {
 /// A failure. It is safe to log and to show to staff: adapters use their own wording, because a provider's
 /// messages can contain addresses and tokens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Reason {
+pub struct FailureReason {
     pub class: ErrorClass,
     /// The provider's error code, or `HTTP 503`.
     pub code: Option<String>,
@@ -71,7 +71,7 @@ pub struct Reason {
     pub is_ambiguous: bool,
 }
 
-impl Reason {
+impl FailureReason {
     /// A reason without a code or fix.
     pub fn new(class: ErrorClass, text: impl Into<String>) -> Self {
         Self { class, code: None, text: text.into(), fix: None, retry_after: None, is_ambiguous: false }
@@ -115,7 +115,7 @@ impl Reason {
     }
 }
 
-impl std::fmt::Display for Reason {
+impl std::fmt::Display for FailureReason {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match &self.code {
             Some(code) => write!(formatter, "{} ({code})", self.text),

@@ -34,7 +34,7 @@ pub(super) fn message_fields(part: &Part) -> Value {
         }
         PartBody::Image { url, caption } => attachment(caption, json!({"url": url, "mediaType": "Image"})),
         PartBody::Content { text, content } => {
-            json!({"type": "Structured", "text": text, "content": structured(part.seq, content)})
+            json!({"type": "Structured", "text": text, "content": structured_content(part.seq, content)})
         }
     }
 }
@@ -43,7 +43,7 @@ pub(super) fn rfc3339(time: Time) -> Option<String> {
     Some(jiff::Timestamp::from_millisecond(time.0.try_into().ok()?).ok()?.to_string())
 }
 
-fn structured(seq: u64, content: &Content) -> Value {
+fn structured_content(seq: u64, content: &Content) -> Value {
     let each = |item: fn(&Item) -> Value| content.items.iter().map(item).collect::<Value>();
     let only = |kind: &str, field: &str, value: Value| json!([{"contentType": kind, field: value}]);
     match (content.kind, content.items.as_slice()) {
@@ -57,7 +57,7 @@ fn structured(seq: u64, content: &Content) -> Value {
         }
         (ContentKind::Time, _) => only("DatePicker", "datePicker", json!({"availableTimes": each(slot)})),
         (ContentKind::Form, _) => {
-            let form = json!({"payload": payload::encode_form(seq), "button": content.button_label, "fields": each(field)});
+            let form = json!({"payload": payload::encode_form(seq), "button": content.button_label, "fields": each(form_field)});
             only("Form", "form", form)
         }
     }
@@ -109,7 +109,7 @@ fn slot(item: &Item) -> Value {
     })
 }
 
-fn field(item: &Item) -> Value {
+fn form_field(item: &Item) -> Value {
     let input = match item.input.unwrap_or(FieldInput::Text) {
         FieldInput::Text => "Text",
         FieldInput::Email => "Email",

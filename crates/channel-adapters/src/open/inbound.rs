@@ -2,11 +2,11 @@
 
 use serde_json::Value;
 
-use crate::json::Lenient as _;
+use crate::json::LenientJson as _;
 use crate::render::{payload, readable};
 use crate::{
-    Address, Answer, BodyError, Echo, ErrorClass, IgnoreReason, InboundEvent, InboundKind, InboundMessage,
-    MediaKind, MediaRef, Profile, Reason, Receipt, ReceiptStatus, ReceiptTarget, Time,
+    Address, Answer, BodyError, Echo, ErrorClass, FailureReason, IgnoreReason, InboundEvent, InboundKind,
+    InboundMessage, MediaKind, MediaRef, Profile, Receipt, ReceiptStatus, ReceiptTarget, Time,
 };
 
 const ID_BYTES_MAX: usize = 256;
@@ -33,13 +33,13 @@ pub(super) fn parse_events(objects: &[Value]) -> Parsed<Vec<InboundEvent>> {
     for object in objects {
         let template = InboundEvent {
             addresses: vec![customer_address(object)?],
-            sent_at: time(&object["channel"]["time"])?,
+            sent_at: parse_time(&object["channel"]["time"])?,
             profile: profile(object),
             ..InboundEvent::ignored("", IgnoreReason::Notice)
         };
         let kinds = match object["type"].text() {
             "Receipt" => vec![receipt(object)?],
-            "Event" => notices(object)?,
+            "Event" => parse_event_list(object)?,
             "" | "Text" | "Structured" => parse_message(object)?,
             kind => vec![(message_id(object)?, InboundKind::Unsupported { kind: kind.to_owned() })],
         };
@@ -56,23 +56,24 @@ pub(super) fn customer_address(object: &Value) -> Parsed<Address> {
     let to = &object["channel"]["to"]["id"];
     let from = &object["channel"]["from"]["id"];
     let is_recipient = if object["type"] == "Receipt" { !to.is_null() } else { is_outbound(object) };
-    if is_recipient { id(to, "channel.to.id") } else { id(from, "channel.from.id") }.map(Address::user)
+    if is_recipient { parse_id(to, "channel.to.id") } else { parse_id(from, "channel.from.id") }
+        .map(Address::user)
 }
 
 fn is_outbound(object: &Value) -> bool {
     object["direction"] == "Outbound"
 }
 
-fn id(value: &Value, field: &'static str) -> Parsed<String> {
+fn parse_id(value: &Value, field: &'static str) -> Parsed<String> {
     value.non_blank().filter(|id| id.len() <= ID_BYTES_MAX).ok_or(InvalidBody::Id(field))
 }
 
 fn message_id(object: &Value) -> Parsed<String> {
     let nested = &object["channel"]["messageId"];
-    id(if nested.is_null() { &object["id"] } else { nested }, "channel.messageId")
+    parse_id(if nested.is_null() { &object["id"] } else { nested }, "channel.messageId")
 }
 
-fn time(value: &Value) -> Parsed<Option<Time>> {
+fn parse_time(value: &Value) -> Parsed<Option<Time>> {
     let milliseconds = || value.text().parse::<jiff::Timestamp>().ok()?.as_millisecond().try_into().ok();
     match milliseconds() {
         None if !value.is_null() => Err(InvalidBody::Field("channel.time", "an RFC 3339 time")),
@@ -132,11 +133,11 @@ impl ParsedContent {
     fn add(&mut self, item: &Value) -> Parsed<()> {
         match item["contentType"].text() {
             "Attachment" => self.message.files.push(attachment(&item["attachment"])?),
-            "ButtonResponse" => self.choose(&item["buttonResponse"])?,
-            "FormResponse" => self.fill(&item["formResponse"])?,
+            "ButtonResponse" => self.add_choice(&item["buttonResponse"])?,
+            "FormResponse" => self.add_form(&item["formResponse"])?,
             "Location" => self.text_lines.push(location(&item["location"])?),
             "Reaction" => self.separate_events.push(InboundKind::Reaction {
-                target: id(&item["reaction"]["messageId"], "reaction.messageId")?,
+                target: parse_id(&item["reaction"]["messageId"], "reaction.messageId")?,
                 emoji: item["reaction"]["emoji"].non_blank(),
             }),
             "" => return Err(InvalidBody::Field("contentType", "the name of a content type")),
@@ -145,7 +146,7 @@ impl ParsedContent {
         Ok(())
     }
 
-    fn choose(&mut self, button: &Value) -> Parsed<()> {
+    fn add_choice(&mut self, button: &Value) -> Parsed<()> {
         let title = button["text"].non_blank();
         self.chosen_titles.push(title.ok_or(InvalidBody::Field("buttonResponse.text", "the chosen title"))?);
         match (&mut self.message.answer, payload::decode(button["payload"].text())) {
@@ -158,10 +159,10 @@ impl ParsedContent {
         Ok(())
     }
 
-    fn fill(&mut self, form: &Value) -> Parsed<()> {
+    fn add_form(&mut self, form: &Value) -> Parsed<()> {
         let mut values = Vec::new();
         for field in form["fields"].list() {
-            let id = id(&field["id"], "formResponse.fields.id")?;
+            let id = parse_id(&field["id"], "formResponse.fields.id")?;
             let Some(value) = field["value"].non_blank() else { continue };
             self.text_lines.push(format!("{}: {value}", field["title"].as_str().unwrap_or(&id)));
             values.push((id, value));
@@ -203,7 +204,7 @@ fn location(place: &Value) -> Parsed<String> {
 }
 
 fn receipt(object: &Value) -> Parsed<(String, InboundKind)> {
-    let target = if object["id"].is_null() { message_id(object)? } else { id(&object["id"], "id")? };
+    let target = if object["id"].is_null() { message_id(object)? } else { parse_id(&object["id"], "id")? };
     let name = object["status"].text();
     let status = match name {
         "Sent" => ReceiptStatus::Sent,
@@ -217,7 +218,7 @@ fn receipt(object: &Value) -> Parsed<(String, InboundKind)> {
     Ok((provider_id, InboundKind::Receipt(receipt)))
 }
 
-fn failure(code: &str) -> Reason {
+fn failure(code: &str) -> FailureReason {
     let (class, text) = match code {
         "RecipientOptedOut" => (ErrorClass::OptedOut, "The customer has opted out."),
         "RecipientUnreachable" => (ErrorClass::RecipientUnreachable, "The customer cannot be reached."),
@@ -227,25 +228,30 @@ fn failure(code: &str) -> Reason {
             (ErrorClass::ContentRejected, "The messenger rejected the message.")
         }
         // An unknown code is the partner's free text, which could hold personal data.
-        _ => return Reason::new(ErrorClass::Unexpected, "The middleware could not deliver the message."),
+        _ => {
+            return FailureReason::new(
+                ErrorClass::Unexpected,
+                "The middleware could not deliver the message.",
+            );
+        }
     };
-    Reason::new(class, text).with_code(code)
+    FailureReason::new(class, text).with_code(code)
 }
 
-fn notices(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
+fn parse_event_list(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
     let notice = |(index, event): (usize, &Value)| -> Parsed<(String, InboundKind)> {
         let kind = match event["eventType"].text() {
             "Typing" => {
                 return Ok(("typing".to_owned(), InboundKind::Typing(event["typing"]["type"] != "Off")));
             }
             "Edit" => InboundKind::Edit {
-                target: id(&event["edit"]["messageId"], "edit.messageId")?,
+                target: parse_id(&event["edit"]["messageId"], "edit.messageId")?,
                 text: event["edit"]["text"]
                     .non_blank()
                     .ok_or(InvalidBody::Field("edit.text", "the new text"))?,
             },
             "Delete" => {
-                InboundKind::Delete { target: id(&event["delete"]["messageId"], "delete.messageId")? }
+                InboundKind::Delete { target: parse_id(&event["delete"]["messageId"], "delete.messageId")? }
             }
             "OptOut" => InboundKind::OptOut,
             "OptIn" => InboundKind::OptIn,

@@ -8,13 +8,13 @@ mod signing;
 use http::StatusCode;
 use serde_json::{Value, json};
 
-use crate::json::{Lenient as _, without_nulls};
+use crate::json::{LenientJson as _, without_nulls};
 use crate::signature::hex;
 use crate::{
     Address, Body, Capabilities, CardLimits, CardShape, ChannelAdapter, CheckReport, ChoiceLimits, Context,
-    ConversationInfo, Delivery, Download, ErrorClass, FileRule, Finding, Forward, IgnoreReason, InboundBatch,
-    InboundEvent, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest, Reason, Request,
-    Response, Secret, Setup, Step, Time,
+    ConversationInfo, Delivery, Download, ErrorClass, FailureReason, FileRule, Finding, Forward,
+    IgnoreReason, InboundBatch, InboundEvent, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile,
+    RawRequest, Request, Response, Secret, Setup, Step, Time,
 };
 
 pub use signing::SignatureScheme;
@@ -30,9 +30,9 @@ pub struct OpenChannel {
     pub signature: SignatureScheme,
     /// The current secret first.
     pub secrets: Vec<Secret>,
-    pub content: Vec<NativeContent>,
+    pub native_content: Vec<NativeContent>,
     pub text_chars_max: usize,
-    pub receipts: bool,
+    pub has_receipts: bool,
 }
 
 /// Content that a partner displays itself.
@@ -53,9 +53,9 @@ impl ChannelAdapter for OpenChannel {
         &self.channel_name
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
-            has_receipts: self.receipts,
+            has_receipts: self.has_receipts,
             markup: crate::Markup::Markdown,
             ..ProviderProfile::default()
         }
@@ -85,7 +85,7 @@ impl ChannelAdapter for OpenChannel {
     }
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
-        let has = |content| self.content.contains(&content);
+        let has = |content| self.native_content.contains(&content);
         let length = self.text_chars_max;
         let single = ChoiceLimits::new(ITEMS_MAX, length, length);
         let described = ChoiceLimits { description_max: length, ..single };
@@ -93,10 +93,10 @@ impl ChannelAdapter for OpenChannel {
             min_cards: 1,
             max_cards: ITEMS_MAX,
             text_max: length,
-            title: length,
-            description: length,
+            title_max: length,
+            description_max: length,
             max_actions: ITEMS_MAX,
-            action_title: length,
+            action_title_max: length,
             shape: CardShape::Any,
         };
         Capabilities {
@@ -106,39 +106,43 @@ impl ChannelAdapter for OpenChannel {
             url_image_caption_max: has(NativeContent::Files).then_some(length),
             quick_replies: has(NativeContent::QuickReplies).then_some(single),
             list: has(NativeContent::List).then_some(ChoiceLimits { is_multi_select: true, ..described }),
-            time: has(NativeContent::Time).then_some(single),
+            time_picker: has(NativeContent::Time).then_some(single),
             cards: has(NativeContent::Cards).then_some(cards),
             link: has(NativeContent::Link).then_some(described),
-            forms: has(NativeContent::Form),
-            quotes: true,
-            typing: has(NativeContent::Typing),
+            has_forms: has(NativeContent::Form),
+            has_quotes: true,
+            has_typing: has(NativeContent::Typing),
             ..Capabilities::text_only(length, LengthUnit::Chars)
         }
     }
 
     fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
         match (job, responses.first()) {
-            (Job::Forward(forward), _) => forward.step(responses, |forward| self.forwarded(cx, forward)),
-            (Job::Send(delivery), None) => Step::Request(self.message(cx, delivery)),
+            (Job::Forward(forward), _) => {
+                forward.step(responses, |forward| self.upstream_request(cx, forward))
+            }
+            (Job::Send(delivery), None) => Step::Request(self.message_request(cx, delivery)),
             (Job::Send(delivery), Some(response)) if is_accepted(response) => Step::sent(
                 response.json()["messageId"].non_blank().or_else(|| Some(delivery.correlation_id.clone())),
             ),
             (Job::Download(media), None) => {
                 Step::Download(Download::new(Request::get(&media.locator), media))
             }
-            (Job::Typing { to, on, .. }, None) if self.content.contains(&NativeContent::Typing) => {
+            (Job::Typing { to, is_typing: on, .. }, None)
+                if self.native_content.contains(&NativeContent::Typing) =>
+            {
                 let typing =
                     json!({"eventType": "Typing", "typing": {"type": if *on { "On" } else { "Off" }}});
-                Step::Request(self.event(cx, Some(to), &typing))
+                Step::Request(self.event_request(cx, Some(to), &typing))
             }
             (Job::Typing { .. } | Job::FetchToken, _) => Step::Done(Outcome::Finished),
-            (Job::Check, None) => Step::Request(self.event(cx, None, &json!({"eventType": "Ping"}))),
+            (Job::Check, None) => Step::Request(self.event_request(cx, None, &json!({"eventType": "Ping"}))),
             (Job::Check, Some(response)) if is_accepted(response) => {
                 let findings = vec![Finding::passed("The middleware accepted a signed request.")];
                 Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() }))
             }
-            (Job::Send(_) | Job::Check, Some(response)) => reason(response).into(),
-            (Job::Download(_), Some(response)) => Reason::from_status(response).into(),
+            (Job::Send(_) | Job::Check, Some(response)) => failure_reason(response).into(),
+            (Job::Download(_), Some(response)) => FailureReason::from_status(response).into(),
             (Job::Register, _) => Step::unsupported("registering the webhook"),
             (Job::Resolve(_), _) => Step::unsupported("deferred content"),
         }
@@ -148,14 +152,14 @@ impl ChannelAdapter for OpenChannel {
 impl OpenChannel {
     /// The objects of a verified body.
     fn body_objects(&self, request: &RawRequest) -> Result<Vec<Value>, inbound::InvalidBody> {
-        let body = request.decoded_body(self.provider().body_bytes_max)?;
+        let body = request.decoded_body(self.provider_profile().body_bytes_max)?;
         Ok(match crate::json::parse(&body) {
             Value::Array(objects) => objects,
             object => vec![object],
         })
     }
 
-    fn message(&self, cx: &Context, delivery: &Delivery) -> Request {
+    fn message_request(&self, cx: &Context, delivery: &Delivery) -> Request {
         let Delivery { to, part, correlation_id: correlation, written_at, is_from_human: human, .. } =
             delivery;
         let mut body = content::message_fields(part);
@@ -165,7 +169,7 @@ impl OpenChannel {
         self.post(cx, correlation, body).delivering()
     }
 
-    fn event(&self, cx: &Context, to: Option<&Address>, event: &Value) -> Request {
+    fn event_request(&self, cx: &Context, to: Option<&Address>, event: &Value) -> Request {
         let id = hex(&cx.random[..16]);
         let body = json!({"type": "Event", "events": [event], "channel": self.envelope(&id, cx.now, to)});
         self.post(cx, &id, body)
@@ -193,7 +197,7 @@ impl OpenChannel {
         request.bytes("application/json", body)
     }
 
-    fn forwarded(&self, cx: &Context, forward: &Forward) -> Request {
+    fn upstream_request(&self, cx: &Context, forward: &Forward) -> Request {
         let mut request = forward.unchanged_request();
         let Ok(mut objects) = self.body_objects(&forward.request) else { return request };
         let count = objects.len();
@@ -218,16 +222,18 @@ fn is_accepted(response: &Response) -> bool {
     response.status.is_success() || response.status == StatusCode::CONFLICT
 }
 
-fn reason(response: &Response) -> Reason {
+fn failure_reason(response: &Response) -> FailureReason {
     let status = response.status.as_u16();
     let reason = match status {
-        401 | 403 => Reason::new(ErrorClass::AuthExpired, "The middleware rejected the signature.")
+        401 | 403 => FailureReason::new(ErrorClass::AuthExpired, "The middleware rejected the signature.")
             .with_fix("Give the middleware the channel's `secret` and `signature`, and check both clocks."),
-        410 => Reason::new(ErrorClass::RecipientUnreachable, "The customer can no longer be reached."),
-        400 | 422 => Reason::new(ErrorClass::ContentRejected, "The middleware rejected the message."),
-        300..=399 | 404 | 405 => Reason::new(ErrorClass::ConfigError, "The middleware is not at this URL.")
-            .with_fix("Correct the channel's `url`. Redirects are not followed."),
-        _ => return Reason::from_status(response),
+        410 => FailureReason::new(ErrorClass::RecipientUnreachable, "The customer can no longer be reached."),
+        400 | 422 => FailureReason::new(ErrorClass::ContentRejected, "The middleware rejected the message."),
+        300..=399 | 404 | 405 => {
+            FailureReason::new(ErrorClass::ConfigError, "The middleware is not at this URL.")
+                .with_fix("Correct the channel's `url`. Redirects are not followed.")
+        }
+        _ => return FailureReason::from_status(response),
     };
     reason.with_code(format!("HTTP {status}"))
 }

@@ -25,8 +25,8 @@ impl SignatureScheme {
         request: &RawRequest,
     ) -> Result<(), InvalidSignature> {
         let header = |name: &str| request.header(name).ok_or(InvalidSignature);
-        let given = header(self.header())?;
-        let (stamp, tags): (String, Vec<Vec<u8>>) = match self {
+        let given = header(self.header_name())?;
+        let (signed_prefix, tags): (String, Vec<Vec<u8>>) = match self {
             Self::Standard => {
                 let timestamp = header("webhook-timestamp")?;
                 if !timestamp.parse().is_ok_and(|seconds| is_recent(seconds, now)) {
@@ -40,7 +40,7 @@ impl SignatureScheme {
                 (String::new(), from_hex(tag).into_iter().chain(from_base64(tag)).collect())
             }
         };
-        let mut expected = secrets.iter().map(|secret| self.tag(secret, &stamp, &request.body));
+        let mut expected = secrets.iter().map(|secret| self.mac(secret, &signed_prefix, &request.body));
         let is_valid = expected.any(|expected| tags.iter().any(|tag| constant_time_eq(tag, &expected)));
         is_valid.then_some(()).ok_or(InvalidSignature)
     }
@@ -54,7 +54,7 @@ impl SignatureScheme {
         body: &[u8],
     ) -> Vec<(String, String)> {
         let mut headers = vec![("webhook-id".to_owned(), id.to_owned())];
-        let (stamp, count) = match self {
+        let (signed_prefix, count) = match self {
             Self::Standard => {
                 headers.push(("webhook-timestamp".to_owned(), now.seconds().to_string()));
                 (format!("{id}.{}.", now.seconds()), secrets.len())
@@ -62,13 +62,13 @@ impl SignatureScheme {
             Self::GenesysCloud | Self::Nexus => (String::new(), 1),
         };
         let encode = |tag: Vec<u8>| if self == Self::Nexus { hex(&tag) } else { STANDARD.encode(tag) };
-        let sign = |secret| format!("{}{}", self.prefix(), encode(self.tag(secret, &stamp, body)));
+        let sign = |secret| format!("{}{}", self.prefix(), encode(self.mac(secret, &signed_prefix, body)));
         let signatures: Vec<String> = secrets.iter().take(count).map(sign).collect();
-        headers.push((self.header().to_owned(), signatures.join(" ")));
+        headers.push((self.header_name().to_owned(), signatures.join(" ")));
         headers
     }
 
-    const fn header(self) -> &'static str {
+    const fn header_name(self) -> &'static str {
         match self {
             Self::Standard => "webhook-signature",
             Self::GenesysCloud => "x-hub-signature-256",
@@ -84,12 +84,15 @@ impl SignatureScheme {
         }
     }
 
-    fn tag(self, secret: &Secret, stamp: &str, body: &[u8]) -> Vec<u8> {
+    fn mac(self, secret: &Secret, signed_prefix: &str, body: &[u8]) -> Vec<u8> {
         let text = secret.expose();
         match self {
             Self::Standard => {
                 let key = text.strip_prefix("whsec_").and_then(from_base64);
-                hmac_sha256(key.as_deref().unwrap_or(text.as_bytes()), &[stamp.as_bytes(), body].concat())
+                hmac_sha256(
+                    key.as_deref().unwrap_or(text.as_bytes()),
+                    &[signed_prefix.as_bytes(), body].concat(),
+                )
             }
             Self::GenesysCloud => hmac_sha256(text.as_bytes(), body),
             Self::Nexus => hmac_sha1(text.as_bytes(), body),

@@ -17,8 +17,7 @@ pub struct App<'a> {
     pub key_id: &'a str,
     /// The content of the `.p8` file.
     pub private_key: &'a str,
-    /// The app's bundle id.
-    pub topic: &'a str,
+    pub bundle_id: &'a str,
 }
 
 impl App<'_> {
@@ -58,7 +57,7 @@ impl App<'_> {
         });
         let url = format!("{}/3/device/{token}", self.api_url.trim_end_matches('/'));
         let builder = super::post(&url, "application/json")
-            .header("apns-topic", self.topic)
+            .header("apns-topic", self.bundle_id)
             .header("apns-push-type", "alert")
             .header("apns-priority", "10")
             .header("apns-expiration", now + TTL_SECONDS)

@@ -11,7 +11,7 @@ const GRANT_TYPE: &str = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
 /// The key file of a service account.
 #[derive(Deserialize)]
-pub struct Account {
+pub struct ServiceAccount {
     project_id: String,
     client_email: String,
     private_key_id: String,
@@ -25,7 +25,7 @@ struct TokenResponse {
     expires_in: u64,
 }
 
-impl Account {
+impl ServiceAccount {
     /// Reads the file that the Firebase console generates.
     ///
     /// # Errors
@@ -67,7 +67,7 @@ impl Account {
         token: &str,
         notification: &Notification<'_>,
     ) -> Result<Request, InvalidInput> {
-        let Notification { session, service, last_unread_seq: seq, unread, .. } = *notification;
+        let Notification { session, service, last_unread_seq: seq, unread_count: unread, .. } = *notification;
         let message = json!({
             "token": token,
             "notification": { "title": notification.title(), "body": notification.body() },

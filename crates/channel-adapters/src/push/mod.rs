@@ -17,7 +17,7 @@ const TTL_SECONDS: u64 = 24 * 3_600;
 /// With these limits, a payload stays below the 4 KiB that every service allows, even if JSON escapes every
 /// byte.
 const TITLE_BYTES_MAX: usize = 128;
-const BODY_BYTES: usize = 800;
+const BODY_BYTES_MAX: usize = 800;
 const ERROR_CODE_BYTES_MAX: usize = 48;
 
 /// A request to a push service.
@@ -29,7 +29,7 @@ pub struct Notification<'a> {
     pub session: &'a str,
     pub service: &'a str,
     pub last_unread_seq: u64,
-    pub unread: usize,
+    pub unread_count: usize,
     pub title: &'a str,
     pub body: &'a str,
 }
@@ -70,12 +70,12 @@ impl Notification<'_> {
     }
 
     fn body(&self) -> String {
-        truncate_to_line(self.body, BODY_BYTES)
+        truncate_to_line(self.body, BODY_BYTES_MAX)
     }
 
     /// What an app needs to open the conversation.
     fn app_data(&self) -> Value {
-        json!({ "session": self.session, "service": self.service, "seq": self.last_unread_seq, "unread": self.unread })
+        json!({ "session": self.session, "service": self.service, "seq": self.last_unread_seq, "unread": self.unread_count })
     }
 }
 

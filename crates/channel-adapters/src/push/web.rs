@@ -11,8 +11,8 @@ use web_push_native::p256::{PublicKey, SecretKey};
 
 use super::{Credential, InvalidInput, Notification, Outcome, Request, TTL_SECONDS};
 
-const TOKEN_SECONDS: u64 = 12 * 3_600;
-const ENDPOINT_BYTES: usize = 2_048;
+const TOKEN_TTL_SECS: u64 = 12 * 3_600;
+const ENDPOINT_BYTES_MAX: usize = 2_048;
 /// RFC 8291 requires a record size above the length of the only record, but the library declares exactly
 /// that length. The field is not part of the encryption, so it can be overwritten.
 const RECORD_SIZE: u32 = 4_096;
@@ -64,11 +64,11 @@ impl VapidKey {
     /// # Errors
     /// The key cannot sign.
     pub fn credential(&self, origin: &str, subject: &str, now: u64) -> Result<Credential, InvalidInput> {
-        let claims = json!({ "aud": origin, "sub": subject, "exp": now + TOKEN_SECONDS });
+        let claims = json!({ "aud": origin, "sub": subject, "exp": now + TOKEN_TTL_SECS });
         let token = jsonwebtoken::encode(&Header::new(Algorithm::ES256), &claims, &self.private)
             .map_err(|_| INVALID_KEY)?;
         let authorization = format!("vapid t={token},k={}", self.public);
-        Ok(Credential { authorization, renew_at_secs: now + TOKEN_SECONDS / 2 })
+        Ok(Credential { authorization, renew_at_secs: now + TOKEN_TTL_SECS / 2 })
     }
 }
 
@@ -89,7 +89,7 @@ impl Subscription {
         let invalid = |field, expected| InvalidInput { field, expected };
         let endpoint = Url::parse(endpoint)
             .ok()
-            .filter(is_acceptable)
+            .filter(is_valid_endpoint)
             .ok_or(invalid("endpoint", "must be an https URL of at most 2048 bytes, without credentials"))?;
         if !hosts.iter().any(|pattern| matches_host(&endpoint, pattern)) {
             return Err(invalid("endpoint", "must be on a push service that this server allows"));
@@ -127,7 +127,7 @@ impl Subscription {
     }
 }
 
-fn is_acceptable(url: &Url) -> bool {
+fn is_valid_endpoint(url: &Url) -> bool {
     let is_loopback = match url.host() {
         Some(Host::Ipv4(address)) => address.is_loopback(),
         Some(Host::Ipv6(address)) => address.is_loopback(),
@@ -137,7 +137,7 @@ fn is_acceptable(url: &Url) -> bool {
     (url.scheme() == "https" || url.scheme() == "http" && is_loopback)
         && url.username().is_empty()
         && url.password().is_none()
-        && url.as_str().len() <= ENDPOINT_BYTES
+        && url.as_str().len() <= ENDPOINT_BYTES_MAX
 }
 
 fn matches_host(url: &Url, pattern: &str) -> bool {

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::parts::Parts;
+use super::parts::PartsBuilder;
 use super::readable::join_lines;
 use super::{choices, payload};
 use crate::{Action, CardLimits, CardShape, Content, ContentKind, Fallback, Item, PartBody};
 
-pub(super) fn add_cards(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<Fallback> {
-    let Some(limits) = parts.capabilities.cards.filter(|limits| fit(parts, &content.items, limits)) else {
+pub(super) fn add_cards(parts: &mut PartsBuilder<'_>, text: &str, content: &Content) -> Option<Fallback> {
+    let Some(limits) = parts.capabilities.cards.filter(|limits| fits_carousel(parts, &content.items, limits))
+    else {
         parts.add_paragraph(text);
         let mut position = 0;
         for card in &content.items {
@@ -30,13 +31,13 @@ pub(super) fn add_cards(parts: &mut Parts<'_>, text: &str, content: &Content) ->
     None
 }
 
-fn fit(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
+fn fits_carousel(parts: &PartsBuilder<'_>, cards: &[Item], limits: &CardLimits) -> bool {
     let card_fits = |card: &Item| {
-        parts.label_fits(&card.title, limits.title)
-            && parts.label_fits(card.text.as_deref().unwrap_or_default(), limits.description)
+        parts.label_fits(&card.title, limits.title_max)
+            && parts.label_fits(card.text.as_deref().unwrap_or_default(), limits.description_max)
             && card.image_url.iter().all(|url| parts.capabilities.accepts_image(url))
             && card.actions.len() <= limits.max_actions
-            && card.actions.iter().all(|action| parts.label_fits(&action.title, limits.action_title))
+            && card.actions.iter().all(|action| parts.label_fits(&action.title, limits.action_title_max))
     };
     let has_shape = match limits.shape {
         CardShape::Any => true,
@@ -50,7 +51,7 @@ fn has_one_link(card: &Item) -> bool {
     matches!(card.actions.as_slice(), [Action { url: Some(_), .. }])
 }
 
-fn are_uniform(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
+fn are_uniform(parts: &PartsBuilder<'_>, cards: &[Item], limits: &CardLimits) -> bool {
     let count = cards.first().map_or(0, |card| card.actions.len());
     let has_answers = |card: &Item| {
         let titles: BTreeSet<_> =
@@ -60,14 +61,14 @@ fn are_uniform(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
     let body_fits = |card: &Item| {
         let body = join_lines([&card.title, card.text.as_deref().unwrap_or_default()]);
         // WhatsApp allows two line breaks in a card.
-        parts.label_fits(&body, limits.description) && body.lines().count() <= 3
+        parts.label_fits(&body, limits.description_max) && body.lines().count() <= 3
     };
     cards.iter().all(|card| card.image_url.is_some() && body_fits(card))
         && (cards.iter().all(has_one_link) || cards.iter().all(has_answers))
 }
 
-/// Adds one card of a sequence and returns the number of its answers, which start at position `first`.
-fn add_card(parts: &mut Parts<'_>, card: &Item, first: usize) -> usize {
+/// Adds one card of a sequence and returns the number of its answers, which start at position `first_position`.
+fn add_card(parts: &mut PartsBuilder<'_>, card: &Item, first_position: usize) -> usize {
     let answer = |it: &Action| Item { id: it.id.clone(), title: it.title.clone(), ..Item::default() };
     let answers: Vec<Item> = card.actions.iter().filter(|it| it.url.is_none()).map(answer).collect();
     let count = answers.len();
@@ -93,10 +94,10 @@ fn add_card(parts: &mut Parts<'_>, card: &Item, first: usize) -> usize {
             is_multi_select: false,
             items: answers,
         };
-        choices::add_choices(parts, &join_lines(text), &content, first);
+        choices::add_choices(parts, &join_lines(text), &content, first_position);
         return count;
     }
-    text.push(choices::numbered_menu(&answers, first));
+    text.push(choices::numbered_menu(&answers, first_position));
     match image {
         Some((url, limit)) => {
             parts.add_captioned(&join_lines(text), limit, |caption| PartBody::Image {

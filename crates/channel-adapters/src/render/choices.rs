@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::parts::Parts;
+use super::parts::PartsBuilder;
 use super::payload;
 use super::readable::join_lines;
 use super::text::{collapse_whitespace, truncate};
@@ -31,14 +31,14 @@ fn without_list_marker(line: &str) -> &str {
     rest.map_or(line, |rest| rest.strip_prefix(['.', ')', ':']).unwrap_or(rest).trim_start())
 }
 
-/// Adds the choices below `text`. `first` is the position of the first among the question's choices.
+/// Adds the choices below `text`. `first_position` is the position of the first among the question's choices.
 pub(super) fn add_choices(
-    parts: &mut Parts<'_>,
+    parts: &mut PartsBuilder<'_>,
     text: &str,
     content: &Content,
-    first: usize,
+    first_position: usize,
 ) -> Option<Fallback> {
-    let with_menu = || join_lines([text, &numbered_menu(&content.items, first)]);
+    let with_menu = || join_lines([text, &numbered_menu(&content.items, first_position)]);
     let candidates = fitting_button_kinds(parts, content);
     let complete = candidates.iter().find(|(_, limits)| shows_everything(parts, &content.items, limits));
     let Some(&(kind, limits)) = complete.or(candidates.first()) else {
@@ -48,17 +48,17 @@ pub(super) fn add_choices(
     // What the buttons cannot show is listed above them.
     let needs_menu = complete.is_none() || (text.is_empty() && limits.text_max > 0);
     let text = if needs_menu { with_menu() } else { text.to_owned() };
-    let items = buttons(parts, &content.items, &limits, first);
+    let items = buttons(parts, &content.items, &limits, first_position);
     parts.add_content(&text, limits.text_max, Content { kind, items, ..content.clone() });
     (kind != content.kind).then_some(Fallback::OtherButtons)
 }
 
 /// The kinds of buttons that can hold these choices, the most similar first.
-fn fitting_button_kinds(parts: &Parts<'_>, content: &Content) -> Vec<(ContentKind, ChoiceLimits)> {
+fn fitting_button_kinds(parts: &PartsBuilder<'_>, content: &Content) -> Vec<(ContentKind, ChoiceLimits)> {
     let quick_replies = (ContentKind::QuickReplies, parts.capabilities.quick_replies);
     let list = (ContentKind::List, parts.capabilities.list);
     let kinds = match content.kind {
-        ContentKind::Time => vec![(ContentKind::Time, parts.capabilities.time), list, quick_replies],
+        ContentKind::Time => vec![(ContentKind::Time, parts.capabilities.time_picker), list, quick_replies],
         ContentKind::List => vec![list, quick_replies],
         _ => vec![quick_replies, list],
     };
@@ -69,7 +69,7 @@ fn fitting_button_kinds(parts: &Parts<'_>, content: &Content) -> Vec<(ContentKin
     kinds.into_iter().filter_map(|(kind, limits)| Some((kind, limits.filter(holds)?))).collect()
 }
 
-fn shows_everything(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits) -> bool {
+fn shows_everything(parts: &PartsBuilder<'_>, items: &[Item], limits: &ChoiceLimits) -> bool {
     let section_limit = if limits.description_max == 0 { 0 } else { limits.title_max };
     let fits = |label: &Option<String>, limit| parts.label_fits(label.as_deref().unwrap_or_default(), limit);
     can_show_titles(parts, items, limits)
@@ -79,7 +79,7 @@ fn shows_everything(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits) ->
 }
 
 /// Whether every title fits and is unique. WhatsApp rejects buttons with the same title.
-fn can_show_titles(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits) -> bool {
+fn can_show_titles(parts: &PartsBuilder<'_>, items: &[Item], limits: &ChoiceLimits) -> bool {
     let titles: BTreeSet<String> = items.iter().map(|item| collapse_whitespace(&item.title)).collect();
     let has_descriptions = limits.description_max > 0;
     (titles.len() == items.len() || has_descriptions)
@@ -87,7 +87,12 @@ fn can_show_titles(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits) -> 
 }
 
 /// The items with payloads as their ids, cut to the limits. Cut titles get their numbers from the menu.
-fn buttons(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits, first: usize) -> Vec<Item> {
+fn buttons(
+    parts: &PartsBuilder<'_>,
+    items: &[Item],
+    limits: &ChoiceLimits,
+    first_position: usize,
+) -> Vec<Item> {
     let numbered = !can_show_titles(parts, items, limits);
     let cut = |label: &str, limit| truncate(label, limit, parts.label_unit());
     let detail = |label: &Option<String>, limit| {
@@ -103,14 +108,14 @@ fn buttons(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits, first: usiz
             ..item.clone()
         }
     };
-    items.iter().zip(first..).map(button).collect()
+    items.iter().zip(first_position..).map(button).collect()
 }
 
 /// One line per choice, under the headings of their sections. It adds only GSM-7 characters.
-pub(super) fn numbered_menu(items: &[Item], first: usize) -> String {
+pub(super) fn numbered_menu(items: &[Item], first_position: usize) -> String {
     let mut menu = Vec::new();
     let mut section = None;
-    for (item, number) in items.iter().zip(first + 1..) {
+    for (item, number) in items.iter().zip(first_position + 1..) {
         if item.section.as_ref() != section {
             section = item.section.as_ref();
             menu.extend(section.cloned());

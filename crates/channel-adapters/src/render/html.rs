@@ -10,16 +10,16 @@ use crate::Markup;
 #[must_use]
 pub fn from_markdown(text: &str) -> String {
     let mut html = String::new();
-    let mut copied = 0;
+    let mut copied_until = 0;
     let mut is_in_link = false;
     for (range, replacement) in marker_edits(text, Markup::Plain, true) {
-        let Some(between) = text.get(copied..range.start) else { continue };
+        let Some(between) = text.get(copied_until..range.start) else { continue };
         html += &if is_in_link { escape(between) } else { with_links(between) };
         is_in_link = replacement.starts_with("<a ") || is_in_link && !replacement.starts_with("</a>");
         html += &replacement;
-        copied = range.end;
+        copied_until = range.end;
     }
-    html += &with_links(text.get(copied..).unwrap_or_default());
+    html += &with_links(text.get(copied_until..).unwrap_or_default());
     convert_lines(&html).replace(WORD_JOINER, "")
 }
 

@@ -27,14 +27,14 @@ type Edit = (Range<usize>, String);
 #[must_use]
 pub fn convert(text: &str, markup: Markup) -> String {
     let mut converted = String::new();
-    let mut copied = 0;
+    let mut copied_until = 0;
     for (range, replacement) in marker_edits(text, markup, false) {
-        if let Some(between) = text.get(copied..range.start) {
+        if let Some(between) = text.get(copied_until..range.start) {
             converted.extend([between, &replacement]);
-            copied = range.end;
+            copied_until = range.end;
         }
     }
-    converted.push_str(text.get(copied..).unwrap_or_default());
+    converted.push_str(text.get(copied_until..).unwrap_or_default());
     converted.retain(|c| c != WORD_JOINER);
     if converted.trim().is_empty() { text.to_owned() } else { converted }
 }

@@ -1,22 +1,22 @@
 //! Collects the parts of one message, joining neighboring text so that it needs few requests.
 
-use super::text::chunks;
+use super::text::split_text;
 use crate::{Capabilities, Content, LengthUnit, PartBody};
 
-pub(super) struct Parts<'a> {
+pub(super) struct PartsBuilder<'a> {
     pub(super) capabilities: &'a Capabilities,
     pub(super) seq: u64,
     bodies: Vec<PartBody>,
     pending_text: String,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> PartsBuilder<'a> {
     pub(super) const fn new(seq: u64, capabilities: &'a Capabilities) -> Self {
         Self { capabilities, seq, bodies: Vec::new(), pending_text: String::new() }
     }
 
     pub(super) fn label_unit(&self) -> LengthUnit {
-        self.capabilities.label_unit.unwrap_or(self.capabilities.unit)
+        self.capabilities.label_unit.unwrap_or(self.capabilities.length_unit)
     }
 
     pub(super) fn label_fits(&self, label: &str, limit: usize) -> bool {
@@ -39,7 +39,7 @@ impl<'a> Parts<'a> {
     pub(super) fn add_captioned(&mut self, text: &str, limit: usize, body: impl FnOnce(String) -> PartBody) {
         let text = text.trim();
         let (caption, rest) =
-            if self.capabilities.unit.length(text) <= limit { (text, "") } else { ("", text) };
+            if self.capabilities.length_unit.length(text) <= limit { (text, "") } else { ("", text) };
         self.push(body(caption.to_owned()));
         self.add_paragraph(rest);
     }
@@ -47,7 +47,8 @@ impl<'a> Parts<'a> {
     /// Adds native content with the end of `text`, up to `limit`. The rest of the text precedes it.
     pub(super) fn add_content(&mut self, text: &str, limit: usize, content: Content) {
         let text = text.trim();
-        let tail = if limit == 0 { None } else { chunks(text, limit, self.capabilities.unit).pop() };
+        let tail =
+            if limit == 0 { None } else { split_text(text, limit, self.capabilities.length_unit).pop() };
         let tail = tail.unwrap_or_default();
         self.add_paragraph(text.strip_suffix(&tail).unwrap_or(text));
         self.push(PartBody::Content { text: tail, content });
@@ -59,10 +60,10 @@ impl<'a> Parts<'a> {
     }
 
     fn flush(&mut self) {
-        let pieces = chunks(
+        let pieces = split_text(
             &std::mem::take(&mut self.pending_text),
             self.capabilities.text_max,
-            self.capabilities.unit,
+            self.capabilities.length_unit,
         );
         self.bodies.extend(pieces.into_iter().map(PartBody::Text));
     }

@@ -1,18 +1,19 @@
 //! Splits a message into parts that a channel can carry, and replaces what it cannot display.
 
-use super::parts::Parts;
+use super::parts::PartsBuilder;
 use super::readable::join_lines;
 use super::text::{collapse_whitespace, truncate};
 use super::{cards, choices};
 use crate::{
-    Capabilities, Content, ContentKind, Fallback, Item, Outgoing, OutgoingFile, Part, PartBody, Template,
+    Capabilities, Content, ContentKind, Fallback, Item, OutgoingFile, OutgoingMessage, Part, PartBody,
+    Template,
 };
 
 /// The parts of a message, in order; none if it is blank. The result depends only on the arguments, so a
 /// part's index is the same in every attempt.
 #[must_use]
-pub fn split(message: &Outgoing, capabilities: &Capabilities) -> Vec<Part> {
-    let mut parts = Parts::new(message.seq, capabilities);
+pub fn split(message: &OutgoingMessage, capabilities: &Capabilities) -> Vec<Part> {
+    let mut parts = PartsBuilder::new(message.seq, capabilities);
     let text = message.text.as_str();
     let fallback = match (&message.template, &message.file, &message.content) {
         (Some(template), _, _) => add_template(&mut parts, text, template),
@@ -23,13 +24,13 @@ pub fn split(message: &Outgoing, capabilities: &Capabilities) -> Vec<Part> {
             None
         }
     };
-    let mut reply_to = message.reply_to.clone().filter(|_| capabilities.quotes);
+    let mut reply_to = message.reply_to.clone().filter(|_| capabilities.has_quotes);
     let part = |body| Part { seq: message.seq, body, reply_to: reply_to.take(), fallback };
     parts.finish().into_iter().map(part).collect()
 }
 
-fn add_template(parts: &mut Parts<'_>, text: &str, template: &Template) -> Option<Fallback> {
-    if !parts.capabilities.templates {
+fn add_template(parts: &mut PartsBuilder<'_>, text: &str, template: &Template) -> Option<Fallback> {
+    if !parts.capabilities.has_templates {
         parts.add_paragraph(text);
         return Some(Fallback::PlainText);
     }
@@ -42,7 +43,7 @@ fn add_template(parts: &mut Parts<'_>, text: &str, template: &Template) -> Optio
     None
 }
 
-fn add_file(parts: &mut Parts<'_>, text: &str, file: &OutgoingFile) -> Option<Fallback> {
+fn add_file(parts: &mut PartsBuilder<'_>, text: &str, file: &OutgoingFile) -> Option<Fallback> {
     let Some(rule) = parts.capabilities.file_rule(&file.mime, file.size) else {
         parts.add_paragraph(&with_missing_lines(text, &[&file.name, &file.url]));
         return Some(Fallback::FileLink);
@@ -51,7 +52,7 @@ fn add_file(parts: &mut Parts<'_>, text: &str, file: &OutgoingFile) -> Option<Fa
     None
 }
 
-fn add_content(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<Fallback> {
+fn add_content(parts: &mut PartsBuilder<'_>, text: &str, content: &Content) -> Option<Fallback> {
     match (content.kind, content.items.first()) {
         (ContentKind::QuickReplies | ContentKind::List | ContentKind::Time, Some(_)) => {
             choices::add_choices(parts, choices::without_item_lines(text, content), content, 0)
@@ -61,7 +62,7 @@ fn add_content(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<F
         }
         (ContentKind::Link, Some(item)) => add_link(parts, text, content, item),
         (ContentKind::Media, Some(item)) => add_media(parts, text, item),
-        (ContentKind::Form, Some(_)) if parts.capabilities.forms => {
+        (ContentKind::Form, Some(_)) if parts.capabilities.has_forms => {
             parts.add_content(text, parts.capabilities.text_max, content.clone());
             None
         }
@@ -72,7 +73,7 @@ fn add_content(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<F
     }
 }
 
-fn add_link(parts: &mut Parts<'_>, text: &str, content: &Content, item: &Item) -> Option<Fallback> {
+fn add_link(parts: &mut PartsBuilder<'_>, text: &str, content: &Content, item: &Item) -> Option<Fallback> {
     let (Some(limits), Some(_)) = (parts.capabilities.link, &item.url) else {
         return add_text_link(parts, text, item);
     };
@@ -97,7 +98,7 @@ fn add_link(parts: &mut Parts<'_>, text: &str, content: &Content, item: &Item) -
     None
 }
 
-fn add_media(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback> {
+fn add_media(parts: &mut PartsBuilder<'_>, text: &str, item: &Item) -> Option<Fallback> {
     let (Some(limit), Some(url)) = (
         parts.capabilities.url_image_caption_max,
         item.url.as_ref().filter(|it| is_common_image_url(it) && parts.capabilities.accepts_image(it)),
@@ -109,7 +110,7 @@ fn add_media(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback>
     None
 }
 
-fn add_text_link(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback> {
+fn add_text_link(parts: &mut PartsBuilder<'_>, text: &str, item: &Item) -> Option<Fallback> {
     let [description, url] = [&item.text, &item.url].map(|it| it.as_deref().unwrap_or_default());
     parts.add_paragraph(&with_missing_lines(text, &[&item.title, description, url]));
     Some(Fallback::TextLink)

@@ -7,7 +7,7 @@ use crate::LengthUnit;
 /// Splits text into pieces of at most `limit`, at a line break or space where possible. Only the white space
 /// around a cut is dropped. Blank text has no pieces.
 #[must_use]
-pub fn chunks(text: &str, limit: usize, unit: LengthUnit) -> Vec<String> {
+pub fn split_text(text: &str, limit: usize, unit: LengthUnit) -> Vec<String> {
     let mut pieces = Vec::new();
     let mut rest = text.trim();
     while !rest.is_empty() {

@@ -20,7 +20,7 @@ const DEFAULT_ALPHABET: [char; 128] = [
 ];
 
 #[rustfmt::skip]
-const EXTENSION: [(u8, char); 10] = [
+const EXTENSION_TABLE: [(u8, char); 10] = [
     (0x0A, '\u{0C}'), (0x14, '^'), (0x28, '{'), (0x29, '}'), (0x2F, '\\'),
     (0x3C, '['), (0x3D, '~'), (0x3E, ']'), (0x40, '|'), (0x65, '€'),
 ];
@@ -42,7 +42,7 @@ impl Encoding {
     /// The length of a text in septets or UTF-16 code units.
     pub(super) fn unit_count(self, text: &str) -> usize {
         match self {
-            Self::Gsm7 => text.chars().map(|c| if extension(c).is_some() { 2 } else { 1 }).sum(),
+            Self::Gsm7 => text.chars().map(|c| if extension_septet(c).is_some() { 2 } else { 1 }).sum(),
             Self::Ucs2 => text.encode_utf16().count(),
         }
     }
@@ -57,7 +57,7 @@ pub fn normalize(text: &str) -> String {
 /// The first character that forces UCS-2.
 #[must_use]
 pub fn first_non_gsm7(text: &str) -> Option<char> {
-    text.chars().find(|&c| basic(c).is_none() && extension(c).is_none())
+    text.chars().find(|&c| basic_septet(c).is_none() && extension_septet(c).is_none())
 }
 
 /// Encodes as unpacked septets; `None` if a character is not in the alphabet.
@@ -65,9 +65,9 @@ pub fn first_non_gsm7(text: &str) -> Option<char> {
 pub fn encode_gsm7(text: &str) -> Option<Vec<u8>> {
     let mut septets = Vec::with_capacity(text.len());
     for c in text.chars() {
-        match basic(c) {
+        match basic_septet(c) {
             Some(septet) => septets.push(septet),
-            None => septets.extend([ESCAPE, extension(c)?]),
+            None => septets.extend([ESCAPE, extension_septet(c)?]),
         }
     }
     Some(septets)
@@ -89,7 +89,9 @@ pub fn decode_gsm7(septets: &[u8]) -> String {
         }
         text.push(match septets.next() {
             None | Some(ESCAPE) => ' ',
-            Some(next) => EXTENSION.iter().find(|entry| entry.0 == next).map_or(plain(next), |entry| entry.1),
+            Some(next) => {
+                EXTENSION_TABLE.iter().find(|entry| entry.0 == next).map_or(plain(next), |entry| entry.1)
+            }
         });
     }
     text
@@ -109,13 +111,13 @@ pub fn decode_ucs2(bytes: &[u8]) -> String {
     String::from_utf16_lossy(&bytes.chunks(2).map(unit).collect::<Vec<_>>())
 }
 
-fn basic(c: char) -> Option<u8> {
+fn basic_septet(c: char) -> Option<u8> {
     (0..)
         .zip(DEFAULT_ALPHABET)
         .find(|&(septet, known)| known == c && septet != ESCAPE)
         .map(|(septet, _)| septet)
 }
 
-fn extension(c: char) -> Option<u8> {
-    EXTENSION.iter().find(|entry| entry.1 == c).map(|entry| entry.0)
+fn extension_septet(c: char) -> Option<u8> {
+    EXTENSION_TABLE.iter().find(|entry| entry.1 == c).map(|entry| entry.0)
 }

@@ -13,7 +13,7 @@ pub enum Keyword {
 
 /// The keyword that is the whole message, ignoring case, spaces, hyphens and closing punctuation.
 #[must_use]
-pub fn keyword(text: &str) -> Option<Keyword> {
+pub fn parse_keyword(text: &str) -> Option<Keyword> {
     let text = text.trim().trim_end_matches(['.', '!']);
     let letters = || text.chars().filter(|c| !matches!(c, ' ' | '-')).map(|c| c.to_ascii_uppercase());
     let is_among = |words: &[&str]| words.iter().any(|word| letters().eq(word.chars()));

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::json::{Lenient, media_type};
+use crate::json::{LenientJson, media_type};
 use crate::render::readable::{self, join_lines};
 use crate::{InboundMessage, MediaKind, MediaRef};
 
@@ -35,7 +35,7 @@ pub(super) fn parse_message(body: &Value) -> Option<InboundMessage> {
     if let Some(emoji) = sticker["emoji"].non_blank().filter(|_| sticker["is_animated"] == true) {
         return Some(InboundMessage::text(emoji));
     }
-    let mut files: Vec<MediaRef> = file(body).into_iter().collect();
+    let mut files: Vec<MediaRef> = parse_file(body).into_iter().collect();
     let text = text_with_links(body).or_else(|| describe_non_text(body)).or_else(|| {
         let blocks = body["rich_message"]["blocks"].list();
         Some(rich_blocks(blocks, &mut files)).filter(|text| !text.is_empty())
@@ -68,7 +68,7 @@ fn text_with_links(body: &Value) -> Option<String> {
     Some(std::iter::once(text.as_str()).chain(hidden).collect::<Vec<_>>().join("\n"))
 }
 
-fn file(body: &Value) -> Option<MediaRef> {
+fn parse_file(body: &Value) -> Option<MediaRef> {
     let area = |size: &&Value| {
         size["width"].number().unwrap_or(0).saturating_mul(size["height"].number().unwrap_or(0))
     };
@@ -115,7 +115,7 @@ fn location(point: &Value, details: &[&str]) -> Option<String> {
 fn rich_blocks(blocks: &[Value], files: &mut Vec<MediaRef>) -> String {
     let mut text = Vec::new();
     for block in blocks {
-        files.extend(file(block));
+        files.extend(parse_file(block));
         text.extend([plain_text(&block["summary"]), plain_text(block)]);
         text.extend(location(&block["location"], &[]));
         let row = |row: &Value| row.list().iter().map(plain_text).collect::<Vec<_>>().join(" | ");

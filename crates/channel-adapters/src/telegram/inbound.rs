@@ -3,17 +3,17 @@
 use serde_json::Value;
 
 use super::{UPDATE_KINDS, content, message_id};
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::render::payload;
 use crate::{Address, EntryPoint, IgnoreReason, InboundEvent, InboundKind, InboundMessage, Profile, Time};
 
 type IdAndKind = Result<(String, InboundKind), IgnoreReason>;
 
-pub(super) fn read(account: &str, update: &Value) -> InboundEvent {
-    event(account, update).unwrap_or_else(|why| InboundEvent::ignored(account, why))
+pub(super) fn read_update(account: &str, update: &Value) -> InboundEvent {
+    parse_event(account, update).unwrap_or_else(|reason| InboundEvent::ignored(account, reason))
 }
 
-fn event(account: &str, update: &Value) -> Result<InboundEvent, IgnoreReason> {
+fn parse_event(account: &str, update: &Value) -> Result<InboundEvent, IgnoreReason> {
     let update_id = update["update_id"].non_blank().ok_or(IgnoreReason::Malformed)?;
     let Some(name) = UPDATE_KINDS.into_iter().find(|name| update[*name].is_object()) else {
         let is_channel = update.get("channel_post").or(update.get("edited_channel_post")).is_some();

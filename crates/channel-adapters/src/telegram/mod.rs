@@ -9,12 +9,12 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::json::{self, Lenient};
+use crate::json::{self, LenientJson};
 use crate::signature::{constant_time_eq, hex, hmac_sha256};
 use crate::{
-    AddressRate, Capabilities, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, ErrorClass, FileRule,
-    Forward, InboundBatch, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest, Reason,
-    Request, Response, Secret, Setup, Step,
+    AddressRate, Capabilities, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, ErrorClass,
+    FailureReason, FileRule, Forward, InboundBatch, InvalidSignature, Job, LengthUnit, Outcome,
+    ProviderProfile, RawRequest, Request, Response, Secret, Setup, Step,
 };
 
 /// The default of `api_url`.
@@ -40,14 +40,19 @@ impl Telegram {
         hex(&hmac_sha256(self.token.expose().as_bytes(), b"holdfast webhook secret"))
     }
 
-    fn method(&self, name: &str) -> Request {
+    fn api_request(&self, name: &str) -> Request {
         Request::post(format!("{}/bot{}/{name}", self.api_url, self.token.expose()))
     }
 
     /// A job of one call that has no result.
-    fn single_call(&self, name: &str, parameters: &Value, responses: &[Response]) -> Result<Step, Reason> {
+    fn single_call(
+        &self,
+        name: &str,
+        parameters: &Value,
+        responses: &[Response],
+    ) -> Result<Step, FailureReason> {
         match responses.first() {
-            None => Ok(Step::Request(self.method(name).json(parameters))),
+            None => Ok(Step::Request(self.api_request(name).json(parameters))),
             Some(response) => call_result(response).map(|_| Step::Done(Outcome::Finished)),
         }
     }
@@ -59,7 +64,7 @@ impl ChannelAdapter for Telegram {
         self.token.expose().split_once(':').map_or("", |(id, _)| id)
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
             media_hosts: &["api.telegram.org"],
             address_rate: Some(AddressRate { refill_interval: Duration::from_secs(1), burst: 3 }),
@@ -89,7 +94,7 @@ impl ChannelAdapter for Telegram {
             update["callback_query"]["id"].non_blank().map(|id| Response::ok("application/json", answer(id)));
         Ok(InboundBatch {
             response: response.unwrap_or_default(),
-            events: vec![inbound::read(self.account(), &update)],
+            events: vec![inbound::read_update(self.account(), &update)],
         })
     }
 
@@ -101,8 +106,8 @@ impl ChannelAdapter for Telegram {
             quick_replies: keyboard,
             list: keyboard,
             link: keyboard,
-            quotes: true,
-            typing: true,
+            has_quotes: true,
+            has_typing: true,
             payload_bytes_max: 64,
             ..Capabilities::text_only(TEXT_MAX, LengthUnit::Utf16)
         }
@@ -113,7 +118,7 @@ impl ChannelAdapter for Telegram {
             Job::Send(delivery) => self.send(cx, delivery, responses),
             Job::Download(media) => self.download(media, responses),
             // The indicator ends by itself after five seconds.
-            Job::Typing { on: false, .. } => Ok(Step::Done(Outcome::Finished)),
+            Job::Typing { is_typing: false, .. } => Ok(Step::Done(Outcome::Finished)),
             Job::Typing { to, .. } => self.single_call(
                 "sendChatAction",
                 &json!({"chat_id": outbound::chat_id(to), "action": "typing"}),
@@ -131,32 +136,38 @@ impl ChannelAdapter for Telegram {
 }
 
 /// The result of a successful call. Telegram has few error codes, so its descriptions must be read too.
-fn call_result(response: &Response) -> Result<Value, Reason> {
+fn call_result(response: &Response) -> Result<Value, FailureReason> {
     let mut body = response.json();
     if response.status.is_success() && body["ok"] == true {
         return Ok(body["result"].take());
     }
-    let Some(code) = body["error_code"].number() else { return Err(Reason::from_status(response)) };
-    let says = |words: &str| body["description"].text().to_ascii_lowercase().contains(words);
+    let Some(code) = body["error_code"].number() else { return Err(FailureReason::from_status(response)) };
+    let description_has = |words: &str| body["description"].text().to_ascii_lowercase().contains(words);
     let reason = match code {
-        429 => Reason::new(ErrorClass::RateLimited, "Telegram's rate limit was reached."),
-        401 | 404 => Reason::new(ErrorClass::AuthExpired, "Telegram rejected the bot token.")
+        429 => FailureReason::new(ErrorClass::RateLimited, "Telegram's rate limit was reached."),
+        401 | 404 => FailureReason::new(ErrorClass::AuthExpired, "Telegram rejected the bot token.")
             .with_fix("Copy the token from BotFather into the channel's `token`."),
-        403 if says("blocked") => Reason::new(ErrorClass::OptedOut, "The customer has blocked the bot."),
-        400 | 403 if code == 403 || says("chat not found") => {
-            Reason::new(ErrorClass::RecipientUnreachable, "The bot cannot write to this customer.")
+        403 if description_has("blocked") => {
+            FailureReason::new(ErrorClass::OptedOut, "The customer has blocked the bot.")
         }
-        400 if says("temporarily unavailable") => {
-            Reason::new(ErrorClass::Transient, "The file is unavailable.")
+        400 | 403 if code == 403 || description_has("chat not found") => {
+            FailureReason::new(ErrorClass::RecipientUnreachable, "The bot cannot write to this customer.")
         }
-        400 | 413 if code == 413 || says("too big") => {
-            Reason::new(ErrorClass::ContentRejected, "The file is larger than Telegram allows for bots.")
+        400 if description_has("temporarily unavailable") => {
+            FailureReason::new(ErrorClass::Transient, "The file is unavailable.")
         }
-        400 => Reason::new(ErrorClass::ContentRejected, "Telegram rejected the content."),
-        _ => Reason::from_status(response),
+        400 | 413 if code == 413 || description_has("too big") => FailureReason::new(
+            ErrorClass::ContentRejected,
+            "The file is larger than Telegram allows for bots.",
+        ),
+        400 => FailureReason::new(ErrorClass::ContentRejected, "Telegram rejected the content."),
+        _ => FailureReason::from_status(response),
     };
     let retry_after = body["parameters"]["retry_after"].number().map(Duration::from_secs);
-    Err(Reason { retry_after: retry_after.or_else(|| response.retry_after()), ..reason.with_code(code) })
+    Err(FailureReason {
+        retry_after: retry_after.or_else(|| response.retry_after()),
+        ..reason.with_code(code)
+    })
 }
 
 /// The provider id of a message. Telegram's own ids are unique only within a chat.

@@ -3,15 +3,15 @@
 use serde_json::{Value, json};
 
 use super::{Telegram, call_result, message_id};
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::render::readable::join_lines;
 use crate::{
-    Address, Content, ContentKind, Context, Delivery, Download, ErrorClass, Item, MediaRef, OutgoingFile,
-    PartBody, Reason, Request, Response, Step,
+    Address, Content, ContentKind, Context, Delivery, Download, ErrorClass, FailureReason, Item, MediaRef,
+    OutgoingFile, PartBody, Request, Response, Step,
 };
 
 const PHOTO_BYTES_MAX: u64 = 10_000_000;
-const DOCUMENT: (&str, &str) = ("sendDocument", "document");
+const DOCUMENT_METHOD: (&str, &str) = ("sendDocument", "document");
 
 impl Telegram {
     pub(super) fn send(
@@ -19,12 +19,12 @@ impl Telegram {
         cx: &Context,
         delivery: &Delivery,
         responses: &[Response],
-    ) -> Result<Step, Reason> {
+    ) -> Result<Step, FailureReason> {
         let Some(response) = responses.last() else {
-            return Ok(Step::Request(self.request(cx, delivery, false).delivering()));
+            return Ok(Step::Request(self.send_request(cx, delivery, false).delivering()));
         };
-        let has_plain_form = match &delivery.part.body {
-            PartBody::File { file, .. } => upload_method(file) != DOCUMENT,
+        let has_fallback = match &delivery.part.body {
+            PartBody::File { file, .. } => upload_method(file) != DOCUMENT_METHOD,
             PartBody::Image { .. } => true,
             PartBody::Text(_) | PartBody::Content { .. } | PartBody::Template { .. } => false,
         };
@@ -32,17 +32,17 @@ impl Telegram {
             Ok(sent) => Ok(Step::sent(message_id(&delivery.to.value, &sent["message_id"]))),
             // For example, a photo with extreme dimensions, or an image URL that Telegram cannot fetch.
             Err(reason)
-                if reason.class == ErrorClass::ContentRejected && has_plain_form && responses.len() == 1 =>
+                if reason.class == ErrorClass::ContentRejected && has_fallback && responses.len() == 1 =>
             {
-                Ok(Step::Request(self.request(cx, delivery, true).delivering()))
+                Ok(Step::Request(self.send_request(cx, delivery, true).delivering()))
             }
             Err(reason) => Err(reason),
         }
     }
 
-    /// With `plain`, a file is sent as a document and an image as its link. Text has no `parse_mode`, so it is
+    /// With `is_fallback`, a file is sent as a document and an image as its link. Text has no `parse_mode`, so it is
     /// never read as markup.
-    fn request(&self, cx: &Context, delivery: &Delivery, plain: bool) -> Request {
+    fn send_request(&self, cx: &Context, delivery: &Delivery, is_fallback: bool) -> Request {
         let mut parameters = json!({"chat_id": chat_id(&delivery.to)});
         let quoted = delivery.part.reply_to.as_ref().and_then(|id| id.split(':').nth(1)?.parse::<u64>().ok());
         if let Some(id) = quoted {
@@ -55,7 +55,7 @@ impl Telegram {
                 parameters["text"] = json!(text);
                 parameters["reply_markup"] = keyboard(content);
             }
-            PartBody::Image { url, caption } if plain => {
+            PartBody::Image { url, caption } if is_fallback => {
                 parameters["text"] = json!(join_lines([caption, url]))
             }
             PartBody::Image { url, caption } => {
@@ -65,18 +65,18 @@ impl Telegram {
             }
             PartBody::File { file, caption } => {
                 parameters["caption"] = json!(caption);
-                return self.upload(
+                return self.upload_request(
                     cx,
-                    if plain { DOCUMENT } else { upload_method(file) },
+                    if is_fallback { DOCUMENT_METHOD } else { upload_method(file) },
                     &parameters,
                     file,
                 );
             }
         }
-        self.method(method).json(&parameters)
+        self.api_request(method).json(&parameters)
     }
 
-    fn upload(
+    fn upload_request(
         &self,
         cx: &Context,
         (method, field): (&str, &str),
@@ -91,15 +91,16 @@ impl Telegram {
             .filter(|(_, text)| !text.is_empty())
             .map(|(name, text)| (name.as_str(), text.as_str()))
             .collect();
-        self.method(method).multipart(&cx.random, &fields, field, file)
+        self.api_request(method).multipart(&cx.random, &fields, field, file)
     }
 
-    pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, Reason> {
+    pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, FailureReason> {
         match responses {
-            [] => Ok(Step::Request(self.method("getFile").json(&json!({"file_id": media.locator})))),
+            [] => Ok(Step::Request(self.api_request("getFile").json(&json!({"file_id": media.locator})))),
             [lookup] => {
                 let found = call_result(lookup)?;
-                let path = found["file_path"].non_blank().ok_or_else(|| Reason::from_status(lookup))?;
+                let path =
+                    found["file_path"].non_blank().ok_or_else(|| FailureReason::from_status(lookup))?;
                 let request =
                     Request::get(format!("{}/file/bot{}/{path}", self.api_url, self.token.expose()));
                 let stored_name =
@@ -111,8 +112,10 @@ impl Telegram {
                 }))
             }
             // The path expires, and the next attempt gets a new one.
-            [.., failed] => Err(Reason::new(ErrorClass::Transient, "Telegram did not return the file.")
-                .with_code(format!("HTTP {}", failed.status.as_u16()))),
+            [.., failed] => {
+                Err(FailureReason::new(ErrorClass::Transient, "Telegram did not return the file.")
+                    .with_code(format!("HTTP {}", failed.status.as_u16())))
+            }
         }
     }
 }
@@ -128,7 +131,7 @@ fn upload_method(file: &OutgoingFile) -> (&'static str, &'static str) {
         "video/mp4" => ("sendVideo", "video"),
         "audio/ogg" | "audio/opus" => ("sendVoice", "voice"),
         "audio/mpeg" | "audio/mp4" | "audio/m4a" | "audio/x-m4a" => ("sendAudio", "audio"),
-        _ => DOCUMENT,
+        _ => DOCUMENT_METHOD,
     }
 }
 

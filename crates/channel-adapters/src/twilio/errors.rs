@@ -6,35 +6,36 @@ use crate::ErrorClass::{
     AuthExpired, ConfigError, ContentRejected, OptedOut, RateLimited, RecipientUnreachable, Transient,
     Unexpected, WindowClosed,
 };
-use crate::json::Lenient as _;
-use crate::{Reason, Response};
+use crate::json::LenientJson as _;
+use crate::{FailureReason, Response};
 
-pub(super) fn from_response(response: &Response) -> Reason {
-    let by_status = Reason::from_status(response);
+pub(super) fn from_response(response: &Response) -> FailureReason {
+    let by_status = FailureReason::from_status(response);
     match response.json()["code"].number() {
         Some(code) => {
-            Reason { retry_after: by_status.retry_after, ..known(code).unwrap_or(by_status) }.with_code(code)
+            FailureReason { retry_after: by_status.retry_after, ..classify_code(code).unwrap_or(by_status) }
+                .with_code(code)
         }
         None => by_status,
     }
 }
 
 /// The reason for a failed download. A file can be missing for a moment after its webhook.
-pub(super) fn from_download(response: &Response) -> Reason {
+pub(super) fn from_download(response: &Response) -> FailureReason {
     if response.status == StatusCode::NOT_FOUND {
-        return Reason::new(Transient, "Twilio does not have the file.").with_code("HTTP 404");
+        return FailureReason::new(Transient, "Twilio does not have the file.").with_code("HTTP 404");
     }
     from_response(response)
 }
 
 /// The reason for a message that Twilio accepted and could not deliver.
-pub(super) fn from_delivery(code: Option<u64>) -> Reason {
-    let unknown = || Reason::new(Unexpected, "The carrier did not deliver the message.");
-    code.map_or_else(unknown, |code| known(code).unwrap_or_else(unknown).with_code(code))
+pub(super) fn from_delivery(code: Option<u64>) -> FailureReason {
+    let unknown = || FailureReason::new(Unexpected, "The carrier did not deliver the message.");
+    code.map_or_else(unknown, |code| classify_code(code).unwrap_or_else(unknown).with_code(code))
 }
 
-fn known(code: u64) -> Option<Reason> {
-    let reason = Reason::new;
+fn classify_code(code: u64) -> Option<FailureReason> {
+    let reason = FailureReason::new;
     Some(match code {
         20003 => reason(AuthExpired, "Twilio rejected the credentials.")
             .with_fix("Check `account_sid` and `auth_token`, or the API key, and the account's balance."),

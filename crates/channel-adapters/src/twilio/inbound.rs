@@ -28,10 +28,10 @@ impl WebhookFields<'_> {
 
 /// The events of a verified request. A message names the number that it was sent to, because the numbers of
 /// a Messaging Service share one webhook. A status callback has the URL of its own channel.
-pub(super) fn events(request: &RawRequest) -> Vec<InboundEvent> {
+pub(super) fn parse_events(request: &RawRequest) -> Vec<InboundEvent> {
     let form = if request.method == Method::GET { request.query.as_bytes() } else { &request.body[..] };
     let fields = WebhookFields(form_urlencoded::parse(form).collect());
-    let ignored = |why| vec![InboundEvent::ignored("", why)];
+    let ignored = |reason| vec![InboundEvent::ignored("", reason)];
     let Some(sid) = fields.get("MessageSid").or(fields.get("SmsMessageSid")).or(fields.get("SmsSid")) else {
         return ignored(IgnoreReason::Notice);
     };
@@ -39,7 +39,7 @@ pub(super) fn events(request: &RawRequest) -> Vec<InboundEvent> {
         None | Some("received" | "receiving") if fields.get("OtherRecipients0").is_some() => {
             Some(ignored(IgnoreReason::Group))
         }
-        None | Some("received" | "receiving") => message(sid, &fields),
+        None | Some("received" | "receiving") => message_events(sid, &fields),
         Some(status) => {
             receipt(sid, status, &fields, request.parameter(CORRELATION_PARAMETER)).map(|event| vec![event])
         }
@@ -55,7 +55,7 @@ fn event(customer: &str, provider_id: String, kind: InboundKind) -> InboundEvent
     InboundEvent { account, addresses: vec![address], provider_id, sent_at: None, profile, kind }
 }
 
-fn message(sid: &str, fields: &WebhookFields<'_>) -> Option<Vec<InboundEvent>> {
+fn message_events(sid: &str, fields: &WebhookFields<'_>) -> Option<Vec<InboundEvent>> {
     let from = fields.get("From")?;
     let file = |index: usize| {
         let url = fields.get(&format!("MediaUrl{index}"))?;
@@ -68,7 +68,7 @@ fn message(sid: &str, fields: &WebhookFields<'_>) -> Option<Vec<InboundEvent>> {
         answer: None,
     };
     // The server recognizes the standard keywords. Twilio's Advanced Opt-Out reports custom ones.
-    let consent = match (fields.text("OptOutType"), sms::keyword(&message.text)) {
+    let consent = match (fields.text("OptOutType"), sms::parse_keyword(&message.text)) {
         ("STOP", None | Some(Keyword::Start)) => Some(InboundKind::OptOut),
         ("START", None | Some(Keyword::Stop)) => Some(InboundKind::OptIn),
         _ => None,
@@ -118,11 +118,11 @@ fn text(fields: &WebhookFields<'_>) -> String {
 
 fn receipt(
     sid: &str,
-    name: &str,
+    status_name: &str,
     fields: &WebhookFields<'_>,
     correlation: Option<String>,
 ) -> Option<InboundEvent> {
-    let status = match name {
+    let status = match status_name {
         _ if fields.text("EventType") == "READ" => ReceiptStatus::Read,
         "accepted" | "scheduled" | "queued" | "sending" | "sent" => ReceiptStatus::Sent,
         "delivered" | "partially_delivered" => ReceiptStatus::Delivered,
@@ -133,5 +133,5 @@ fn receipt(
         _ => return Some(InboundEvent::ignored("", IgnoreReason::Notice)),
     };
     let receipt = Receipt { target: ReceiptTarget::Message(sid.to_owned()), status, correlation };
-    Some(event(fields.get("To")?, format!("{sid}:{name}"), InboundKind::Receipt(receipt)))
+    Some(event(fields.get("To")?, format!("{sid}:{status_name}"), InboundKind::Receipt(receipt)))
 }

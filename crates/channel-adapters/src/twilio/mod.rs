@@ -10,11 +10,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-use crate::json::Lenient as _;
+use crate::json::LenientJson as _;
 use crate::{
-    Capabilities, ChannelAdapter, CheckReport, Context, ConversationInfo, Delivery, Download, FileRule,
-    Finding, Forward, InboundBatch, InvalidSignature, Job, LengthUnit, MediaRef, Outcome, PartBody,
-    ProviderProfile, RawRequest, Reason, Request, Response, Secret, Setup, Step, sms,
+    Capabilities, ChannelAdapter, CheckReport, Context, ConversationInfo, Delivery, Download, FailureReason,
+    FileRule, Finding, Forward, InboundBatch, InvalidSignature, Job, LengthUnit, MediaRef, Outcome, PartBody,
+    ProviderProfile, RawRequest, Request, Response, Secret, Setup, Step, sms,
 };
 
 /// The default of `api_url`.
@@ -26,10 +26,10 @@ const CORRELATION_PARAMETER: &str = "c";
 const TEXT_MAX: usize = 1_600;
 /// Twilio resizes these images for the carrier. It does not resize other files.
 const RESIZED_IMAGE_TYPES: [&str; 3] = ["image/jpeg", "image/png", "image/gif"];
-const IMAGE_BYTES: u64 = 5_000_000 - 10_000;
+const IMAGE_BYTES_MAX: u64 = 5_000_000 - 10_000;
 const FILE_TYPES: [&str; 6] =
     ["application/pdf", "audio/mpeg", "audio/mp4", "audio/amr", "video/mp4", "text/vcard"];
-const FILE_BYTES: u64 = 500_000;
+const FILE_BYTES_MAX: u64 = 500_000;
 
 /// A Twilio number.
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ pub struct Twilio {
     pub messaging_service_sid: Option<String>,
     /// Authenticates requests instead of the auth token.
     pub api_key: Option<ApiKey>,
-    pub mms: bool,
+    pub has_mms: bool,
 }
 
 /// A Twilio API key.
@@ -57,7 +57,7 @@ impl ChannelAdapter for Twilio {
         bare_number(&self.from)
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
             response_deadline: Duration::from_secs(15),
             media_hosts: &["api.twilio.com", "*.twiliocdn.com", "s3-external-1.amazonaws.com"],
@@ -77,16 +77,16 @@ impl ChannelAdapter for Twilio {
         signing::verify(&self.auth_tokens, &cx.webhook_url, request)?;
         Ok(InboundBatch {
             response: Response::ok("text/xml", "<Response/>"),
-            events: inbound::events(request),
+            events: inbound::parse_events(request),
         })
     }
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
         let mut capabilities = Capabilities::text_only(TEXT_MAX, LengthUnit::Utf16);
-        if self.mms {
+        if self.has_mms {
             capabilities.file_rules = vec![
-                FileRule::new(&RESIZED_IMAGE_TYPES, IMAGE_BYTES, TEXT_MAX),
-                FileRule::new(&FILE_TYPES, FILE_BYTES, TEXT_MAX),
+                FileRule::new(&RESIZED_IMAGE_TYPES, IMAGE_BYTES_MAX, TEXT_MAX),
+                FileRule::new(&FILE_TYPES, FILE_BYTES_MAX, TEXT_MAX),
             ];
             capabilities.url_image_caption_max = Some(TEXT_MAX);
             capabilities.undeliverable_images = &["webp", "svg", "avif", "jxl", "ico"];
@@ -100,29 +100,29 @@ impl ChannelAdapter for Twilio {
             (Job::Typing { .. } | Job::FetchToken, _) => Step::Done(Outcome::Finished),
             (Job::Register, _) => Step::unsupported("registering the webhook"),
             (Job::Resolve(_), _) => Step::unsupported("deferred content"),
-            (Job::Send(delivery), None) => Step::Request(self.message(cx, delivery)),
+            (Job::Send(delivery), None) => Step::Request(self.message_request(cx, delivery)),
             (Job::Download(media), None) => Step::Download(self.download(media)),
             (Job::Check, None) => {
                 let query = form_urlencoded::byte_serialize(self.from.as_bytes()).collect::<String>();
-                let url = self.resource(&format!("IncomingPhoneNumbers.json?PhoneNumber={query}"));
+                let url = self.resource_url(&format!("IncomingPhoneNumbers.json?PhoneNumber={query}"));
                 Step::Request(self.authorized(Request::get(url)))
             }
             (Job::Download(_), Some(response)) => errors::from_download(response).into(),
             (_, Some(response)) if !response.status.is_success() => errors::from_response(response).into(),
-            (Job::Send(_), Some(response)) => sent(response),
+            (Job::Send(_), Some(response)) => send_outcome(response),
             (Job::Check, Some(response)) => match response.json()["incoming_phone_numbers"].as_array() {
                 Some(numbers) => {
                     let findings = self.findings(cx, numbers);
                     Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() }))
                 }
-                None => Reason::from_status(response).into(),
+                None => FailureReason::from_status(response).into(),
             },
         }
     }
 }
 
 impl Twilio {
-    fn resource(&self, name: &str) -> String {
+    fn resource_url(&self, name: &str) -> String {
         format!("{}/2010-04-01/Accounts/{}/{name}", self.api_url, self.account_sid)
     }
 
@@ -138,7 +138,7 @@ impl Twilio {
         request.header("authorization", format!("Basic {}", STANDARD.encode(credentials)))
     }
 
-    fn message(&self, cx: &Context, delivery: &Delivery) -> Request {
+    fn message_request(&self, cx: &Context, delivery: &Delivery) -> Request {
         let (text, media) = match &delivery.part.body {
             PartBody::Text(text) | PartBody::Content { text, .. } | PartBody::Template { text, .. } => {
                 (text, "")
@@ -165,7 +165,7 @@ impl Twilio {
             ("StatusCallback", callback.as_str()),
         ];
         fields.retain(|(_, value)| !value.is_empty());
-        self.authorized(Request::post(self.resource("Messages.json"))).form(&fields).delivering()
+        self.authorized(Request::post(self.resource_url("Messages.json"))).form(&fields).delivering()
     }
 
     /// Only the API itself receives the credentials.
@@ -198,7 +198,7 @@ impl Twilio {
             return findings;
         };
         findings.push(Finding::passed("The account owns the number."));
-        if self.mms && number["capabilities"]["mms"] == false {
+        if self.has_mms && number["capabilities"]["mms"] == false {
             findings.push(Finding::failed("The number cannot send MMS.", "Remove `mms = true`."));
         }
         let fix = format!("Set the number's messaging webhook to {}", webhook_url(cx));
@@ -224,11 +224,11 @@ fn webhook_url(cx: &Context) -> String {
     format!("{}{RETRY_FRAGMENT}", cx.webhook_url)
 }
 
-fn sent(response: &Response) -> Step {
+fn send_outcome(response: &Response) -> Step {
     let message = response.json();
     match (message["status"].text(), message["sid"].non_blank()) {
         ("failed" | "undelivered", _) => errors::from_delivery(message["error_code"].number()).into(),
         (_, Some(sid)) => Step::sent(Some(sid)),
-        (_, None) => Reason::from_status(response).into(),
+        (_, None) => FailureReason::from_status(response).into(),
     }
 }

@@ -9,11 +9,11 @@ use crate::ErrorClass::{
     AuthExpired, ConfigError, ContentRejected, OptedOut, QuotaExceeded, RateLimited, RecipientUnreachable,
     Unexpected, WindowClosed,
 };
-use crate::json::{Lenient as _, without_nulls};
+use crate::json::{LenientJson as _, without_nulls};
 use crate::render::readable;
 use crate::{
-    Address, CheckReport, Content, ContentKind, Context, Delivery, Download, ErrorClass, Finding, Item,
-    MediaRef, Outcome, OutgoingFile, PartBody, Reason, Request, Response, Secret, Step,
+    Address, CheckReport, Content, ContentKind, Context, Delivery, Download, ErrorClass, FailureReason,
+    Finding, Item, MediaRef, Outcome, OutgoingFile, PartBody, Request, Response, Secret, Step,
 };
 
 pub(super) struct FileFormat {
@@ -38,7 +38,7 @@ pub(super) const FORMATS: [FileFormat; 6] = [
 const JSON_MEDIA_TYPES: &[&str] = &["application/json", "text/plain"];
 
 /// Fetches a stable token, which does not invalidate the tokens that other nodes hold.
-pub(super) fn fetch_token(account: &WeChat, responses: &[Response]) -> Result<Step, Reason> {
+pub(super) fn fetch_token(account: &WeChat, responses: &[Response]) -> Result<Step, FailureReason> {
     let Some(response) = responses.first() else {
         let body = json!({
             "grant_type": "client_credential",
@@ -52,11 +52,11 @@ pub(super) fn fetch_token(account: &WeChat, responses: &[Response]) -> Result<St
     };
     let body = success_body(response)?;
     let issued = body["access_token"].non_blank().zip(body["expires_in"].number());
-    let (token, seconds) = issued.ok_or_else(|| Reason::from_status(response))?;
+    let (token, seconds) = issued.ok_or_else(|| FailureReason::from_status(response))?;
     Ok(Step::Done(Outcome::Token { token: Secret(token), expires_in: Duration::from_secs(seconds) }))
 }
 
-pub(super) fn check(account: &WeChat, responses: &[Response]) -> Result<Step, Reason> {
+pub(super) fn check(account: &WeChat, responses: &[Response]) -> Result<Step, FailureReason> {
     Ok(match fetch_token(account, responses)? {
         Step::Done(_) => {
             let findings =
@@ -75,18 +75,18 @@ pub(super) struct Client<'a> {
 }
 
 impl<'a> Client<'a> {
-    pub(super) fn new(account: &'a WeChat, cx: &'a Context) -> Result<Self, Reason> {
-        let missing = || Reason::new(ErrorClass::AuthExpired, "There is no access token for WeChat.");
+    pub(super) fn new(account: &'a WeChat, cx: &'a Context) -> Result<Self, FailureReason> {
+        let missing = || FailureReason::new(ErrorClass::AuthExpired, "There is no access token for WeChat.");
         let token = cx.token.as_ref().ok_or_else(missing)?.expose();
         Ok(Self { api_url: &account.api_url, token, random: &cx.random })
     }
 
-    pub(super) fn send(&self, delivery: &Delivery, responses: &[Response]) -> Result<Step, Reason> {
-        let plain = |text: &str| ("text", json!({"content": text}));
+    pub(super) fn send(&self, delivery: &Delivery, responses: &[Response]) -> Result<Step, FailureReason> {
+        let text_payload = |text: &str| ("text", json!({"content": text}));
         let ((kind, payload), response) = match &delivery.part.body {
-            PartBody::Text(text) | PartBody::Template { text, .. } => (plain(text), responses.first()),
+            PartBody::Text(text) | PartBody::Template { text, .. } => (text_payload(text), responses.first()),
             PartBody::Image { url, caption } => {
-                (plain(&readable::join_lines([caption, url])), responses.first())
+                (text_payload(&readable::join_lines([caption, url])), responses.first())
             }
             PartBody::Content { text, content } => (structured_payload(text, content), responses.first()),
             PartBody::File { file, .. } => {
@@ -95,7 +95,7 @@ impl<'a> Client<'a> {
                 let Some(uploaded) = responses.first() else { return Ok(self.upload(file, format)) };
                 let id = success_body(uploaded)?["media_id"]
                     .non_blank()
-                    .ok_or_else(|| Reason::from_status(uploaded))?;
+                    .ok_or_else(|| FailureReason::from_status(uploaded))?;
                 ((format.kind, json!({"media_id": id})), responses.get(1))
             }
         };
@@ -106,13 +106,13 @@ impl<'a> Client<'a> {
         Ok(Step::Request(Request::post(self.url("message/custom/send", &[])).json(&body).delivering()))
     }
 
-    pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, Reason> {
+    pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, FailureReason> {
         let url = match responses {
             [] => self.url("media/get", &[("media_id", &media.locator)]),
-            [first] => {
-                success_body(first)?["video_url"].non_blank().ok_or_else(|| Reason::from_status(first))?
-            }
-            [.., last] => return Err(Reason::from_status(last)),
+            [first] => success_body(first)?["video_url"]
+                .non_blank()
+                .ok_or_else(|| FailureReason::from_status(first))?,
+            [.., last] => return Err(FailureReason::from_status(last)),
         };
         Ok(Step::Download(Download {
             error_media_types: JSON_MEDIA_TYPES,
@@ -122,10 +122,11 @@ impl<'a> Client<'a> {
     }
 
     /// WeChat rejects indicators that are redundant or late, which does not matter.
-    pub(super) fn send_typing(&self, to: &Address, on: bool, responses: &[Response]) -> Step {
+    pub(super) fn send_typing(&self, to: &Address, is_typing: bool, responses: &[Response]) -> Step {
         match responses.first().map(success_body) {
             None => {
-                let body = json!({"touser": to.value, "command": if on { "Typing" } else { "CancelTyping" }});
+                let body =
+                    json!({"touser": to.value, "command": if is_typing { "Typing" } else { "CancelTyping" }});
                 Step::Request(Request::post(self.url("message/custom/typing", &[])).json(&body))
             }
             Some(Err(reason)) if reason.class == ErrorClass::AuthExpired => reason.into(),
@@ -160,19 +161,21 @@ fn structured_payload(text: &str, content: &Content) -> (&'static str, Value) {
     ("msgmenu", json!({"head_content": text, "list": list, "tail_content": ""}))
 }
 
-fn success_body(response: &Response) -> Result<Value, Reason> {
+fn success_body(response: &Response) -> Result<Value, FailureReason> {
     let body = response.json();
     match body["errcode"].as_i64() {
         None | Some(0) if response.status.is_success() && body.is_object() => Ok(body),
-        None | Some(0) => Err(Reason::from_status(response)),
-        Some(code) => Err(Reason { retry_after: response.retry_after(), ..classify(code).with_code(code) }),
+        None | Some(0) => Err(FailureReason::from_status(response)),
+        Some(code) => {
+            Err(FailureReason { retry_after: response.retry_after(), ..classify(code).with_code(code) })
+        }
     }
 }
 
-fn classify(code: i64) -> Reason {
-    let reason = Reason::new;
+fn classify(code: i64) -> FailureReason {
+    let reason = FailureReason::new;
     match code {
-        -1 => Reason::ambiguous("WeChat is busy, or cannot process the request."),
+        -1 => FailureReason::ambiguous("WeChat is busy, or cannot process the request."),
         45009 | 45011 => reason(RateLimited, "WeChat's rate limit was reached."),
         40001 | 40013 | 40014 | 40125 | 41001 | 42001 => {
             reason(AuthExpired, "WeChat rejected the credentials.")

@@ -37,16 +37,17 @@ fn verify(
     account: &WeChat,
     now: Time,
     request: &RawRequest,
-    name: &str,
+    signature_parameter: &str,
     encrypted: &str,
 ) -> Result<(), InvalidSignature> {
-    let parameter = |name: &str| request.parameter(name).ok_or(InvalidSignature);
+    let parameter =
+        |signature_parameter: &str| request.parameter(signature_parameter).ok_or(InvalidSignature);
     let timestamp = parameter("timestamp")?;
     let nonce = parameter("nonce")?;
     let mut parts = [account.signing_token.expose(), &timestamp, &nonce, encrypted];
     parts.sort_unstable();
     let expected = hex(digest::digest(&digest::SHA1_FOR_LEGACY_USE_ONLY, parts.concat().as_bytes()).as_ref());
-    let is_valid = constant_time_eq(expected.as_bytes(), parameter(name)?.as_bytes())
+    let is_valid = constant_time_eq(expected.as_bytes(), parameter(signature_parameter)?.as_bytes())
         && timestamp.parse().is_ok_and(|seconds| is_recent(seconds, now));
     is_valid.then_some(()).ok_or(InvalidSignature)
 }

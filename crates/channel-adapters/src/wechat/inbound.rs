@@ -7,7 +7,7 @@ use crate::{
     Profile, Time,
 };
 
-pub(super) fn event(document: &[u8]) -> InboundEvent {
+pub(super) fn parse_document(document: &[u8]) -> InboundEvent {
     let Some(fields) = Fields::parse(document) else {
         return InboundEvent::ignored("", IgnoreReason::Malformed);
     };
@@ -21,7 +21,7 @@ pub(super) fn event(document: &[u8]) -> InboundEvent {
         "event" => parse_event(&fields),
         // Connected hardware reports these.
         "device_event" | "device_text" | "device_status" => None,
-        name => Some(match message(name, &fields) {
+        name => Some(match parse_message(name, &fields) {
             Some(message) => InboundKind::Message(message),
             None => InboundKind::Unsupported { kind: name.to_owned() },
         }),
@@ -64,7 +64,7 @@ fn parse_event(fields: &Fields) -> Option<InboundKind> {
     }
 }
 
-fn message(name: &str, fields: &Fields) -> Option<InboundMessage> {
+fn parse_message(name: &str, fields: &Fields) -> Option<InboundMessage> {
     let file = |kind, mime: Option<String>| {
         let media =
             MediaRef { locator: fields.get("MediaId")?.to_owned(), kind, mime, ..MediaRef::default() };

@@ -21,8 +21,8 @@ pub const API_URL: &str = "https://api.weixin.qq.com";
 const TEXT_BYTES_MAX: usize = 2_000;
 /// The text and all choices of a menu must together fit into one text message.
 const MENU_LIMITS: ChoiceLimits = ChoiceLimits::new(10, 1_000, 96);
-const ARTICLE_TITLE: usize = 128;
-const ARTICLE_DESCRIPTION: usize = 512;
+const ARTICLE_TITLE_MAX: usize = 128;
+const ARTICLE_DESCRIPTION_MAX: usize = 512;
 
 /// A WeChat account.
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ impl ChannelAdapter for WeChat {
         &self.account_id
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
             response_deadline: Duration::from_secs(5),
             media_hosts: &["*.qq.com", "*.qpic.cn"],
@@ -70,7 +70,7 @@ impl ChannelAdapter for WeChat {
         // After any other response, WeChat shows the customer an error.
         Ok(InboundBatch {
             response: Response::ok("text/plain", "success"),
-            events: vec![inbound::event(&message)],
+            events: vec![inbound::parse_document(&message)],
         })
     }
 
@@ -80,17 +80,17 @@ impl ChannelAdapter for WeChat {
             min_cards: 1,
             max_cards: 1,
             text_max: 0,
-            title: ARTICLE_TITLE,
-            description: ARTICLE_DESCRIPTION,
+            title_max: ARTICLE_TITLE_MAX,
+            description_max: ARTICLE_DESCRIPTION_MAX,
             max_actions: 1,
-            action_title: ARTICLE_TITLE,
+            action_title_max: ARTICLE_TITLE_MAX,
             shape: CardShape::LinkOnly,
         };
         Capabilities {
             file_rules: api::FORMATS.iter().map(rule).collect(),
             quick_replies: Some(MENU_LIMITS),
             cards: Some(article),
-            typing: true,
+            has_typing: true,
             payload_bytes_max: 64,
             ..Capabilities::text_only(TEXT_BYTES_MAX, LengthUnit::Bytes)
         }
@@ -101,7 +101,9 @@ impl ChannelAdapter for WeChat {
         let step = match job {
             Job::Send(delivery) => client().and_then(|client| client.send(delivery, responses)),
             Job::Download(media) => client().and_then(|client| client.download(media, responses)),
-            Job::Typing { to, on, .. } => client().map(|client| client.send_typing(to, *on, responses)),
+            Job::Typing { to, is_typing: on, .. } => {
+                client().map(|client| client.send_typing(to, *on, responses))
+            }
             Job::FetchToken => api::fetch_token(self, responses),
             Job::Check => api::check(self, responses),
             Job::Register => Ok(Step::unsupported("registering the webhook")),

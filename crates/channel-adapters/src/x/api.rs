@@ -5,12 +5,12 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::{X, oauth};
-use crate::json::Lenient as _;
+use crate::json::LenientJson as _;
 use crate::render::readable;
 use crate::signature::{hex, hmac_sha256};
 use crate::{
-    CheckReport, Context, Delivery, Download, ErrorClass, Finding, MediaRef, Outcome, PartBody, Reason,
-    Request, Response, Step,
+    CheckReport, Context, Delivery, Download, ErrorClass, FailureReason, Finding, MediaRef, Outcome,
+    PartBody, Request, Response, Step,
 };
 
 /// The hosts that serve the private images of direct messages. Videos are public.
@@ -27,7 +27,7 @@ pub(super) struct Client<'a> {
 }
 
 impl Client<'_> {
-    pub(super) fn send(&self, delivery: &Delivery) -> Result<Step, Reason> {
+    pub(super) fn send(&self, delivery: &Delivery) -> Result<Step, FailureReason> {
         let (body, response) = match &delivery.part.body {
             PartBody::Text(text) | PartBody::Content { text, .. } | PartBody::Template { text, .. } => {
                 (json!({"text": text}), self.responses.first())
@@ -39,7 +39,7 @@ impl Client<'_> {
                 let Some(uploaded) = self.responses.first() else {
                     let fields = [("media_category", "dm_image")];
                     let request = Request::post(self.url("media/upload"));
-                    return Ok(self.step(request.multipart(&self.cx.random, &fields, "media", file)));
+                    return Ok(self.signed_step(request.multipart(&self.cx.random, &fields, "media", file)));
                 };
                 let mut body = json!({"attachments": [{"media_id": self.id_in_response(uploaded, "id")?}]});
                 if !caption.is_empty() {
@@ -51,21 +51,20 @@ impl Client<'_> {
         let Some(response) = response else {
             let url =
                 self.url(&format!("dm_conversations/with/{}/messages", oauth::encode(&delivery.to.value)));
-            return Ok(self.step(Request::post(url).json(&body).delivering()));
+            return Ok(self.signed_step(Request::post(url).json(&body).delivering()));
         };
         let status = response.status.as_u16();
         if matches!(status, 403 | 404) && !is_app_problem(&response.json()) {
             let text = "The customer does not accept direct messages from this account.";
-            return Err(
-                Reason::new(ErrorClass::RecipientUnreachable, text).with_code(format!("HTTP {status}"))
-            );
+            return Err(FailureReason::new(ErrorClass::RecipientUnreachable, text)
+                .with_code(format!("HTTP {status}")));
         }
         Ok(Step::sent(Some(self.id_in_response(response, "dm_event_id")?)))
     }
 
     pub(super) fn download(&self, media: &MediaRef) -> Step {
         if let Some(response) = self.responses.first() {
-            return self.reason(response).into();
+            return self.failure_reason(response).into();
         }
         let request = Request::get(&media.locator);
         let mut origins = PRIVATE_MEDIA_ORIGINS.into_iter().chain([self.account.api_url.as_str()]);
@@ -73,9 +72,9 @@ impl Client<'_> {
         Step::Download(Download::new(if is_private { self.signed(request) } else { request }, media))
     }
 
-    pub(super) fn check(&self) -> Result<Step, Reason> {
+    pub(super) fn check(&self) -> Result<Step, FailureReason> {
         let Some(response) = self.responses.first() else {
-            return Ok(self.step(Request::get(self.url("users/me"))));
+            return Ok(self.signed_step(Request::get(self.url("users/me"))));
         };
         let id = self.id_in_response(response, "id")?;
         let mut findings = vec![Finding::passed("X accepted the credentials.")];
@@ -99,7 +98,7 @@ impl Client<'_> {
         format!("{}/2/{path}", self.account.api_url)
     }
 
-    fn step(&self, request: Request) -> Step {
+    fn signed_step(&self, request: Request) -> Step {
         Step::Request(self.signed(request))
     }
 
@@ -112,30 +111,30 @@ impl Client<'_> {
         }
     }
 
-    fn id_in_response(&self, response: &Response, name: &str) -> Result<String, Reason> {
+    fn id_in_response(&self, response: &Response, name: &str) -> Result<String, FailureReason> {
         let id = response.json()["data"][name].non_blank();
-        id.filter(|_| response.status.is_success()).ok_or_else(|| self.reason(response))
+        id.filter(|_| response.status.is_success()).ok_or_else(|| self.failure_reason(response))
     }
 
-    fn reason(&self, response: &Response) -> Reason {
-        let by_status = Reason::from_status(response);
+    fn failure_reason(&self, response: &Response) -> FailureReason {
+        let by_status = FailureReason::from_status(response);
         let reason = match response.status.as_u16() {
-            400 => Reason::new(ErrorClass::ContentRejected, "X rejected the content."),
-            401 => Reason::new(ErrorClass::AuthExpired, "X rejected the credentials.").with_fix(
+            400 => FailureReason::new(ErrorClass::ContentRejected, "X rejected the content."),
+            401 => FailureReason::new(ErrorClass::AuthExpired, "X rejected the credentials.").with_fix(
                 "Check `consumer_key`, `consumer_secret`, `token`, `token_secret` and the node's clock.",
             ),
-            402 => Reason::new(ErrorClass::ConfigError, "The developer account has no credits left.")
+            402 => FailureReason::new(ErrorClass::ConfigError, "The developer account has no credits left.")
                 .with_fix("Add credits in the X Developer Console."),
-            403 => Reason::new(ErrorClass::ConfigError, "X denied access.").with_fix(PERMISSION_FIX),
+            403 => FailureReason::new(ErrorClass::ConfigError, "X denied access.").with_fix(PERMISSION_FIX),
             429 => {
-                return Reason {
+                return FailureReason {
                     retry_after: self.time_until_reset(response).or(by_status.retry_after),
                     ..by_status
                 };
             }
             _ => return by_status,
         };
-        Reason { code: by_status.code, ..reason }
+        FailureReason { code: by_status.code, ..reason }
     }
 
     fn time_until_reset(&self, response: &Response) -> Option<Duration> {

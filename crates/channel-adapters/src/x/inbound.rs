@@ -2,17 +2,17 @@
 
 use serde_json::Value;
 
-use crate::json::{self, Lenient as _};
+use crate::json::{self, LenientJson as _};
 use crate::render::{payload, readable};
 use crate::{
     Address, Echo, EntryPoint, IgnoreReason, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef,
     Profile, Receipt, ReceiptStatus, ReceiptTarget, Time,
 };
 
-const MESSAGES: &str = "direct_message_events";
-const TYPING: &str = "direct_message_indicate_typing_events";
-const READS: &str = "direct_message_mark_read_events";
-const PAYLOAD: &str = "/data/payload";
+const MESSAGES_KEY: &str = "direct_message_events";
+const TYPING_KEY: &str = "direct_message_indicate_typing_events";
+const READS_KEY: &str = "direct_message_mark_read_events";
+const PAYLOAD_POINTER: &str = "/data/payload";
 
 /// A webhook body.
 struct Activity<'a> {
@@ -21,19 +21,19 @@ struct Activity<'a> {
 }
 
 /// The events of a verified body. `user_id` is the account if the body names none.
-pub(super) fn events(body: &[u8], user_id: &str) -> Vec<InboundEvent> {
+pub(super) fn parse_events(body: &[u8], user_id: &str) -> Vec<InboundEvent> {
     let body @ Value::Object(_) = json::parse(body) else {
         return vec![InboundEvent::ignored("", IgnoreReason::Malformed)];
     };
     let activity = Activity::new(&body, user_id);
     let entries = |list: &str| activity.payload[list].list().iter();
     let mut events: Vec<Option<InboundEvent>> = Vec::new();
-    events.extend(entries(MESSAGES).map(|entry| activity.message(entry)));
+    events.extend(entries(MESSAGES_KEY).map(|entry| activity.message(entry)));
     events.extend(
-        entries(TYPING)
+        entries(TYPING_KEY)
             .map(|entry| activity.typing_or_read_event(entry, "typing", |_| InboundKind::Typing(true))),
     );
-    events.extend(entries(READS).map(|entry| activity.typing_or_read_event(entry, "read", read)));
+    events.extend(entries(READS_KEY).map(|entry| activity.typing_or_read_event(entry, "read", read_receipt)));
     if body["data"]["event_type"] == "chat.received" {
         events.push(activity.encrypted_message(&body["data"]["event_uuid"]));
     }
@@ -52,8 +52,9 @@ pub(super) fn body_without_customers(body: &[u8], user_id: &str, customers: &[Ad
     let activity = Activity::new(&original, user_id);
     let is_listed = |id: &str| customers.iter().any(|customer| customer.value == id);
     let mut body = original.clone();
-    let payload = body.pointer_mut(if original.pointer(PAYLOAD).is_some() { PAYLOAD } else { "" })?;
-    for list in [MESSAGES, TYPING, READS] {
+    let payload =
+        body.pointer_mut(if original.pointer(PAYLOAD_POINTER).is_some() { PAYLOAD_POINTER } else { "" })?;
+    for list in [MESSAGES_KEY, TYPING_KEY, READS_KEY] {
         if let Some(Value::Array(entries)) = payload.get_mut(list) {
             entries.retain(|entry| !activity.other_party(entry).is_some_and(|(id, _)| is_listed(&id)));
         }
@@ -68,12 +69,12 @@ impl<'a> Activity<'a> {
     fn new(body: &'a Value, user_id: &str) -> Self {
         let account =
             body["for_user_id"].non_blank().or_else(|| body["data"]["filter"]["user_id"].non_blank());
-        let payload = body.pointer(PAYLOAD).unwrap_or(body);
+        let payload = body.pointer(PAYLOAD_POINTER).unwrap_or(body);
         Self { account: account.unwrap_or_else(|| user_id.to_owned()), payload }
     }
 
-    fn ignored(&self, why: IgnoreReason) -> InboundEvent {
-        InboundEvent::ignored(&self.account, why)
+    fn ignored(&self, reason: IgnoreReason) -> InboundEvent {
+        InboundEvent::ignored(&self.account, reason)
     }
 
     /// The other party of an entry, and whether that party sent it.
@@ -168,7 +169,7 @@ fn post_entry_point(id: String) -> Option<Box<EntryPoint>> {
     EntryPoint { kind: Some("post".to_owned()), id: Some(id), url, ..EntryPoint::default() }.non_empty()
 }
 
-fn read(time: Time) -> InboundKind {
+fn read_receipt(time: Time) -> InboundKind {
     let target = ReceiptTarget::Watermark(time);
     InboundKind::Receipt(Receipt { target, status: ReceiptStatus::Read, correlation: None })
 }

@@ -24,7 +24,7 @@ const CRC_TOKEN_MAX: usize = 256;
 const TEXT_MAX: usize = 10_000;
 /// The files that X accepts in one request and without processing.
 const IMAGE_TYPES: [&str; 4] = ["image/jpeg", "image/png", "image/gif", "image/webp"];
-const IMAGE_BYTES: u64 = 5_000_000;
+const IMAGE_BYTES_MAX: u64 = 5_000_000;
 
 /// An account on X, with OAuth 1.0a keys.
 #[derive(Clone, Debug)]
@@ -43,7 +43,7 @@ impl ChannelAdapter for X {
         &self.user_id
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
             media_hosts: &["ton.twitter.com", "ton.x.com", "*.twimg.com"],
             // X reports only reads, and not for every account.
@@ -75,12 +75,12 @@ impl ChannelAdapter for X {
         }
         Ok(InboundBatch {
             response: Response::default(),
-            events: inbound::events(&request.body, &self.user_id),
+            events: inbound::parse_events(&request.body, &self.user_id),
         })
     }
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
-        let files = vec![FileRule::new(&IMAGE_TYPES, IMAGE_BYTES, TEXT_MAX)];
+        let files = vec![FileRule::new(&IMAGE_TYPES, IMAGE_BYTES_MAX, TEXT_MAX)];
         Capabilities { file_rules: files, ..Capabilities::text_only(TEXT_MAX, LengthUnit::Utf16) }
     }
 
@@ -91,7 +91,7 @@ impl ChannelAdapter for X {
             Job::Download(media) => Ok(client.download(media)),
             Job::Check => client.check(),
             Job::Register => Ok(Step::unsupported("registering the webhook")),
-            Job::Forward(forward) => Ok(forward.step(responses, |forward| self.forwarded(forward))),
+            Job::Forward(forward) => Ok(forward.step(responses, |forward| self.upstream_request(forward))),
             Job::Typing { .. } | Job::FetchToken => Ok(Step::Done(Outcome::Finished)),
             Job::Resolve(_) => Ok(Step::unsupported("deferred content")),
         };
@@ -117,7 +117,7 @@ impl X {
         Ok(InboundBatch { response: Response::ok("application/json", body.to_string()), events: Vec::new() })
     }
 
-    fn forwarded(&self, forward: &Forward) -> Request {
+    fn upstream_request(&self, forward: &Forward) -> Request {
         let mut request = forward.unchanged_request();
         if let Some(body) =
             inbound::body_without_customers(&forward.request.body, &self.user_id, &forward.served_here)

@@ -1,11 +1,11 @@
 //! Seeded properties of the fallback rules, and of parsing at Meta and Telegram.
 
 use holdfast_channel_adapters::messenger::Network;
-use holdfast_channel_adapters::render::text::chunks;
+use holdfast_channel_adapters::render::text::split_text;
 use holdfast_channel_adapters::render::{payload, split};
 use holdfast_channel_adapters::{
     Action, Address, Capabilities, ChannelAdapter, ChosenItem, Content, ContentKind, ConversationInfo,
-    FileCipher, Forward, Item, Job, LengthUnit, Outgoing, PartBody, Step,
+    FileCipher, Forward, Item, Job, LengthUnit, OutgoingMessage, PartBody, Step,
 };
 use proptest::collection::vec;
 use proptest::option;
@@ -21,11 +21,11 @@ fn adapters() -> [Box<dyn ChannelAdapter>; 4] {
     [Box::new(whatsapp()), Box::new(page), Box::new(instagram), Box::new(telegram())]
 }
 
-/// Text of up to `most` pieces that starts with `first`.
-fn words(first: &'static str, most: usize) -> impl Strategy<Value = String> {
+/// Text of up to `max_pieces` pieces that starts with `first`.
+fn words(first: &'static str, max_pieces: usize) -> impl Strategy<Value = String> {
     let pieces =
         select(vec!["word", " ", " ", "\n", "é", "e\u{301}", "你", "👩‍👧", "1.", "https://e.example/a"]);
-    vec(pieces, 0..most).prop_map(move |pieces| format!("{first}{}", pieces.concat()))
+    vec(pieces, 0..max_pieces).prop_map(move |pieces| format!("{first}{}", pieces.concat()))
 }
 
 fn item() -> impl Strategy<Value = Item> {
@@ -52,7 +52,7 @@ fn item() -> impl Strategy<Value = Item> {
     )
 }
 
-fn message() -> impl Strategy<Value = Outgoing> {
+fn message() -> impl Strategy<Value = OutgoingMessage> {
     use ContentKind::{Cards, Link, List, Media, QuickReplies, Time};
     let items = prop_oneof![vec(item(), 1..4), vec(item(), 4..15)];
     (
@@ -67,7 +67,7 @@ fn message() -> impl Strategy<Value = Outgoing> {
         })
 }
 
-fn visible(text: &str) -> String {
+fn without_whitespace(text: &str) -> String {
     text.split_whitespace().collect()
 }
 
@@ -87,8 +87,8 @@ fn visible_texts(content: &Content) -> Vec<&str> {
 }
 
 fn assert_within_limits(body: &PartBody, capabilities: &Capabilities) {
-    let length = |text: &str| capabilities.unit.length(text);
-    let label = |text: &str| capabilities.label_unit.unwrap_or(capabilities.unit).length(text);
+    let length = |text: &str| capabilities.length_unit.length(text);
+    let label = |text: &str| capabilities.label_unit.unwrap_or(capabilities.length_unit).length(text);
     let (text, content) = match body {
         PartBody::Text(text) => return assert!((1..=capabilities.text_max).contains(&length(text))),
         PartBody::Image { caption, .. } => {
@@ -99,14 +99,14 @@ fn assert_within_limits(body: &PartBody, capabilities: &Capabilities) {
     };
     let (text_limit, items, title, description) = match (content.kind, capabilities.cards) {
         (ContentKind::Cards, Some(it)) => {
-            (it.text_max, it.min_cards..=it.max_cards, it.title, it.description)
+            (it.text_max, it.min_cards..=it.max_cards, it.title_max, it.description_max)
         }
         (kind, _) => {
             let limits = match kind {
                 ContentKind::QuickReplies => capabilities.quick_replies,
                 ContentKind::List => capabilities.list,
                 ContentKind::Link => capabilities.link,
-                _ => capabilities.time,
+                _ => capabilities.time_picker,
             };
             let it = limits.expect("a kind that the channel has");
             assert!(
@@ -158,8 +158,8 @@ proptest! {
         limit in 4..40_usize,
         unit in select(vec![LengthUnit::Chars, LengthUnit::Utf16, LengthUnit::Bytes]),
     ) {
-        let pieces = chunks(&text, limit, unit);
-        prop_assert_eq!(visible(&pieces.concat()), visible(&text));
+        let pieces = split_text(&text, limit, unit);
+        prop_assert_eq!(without_whitespace(&pieces.concat()), without_whitespace(&text));
         prop_assert!(pieces.iter().all(|piece| (1..=limit).contains(&unit.length(piece))));
     }
 
@@ -177,9 +177,9 @@ proptest! {
                     labels += &visible_texts(content).concat();
                 }
             }
-            let shown = visible(&(running + &labels));
+            let shown = without_whitespace(&(running + &labels));
             for text in visible_texts(message.content.as_ref().unwrap()).into_iter().chain([message.text.as_str()]) {
-                prop_assert!(shown.contains(&visible(text)), "{:?} is lost", text);
+                prop_assert!(shown.contains(&without_whitespace(text)), "{:?} is lost", text);
             }
         }
     }

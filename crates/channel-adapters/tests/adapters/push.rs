@@ -18,7 +18,7 @@ const NOTIFICATION: Notification<'static> = Notification {
     session: "s1",
     service: "help",
     last_unread_seq: 12,
-    unread: 2,
+    unread_count: 2,
     title: "Help",
     body: "Hello\nthere",
 };
@@ -140,7 +140,7 @@ fn invalid_keys_and_tokens_are_named() {
     assert_eq!(field(&URL_SAFE_NO_PAD.encode([4; 65]), ""), Some("keys.p256dh"));
     assert_eq!(field(&key, "c2hvcnQ"), Some("keys.auth"));
     assert_eq!(VapidKey::from_pem("secret").err().map(|error| error.field), Some("private_key"));
-    assert_eq!(fcm::Account::from_json("{}").err().map(|error| error.field), Some("account"));
+    assert_eq!(fcm::ServiceAccount::from_json("{}").err().map(|error| error.field), Some("account"));
     assert!(apns::check_token("../../0123456789abcdef").is_err());
     assert!(push::check_token("").is_err() && push::check_token("a b").is_err());
     assert!(push::check_token("dQw4:APA91b-_").is_ok());
@@ -154,7 +154,7 @@ fn fcm_exchanges_a_signed_token_and_sends_strings_as_data() {
         "private_key_id": "k1", "private_key": pem(pair.as_der().unwrap().as_ref()),
         "token_uri": "https://oauth.example.com/token",
     });
-    let account = fcm::Account::from_json(&file.to_string()).unwrap();
+    let account = fcm::ServiceAccount::from_json(&file.to_string()).unwrap();
     let request = account.token_request(NOW).unwrap();
     assert_eq!(request.uri(), "https://oauth.example.com/token");
     let form: Vec<_> = form_urlencoded::parse(request.body()).collect();
@@ -193,7 +193,7 @@ fn apns_gets_an_alert_with_a_provider_token() {
         team_id: "TEAM",
         key_id: "KEY",
         private_key: &private_key,
-        topic: "com.example.shop",
+        bundle_id: "com.example.shop",
     };
     let request = app.request(&app.credential(NOW).unwrap(), &"ab".repeat(32), &NOTIFICATION, NOW).unwrap();
     assert_eq!(request.uri().path(), format!("/3/device/{}", "ab".repeat(32)));

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_channel_adapters::{
     Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, InboundEvent, Job, MediaRef, Outcome,
-    Outgoing, Request, Response, Step,
+    OutgoingMessage, Request, Response, Step,
 };
 use serde_json::{Value, json};
 
@@ -176,7 +176,8 @@ fn a_tap_is_answered_in_the_response_and_names_its_button() {
 
 #[test]
 fn text_links_and_typing_are_sent() {
-    let job = send_job(&telegram(), &chat(), &Outgoing { reply_to: Some("5:3".into()), ..text("*hi*") });
+    let job =
+        send_job(&telegram(), &chat(), &OutgoingMessage { reply_to: Some("5:3".into()), ..text("*hi*") });
     let (requests, step) = run(&telegram(), &job, &[ok(&json!({"message_id": 9}))]);
     let quote = json!({"message_id": 3, "allow_sending_without_reply": true});
     assert_eq!(
@@ -190,7 +191,7 @@ fn text_links_and_typing_are_sent() {
         method_and_params(&request).1["reply_markup"]["inline_keyboard"],
         json!([[{"text": "View", "url": "https://example.com/o"}]])
     );
-    let typing = Job::Typing { to: chat(), on: true, conversation: ConversationInfo::default() };
+    let typing = Job::Typing { to: chat(), is_typing: true, conversation: ConversationInfo::default() };
     assert_eq!(
         method_and_params(&first_request(&telegram(), &typing)),
         ("sendChatAction", json!({"chat_id": 5, "action": "typing"}))

@@ -10,7 +10,9 @@ use crate::values::{self, child_path, pair_elements, to_toml, value_to_json, wri
 pub fn rewrite(old: &toml_edit::Value, new: &Value, node: SchemaNode) -> String {
     match (old, new) {
         _ if value_to_json(old) == *new => old.clone().decorated("", "").to_string(),
-        (toml_edit::Value::Array(old), Value::Array(new)) if !old.is_empty() || has_lines(old.trailing()) => {
+        (toml_edit::Value::Array(old), Value::Array(new))
+            if !old.is_empty() || has_newline(old.trailing()) =>
+        {
             rewrite_array(old, new, node)
         }
         (toml_edit::Value::InlineTable(old), Value::Object(_)) => rewrite_table(old, new, node),
@@ -70,18 +72,18 @@ fn collect_added(
     }
 }
 
-fn has_lines(space: &RawString) -> bool {
-    space.as_str().is_some_and(|text| text.contains('\n'))
+fn has_newline(trivia: &RawString) -> bool {
+    trivia.as_str().is_some_and(|text| text.contains('\n'))
 }
 
 /// The whitespace and comments before each element, and after the last one, without the commas.
 struct Layout(Vec<String>);
 
-type Space<'a> = Option<&'a RawString>;
+type Trivia<'a> = Option<&'a RawString>;
 
 impl Layout {
-    fn new<'a>(around: impl Iterator<Item = (Space<'a>, Space<'a>)>, trailing: &'a RawString) -> Self {
-        let text = |space: Space<'a>| space.and_then(RawString::as_str).unwrap_or_default();
+    fn new<'a>(around: impl Iterator<Item = (Trivia<'a>, Trivia<'a>)>, trailing: &'a RawString) -> Self {
+        let text = |trivia: Trivia<'a>| trivia.and_then(RawString::as_str).unwrap_or_default();
         let mut spaces = Vec::new();
         let mut previous = "";
         for (prefix, suffix) in around.chain([(Some(trailing), None)]) {
@@ -92,7 +94,7 @@ impl Layout {
     }
 
     /// The part of a space that ends the previous line, and the rest.
-    fn split_space(&self, index: usize) -> Option<(&str, &str)> {
+    fn split_trivia(&self, index: usize) -> Option<(&str, &str)> {
         self.0.get(index)?.split_once('\n')
     }
 
@@ -105,19 +107,19 @@ impl Layout {
         elements: Vec<(Option<usize>, String)>,
     ) -> String {
         let last = self.0.len() - 1;
-        if (0..=last).all(|index| self.split_space(index).is_none()) {
+        if (0..=last).all(|index| self.split_trivia(index).is_none()) {
             let texts: Vec<_> = elements.into_iter().map(|(_, text)| text).collect();
             let padding = if texts.is_empty() { "" } else { padding };
             return [open, padding, &texts.join(", "), padding, close].concat();
         }
-        let first_line = (0..last).find_map(|index| self.split_space(index));
+        let first_line = (0..last).find_map(|index| self.split_trivia(index));
         let indent = first_line.and_then(|(_, rest)| rest.rsplit('\n').next()).unwrap_or("  ");
-        let comment = |index: usize| self.split_space(index).map_or("", |(comment, _)| comment);
+        let comment = |index: usize| self.split_trivia(index).map_or("", |(comment, _)| comment);
         let mut text = [open, comment(0), "\n"].concat();
         for (index, element) in elements {
-            let above = index.and_then(|index| self.split_space(index)).map_or(indent, |(_, rest)| rest);
+            let above = index.and_then(|index| self.split_trivia(index)).map_or(indent, |(_, rest)| rest);
             text.extend([above, &element, ",", index.map_or("", |index| comment(index + 1)), "\n"]);
         }
-        text + self.split_space(last).map_or("", |(_, rest)| rest) + close
+        text + self.split_trivia(last).map_or("", |(_, rest)| rest) + close
     }
 }

@@ -30,7 +30,7 @@ pub struct Document {
     statements: BTreeMap<Path, (usize, usize)>,
     /// The position of each section's last block.
     section_ends: BTreeMap<String, usize>,
-    additions: usize,
+    added_count: usize,
 }
 
 fn entries_below<'a, T>(
@@ -45,10 +45,10 @@ impl Document {
     pub fn parse(text: &str) -> Self {
         let is_complete = text.is_empty() || text.ends_with('\n');
         let (blocks, end) = if is_complete { split_blocks(text) } else { split_blocks(&format!("{text}\n")) };
-        Self { trailing_comments: end, ..Self::of(blocks) }
+        Self { trailing_comments: end, ..Self::from_blocks(blocks) }
     }
 
-    fn of(blocks: Vec<Block>) -> Self {
+    fn from_blocks(blocks: Vec<Block>) -> Self {
         let mut document = Self::default();
         for block in blocks {
             document.push(block);
@@ -73,8 +73,8 @@ impl Document {
     }
 
     fn rank_after(&mut self, position: usize) -> Rank {
-        self.additions += 1;
-        (position, self.additions)
+        self.added_count += 1;
+        (position, self.added_count)
     }
 
     /// The text with all changes.
@@ -214,11 +214,11 @@ impl Document {
         let empty = Value::Object(Map::new());
         for (index, value) in old_indices.into_iter().zip(new) {
             let kept = index.and_then(|index| Some((std::mem::take(items.get_mut(index)?), &old[index])));
-            let (blocks, old) = kept.unwrap_or_else(|| (vec![header(path, true)], &empty));
-            let mut item = Self { additions: self.additions, ..Self::of(blocks) };
+            let (blocks, old) = kept.unwrap_or_else(|| (vec![header_block(path, true)], &empty));
+            let mut item = Self { added_count: self.added_count, ..Self::from_blocks(blocks) };
             item.assign(path, old, value);
             item.blocks.sort_by_key(|block| block.rank);
-            self.additions = item.additions;
+            self.added_count = item.added_count;
             for block in item.blocks {
                 let rank = self.rank_after(position);
                 self.push(Block { rank, ..block });
@@ -262,8 +262,8 @@ impl Document {
         for (path, (block, position)) in found {
             self.statements.remove(&path);
             let statement = &mut self.blocks[block].statements[position];
-            let lead = std::mem::take(&mut statement.lines_above);
-            *statement = Statement { rank: statement.rank, lines_above: lead, ..Statement::default() };
+            let lines_above = std::mem::take(&mut statement.lines_above);
+            *statement = Statement { rank: statement.rank, lines_above, ..Statement::default() };
         }
     }
 
@@ -292,7 +292,7 @@ impl Document {
 
     fn add_header(&mut self, path: &[String], after: usize) -> usize {
         let rank = self.rank_after(after);
-        self.push(Block { rank, ..header(path, false) })
+        self.push(Block { rank, ..header_block(path, false) })
     }
 
     /// Writes the statement next to its closest relative: as a dotted key below the nearest header, or below a
@@ -322,14 +322,14 @@ impl Document {
             &last.before_value[..last.before_value.len() - last.before_value.trim_start().len()]
         });
         let key = path[self.blocks[id].path.len()..].to_vec();
-        let head = format!("{indent}{} = ", write_key(&key));
+        let before_value = format!("{indent}{} = ", write_key(&key));
         let rank = self.rank_after(after.unwrap_or(usize::MAX));
         let statements = &mut self.blocks[id].statements;
         self.statements.insert(path.to_vec(), (id, statements.len()));
         statements.push(Statement {
             rank,
             key,
-            before_value: head,
+            before_value,
             value,
             after_value: "\n".to_owned(),
             ..Statement::default()
@@ -337,7 +337,7 @@ impl Document {
     }
 }
 
-fn header(path: &[String], is_item: bool) -> Block {
+fn header_block(path: &[String], is_item: bool) -> Block {
     let key = write_key(path);
     let header = if is_item { format!("[[{key}]]\n") } else { format!("[{key}]\n") };
     Block { path: path.to_vec(), gap_above: "\n".to_owned(), header, ..Block::default() }

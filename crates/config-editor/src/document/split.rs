@@ -38,8 +38,8 @@ impl Block {
         let mut statements: Vec<_> = self.statements.iter().collect();
         statements.sort_by_key(|statement| statement.rank);
         text.push_str(&self.header);
-        for Statement { lines_above: lead, before_value: head, value, after_value: tail, .. } in statements {
-            text.extend([lead, head, value, tail].map(String::as_str));
+        for Statement { lines_above, before_value, value, after_value, .. } in statements {
+            text.extend([lines_above, before_value, value, after_value].map(String::as_str));
         }
         text.push_str(&self.comments_below);
     }
@@ -51,7 +51,7 @@ struct Line {
     start: usize,
     /// The first token after the first `=`.
     value_start: Option<usize>,
-    equals: Option<usize>,
+    equals_offset: Option<usize>,
     /// The end of the last token that is not whitespace or a comment.
     content_end: Option<usize>,
     end: usize,
@@ -70,7 +70,7 @@ fn logical_lines(text: &str) -> Vec<Line> {
                 });
             }
             TokenKind::Newline | TokenKind::Whitespace | TokenKind::Comment | TokenKind::Eof => {}
-            TokenKind::Equals if line.equals.is_none() => line.equals = Some(start),
+            TokenKind::Equals if line.equals_offset.is_none() => line.equals_offset = Some(start),
             kind => {
                 match kind {
                     TokenKind::LeftSquareBracket | TokenKind::LeftCurlyBracket => depth += 1,
@@ -79,7 +79,7 @@ fn logical_lines(text: &str) -> Vec<Line> {
                     }
                     _ => {}
                 }
-                line.value_start = line.value_start.or(line.equals.map(|_| start));
+                line.value_start = line.value_start.or(line.equals_offset.map(|_| start));
                 line.content_end = Some(end);
             }
         }
@@ -98,7 +98,7 @@ pub fn split_blocks(text: &str) -> (Vec<Block>, String) {
             between.push(whole);
             continue;
         };
-        if let (Some(equals), Some(value_start)) = (line.equals, line.value_start) {
+        if let (Some(equals), Some(value_start)) = (line.equals_offset, line.value_start) {
             block.statements.push(Statement {
                 rank: (block.statements.len() + 1, 0),
                 key: read_key(text[line.start..equals].trim()).unwrap_or_default(),

@@ -18,14 +18,14 @@ pub const HIDDEN_MARKER: &str = "(hidden)";
 /// The start of every placeholder for a whole value.
 pub const PLACEHOLDER_PREFIX: &str = "(hidden";
 
-fn is_reference(text: &str) -> bool {
+fn is_file_reference(text: &str) -> bool {
     text.strip_prefix("file:").is_some_and(is_secret_file_name)
 }
 
 /// Whether a string at this position is a secret as a whole.
 pub fn is_literal_secret(text: &str, node: SchemaNode) -> bool {
     match node {
-        SchemaNode::Secret => !text.is_empty() && !is_reference(text),
+        SchemaNode::Secret => !text.is_empty() && !is_file_reference(text),
         SchemaNode::WebhookCredential => !text.is_empty() && !text.contains("{{"),
         SchemaNode::Declared(_) | SchemaNode::WebhookValues | SchemaNode::Undeclared => false,
     }
@@ -51,18 +51,20 @@ pub fn placeholder(secret: &str, mark: &str) -> String {
 
 /// A value as pages see it.
 pub fn redacted_value(value: &Value, node: SchemaNode, scrubber: &Scrubber) -> Value {
-    visible_at(value, node, 0, scrubber)
+    redacted_at(value, node, 0, scrubber)
 }
 
-fn visible_at(value: &Value, node: SchemaNode, index: usize, scrubber: &Scrubber) -> Value {
+fn redacted_at(value: &Value, node: SchemaNode, index: usize, scrubber: &Scrubber) -> Value {
     match value {
         Value::String(text) if is_literal_secret(text, node) => {
             placeholder(text, &if index == 0 { String::new() } else { format!(" {}", index + 1) }).into()
         }
         Value::String(text) => scrubber.scrub(text).into(),
-        Value::Array(values) => {
-            values.iter().enumerate().map(|(index, value)| visible_at(value, node, index, scrubber)).collect()
-        }
+        Value::Array(values) => values
+            .iter()
+            .enumerate()
+            .map(|(index, value)| redacted_at(value, node, index, scrubber))
+            .collect(),
         Value::Object(table) => Value::Object(
             table
                 .iter()

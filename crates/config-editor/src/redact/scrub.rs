@@ -17,7 +17,7 @@ const PREFIXED_SECRET_BYTES_MIN: usize = 16;
 /// The secrets of one or more versions.
 #[derive(Default)]
 pub struct Scrubber {
-    known: Vec<String>,
+    known_secrets: Vec<String>,
 }
 
 impl Scrubber {
@@ -27,17 +27,18 @@ impl Scrubber {
             .filter(|secret| !secret.starts_with(PASSWORD_HASH_PREFIX))
             .flat_map(str::lines)
             .map(str::trim);
-        let mut known: Vec<_> =
+        let mut known_secrets: Vec<_> =
             lines.filter(|line| line.len() >= KNOWN_SECRET_BYTES_MIN).map(str::to_owned).collect();
-        known.sort_unstable();
-        known.dedup();
-        Self { known }
+        known_secrets.sort_unstable();
+        known_secrets.dedup();
+        Self { known_secrets }
     }
 
     /// The text with each credential replaced. It keeps its line breaks.
     pub fn scrub<'a>(&self, text: &'a str) -> Cow<'a, str> {
         let mut found = Vec::new();
-        for secret in self.known.iter().filter(|secret| text.len() >= secret.len() && text.contains(*secret))
+        for secret in
+            self.known_secrets.iter().filter(|secret| text.len() >= secret.len() && text.contains(*secret))
         {
             found.extend(text.match_indices(secret.as_str()).map(|(at, _)| at..at + secret.len()));
         }
@@ -65,14 +66,14 @@ fn word_at(text: &str, start: usize) -> &str {
     text[start..].split(|c: char| c.is_whitespace() || "\"'`\\<>".contains(c)).next().unwrap_or_default()
 }
 
-/// Calls `found` with the offset and the word after each `prefix`. It skips occurrences inside such a word,
+/// Calls `on_word` with the offset and the word after each `prefix`. It skips occurrences inside such a word,
 /// which keeps the work linear.
-fn words_after(text: &str, prefix: &str, mut found: impl FnMut(usize, &str)) {
+fn words_after(text: &str, prefix: &str, mut on_word: impl FnMut(usize, &str)) {
     let mut from = 0;
     while let Some(at) = text[from..].find(prefix) {
         let start = from + at + prefix.len();
         let word = word_at(text, start);
-        found(start, word);
+        on_word(start, word);
         from = start + word.len();
     }
 }

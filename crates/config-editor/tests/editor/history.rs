@@ -5,7 +5,7 @@ use std::sync::Arc;
 use holdfast_base::types::Time;
 use holdfast_config::center::version::{Provenance, VersionRow, VersionSource, text_hash};
 use holdfast_config::center::{Source, parse};
-use holdfast_config_editor::{Overwrite, Proposal};
+use holdfast_config_editor::{ConsoleOverwrite, Proposal};
 use serde_json::{Value, json};
 
 use crate::{HASH, accepted, agent, edit, proposal, review, snapshot_with};
@@ -96,7 +96,7 @@ fn overwritten_changes_are_found_and_reapplied() {
     let flow = json!({ "section": "flow", "name": "f", "create": true, "toml": "# Mine.\n[[flow.f]]\nstep = \"s\"\nclose = \"Bye\"" });
     let console = edit(&start, json!([title("a"), title("b"), title("c"), flow]));
     let file = Arc::new(snapshot_with("[tag.a]\n[tag.b]\ntitle = 'T'\n[tag.new]\n"));
-    let overwrite = Overwrite {
+    let overwrite = ConsoleOverwrite {
         before_console: Arc::new(start),
         last_console: Arc::new(console),
         applied_file: file.clone(),
@@ -171,7 +171,7 @@ fn a_queue_named_drill_counts_as_overwritten_unless_it_is_the_drills() {
         let queue = format!("[unit.drill]\ntitle = 'D'\n[queue.drill]\nunit = '{unit}'\n");
         let file = Arc::new(snapshot_with(&queue));
         let last_console = Arc::new(snapshot_with(&format!("{queue}pull = true\n")));
-        let overwrite = Overwrite { before_console: file.clone(), last_console, applied_file: file };
+        let overwrite = ConsoleOverwrite { before_console: file.clone(), last_console, applied_file: file };
         assert_eq!(overwrite.lost_changes().change_count, count, "{unit}");
     }
 }

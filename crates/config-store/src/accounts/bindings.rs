@@ -13,11 +13,11 @@ use holdfast_store::rows::Rows;
 
 use super::{CONCURRENT_ACCOUNTS_MAX, ConfigRow, unreadable_error};
 
-fn account_cell(agent: &AgentId) -> ConfigRow {
+fn account_row(agent: &AgentId) -> ConfigRow {
     ConfigRow::single(format!("account\0{}", agent.0))
 }
 
-fn index_cell(binding: &IdentityBinding) -> ConfigRow {
+fn index_row(binding: &IdentityBinding) -> ConfigRow {
     ConfigRow::single(format!("subject\0{}\0{}", binding.issuer, binding.subject))
 }
 
@@ -26,7 +26,7 @@ fn index_cell(binding: &IdentityBinding) -> ConfigRow {
 /// # Errors
 /// The store does not respond.
 pub async fn get(rows: &dyn Rows, agent: &AgentId) -> Result<Option<IdentityBinding>, RequestError> {
-    let stored = account_cell(agent).read(rows).await.map_err(unreadable_error)?;
+    let stored = account_row(agent).read(rows).await.map_err(unreadable_error)?;
     stored.map_or(Ok(None), |bytes| decode_binding(&bytes).map_err(unreadable_error))
 }
 
@@ -61,7 +61,7 @@ pub async fn bound_account(
     rows: &dyn Rows,
     binding: &IdentityBinding,
 ) -> Result<Option<AgentId>, RequestError> {
-    let Some(name) = index_cell(binding).read(rows).await.map_err(unreadable_error)? else { return Ok(None) };
+    let Some(name) = index_row(binding).read(rows).await.map_err(unreadable_error)? else { return Ok(None) };
     let agent = AgentId(std::str::from_utf8(&name).map_err(unreadable_error)?.to_owned());
     Ok((get(rows, &agent).await?.as_ref() == Some(binding)).then_some(agent))
 }
@@ -76,16 +76,16 @@ pub async fn replace(
     old: Option<&IdentityBinding>,
     new: Option<&IdentityBinding>,
 ) -> Result<bool, RequestError> {
-    let cell = account_cell(agent);
-    let stored = cell.read(rows).await.map_err(unreadable_error)?;
+    let row = account_row(agent);
+    let stored = row.read(rows).await.map_err(unreadable_error)?;
     let current = stored.as_deref().map_or(Ok(None), decode_binding).map_err(unreadable_error)?;
     if current.as_ref() == old && old != new {
-        cell.swap(rows, stored, encode_binding(new)).await?;
+        row.swap(rows, stored, encode_binding(new)).await?;
     }
     if get(rows, agent).await?.as_ref() != new {
         return Ok(false);
     }
-    if let Some(index) = new.map(index_cell) {
+    if let Some(index) = new.map(index_row) {
         let stored = index.read(rows).await.map_err(unreadable_error)?;
         index.swap(rows, stored, agent.0.clone().into_bytes()).await?;
     }

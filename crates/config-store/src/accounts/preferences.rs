@@ -69,7 +69,7 @@ pub struct PushDevice {
 #[derive(Clone, Default, PartialEq, Eq, Row)]
 pub struct NotificationSettings {
     #[store(1)]
-    pub quiet: Option<QuietTimes>,
+    pub quiet_times: Option<QuietTimes>,
     /// The oldest is first.
     #[store(2)]
     pub devices: Vec<PushDevice>,
@@ -98,7 +98,7 @@ pub enum ViewOwner<'a> {
 }
 
 impl ViewOwner<'_> {
-    fn cell(self) -> ConfigRow {
+    fn config_row(self) -> ConfigRow {
         ConfigRow::single(match self {
             Self::Agent(agent) => format!("views\0agent\0{}", agent.0),
             Self::Unit(unit) => format!("views\0unit\0{unit}"),
@@ -107,7 +107,7 @@ impl ViewOwner<'_> {
 
     /// Its views.
     pub async fn views(self, rows: &dyn Rows) -> Result<Vec<StoredView>, RequestError> {
-        Ok(read::<StoredViews>(rows, &self.cell()).await?.1.views)
+        Ok(read::<StoredViews>(rows, &self.config_row()).await?.1.views)
     }
 
     /// Changes its views atomically. `change` may run several times.
@@ -116,11 +116,11 @@ impl ViewOwner<'_> {
         rows: &dyn Rows,
         change: impl Fn(&mut Vec<StoredView>) -> T,
     ) -> Result<T, RequestError> {
-        update(rows, &self.cell(), |row: &mut StoredViews| change(&mut row.views)).await
+        update(rows, &self.config_row(), |row: &mut StoredViews| change(&mut row.views)).await
     }
 }
 
-fn notifications_cell(agent: &AgentId) -> ConfigRow {
+fn notifications_row(agent: &AgentId) -> ConfigRow {
     ConfigRow { partition: Bytes::from_static(NOTIFICATIONS_PARTITION), key: agent.0.clone().into() }
 }
 
@@ -130,7 +130,7 @@ pub async fn update_notifications<T>(
     agent: &AgentId,
     change: impl Fn(&mut NotificationSettings) -> T,
 ) -> Result<T, RequestError> {
-    update(rows, &notifications_cell(agent), change).await
+    update(rows, &notifications_row(agent), change).await
 }
 
 /// Removes those devices of an agent that `has_ended`.
@@ -162,10 +162,15 @@ fn decode<R: Row<Store>>(bytes: &[u8]) -> Decoded<R> {
 /// Needs no Paxos. After a stale read, the compare-and-set fails and commits the current value.
 async fn read<R: Row<Store> + Default>(
     rows: &dyn Rows,
-    cell: &ConfigRow,
+    config_row: &ConfigRow,
 ) -> Result<(Option<Bytes>, R), RequestError> {
-    let stored =
-        rows.read_committed(cell.slice()).await.map_err(unreadable_error)?.rows.pop().map(|row| row.value);
+    let stored = rows
+        .read_committed(config_row.slice())
+        .await
+        .map_err(unreadable_error)?
+        .rows
+        .pop()
+        .map(|row| row.value);
     let row = stored.as_deref().map(decode::<R>).transpose().map_err(unreadable_error)?;
     Ok((stored, row.unwrap_or_default()))
 }
@@ -173,16 +178,16 @@ async fn read<R: Row<Store> + Default>(
 /// An unchanged row is not written.
 async fn update<R: Row<Store> + Default + Clone + PartialEq, T>(
     rows: &dyn Rows,
-    cell: &ConfigRow,
+    config_row: &ConfigRow,
     change: impl Fn(&mut R) -> T,
 ) -> Result<T, RequestError> {
     for _ in 0..SWAP_ATTEMPTS_MAX {
-        let (stored, old) = read::<R>(rows, cell).await?;
+        let (stored, old) = read::<R>(rows, config_row).await?;
         let mut new = old.clone();
         let result = change(&mut new);
         let mut bytes = Vec::new();
         Writer::<Store>::row(VERSION, &mut bytes, |row| row.flatten(&new));
-        if new == old || cell.swap(rows, stored, bytes).await? {
+        if new == old || config_row.swap(rows, stored, bytes).await? {
             return Ok(result);
         }
     }

@@ -38,7 +38,7 @@ const EXPIRED_AGENTS_PER_BUCKET_MAX: usize = 256;
 
 /// Reads all buckets serially, which also completes a compare-and-set whose coordinator has failed.
 pub async fn reload(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
-    apply(access, &reading::partition(rows, Table::Config, PARTITION, Bytes::new()).await?)
+    apply_buckets(access, &reading::partition(rows, Table::Config, PARTITION, Bytes::new()).await?)
 }
 
 /// Reads some buckets, or all, without Paxos. This finds every acknowledged revocation in them.
@@ -50,21 +50,21 @@ pub async fn load_committed(
     let Some(buckets) = buckets.filter(|buckets| buckets.len() <= SEPARATE_READS_MAX) else {
         let all =
             reading::all_pages(|slice| rows.read_committed(slice), Table::Config, PARTITION, Bytes::new());
-        return apply(access, &all.await?);
+        return apply_buckets(access, &all.await?);
     };
     let reads: Vec<_> = buckets
         .into_iter()
         .map(|key| rows.read_committed(ConfigRow::numbered(PARTITION, key).slice()))
         .collect();
-    try_join_all(reads).await?.iter().try_for_each(|page| apply(access, &page.rows))
+    try_join_all(reads).await?.iter().try_for_each(|page| apply_buckets(access, &page.rows))
 }
 
-fn apply(access: &Access, buckets: &[Row]) -> Result<(), ReadError> {
+fn apply_buckets(access: &Access, buckets: &[Row]) -> Result<(), ReadError> {
     let mut applied = access.bucket_hashes.lock();
     for row in buckets {
         let hash = xxh3_64(&row.value);
         if applied.get(&row.clustering[..]) != Some(&hash) {
-            access.add(
+            access.add_revocations(
                 decode_revocations(&row.value).map_err(|error| ReadError(format!("revocations: {error}")))?,
             );
             applied.insert(row.clustering.to_vec(), hash);
@@ -83,14 +83,19 @@ pub fn bucket_of(agent: &AgentId) -> u8 {
 ///
 /// # Errors
 /// The outcome is unknown or the write was rejected; a retry is safe.
-pub async fn put(rows: &dyn Rows, access: &Access, new: &Revocation, now: Time) -> Result<(), RequestError> {
+pub async fn revoke(
+    rows: &dyn Rows,
+    access: &Access,
+    new: &Revocation,
+    now: Time,
+) -> Result<(), RequestError> {
     let _writer = access.write_lock.lock().await;
     // A revoked token cannot retry its sign-out, so this comes first. Its failure must not keep the token
     // valid.
     let is_revoked =
         |device: &preferences::PushDevice| new.device.as_ref().is_none_or(|it| *it == device.device_name);
     let unsubscribed = preferences::unsubscribe(rows, &new.agent, is_revoked).await;
-    access.add(append(rows, new, now).await?);
+    access.add_revocations(append(rows, new, now).await?);
     unsubscribed
 }
 
@@ -118,7 +123,7 @@ pub(crate) async fn revoke_all_devices(
     now: Time,
 ) -> Result<(), RequestError> {
     let revocation = Revocation { agent: agent.clone(), device: None, cutoff: now.plus(STAFF_TOKEN_TTL_MS) };
-    put(rows, access, &revocation, now).await
+    revoke(rows, access, &revocation, now).await
 }
 
 /// Returns the bucket's entries.
@@ -190,7 +195,7 @@ mod tests {
         }
         assert_eq!(entries.len(), ENTRIES_PER_AGENT_MAX + 1);
         let access = Access::default();
-        access.add(decode_revocations(&encode_revocations(&entries)).unwrap());
+        access.add_revocations(decode_revocations(&encode_revocations(&entries)).unwrap());
         for device in 1..=2_000 {
             assert!(
                 access.revocation_cutoff(&AgentId("ann".into()), &format!("d{device}")) >= Some(Time(device))
@@ -212,7 +217,11 @@ mod tests {
         let access = Access::default();
         let ann = AgentId("ann".into());
         let entries = vec![entry("ann", 5), entry("ann", 9)];
-        access.add(merge(entries, entry("ben", 100 * EXPIRY_GRACE_MS), Time(99 * EXPIRY_GRACE_MS)));
+        access.add_revocations(merge(
+            entries,
+            entry("ben", 100 * EXPIRY_GRACE_MS),
+            Time(99 * EXPIRY_GRACE_MS),
+        ));
         assert_eq!(["d5", "d9"].map(|device| access.revocation_cutoff(&ann, device)), [Some(Time(9)); 2]);
     }
 }

@@ -84,21 +84,21 @@ impl AccountSecurity {
     }
 
     /// Advances `changed_at`, even if this node's clock is behind.
-    pub fn touch(&mut self, now: Time) {
+    pub fn mark_factor_changed(&mut self, now: Time) {
         self.factor_changed_at = now.max(self.factor_changed_at.plus(1));
     }
 
     /// Returns whether the name now belongs to a new account.
-    fn follow(&mut self, change: NameChange, is_bound: bool, now: Time) -> bool {
+    fn apply_name_change(&mut self, change: NameChange, is_bound: bool, now: Time) -> bool {
         match change {
             NameChange::Removed(_) if !is_bound && *self == Self::default() => {}
-            NameChange::Removed(mark) => self.removed_password_fingerprint = Some(mark),
-            NameChange::Added(mark) => {
-                if self.removed_password_fingerprint.take().is_some_and(|old| old != mark) {
+            NameChange::Removed(fingerprint) => self.removed_password_fingerprint = Some(fingerprint),
+            NameChange::Added(fingerprint) => {
+                if self.removed_password_fingerprint.take().is_some_and(|old| old != fingerprint) {
                     let changed_at = self.factor_changed_at;
                     let link_generation = self.link_generation;
                     *self = Self { factor_changed_at: changed_at, link_generation, ..Self::default() };
-                    self.touch(now);
+                    self.mark_factor_changed(now);
                     return true;
                 }
             }
@@ -114,7 +114,7 @@ enum NameChange {
     Added(u64),
 }
 
-fn cell(agent: &AgentId) -> ConfigRow {
+fn config_row(agent: &AgentId) -> ConfigRow {
     ConfigRow::single(format!("security\0{}", agent.0))
 }
 
@@ -136,14 +136,14 @@ pub async fn update<T>(
     agent: &AgentId,
     change: impl Fn(&mut AccountSecurity) -> T,
 ) -> Result<T, RequestError> {
-    let cell = cell(agent);
+    let security_row = config_row(agent);
     for _ in 0..SWAP_ATTEMPTS_MAX {
-        let stored = cell.read(rows).await.map_err(unreadable_error)?;
+        let stored = security_row.read(rows).await.map_err(unreadable_error)?;
         let old = stored.as_deref().map(AccountSecurity::from_bytes).transpose().map_err(unreadable_error)?;
         let old = old.unwrap_or_default();
         let mut new = old.clone();
         let result = change(&mut new);
-        if new == old || cell.swap(rows, stored, new.to_bytes()).await? {
+        if new == old || security_row.swap(rows, stored, new.to_bytes()).await? {
             return Ok(result);
         }
     }
@@ -166,7 +166,7 @@ pub async fn restore(
 /// Otherwise they would work again when that is reversed.
 pub(crate) async fn revoke_links(rows: &dyn Rows, old: &Center, new: &Center) -> Result<(), RequestError> {
     let state = |center: &Center, name: &AgentId| {
-        center.agents.get(name).map(|agent| (center.takes_password(agent), agent.email.clone()))
+        center.agents.get(name).map(|agent| (center.allows_password(agent), agent.email.clone()))
     };
     let changed: Vec<&AgentId> =
         old.agents.keys().filter(|name| state(old, name) != state(new, name)).collect();
@@ -206,14 +206,21 @@ pub(crate) async fn reset_reused_names(
     for chunk in changes.chunks(CONCURRENT_ACCOUNTS_MAX) {
         let mut updates = Vec::new();
         for (agent, change) in chunk {
-            updates.push(follow_name(rows, access, agent, *change, removed_bound.contains(agent), now));
+            updates.push(handle_name_change(
+                rows,
+                access,
+                agent,
+                *change,
+                removed_bound.contains(agent),
+                now,
+            ));
         }
         try_join_all(updates).await?;
     }
     Ok(())
 }
 
-async fn follow_name(
+async fn handle_name_change(
     rows: &dyn Rows,
     access: &Access,
     agent: &AgentId,
@@ -222,7 +229,8 @@ async fn follow_name(
     now: Time,
 ) -> Result<(), RequestError> {
     let is_reused =
-        update(rows, agent, move |row: &mut AccountSecurity| row.follow(change, is_bound, now)).await?;
+        update(rows, agent, move |row: &mut AccountSecurity| row.apply_name_change(change, is_bound, now))
+            .await?;
     if is_reused && let Some(former) = bindings::get(rows, agent).await? {
         bindings::replace(rows, agent, Some(&former), None).await?;
         // The former holder may have signed in through a group since the removal.

@@ -10,15 +10,15 @@ use crate::center::messaging::ChannelKind;
 
 const RATING_NAME_HINTS: [&str; 6] = ["rating", "stars", "score", "csat", "nps", "satisf"];
 
-const NO_MAIL: &str = "customers are not asked for an email address, and see the reply only in the chat; to email it, add [mail]";
+const NO_MAIL_WARNING: &str = "customers are not asked for an email address, and see the reply only in the chat; to email it, add [mail]";
 
-const SHARED_KEY: &str =
+const SHARED_KEY_WARNING: &str =
     "edges know an HS256 secret, and with it can open any customer's current chat; use an ES256 public key";
 
 impl Problem {
     /// Whether it only suggests an optional system. Editors show it, but it is no fault of a running node.
     pub fn is_suggestion(&self) -> bool {
-        self.message == NO_MAIL || self.message == SHARED_KEY
+        self.message == NO_MAIL_WARNING || self.message == SHARED_KEY_WARNING
     }
 }
 
@@ -71,7 +71,8 @@ fn ignored_switch(center: &Center, service: &Service) -> Option<String> {
 /// A key in a secret file is not read yet, and counts as a secret.
 fn shared_identity_key(center: &Center, service: &Service) -> Option<String> {
     let key = service.identity_key.as_deref()?;
-    (center.resumes_by_identity(service) && !key.contains("-----BEGIN")).then(|| SHARED_KEY.to_owned())
+    (center.resumes_by_identity(service) && !key.contains("-----BEGIN"))
+        .then(|| SHARED_KEY_WARNING.to_owned())
 }
 
 fn unused_answer_bot(center: &Center, service: &Service) -> Option<String> {
@@ -95,7 +96,7 @@ fn missing_email(center: &Center, service: &Service) -> Option<String> {
              [messaging] (or the setting messaging.public_url) to the URL at which customers reach the chat"
         }
         (false, _) if center.foreign_mailbox(service).is_some() => return None,
-        (false, _) => NO_MAIL,
+        (false, _) => NO_MAIL_WARNING,
     };
     center.features(service).leave_message.then(|| message.to_owned())
 }

@@ -51,20 +51,20 @@ impl Center {
     /// one with the address of `[mail]`, or else one of the unit. It is another brand's only if it is named.
     #[must_use]
     pub fn web_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
-        let usable = self.candidates(service).filter(|it| !it.is_foreign);
+        let usable = self.mailbox_candidates(service).filter(|it| !it.is_foreign);
         usable.map(|it| (Reverse(it.rank), it.name)).min().map(|(_, name)| name)
     }
 
     /// A mailbox that the service would use if it were not another brand's.
     pub(super) fn foreign_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
-        self.candidates(service).find(|it| it.is_foreign).map(|it| it.name)
+        self.mailbox_candidates(service).find(|it| it.is_foreign).map(|it| it.name)
     }
 
     /// The same, if the service's web customers get no email without it.
     #[must_use]
     pub fn withheld_mailbox<'a>(&'a self, service: &Service) -> Option<&'a str> {
         let features = self.features(service);
-        let emails = features.leave_message || features.inbox || service.asynchronous.resume_email;
+        let emails = features.leave_message || features.has_inbox || service.asynchronous.resume_email;
         self.foreign_mailbox(service).filter(|_| emails && self.web_mail(service).is_none())
     }
 
@@ -79,17 +79,17 @@ impl Center {
     }
 
     fn foreign_sender<'a>(&'a self, service: &Service) -> Option<&'a str> {
-        self.candidates(service).find(|it| it.is_foreign && it.is_mail_sender).map(|it| it.name)
+        self.mailbox_candidates(service).find(|it| it.is_foreign && it.is_mail_sender).map(|it| it.name)
     }
 
-    fn candidates<'a>(&'a self, service: &Service) -> impl Iterator<Item = MailboxCandidate<'a>> {
+    fn mailbox_candidates<'a>(&'a self, service: &Service) -> impl Iterator<Item = MailboxCandidate<'a>> {
         self.configured_channels().filter_map(move |(name, channel)| {
             let (address, owner) = (channel.mailbox()?.address(), self.services.get(&channel.service)?);
             let is_named = service.asynchronous.email_channel.as_ref() == Some(name);
             let is_mail_sender = self.is_mail_sender(address);
             let rank = [is_named, std::ptr::eq(owner, service), is_mail_sender, owner.unit == service.unit];
             // The previous release sends everything through `[mail]`.
-            let is_allowed = is_named || is_mail_sender && !self.has_defaults();
+            let is_allowed = is_named || is_mail_sender && !self.has_current_defaults();
             rank.contains(&true).then(|| {
                 let is_foreign = !is_allowed && !self.is_same_brand(service, owner);
                 MailboxCandidate { name, is_mail_sender, is_foreign, rank }
@@ -98,14 +98,14 @@ impl Center {
     }
 
     /// A service without a brand has its unit's title, or the only brand there is.
-    fn is_same_brand(&self, one: &Service, other: &Service) -> bool {
+    fn is_same_brand(&self, service_a: &Service, service_b: &Service) -> bool {
         let of_unit = |service: &Service| self.units.get(&service.unit).map(|unit| unit.title.as_str());
-        brand(one).or_else(|| of_unit(one)) == brand(other).or_else(|| of_unit(other))
-            || !self.has_several_brands(&[&one.unit, &other.unit])
+        brand(service_a).or_else(|| of_unit(service_a)) == brand(service_b).or_else(|| of_unit(service_b))
+            || !self.has_several_brands(&[&service_a.unit, &service_b.unit])
     }
 
     fn is_among_brands(&self, service: &Service) -> bool {
-        self.has_defaults() && self.has_several_brands(&[&service.unit])
+        self.has_current_defaults() && self.has_several_brands(&[&service.unit])
     }
 
     fn has_several_brands(&self, units: &[&String]) -> bool {

@@ -100,10 +100,10 @@ fn check_step_templates(center: &Center, findings: &Findings) -> Vec<Problem> {
     for (name, at) in findings.references.tables("flow") {
         let steps = center.flows.get(name).into_iter().flat_map(|flow| &flow.steps);
         let named = steps.filter_map(|step| Some((&step.name, step.template.as_ref()?)));
-        problems.extend(named.filter(|(_, own)| !templates().any(|known| known == *own)).map(
-            |(step, own)| {
-                let hint = did_you_mean(own, templates().map(String::as_str));
-                at.problem(format!("step `{step}`: no channel has the template `{own}`{hint}"))
+        problems.extend(named.filter(|(_, template)| !templates().any(|known| known == *template)).map(
+            |(step, template)| {
+                let hint = did_you_mean(template, templates().map(String::as_str));
+                at.problem(format!("step `{step}`: no channel has the template `{template}`{hint}"))
             },
         ));
     }
@@ -120,7 +120,8 @@ fn check_resume_email(center: &Center, service: &Service) -> Option<String> {
         (service.asynchronous.enabled, "async = true"),
         (center.mail.is_some() || center.web_mail(service).is_some(), "the table [mail]"),
     ];
-    let missing: Vec<_> = needs.iter().filter(|(present, _)| !present).map(|(_, what)| *what).collect();
+    let missing: Vec<_> =
+        needs.iter().filter(|(present, _)| !present).map(|(_, requirement)| *requirement).collect();
     (service.asynchronous.resume_email && !missing.is_empty())
         .then(|| format!("requires {}", missing.join(" and ")))
 }
@@ -153,7 +154,7 @@ fn check_wake_step(center: &Center, service: &Service) -> Option<String> {
     let step = service.asynchronous.wake_step.as_ref()?;
     let Some(name) = &service.flow else { return Some("requires the key `flow`".to_owned()) };
     let flow = center.flows.get(name)?;
-    match flow.find(step) {
+    match flow.step_index(step) {
         Some(index) if flow.is_after_chat(index) => {
             Some(format!("`{step}` runs after the chat; name an earlier step"))
         }

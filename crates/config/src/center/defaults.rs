@@ -16,11 +16,11 @@ use super::sections::service::features::{FeatureKeys, Features};
 
 /// The comment beside each key that [`pin_defaults`] adds.
 pub const PINNED_COMMENT: &str = " # as before the upgrade";
-const MISSED_MAX: u32 = 3;
+const DEFAULT_MISSED_OFFERS_MAX: u32 = 3;
 
 impl Center {
     /// A configuration that is not stored has level 0, and behaves as in a new store.
-    pub(super) const fn has_defaults(&self) -> bool {
+    pub(super) const fn has_current_defaults(&self) -> bool {
         self.level == 0 || self.level > FLOOR
     }
 
@@ -31,11 +31,11 @@ impl Center {
     /// The switches that are in effect for a service.
     #[must_use]
     pub fn features(&self, service: &Service) -> Features {
-        let (keys, default) = (self.feature_keys(service), self.has_defaults());
+        let (keys, default) = (self.feature_keys(service), self.has_current_defaults());
         Features {
             leave_message: keys.leave_message.unwrap_or(default),
             ask_rating: keys.ask_rating.unwrap_or(default) && !self.has_own_survey(service),
-            inbox: keys.inbox.unwrap_or(default && !service.has_messaging_app),
+            has_inbox: keys.inbox.unwrap_or(default && !service.has_messaging_app),
         }
     }
 
@@ -49,9 +49,9 @@ impl Center {
     }
 
     fn has_own_survey(&self, service: &Service) -> bool {
-        let is_custom = |own: &Survey| {
+        let is_custom = |survey: &Survey| {
             let default = Survey::default();
-            own.key != default.key || own.scores != default.scores
+            survey.key != default.key || survey.scores != default.scores
         };
         let steps = self.flow_of(service).map_or(&[][..], |(_, flow)| flow.steps_after_chat());
         steps.iter().any(|step| matches!(step.verb, StepAction::Ask(_)))
@@ -62,7 +62,7 @@ impl Center {
     /// release rejects them.
     #[must_use]
     pub fn takes_whole_emails(&self, service: &Service) -> bool {
-        self.level > FLOOR || self.features(service).inbox
+        self.level > FLOOR || self.features(service).has_inbox
     }
 
     /// Whether a service tells its customers that a bot is automated.
@@ -80,13 +80,13 @@ impl Center {
     /// Whether offers go to the agent with the lowest share of capacity in use.
     #[must_use]
     pub fn balances_load(&self) -> bool {
-        self.routing.as_ref().and_then(|routing| routing.balance_load).unwrap_or(self.has_defaults())
+        self.routing.as_ref().and_then(|routing| routing.balance_load).unwrap_or(self.has_current_defaults())
     }
 
     /// The missed offers after which an agent is not ready, in a queue without its own limit. 0 means never.
     #[must_use]
     pub fn missed_offers_max(&self) -> u32 {
-        let default = if self.has_defaults() { MISSED_MAX } else { 0 };
+        let default = if self.has_current_defaults() { DEFAULT_MISSED_OFFERS_MAX } else { 0 };
         self.routing.as_ref().and_then(|routing| routing.missed_max).unwrap_or(default)
     }
 }

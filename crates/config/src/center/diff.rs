@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use super::export::{Values, entries};
-use super::reader::Toml;
+use super::reader::InlineToml;
 use super::sections::Center;
 
 /// One difference.
@@ -78,15 +78,15 @@ pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
 /// The changes from `active` to `new` that touch what was changed between `start` and `active`.
 #[must_use]
 pub fn discarded_changes(start: &Center, active: &Center, new: &Center) -> Vec<Change> {
-    fn with_tables(path: &str) -> impl Iterator<Item = &str> {
+    fn path_prefixes(path: &str) -> impl Iterator<Item = &str> {
         path.match_indices('.').map(|(at, _)| &path[..at]).chain([path])
     }
-    let made = diff(start, active);
-    let paths: BTreeSet<&str> = made.iter().map(|change| change.path.as_str()).collect();
-    let tables: BTreeSet<&str> = paths.iter().flat_map(|path| with_tables(path)).collect();
+    let earlier_changes = diff(start, active);
+    let paths: BTreeSet<&str> = earlier_changes.iter().map(|change| change.path.as_str()).collect();
+    let tables: BTreeSet<&str> = paths.iter().flat_map(|path| path_prefixes(path)).collect();
     let mut changes = diff(active, new);
     changes.retain(|change| {
-        tables.contains(change.path.as_str()) || with_tables(&change.path).any(|path| paths.contains(path))
+        tables.contains(change.path.as_str()) || path_prefixes(&change.path).any(|path| paths.contains(path))
     });
     changes
 }
@@ -101,11 +101,11 @@ fn changed_keys(path: &str, old: &Values, new: &Values) -> Vec<Change> {
     changes.collect()
 }
 
-fn find<'a>(values: &'a Values, key: &str) -> Option<&'a Toml> {
+fn find<'a>(values: &'a Values, key: &str) -> Option<&'a InlineToml> {
     values.iter().find(|(known, _)| known == key).map(|(_, value)| value)
 }
 
-fn difference(from: Option<&Toml>, to: Option<&Toml>) -> Difference {
+fn difference(from: Option<&InlineToml>, to: Option<&InlineToml>) -> Difference {
     if from.into_iter().chain(to).any(|value| value.is_hidden) {
         return Difference::SecretChanged;
     }

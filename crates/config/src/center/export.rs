@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use super::reader::{ExportedValue, Keys, Section as _, Toml, toml_key};
+use super::reader::{ExportedValue, InlineToml, Keys, Section as _, toml_key};
 use super::sections::Center;
 
 const HEADER: &str = "# Holdfast export. Passwords and API keys are hashed. Other secrets are plain text or file: references.\n";
@@ -33,7 +33,7 @@ pub fn export(center: &Center) -> String {
 }
 
 /// The exported keys of a table. Those of a nested table are dotted.
-pub(super) type Values = Vec<(Cow<'static, str>, Toml)>;
+pub(super) type Values = Vec<(Cow<'static, str>, InlineToml)>;
 
 /// A table with a header of its own.
 pub(super) struct Entry {
@@ -95,7 +95,7 @@ fn flatten(keys: Keys) -> (Values, Vec<(String, Keys)>) {
                     .extend(nested.into_iter().map(|(tail, value)| (format!("{key}.{tail}").into(), value)));
                 tables.extend(named.into_iter().map(|(tail, keys)| (format!("{key}.{tail}"), keys)));
             }
-            Some(value) => values.push((key.into(), value.inline())),
+            Some(value) => values.push((key.into(), value.into_inline())),
         }
     }
     (values, tables)

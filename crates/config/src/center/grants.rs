@@ -35,7 +35,7 @@ impl Grant {
 
     /// Whether its table has a purpose without it.
     #[must_use]
-    pub fn is_separable(&self) -> bool {
+    pub fn has_standalone_table(&self) -> bool {
         ["service", "unit", "accounts"].contains(&self.table_path[0].as_str())
     }
 }

@@ -160,13 +160,13 @@ impl Center {
     /// Whether the holder of a link to a closed chat can answer in a new, unverified one.
     #[must_use]
     pub fn can_continue(&self, service: &Service) -> bool {
-        service.anonymous && self.features(service).inbox
+        service.anonymous && self.features(service).has_inbox
     }
 
     /// Whether staff can write to an address that has never written.
     #[must_use]
-    pub fn can_start(&self, channel: &crate::center::messaging::Channel) -> bool {
-        let has_inbox = self.services.get(&channel.service).is_some_and(|it| self.features(it).inbox);
+    pub fn can_start_outbound(&self, channel: &crate::center::messaging::Channel) -> bool {
+        let has_inbox = self.services.get(&channel.service).is_some_and(|it| self.features(it).has_inbox);
         channel.kind().can_start() || has_inbox && channel.mailbox().is_some()
     }
 
@@ -227,7 +227,7 @@ impl Center {
     /// Whether a service of the unit has the inbox.
     #[must_use]
     pub fn unit_has_inbox(&self, unit: &str) -> bool {
-        self.services.values().any(|service| service.unit == unit && self.features(service).inbox)
+        self.services.values().any(|service| service.unit == unit && self.features(service).has_inbox)
     }
 
     /// The queue whose agents see an unattended conversation. `None` means the whole unit, which no longer has
@@ -254,11 +254,11 @@ impl Center {
 
     /// Adds the agents who are known only through single sign-on. An `[agent.NAME]` table takes precedence.
     #[must_use]
-    pub fn with_people(&self, people: &BTreeMap<AgentId, SsoUser>) -> Self {
+    pub fn with_sso_users(&self, users: &BTreeMap<AgentId, SsoUser>) -> Self {
         let mut center = self.clone();
-        for (name, person) in people {
+        for (name, user) in users {
             if !center.agents.contains_key(name)
-                && let Some(agent) = person.to_agent(self)
+                && let Some(agent) = user.to_agent(self)
             {
                 center.agents.insert(name.clone(), agent);
             }
@@ -268,7 +268,7 @@ impl Center {
 
     /// Whether this agent may sign in with a password.
     #[must_use]
-    pub fn takes_password(&self, agent: &Agent) -> bool {
+    pub fn allows_password(&self, agent: &Agent) -> bool {
         let only_admins = self.sign_in.values().any(|provider| provider.passwords == PasswordAccess::Admins);
         !agent.password.is_empty()
             && !agent.disabled
@@ -278,13 +278,17 @@ impl Center {
     /// The masks that a service applies before storage.
     #[must_use]
     pub fn masks_of(&self, service: &Service) -> Masks {
-        Masks::new(names(service.masks.as_deref(), &masking::DEFAULT_RULES), |name| self.masks.get(name))
+        Masks::new(names_or_default(service.masks.as_deref(), &masking::DEFAULT_RULES), |name| {
+            self.masks.get(name)
+        })
     }
 
     /// The additional masks for what a service sends to bots.
     #[must_use]
     pub fn bot_masks_of(&self, service: &Service) -> Masks {
-        Masks::new(names(service.bot_masks.as_deref(), &DEFAULT_BOT_MASKS), |name| self.masks.get(name))
+        Masks::new(names_or_default(service.bot_masks.as_deref(), &DEFAULT_BOT_MASKS), |name| {
+            self.masks.get(name)
+        })
     }
 
     /// The `[contacts]` table, or its defaults.
@@ -302,13 +306,13 @@ impl Center {
 
     pub(super) fn uses_mask(&self, name: &str) -> bool {
         self.services.values().any(|service| {
-            names(service.masks.as_deref(), &masking::DEFAULT_RULES).contains(&name)
-                || names(service.bot_masks.as_deref(), &[]).contains(&name)
+            names_or_default(service.masks.as_deref(), &masking::DEFAULT_RULES).contains(&name)
+                || names_or_default(service.bot_masks.as_deref(), &[]).contains(&name)
         })
     }
 }
 
-fn names<'a>(configured: Option<&'a [String]>, default: &[&'a str]) -> Vec<&'a str> {
+fn names_or_default<'a>(configured: Option<&'a [String]>, default: &[&'a str]) -> Vec<&'a str> {
     configured.map_or_else(|| default.to_vec(), |names| names.iter().map(String::as_str).collect())
 }
 

@@ -62,7 +62,7 @@ pub use sections::rule::{AssigneeCondition, RULES_PER_SERVICE_MAX, Rule, Rules, 
 pub use sections::service::appearance::{Appearance, Side};
 pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX_MS};
 pub use sections::service::features::{FeatureKeys, Features};
-pub use sections::service::files::{FileRejection, FileRules, Files, FilesSent, Scan};
+pub use sections::service::files::{FileRejection, FileRules, Files, FilesSent, ScanPolicy};
 pub use sections::service::form::{FIELD_KINDS, FieldKind, FormField};
 pub use sections::service::texts::{ServiceText, Texts};
 pub use sections::service::timers::{OnUnanswered, Timers};

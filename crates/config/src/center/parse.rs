@@ -7,7 +7,7 @@ use holdfast_base::limits;
 use toml::de::{DeTable, DeValue};
 
 use super::consistency;
-use super::reader::{File, Findings, Input, Origin, Problem, Section as _, Table};
+use super::reader::{Findings, Input, Origin, Problem, Section as _, SourceFile, Table};
 use super::sections::{Center, flow};
 use super::values::{check_nesting, explain_errors};
 
@@ -61,7 +61,7 @@ pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<ParsedConfig, Vec<
     for source in sources {
         match parse_toml(source.text) {
             Ok(root) => {
-                let file = File::new(source.name, source.text);
+                let file = SourceFile::new(source.name, source.text);
                 Table::read(&mut Input::root(&mut findings, &file, &root), "a table", |table| {
                     center.read(table)
                 });
@@ -77,10 +77,10 @@ pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<ParsedConfig, Vec<
     }
     center.mark_messaging_apps();
     check_across_files(&center, &mut findings);
-    let Findings { mut errors, mut warnings, highest_level_key: newest_key, .. } = findings;
+    let Findings { mut errors, mut warnings, highest_level_key, .. } = findings;
     if errors.is_empty() {
         warnings.truncate(limits::CONFIG_PROBLEMS_MAX);
-        return Ok(ParsedConfig { center, texts, warnings, highest_level_key: newest_key });
+        return Ok(ParsedConfig { center, texts, warnings, highest_level_key });
     }
     let order: BTreeMap<_, _> =
         sources.iter().enumerate().map(|(index, source)| (source.name, index)).collect();

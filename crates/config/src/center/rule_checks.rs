@@ -58,12 +58,15 @@ fn check_rule(center: &Center, rule: &Rule) -> Vec<Finding> {
     }
     let routes_chats = !rule.languages.is_empty() && rule.queue.is_some();
     if rule.trigger != Trigger::Message || rule.inbox_effect_count() > usize::from(routes_chats) {
-        found.extend(warn_of_inbox(center, rule).map(|message| ("when", message, false)));
+        found.extend(inbox_warning(center, rule).map(|message| ("when", message, false)));
     }
     found
 }
 
-fn covered<'a>(center: &'a Center, rule: &'a Rule) -> impl Iterator<Item = (&'a String, &'a Service)> {
+fn covered_services<'a>(
+    center: &'a Center,
+    rule: &'a Rule,
+) -> impl Iterator<Item = (&'a String, &'a Service)> {
     center.services.iter().filter(|(name, service)| rule.covers(name, &service.unit))
 }
 
@@ -98,16 +101,17 @@ fn check_units(
     name: &String,
     fits: impl Fn(&str) -> bool,
 ) -> Option<Finding> {
-    let (service, Service { unit, .. }) = covered(center, rule).find(|(_, service)| !fits(&service.unit))?;
+    let (service, Service { unit, .. }) =
+        covered_services(center, rule).find(|(_, service)| !fits(&service.unit))?;
     let is_error =
-        !rule.services.is_empty() || !covered(center, rule).any(|(_, service)| fits(&service.unit));
+        !rule.services.is_empty() || !covered_services(center, rule).any(|(_, service)| fits(&service.unit));
     let advice = if is_error { "" } else { ", and is skipped there; limit the rule with `services`" };
     Some((key, format!("`{name}` does not belong to unit `{unit}` of service `{service}`{advice}"), is_error))
 }
 
-fn warn_of_inbox(center: &Center, rule: &Rule) -> Option<String> {
+fn inbox_warning(center: &Center, rule: &Rule) -> Option<String> {
     let has_inbox = |service: &Service| center.feature_keys(service).inbox == Some(true);
-    if !covered(center, rule).any(|(_, service)| has_inbox(service)) {
+    if !covered_services(center, rule).any(|(_, service)| has_inbox(service)) {
         return Some("the rule needs the inbox, but none of its services has inbox = true".to_owned());
     }
     let talks_first = |service: &Service| {
@@ -116,7 +120,8 @@ fn warn_of_inbox(center: &Center, rule: &Rule) -> Option<String> {
             during_chat.iter().any(|step| matches!(step.verb, StepAction::Bot(_) | StepAction::Ask(_)))
         })
     };
-    let (name, _) = covered(center, rule).find(|(_, service)| has_inbox(service) && talks_first(service))?;
+    let (name, _) =
+        covered_services(center, rule).find(|(_, service)| has_inbox(service) && talks_first(service))?;
     let is_continued = center.rules.all().iter().any(|(_, other)| {
         other.trigger == Trigger::EnteredInbox
             && other.has_tags.iter().any(|tag| rule.add_tags.contains(tag))

@@ -24,7 +24,7 @@ impl Center {
         let mut suspended =
             SuspendedTables { channels: self.channels.clone(), webhooks: self.webhooks.clone() };
         self.retain_secrets(|key, secret| {
-            secret.resolve(files).map_err(|why| errors.insert(key.to_owned(), why)).is_ok()
+            secret.resolve(files).map_err(|reason| errors.insert(key.to_owned(), reason)).is_ok()
         });
         suspended.channels.retain(|name, _| !self.channels.contains_key(name));
         suspended.webhooks.retain(|name, _| !self.webhooks.contains_key(name));
@@ -43,9 +43,9 @@ impl Center {
         });
     }
 
-    /// Visits every secret with its key. If `usable` returns false, the top-level table is removed, unless
+    /// Visits every secret with its key. If `is_usable` returns false, the top-level table is removed, unless
     /// the key's declaration says otherwise.
-    fn retain_secrets(&mut self, mut usable: impl FnMut(&str, &mut Secret) -> bool) {
-        self.visit_secrets(&mut SecretVisitor::new(&mut usable));
+    fn retain_secrets(&mut self, mut is_usable: impl FnMut(&str, &mut Secret) -> bool) {
+        self.visit_secrets(&mut SecretVisitor::new(&mut is_usable));
     }
 }

@@ -16,7 +16,7 @@ pub(super) fn step_kind(step: &str) -> Option<StepKind> {
     STEPS.iter().find(|(name, _)| *name == step).map(|(_, kind)| *kind)
 }
 
-pub(super) fn first() -> Option<&'static str> {
+pub(super) fn first_step() -> Option<&'static str> {
     STEPS.first().map(|(name, _)| *name)
 }
 

@@ -90,12 +90,12 @@ enum StepKind {
 
 /// The next command, or `None` if the flow is waiting.
 #[must_use]
-pub fn next<'a>(at: Option<Position<'_>>, facts: Facts, world: &Environment<'a>) -> Option<Command<'a>> {
+pub fn next<'a>(at: Option<Position<'_>>, facts: Facts, env: &Environment<'a>) -> Option<Command<'a>> {
     let kind = at.and_then(|at| built_in::step_kind(at.step));
     if facts.is_chat_open {
-        if facts.has_customer { online(at, kind, facts, world) } else { None }
+        if facts.has_customer { next_during_chat(at, kind, facts, env) } else { None }
     } else {
-        offline(at, kind, facts)
+        next_after_chat(at, kind, facts)
     }
 }
 
@@ -113,15 +113,15 @@ pub fn is_after_chat(step: &str) -> bool {
 
 /// Decides what happens outside opening hours to a customer who is queued or was queued earlier.
 #[must_use]
-pub fn after_hours_command(facts: Facts, world: &Environment<'_>) -> Option<Command<'static>> {
-    if world.is_service_open || facts.is_reply_promised {
+pub fn after_hours_command(facts: Facts, env: &Environment<'_>) -> Option<Command<'static>> {
+    if env.is_service_open || facts.is_reply_promised {
         return None;
     }
-    let should_notify = |text| facts.is_queued && !facts.was_notified && has_text(text, world);
-    if world.service.asynchronous.enabled {
+    let should_notify = |text| facts.is_queued && !facts.was_notified && has_text(text, env);
+    if env.service.asynchronous.enabled {
         return should_notify(ServiceText::Closed).then_some(Command::PromiseReply);
     }
-    match world.service.at_closing {
+    match env.service.at_closing {
         // The agent may still accept an open offer, so do not end the chat during an offer.
         AtClosing::Close => (!facts.has_open_offer && (facts.is_queued || facts.was_queued))
             .then_some(Command::SendAndClose(ServiceText::Closed)),
@@ -131,13 +131,13 @@ pub fn after_hours_command(facts: Facts, world: &Environment<'_>) -> Option<Comm
     }
 }
 
-fn online<'a>(
+fn next_during_chat<'a>(
     at: Option<Position<'_>>,
     kind: Option<StepKind>,
     facts: Facts,
-    world: &Environment<'a>,
+    env: &Environment<'a>,
 ) -> Option<Command<'a>> {
-    let Some(at) = at else { return built_in::first().map(Command::EnterStep) };
+    let Some(at) = at else { return built_in::first_step().map(Command::EnterStep) };
     if !at.is_in_step {
         // If the agent step ends while the customer is present, the customer needs another agent.
         let after = if kind == Some(StepKind::Agent) {
@@ -148,17 +148,17 @@ fn online<'a>(
         return after.map(Command::EnterStep);
     }
     match kind? {
-        StepKind::Greet => Some(greet(at, facts, world)),
-        StepKind::Queue => queue(at, facts, world),
+        StepKind::Greet => Some(greet_command(at, facts, env)),
+        StepKind::Queue => queue_command(at, facts, env),
         StepKind::Agent => (!facts.has_visible_agent).then_some(Command::LeaveStep("again")),
         StepKind::PostProcess | StepKind::Stop => None,
     }
 }
 
-fn greet<'a>(at: Position<'_>, facts: Facts, world: &Environment<'a>) -> Command<'a> {
-    if !world.is_service_open && !facts.has_visible_agent && !facts.is_reply_promised {
-        let notice = say_once(at, ServiceText::Closed, world);
-        return match (world.takes_messages, world.service.asynchronous.enabled) {
+fn greet_command<'a>(at: Position<'_>, facts: Facts, env: &Environment<'a>) -> Command<'a> {
+    if !env.is_service_open && !facts.has_visible_agent && !facts.is_reply_promised {
+        let notice = say_once(at, ServiceText::Closed, env);
+        return match (env.takes_messages, env.service.asynchronous.enabled) {
             // Send nothing yet. The session later sends one message, which says both that the service is
             // closed and that the reply comes later.
             (true, _) => Command::LeaveStep("greeted"),
@@ -166,45 +166,51 @@ fn greet<'a>(at: Position<'_>, facts: Facts, world: &Environment<'a>) -> Command
             (false, false) => notice.unwrap_or(Command::CloseChat),
         };
     }
-    say_once(at, ServiceText::Greeting, world).unwrap_or(Command::LeaveStep("greeted"))
+    say_once(at, ServiceText::Greeting, env).unwrap_or(Command::LeaveStep("greeted"))
 }
 
-fn queue<'a>(at: Position<'_>, facts: Facts, world: &Environment<'a>) -> Option<Command<'a>> {
+fn queue_command<'a>(at: Position<'_>, facts: Facts, env: &Environment<'a>) -> Option<Command<'a>> {
     if facts.has_visible_agent || facts.is_assigned {
         return Some(Command::LeaveStep("served"));
     }
-    if world.is_queue_removed && !facts.has_open_offer {
+    if env.is_queue_removed && !facts.has_open_offer {
         return Some(Command::SendAndClose(ServiceText::Closed));
     }
-    let enter = Command::Queue { queue: &world.service.queue, priority: world.queue.priority };
-    let is_async = world.service.asynchronous.enabled;
-    if let Some(command) = after_hours_command(facts, world) {
+    let enter = Command::Queue { queue: &env.service.queue, priority: env.queue.priority };
+    let is_async = env.service.asynchronous.enabled;
+    if let Some(command) = after_hours_command(facts, env) {
         return Some(command);
     }
     if facts.is_queued || facts.awaits_message && !facts.was_queued {
         return None;
     }
-    if facts.is_reply_promised || !world.is_service_open && is_async {
+    if facts.is_reply_promised || !env.is_service_open && is_async {
         return Some(enter);
     }
-    if !facts.was_queued && !is_async && world.others_waiting >= world.queue.limit {
-        return Some(say_once(at, ServiceText::Full, world).unwrap_or(Command::CloseChat));
+    if !facts.was_queued && !is_async && env.others_waiting >= env.queue.limit {
+        return Some(say_once(at, ServiceText::Full, env).unwrap_or(Command::CloseChat));
     }
-    let notice = match (world.is_staffed, facts.was_queued) {
-        (false, _) => say_once(at, ServiceText::Nobody, world),
-        (true, true) => say_once(at, ServiceText::Again, world),
+    let notice = match (env.is_staffed, facts.was_queued) {
+        (false, _) => say_once(at, ServiceText::Nobody, env),
+        (true, true) => say_once(at, ServiceText::Again, env),
         (true, false) => None,
     };
     Some(notice.unwrap_or(enter))
 }
 
-fn offline(at: Option<Position<'_>>, kind: Option<StepKind>, facts: Facts) -> Option<Command<'static>> {
-    let begun = at.is_some_and(|at| at.is_in_step);
+fn next_after_chat(
+    at: Option<Position<'_>>,
+    kind: Option<StepKind>,
+    facts: Facts,
+) -> Option<Command<'static>> {
+    let is_in_step = at.is_some_and(|at| at.is_in_step);
     match kind {
-        Some(StepKind::PostProcess) if begun => (!facts.is_assigned).then_some(Command::LeaveStep("done")),
+        Some(StepKind::PostProcess) if is_in_step => {
+            (!facts.is_assigned).then_some(Command::LeaveStep("done"))
+        }
         Some(StepKind::PostProcess) => built_in::step_name(StepKind::Stop).map(Command::EnterStep),
         Some(StepKind::Stop) => (facts.can_stop && !facts.is_assigned).then_some(Command::Stop),
-        Some(StepKind::Greet | StepKind::Queue | StepKind::Agent) | None if begun => {
+        Some(StepKind::Greet | StepKind::Queue | StepKind::Agent) | None if is_in_step => {
             Some(Command::LeaveStep("closed"))
         }
         Some(StepKind::Greet | StepKind::Queue | StepKind::Agent) | None => {
@@ -213,10 +219,10 @@ fn offline(at: Option<Position<'_>>, kind: Option<StepKind>, facts: Facts) -> Op
     }
 }
 
-fn say_once<'a>(at: Position<'_>, text: ServiceText, world: &Environment<'_>) -> Option<Command<'a>> {
-    (!at.has_sent_message && has_text(text, world)).then_some(Command::SendText(text))
+fn say_once<'a>(at: Position<'_>, text: ServiceText, env: &Environment<'_>) -> Option<Command<'a>> {
+    (!at.has_sent_message && has_text(text, env)).then_some(Command::SendText(text))
 }
 
-fn has_text(text: ServiceText, world: &Environment<'_>) -> bool {
-    world.service.text(text).is_some_and(|label| !label.text([]).trim().is_empty())
+fn has_text(text: ServiceText, env: &Environment<'_>) -> bool {
+    env.service.text(text).is_some_and(|label| !label.text([]).trim().is_empty())
 }

@@ -12,8 +12,8 @@ pub fn trait_impls(model: &Model) -> TokenStream {
         Format::Peer => quote!(crate::codec::Peer),
     };
     let generator = Generator { model, format_type: format };
-    let kinds = model.is_enum.then(|| generator.kinds());
-    let main = if model.is_numeric_enum() { generator.code() } else { generator.row() };
+    let kinds = model.is_enum.then(|| generator.kinds_impl());
+    let main = if model.is_numeric_enum() { generator.numeric_enum_impl() } else { generator.row_impl() };
     quote!(#kinds #main)
 }
 
@@ -31,11 +31,11 @@ const fn has_custom_codec(field: &Field) -> bool {
 }
 
 impl Generator<'_> {
-    fn code(&self) -> TokenStream {
+    fn numeric_enum_impl(&self) -> TokenStream {
         let ident = &self.model.ident;
         let format = &self.format_type;
         let read = self.read_variant(&quote!(key));
-        let level = self.level();
+        let level = self.level_fn();
         quote! {
             impl crate::codec::Field<#format> for #ident {
                 fn put(&self, row: &mut crate::codec::Writer<'_, #format>, key: u64) {
@@ -49,7 +49,7 @@ impl Generator<'_> {
         }
     }
 
-    fn row(&self) -> TokenStream {
+    fn row_impl(&self) -> TokenStream {
         let ident = &self.model.ident;
         let format = &self.format_type;
         let (write, read) = if let Some(tag) = self.model.options.tag {
@@ -62,8 +62,8 @@ impl Generator<'_> {
             let values = self.model.shapes.iter().map(Self::read);
             (self.write_fields(), quote!(#(#values)*))
         };
-        let keys = self.unique_keys_assertion();
-        let level = self.level();
+        let keys = self.keys_expr();
+        let level = self.level_fn();
         quote! {
             impl crate::codec::Row<#format> for #ident {
                 const KEYS: crate::codec::Keys = #keys;
@@ -81,7 +81,7 @@ impl Generator<'_> {
         }
     }
 
-    fn kinds(&self) -> TokenStream {
+    fn kinds_impl(&self) -> TokenStream {
         let ident = &self.model.ident;
         let format = &self.format_type;
         let shapes = &self.model.shapes;
@@ -171,7 +171,7 @@ impl Generator<'_> {
         quote!(Ok(#path { #(#fields),* }))
     }
 
-    fn level(&self) -> TokenStream {
+    fn level_fn(&self) -> TokenStream {
         let format = &self.format_type;
         let of_field = |field: &Field| {
             let binding = &field.binding;
@@ -196,7 +196,7 @@ impl Generator<'_> {
         quote!(fn level(&self) -> u32 { #body })
     }
 
-    fn unique_keys_assertion(&self) -> TokenStream {
+    fn keys_expr(&self) -> TokenStream {
         let format = &self.format_type;
         let fixed = self.model.options.reserved.iter().chain(&self.model.options.tag);
         let fixed = quote!(crate::codec::Keys::of(&[#(#fixed),*]));

@@ -180,7 +180,7 @@ impl Model {
         let mut model = Self { ident: input.ident.clone(), format, is_enum, options, shapes: Vec::new() };
         match &input.data {
             Data::Struct(data) => {
-                let mut fields = model.fields(&data.fields)?;
+                let mut fields = model.parse_fields(&data.fields)?;
                 fields.sort_by_key(|field| field.options.number);
                 let ident = input.ident.clone();
                 let options = Options::default();
@@ -211,12 +211,13 @@ impl Model {
             let message = format!("an enum with fields needs `#[{}(tag = 1)]`", self.format.attribute());
             return Err(Error::new_spanned(ident, message));
         }
-        let fields = if options.skipped_value.is_some() { Vec::new() } else { self.fields(&variant.fields)? };
+        let fields =
+            if options.skipped_value.is_some() { Vec::new() } else { self.parse_fields(&variant.fields)? };
         self.shapes.push(Shape { path: quote!(Self::#ident), ident, fields, options });
         Ok(())
     }
 
-    fn fields(&self, fields: &syn::Fields) -> Result<Vec<Field>> {
+    fn parse_fields(&self, fields: &syn::Fields) -> Result<Vec<Field>> {
         let mut used: BTreeSet<u64> = self.options.reserved.iter().copied().chain(self.options.tag).collect();
         let parse = |(field, member)| {
             let parsed = Field::parse(field, member, self.format, !self.is_enum)?;

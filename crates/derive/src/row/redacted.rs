@@ -8,11 +8,11 @@ use syn::{Data, DeriveInput, Error, Fields, Ident, Member, Result};
 pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     let ident = &input.ident;
     let arms = match &input.data {
-        Data::Struct(data) => arm(&quote!(Self), ident, &data.fields)?,
+        Data::Struct(data) => match_arm(&quote!(Self), ident, &data.fields)?,
         Data::Enum(data) => {
             let arms = data.variants.iter().map(|variant| {
                 let name = &variant.ident;
-                arm(&quote!(Self::#name), name, &variant.fields)
+                match_arm(&quote!(Self::#name), name, &variant.fields)
             });
             arms.collect::<Result<_>>()?
         }
@@ -28,7 +28,7 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     })
 }
 
-fn arm(path: &TokenStream, name: &Ident, fields: &Fields) -> Result<TokenStream> {
+fn match_arm(path: &TokenStream, name: &Ident, fields: &Fields) -> Result<TokenStream> {
     let mut bindings = Vec::new();
     let mut calls = Vec::new();
     for (field, member) in fields.iter().zip(fields.members()) {

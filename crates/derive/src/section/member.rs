@@ -31,8 +31,8 @@ pub struct KeyArgs {
     format: TokenStream,
     default: Option<TokenStream>,
     fallback: Option<TokenStream>,
-    when: Option<TokenStream>,
-    also: Option<TokenStream>,
+    condition: Option<TokenStream>,
+    paired_flag: Option<TokenStream>,
     pub read_last: bool,
     /// Calls of the builder methods of `reader::Key`. The compiler reports an unknown one.
     builder_calls: TokenStream,
@@ -61,7 +61,7 @@ impl Member {
     }
 
     /// `place` is the expression for the member's value.
-    pub fn code(&self, ty: &Type, place: &TokenStream) -> FnBodies {
+    pub fn fn_bodies(&self, ty: &Type, place: &TokenStream) -> FnBodies {
         let default = quote!(Default::default());
         match self {
             Self::Skip => FnBodies { default, ..FnBodies::default() },
@@ -72,7 +72,7 @@ impl Member {
                 describe: quote!(<#ty as reader::Section>::describe(info);),
                 visit_secrets: quote!(usable &= reader::Section::visit_secrets(&mut #place, visitor);),
             },
-            Self::Key(key) => key.code(ty, place),
+            Self::Key(key) => key.fn_bodies(ty, place),
         }
     }
 }
@@ -98,13 +98,13 @@ impl KeyArgs {
                 self.builder_calls.extend(quote!(.computed_default()));
             }
             ("when", _) => {
-                self.when = Some(quote!(#value));
+                self.condition = Some(quote!(#value));
                 self.builder_calls.extend(quote!(.conditional()));
             }
             ("group", _) => self.builder_calls.extend(quote!(.group(reader::FormGroup::#value))),
             ("order", _) => self.builder_calls.extend(quote!(.order(#value))),
             ("level", _) => self.builder_calls.extend(quote!(.level(#value))),
-            ("also", _) => self.also = Some(quote!(self.#value)),
+            ("also", _) => self.paired_flag = Some(quote!(self.#value)),
             _ => {
                 return Err(Error::new_spanned(
                     argument,
@@ -115,13 +115,13 @@ impl KeyArgs {
         Ok(())
     }
 
-    fn code(&self, ty: &Type, place: &TokenStream) -> FnBodies {
+    fn fn_bodies(&self, ty: &Type, place: &TokenStream) -> FnBodies {
         let Self { name, doc, format, builder_calls: flags, .. } = self;
         let default = self.default.clone().unwrap_or_else(|| quote!(Default::default()));
-        let ty = if self.also.is_some() { quote!((#ty, bool)) } else { quote!(#ty) };
+        let ty = if self.paired_flag.is_some() { quote!((#ty, bool)) } else { quote!(#ty) };
         let key = quote!(reader::Key::<_, #ty>::new(#name, #doc, #format, || #default)#flags);
         let describe = quote!(#key.describe(info););
-        if let Some(also) = &self.also {
+        if let Some(also) = &self.paired_flag {
             let read =
                 quote!({ let mut both = #default; #key.read(table, &mut both); (#place, #also) = both; });
             let write = quote!(#key.write(&(#place.clone(), #also), keys););
@@ -131,7 +131,7 @@ impl KeyArgs {
             Some(fallback) => quote!(if !#key.read(table, &mut #place) { #place = #fallback; }),
             None => quote!(#key.read(table, &mut #place);),
         };
-        if let Some(condition) = &self.when {
+        if let Some(condition) = &self.condition {
             read = quote!(if #condition { #read });
         }
         let visit_secrets = quote!(usable &= #key.visit_secrets(&mut #place, visitor););

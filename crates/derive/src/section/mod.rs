@@ -41,7 +41,7 @@ impl SectionArgs {
 pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     let options = SectionArgs::parse(input)?;
     let FnBodies { default, read, write, describe, visit_secrets } = match &input.data {
-        Data::Struct(data) => of_struct(data)?,
+        Data::Struct(data) => struct_bodies(data)?,
         Data::Enum(data) => enum_bodies(input, data, &options)?,
         Data::Union(_) => return Err(Error::new_spanned(input, "a section is a struct or an enum")),
     };
@@ -69,7 +69,7 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     })
 }
 
-fn of_struct(data: &DataStruct) -> Result<FnBodies> {
+fn struct_bodies(data: &DataStruct) -> Result<FnBodies> {
     let mut all = FnBodies::default();
     let mut read_last = TokenStream::new();
     for field in &data.fields {
@@ -78,7 +78,7 @@ fn of_struct(data: &DataStruct) -> Result<FnBodies> {
             Error::new_spanned(ident, "expected `#[key(FORMAT, …)]`, `#[key(flatten)]` or `#[key(skip)]`")
         })?;
         let FnBodies { default, read, write, describe, visit_secrets } =
-            member.code(&field.ty, &quote!(self.#ident));
+            member.fn_bodies(&field.ty, &quote!(self.#ident));
         all.default.extend(quote!(#ident: #default,));
         let is_last = matches!(&member, Member::Key(key) if key.read_last);
         if is_last { &mut read_last } else { &mut all.read }.extend(read);
@@ -117,7 +117,7 @@ fn enum_bodies(input: &DeriveInput, data: &DataEnum, options: &SectionArgs) -> R
         let ident = &variant.ident;
         let doc = doc_summary(&variant.ident, &variant.attrs)?;
         let member = Member::parse(ident, &variant.attrs)?.unwrap_or(Member::Flatten);
-        let code = variant.fields.iter().next().map(|field| member.code(&field.ty, &quote!((*value))));
+        let code = variant.fields.iter().next().map(|field| member.fn_bodies(&field.ty, &quote!((*value))));
         let pattern = if code.is_some() { quote!(Self::#ident(value)) } else { quote!(Self::#ident) };
         let arguments = code.as_ref().map(|FnBodies { default, .. }| quote!((#default)));
         defaults.push(quote!(Self::#ident #arguments));

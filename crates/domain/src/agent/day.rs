@@ -13,7 +13,7 @@ use super::load::Load;
 /// An agent's working day, derived from events. State that a takeover may lose is in `DevicePresence`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentDay {
-    pub(super) all: SavedAgentDay,
+    pub(super) state: SavedAgentDay,
 }
 
 /// The content of a checkpoint.
@@ -28,7 +28,7 @@ pub struct SavedAgentDay {
     #[store(3)]
     pub seq: Seq,
     #[store(4)]
-    pub last_at: Time,
+    pub last_event_at: Time,
     #[store(5)]
     pub opened_at: Time,
     #[store(6)]
@@ -57,7 +57,7 @@ pub struct SavedAgentDay {
     #[store(15)]
     pub has_signed_out: bool,
     /// Set when the day has ended: the reservations that carry over.
-    #[store(14, put = put_carried_reservations, get = get_ended)]
+    #[store(14, put = put_carried_reservations, get = get_carried_reservations)]
     pub carried_reservations: Option<BTreeMap<ReservationId, HeldReservation>>,
     #[store(180)]
     pub external_work: BTreeMap<String, ExternalWork>,
@@ -71,15 +71,15 @@ pub struct SavedAgentDay {
 /// What a day inherits from the previous one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CarriedOver {
-    pub held: BTreeMap<ReservationId, HeldReservation>,
-    pub work: BTreeMap<String, ExternalWork>,
+    pub reservations: BTreeMap<ReservationId, HeldReservation>,
+    pub external_work: BTreeMap<String, ExternalWork>,
 }
 
 impl CarriedOver {
     /// Whether nothing takes capacity.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.held.is_empty() && self.work.is_empty()
+        self.reservations.is_empty() && self.external_work.is_empty()
     }
 }
 
@@ -114,29 +114,32 @@ pub enum PastReservation {
 
 /// Wraps the map in a row, to distinguish an empty map from `None`.
 fn put_carried_reservations(
-    ended: &Option<BTreeMap<ReservationId, HeldReservation>>,
+    carried: &Option<BTreeMap<ReservationId, HeldReservation>>,
     row: &mut Writer<'_, Store>,
     key: u64,
 ) {
-    if let Some(held) = ended {
+    if let Some(held) = carried {
         row.nested(key, |row| row.put(1, held));
     }
 }
 
-fn get_ended(row: &Fields<'_, Store>, key: u64) -> Decoded<Option<BTreeMap<ReservationId, HeldReservation>>> {
+fn get_carried_reservations(
+    row: &Fields<'_, Store>,
+    key: u64,
+) -> Decoded<Option<BTreeMap<ReservationId, HeldReservation>>> {
     row.has(key).then(|| row.nested(key)?.get(1)).transpose()
 }
 
 impl AgentDay {
     /// A day without events.
     #[must_use]
-    pub const fn new(agent: AgentId, run: u32) -> Self {
+    pub const fn new(agent: AgentId, day_number: u32) -> Self {
         Self {
-            all: SavedAgentDay {
+            state: SavedAgentDay {
                 agent,
-                day_number: run,
+                day_number,
                 seq: Seq(0),
-                last_at: Time(0),
+                last_event_at: Time(0),
                 opened_at: Time(0),
                 devices: BTreeMap::new(),
                 ready: false,
@@ -158,122 +161,127 @@ impl AgentDay {
     /// The checkpoint of this state.
     #[must_use]
     pub fn to_checkpoint(&self) -> SavedAgentDay {
-        self.all.clone()
+        self.state.clone()
     }
 
     /// The checkpoint of this state, by reference.
     #[must_use]
     pub const fn as_checkpoint(&self) -> &SavedAgentDay {
-        &self.all
+        &self.state
     }
 
     /// The state of a checkpoint.
     #[must_use]
     pub const fn from_checkpoint(saved: SavedAgentDay) -> Self {
-        Self { all: saved }
+        Self { state: saved }
     }
 
     /// The last event applied.
     #[must_use]
     pub const fn seq(&self) -> Seq {
-        self.all.seq
+        self.state.seq
     }
 
     /// The time of the last event.
     #[must_use]
     pub const fn last_event_at(&self) -> Time {
-        self.all.last_at
+        self.state.last_event_at
     }
 
     /// The agent whose day this is.
     #[must_use]
     pub const fn agent(&self) -> &AgentId {
-        &self.all.agent
+        &self.state.agent
     }
 
     /// The number of this working day, counted from 1.
     #[must_use]
     pub const fn day_number(&self) -> u32 {
-        self.all.day_number
+        self.state.day_number
     }
 
     /// The reservations that carry over, if the day has ended.
     #[must_use]
     pub const fn carried_reservations(&self) -> Option<&BTreeMap<ReservationId, HeldReservation>> {
-        self.all.carried_reservations.as_ref()
+        self.state.carried_reservations.as_ref()
     }
 
     /// The state that the next day inherits. It is empty until this day has ended.
     #[must_use]
     pub fn carried_over(&self) -> CarriedOver {
-        let carried =
-            |held: &BTreeMap<_, _>| CarriedOver { held: held.clone(), work: self.all.external_work.clone() };
+        let carried = |held: &BTreeMap<_, _>| CarriedOver {
+            reservations: held.clone(),
+            external_work: self.state.external_work.clone(),
+        };
         self.carried_reservations().map(carried).unwrap_or_default()
     }
 
     /// Whether the day has begun and is not over.
     #[must_use]
     pub const fn is_open(&self) -> bool {
-        self.all.seq.0 > 0 && self.all.carried_reservations.is_none()
+        self.state.seq.0 > 0 && self.state.carried_reservations.is_none()
     }
 
     /// Signed-in devices by name.
     #[must_use]
     pub const fn devices(&self) -> &BTreeMap<String, Device> {
-        &self.all.devices
+        &self.state.devices
     }
 
     /// Whether the agent is ready, and the reason.
     #[must_use]
     pub fn readiness(&self) -> (bool, Option<&str>) {
-        (self.all.ready, self.all.reason.as_deref())
+        (self.state.ready, self.state.reason.as_deref())
     }
 
     /// The number of concurrent interactions.
     #[must_use]
     pub const fn capacity(&self) -> u32 {
-        self.all.capacity
+        self.state.capacity
     }
 
     /// The queues served.
     #[must_use]
     pub fn queues(&self) -> &[String] {
-        &self.all.queues
+        &self.state.queues
     }
 
     /// Reservations that take capacity now.
     #[must_use]
     pub const fn reservations(&self) -> &BTreeMap<ReservationId, Reservation> {
-        &self.all.reservations
+        &self.state.reservations
     }
 
     /// External work by name.
     #[must_use]
     pub const fn external_work(&self) -> &BTreeMap<String, ExternalWork> {
-        &self.all.external_work
+        &self.state.external_work
     }
 
     /// The weights of all reservations and external work.
     #[must_use]
     pub fn load(&self) -> Load {
-        Load::compute(self.all.reservations.values().map(|known| &known.held), &self.all.external_work)
+        Load::compute(
+            self.state.reservations.values().map(|reservation| &reservation.held),
+            &self.state.external_work,
+        )
     }
 
     /// Unreserved capacity; 0 while no device is signed in.
     #[must_use]
     pub fn free_capacity(&self) -> u32 {
-        if self.all.devices.is_empty() || !self.is_open() {
+        if self.state.devices.is_empty() || !self.is_open() {
             return 0;
         }
-        self.all.capacity.saturating_sub(self.load().total())
+        self.state.capacity.saturating_sub(self.load().total())
     }
 
     /// Applies an event. Never fails or panics.
     pub fn apply(&mut self, event: &AgentEvent) {
-        let day = &mut self.all;
+        let day = &mut self.state;
         day.seq = event.seq;
-        day.last_at = day.last_at.max(event.at);
-        match &event.what {
+        day.last_event_at = day.last_event_at.max(event.at);
+        match &event.kind {
             AgentEventKind::Opened { agent, held, work } => {
                 day.begin(agent, held, event);
                 day.external_work.clone_from(work);
@@ -305,7 +313,12 @@ impl AgentDay {
             }
             AgentEventKind::Offered { reservation } => day.advance(*reservation, Stage::Offered),
             AgentEventKind::Engaged { reservation } => day.engage(*reservation),
-            AgentEventKind::Released { reservation, why, is_offer_missed: missed, cooldown_until } => {
+            AgentEventKind::Released {
+                reservation,
+                reason: why,
+                is_offer_missed: missed,
+                cooldown_until,
+            } => {
                 day.release(*reservation, *why);
                 day.missed_offers = day.missed_offers.saturating_add(u32::from(*missed));
                 day.cooldown_until = day.cooldown_until.max(*cooldown_until);
@@ -339,13 +352,13 @@ impl SavedAgentDay {
         self.reservations = held.iter().map(carry).collect();
     }
 
-    fn sign_in(&mut self, device: &str, with: Device) {
+    fn sign_in(&mut self, device: &str, details: Device) {
         if self.devices.is_empty() {
-            self.idle_since = with.since;
+            self.idle_since = details.since;
         }
-        self.capacity = with.capacity;
-        self.queues.clone_from(&with.queues);
-        self.devices.insert(device.to_owned(), with);
+        self.capacity = details.capacity;
+        self.queues.clone_from(&details.queues);
+        self.devices.insert(device.to_owned(), details);
         self.has_signed_out = false;
     }
 
@@ -377,24 +390,26 @@ impl SavedAgentDay {
         let Some(found) = self.reservations.get_mut(&id) else { return };
         found.held.terms.reasons = None;
         if found.held.terms.weight > 0 {
-            self.idle_since = self.last_at;
+            self.idle_since = self.last_event_at;
         }
         if found.held.terms.purpose == ReservationPurpose::Offer {
             self.missed_offers = 0;
         }
     }
 
-    fn release(&mut self, id: ReservationId, why: ReleaseReason) {
+    fn release(&mut self, id: ReservationId, reason: ReleaseReason) {
         let held = self.reservations.remove(&id).map(|found| found.held.without_reasons());
         if held.as_ref().is_some_and(|held| held.stage == Stage::Engaged && held.terms.weight > 0) {
-            self.idle_since = self.last_at;
+            self.idle_since = self.last_event_at;
         }
-        let past = match (why, held) {
+        let past = match (reason, held) {
             (ReleaseReason::Denied, Some(held)) => PastReservation::Denied(held),
             (ReleaseReason::Denied, None) | (ReleaseReason::BySession, _) => PastReservation::Released,
         };
-        if let Some(known) = self.past_reservations.iter_mut().find(|(known, _)| *known == id) {
-            known.1 = past;
+        if let Some(reservation) =
+            self.past_reservations.iter_mut().find(|(reservation, _)| *reservation == id)
+        {
+            reservation.1 = past;
             return;
         }
         self.past_reservations.push_back((id, past));

@@ -27,7 +27,7 @@ pub struct AgentDecision {
 pub struct AgentDraft {
     /// The request's id. Only the request's first event carries the id.
     pub request_id: Option<MessageId>,
-    pub what: AgentEventKind,
+    pub kind: AgentEventKind,
 }
 
 /// The response to an input.
@@ -46,33 +46,36 @@ impl AgentDay {
     /// The first event of a day. It carries over the previous day's remaining reservations and external work
     /// (work in another system, such as a phone call).
     #[must_use]
-    pub fn open_event(&self, CarriedOver { held, work }: CarriedOver) -> AgentEventKind {
-        AgentEventKind::Opened { agent: self.all.agent.clone(), held, work }
+    pub fn open_event(
+        &self,
+        CarriedOver { reservations: held, external_work: work }: CarriedOver,
+    ) -> AgentEventKind {
+        AgentEventKind::Opened { agent: self.state.agent.clone(), held, work }
     }
 
     /// The events that start the next day after `self` has ended: `Opened`, a `SignedIn` for each device that
     /// is still signed in, and the agent's `State`.
     #[must_use]
     pub fn next_day_events(&self) -> Vec<AgentEventKind> {
-        let mut what = vec![self.open_event(self.carried_over())];
-        let again = |(device, with): (&String, &super::day::Device)| AgentEventKind::SignedIn {
+        let mut events = vec![self.open_event(self.carried_over())];
+        let sign_in = |(device, details): (&String, &super::day::Device)| AgentEventKind::SignedIn {
             device: device.clone(),
-            capacity: with.capacity,
-            queues: with.queues.clone(),
+            capacity: details.capacity,
+            queues: details.queues.clone(),
         };
         // The latest sign-in determines the capacity and queues, so repeat the sign-ins in their original
         // order.
-        let mut devices: Vec<_> = self.all.devices.iter().collect();
-        devices.sort_by_key(|(_, with)| with.since);
-        what.extend(devices.into_iter().map(again));
-        if !self.all.devices.is_empty() && (self.all.ready || self.all.reason.is_some()) {
-            what.push(AgentEventKind::State {
-                ready: self.all.ready,
-                reason: self.all.reason.clone(),
+        let mut devices: Vec<_> = self.state.devices.iter().collect();
+        devices.sort_by_key(|(_, details)| details.since);
+        events.extend(devices.into_iter().map(sign_in));
+        if !self.state.devices.is_empty() && (self.state.ready || self.state.reason.is_some()) {
+            events.push(AgentEventKind::State {
+                ready: self.state.ready,
+                reason: self.state.reason.clone(),
                 changed_by: None,
             });
         }
-        what
+        events
     }
 
     /// Decides the events for `input`. The time of the decision is `now` or the time of the last event,
@@ -101,21 +104,21 @@ impl AgentDay {
             | AgentInput::SessionReply { .. }
             | AgentInput::Clock => None,
         };
-        let (mut what, receipt) = self.answer(presence, input, center, now)?;
+        let (mut what, receipt) = self.handle_input(presence, input, center, now)?;
         self.end_if_over(&mut what, now);
         let mut id = id;
-        let drafts = what.into_iter().map(|what| AgentDraft { request_id: id.take(), what }).collect();
+        let drafts = what.into_iter().map(|what| AgentDraft { request_id: id.take(), kind: what }).collect();
         Ok(AgentDecision { drafts, receipt })
     }
 
-    fn answer(
+    fn handle_input(
         &self,
         presence: &mut DevicePresence,
         input: &AgentInput,
         center: &Center,
         now: Time,
     ) -> Decided {
-        if self.all.carried_reservations.is_some() && *input != AgentInput::Clock {
+        if self.state.carried_reservations.is_some() && *input != AgentInput::Clock {
             return Err(AgentRejection::Ended);
         }
         match input {
@@ -124,18 +127,18 @@ impl AgentDay {
             }
             AgentInput::Invite { session, invitation } => self.invite(*session, invitation, now),
             AgentInput::Alert(woken) => Ok((Vec::new(), self.handle_alert(woken.alert))),
-            AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
+            AgentInput::Clock => Ok((self.handle_clock(presence, now), AgentReceipt::Done)),
             // `EndBusy` succeeds even if the external work that it names does not exist. So it also succeeds
             // before the day has been opened, when there is no such work.
-            AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.all.seq == Seq(0) => {
+            AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.state.seq == Seq(0) => {
                 Ok((Vec::new(), AgentReceipt::Done))
             }
             AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::SessionReply { .. }
-                if self.all.seq == Seq(0) =>
+                if self.state.seq == Seq(0) =>
             {
                 Err(AgentRejection::NotOpen)
             }
-            AgentInput::Request { act, .. } => self.ask(presence, act, now),
+            AgentInput::Request { act, .. } => self.handle_act(presence, act, now),
             AgentInput::Reserve { reservation, session, queue, deadline, terms } => {
                 let session = *session;
                 let queue = queue.clone();
@@ -149,36 +152,36 @@ impl AgentDay {
                 };
                 self.reserve(*reservation, held, Requester::Matchmaker, now)
             }
-            AgentInput::SessionReply { reservation, answer } => {
+            AgentInput::SessionReply { reservation, reply: answer } => {
                 Ok((self.on_session_reply(*reservation, *answer), AgentReceipt::Done))
             }
         }
     }
 
-    fn ask(&self, presence: &mut DevicePresence, act: &AgentAct, now: Time) -> Decided {
+    fn handle_act(&self, presence: &mut DevicePresence, act: &AgentAct, now: Time) -> Decided {
         let what = match act {
             AgentAct::SignIn { device, capacity, queues } => {
                 check_name("device", device)?;
                 self.check_sign_in(device, *capacity, queues)?;
                 presence.on_request(device, now);
-                let known = self.all.devices.get(device);
-                let same = known.is_some_and(|with| {
-                    (with.capacity, &with.queues) == (*capacity, queues)
-                        && (self.all.capacity, &self.all.queues) == (*capacity, queues)
+                let known = self.state.devices.get(device);
+                let same = known.is_some_and(|details| {
+                    (details.capacity, &details.queues) == (*capacity, queues)
+                        && (self.state.capacity, &self.state.queues) == (*capacity, queues)
                 });
                 let device = device.clone();
                 let queues = queues.clone();
                 (!same).then_some(AgentEventKind::SignedIn { device, capacity: *capacity, queues })
             }
             AgentAct::SignOut { device } => {
-                let known = self.all.devices.contains_key(device);
+                let known = self.state.devices.contains_key(device);
                 known.then(|| AgentEventKind::SignedOut { device: device.clone(), absent: false })
             }
             AgentAct::SetReady { ready, reason } => self.set_state(*ready, reason.as_deref(), None)?,
             AgentAct::ForceState { ready, reason, by } => {
                 self.set_state(*ready, reason.as_deref(), Some(by.clone()))?
             }
-            AgentAct::SetBusy { work, weight, ttl } => Some(self.set_busy(work, *weight, *ttl, now)?),
+            AgentAct::SetBusy { work, weight, ttl_ms: ttl } => Some(self.set_busy(work, *weight, *ttl, now)?),
             AgentAct::EndBusy { work } => self.end_busy(work),
             AgentAct::Pull(pull) => return self.pull(pull, now),
         };
@@ -194,7 +197,7 @@ impl AgentDay {
         if let Some(reason) = reason {
             check_name("reason", reason)?;
         }
-        if self.all.devices.is_empty() {
+        if self.state.devices.is_empty() {
             return Err(AgentRejection::NotSignedIn);
         }
         let changed = || AgentEventKind::State { ready, reason: reason.map(str::to_owned), changed_by: by };
@@ -205,14 +208,17 @@ impl AgentDay {
         if capacity > limits::AGENT_CAPACITY_MAX {
             return Err(AgentRejection::Malformed {
                 field: "capacity",
-                wants: "must have a capacity from 0 to 1000",
+                requirement: "must have a capacity from 0 to 1000",
             });
         }
         if queues.len() > limits::AGENT_QUEUES_MAX {
-            return Err(AgentRejection::Malformed { field: "queues", wants: "has more than 256 queues" });
+            return Err(AgentRejection::Malformed {
+                field: "queues",
+                requirement: "has more than 256 queues",
+            });
         }
         let limit = limits::AGENT_DEVICES_MAX;
-        if self.all.devices.len() >= limit && !self.all.devices.contains_key(device) {
+        if self.state.devices.len() >= limit && !self.state.devices.contains_key(device) {
             return Err(AgentRejection::TooManyDevices { limit });
         }
         Ok(())
@@ -229,19 +235,19 @@ impl AgentDay {
         now: Time,
     ) -> (Vec<AgentEventKind>, AgentReceipt) {
         let done = AgentReceipt::SessionResponse(FromAgent::CommandDone { reservation: id, command });
-        let active = self.all.reservations.get(&id).map(|known| &known.held);
+        let active = self.state.reservations.get(&id).map(|known| &known.held);
         let engage = || vec![AgentEventKind::Engaged { reservation: id }];
         let fits = |held: &HeldReservation| {
-            !self.all.devices.is_empty() && self.load().admit_held(self.all.capacity, held).is_ok()
+            !self.state.devices.is_empty() && self.load().check_held_fits(self.state.capacity, held).is_ok()
         };
-        match (command, active, self.past(id)) {
+        match (command, active, self.past_reservation(id)) {
             (ReservationCommand::Engage, Some(held), _) if held.stage == Stage::Engaged => (Vec::new(), done),
             (ReservationCommand::Engage, Some(_), _) => (engage(), done),
             (ReservationCommand::Engage, None, Some(PastReservation::Denied(held))) if fits(held) => {
                 (engage(), done)
             }
             (ReservationCommand::Engage, None, Some(_) | None) => {
-                let agent = self.all.agent.clone();
+                let agent = self.state.agent.clone();
                 (Vec::new(), AgentReceipt::SessionResponse(FromAgent::GaveUp { reservation: id, agent }))
             }
             (ReservationCommand::Release, Some(held), _)
@@ -254,10 +260,10 @@ impl AgentDay {
 
     /// Handles an alert without adding an event. The worker passes the alert to the agent's connections.
     fn handle_alert(&self, alert: Alert) -> AgentReceipt {
-        if self.all.devices.is_empty() {
+        if self.state.devices.is_empty() {
             return AgentReceipt::SessionResponse(FromAgent::Absent {
-                agent: self.all.agent.clone(),
-                alert: alert.seq,
+                agent: self.state.agent.clone(),
+                alert_seq: alert.seq,
             });
         }
         AgentReceipt::Done
@@ -267,7 +273,7 @@ impl AgentDay {
     /// acknowledgement and frees no capacity. To give up a reservation, the session sends a separate release
     /// command.
     fn on_session_reply(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
-        let Some(known) = self.all.reservations.get(&id) else { return Vec::new() };
+        let Some(known) = self.state.reservations.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {
             (ReservationReply::Held, Stage::Reserved) => vec![AgentEventKind::Offered { reservation: id }],
             (ReservationReply::Denied, Stage::Reserved | Stage::Offered) | (ReservationReply::NotHeld, _) => {
@@ -279,12 +285,12 @@ impl AgentDay {
         }
     }
 
-    fn clock(&self, presence: &mut DevicePresence, now: Time) -> Vec<AgentEventKind> {
+    fn handle_clock(&self, presence: &mut DevicePresence, now: Time) -> Vec<AgentEventKind> {
         presence.drop_unused_devices(self);
         if !self.is_open() {
             return Vec::new();
         }
-        let devices = self.all.devices.keys();
+        let devices = self.state.devices.keys();
         let absent = devices.filter(|device| presence.absent_at(device).is_some_and(|at| at <= now));
         let signed_out =
             absent.map(|device| AgentEventKind::SignedOut { device: device.clone(), absent: true });
@@ -294,58 +300,63 @@ impl AgentDay {
     /// Ends the day when no device is signed in and the agent has no reservations or external work. Every day
     /// ends after 24 hours at the latest. If no sign-in follows the `Opened` event, the day ends after a
     /// shorter timeout.
-    fn end_if_over(&self, what: &mut Vec<AgentEventKind>, now: Time) {
+    fn end_if_over(&self, events: &mut Vec<AgentEventKind>, now: Time) {
         if !self.is_open() {
             return;
         }
         let due = self.ends_at() <= now;
-        let frees = |what: &AgentEventKind| {
+        let frees = |events: &AgentEventKind| {
             matches!(
-                what,
+                events,
                 AgentEventKind::SignedOut { .. }
                     | AgentEventKind::Released { .. }
                     | AgentEventKind::BusyEnded { .. }
             )
         };
-        let fills = |what: &AgentEventKind| matches!(what, AgentEventKind::SignedIn { .. });
-        if what.iter().any(fills) || !(due || what.iter().any(frees)) {
+        let fills = |events: &AgentEventKind| matches!(events, AgentEventKind::SignedIn { .. });
+        if events.iter().any(fills) || !(due || events.iter().any(frees)) {
             return;
         }
-        let after = self.after(what, now);
+        let after = self.with_events(events, now);
         if due || after.is_empty() {
             let held = after
-                .all
+                .state
                 .reservations
                 .into_iter()
                 .map(|(id, known)| (id, known.held.without_reasons()))
                 .collect();
-            what.push(AgentEventKind::Ended { held });
+            events.push(AgentEventKind::Ended { held });
         }
     }
 
     /// Whether no device is signed in and the agent has no reservations or external work.
     pub(super) fn is_empty(&self) -> bool {
-        self.all.devices.is_empty() && self.all.reservations.is_empty() && self.all.external_work.is_empty()
+        self.state.devices.is_empty()
+            && self.state.reservations.is_empty()
+            && self.state.external_work.is_empty()
     }
 
-    fn after(&self, what: &[AgentEventKind], now: Time) -> Self {
+    fn with_events(&self, what: &[AgentEventKind], now: Time) -> Self {
         let mut day = self.clone();
         for what in what {
-            let event = AgentEvent { seq: day.seq().next(), at: now, request_id: None, what: what.clone() };
+            let event = AgentEvent { seq: day.seq().next(), at: now, request_id: None, kind: what.clone() };
             day.apply(&event);
         }
         day
     }
 
-    pub(super) fn past(&self, id: ReservationId) -> Option<&PastReservation> {
-        self.all.past_reservations.iter().rev().find(|(past, _)| *past == id).map(|(_, past)| past)
+    pub(super) fn past_reservation(&self, id: ReservationId) -> Option<&PastReservation> {
+        self.state.past_reservations.iter().rev().find(|(past, _)| *past == id).map(|(_, past)| past)
     }
 }
 
 pub(super) fn check_name(field: &'static str, text: &str) -> Result<(), AgentRejection> {
     let length = text.chars().count();
     if length == 0 || length > limits::AGENT_LABEL_CHARS_MAX || text.chars().any(char::is_control) {
-        return Err(AgentRejection::Malformed { field, wants: "must be one line of 1 to 64 characters" });
+        return Err(AgentRejection::Malformed {
+            field,
+            requirement: "must be one line of 1 to 64 characters",
+        });
     }
     Ok(())
 }

@@ -16,7 +16,7 @@ use crate::session::input::FromAgent;
 pub struct PendingAgentEffect {
     /// The event that must be published first.
     pub after_seq: Seq,
-    pub want: AgentEffect,
+    pub effect: AgentEffect,
 }
 
 /// An action that the worker must perform for an `AgentDay`.
@@ -55,7 +55,7 @@ impl AgentDay {
         if self.carried_reservations().is_some() {
             let gone = self.devices().is_empty().then_some(AgentEffect::AnnounceSignedOut);
             let wants = gone.into_iter().chain([AgentEffect::ArchiveDay]);
-            return wants.map(|want| PendingAgentEffect { after_seq: after, want }).collect();
+            return wants.map(|effect| PendingAgentEffect { after_seq: after, effect }).collect();
         }
         let now = now.max(self.last_event_at());
         let displaced = self.displaced_offers();
@@ -63,15 +63,15 @@ impl AgentDay {
             self.notification(*id, known, displaced.contains(id), now)
         };
         let mut effects: Vec<_> = self.reservations().iter().filter_map(notification).collect();
-        effects.push(PendingAgentEffect { after_seq: after, want: self.announce(now) });
+        effects.push(PendingAgentEffect { after_seq: after, effect: self.announcement(now) });
         effects
     }
 
-    fn announce(&self, now: Time) -> AgentEffect {
+    fn announcement(&self, now: Time) -> AgentEffect {
         if self.devices().is_empty() {
             return AgentEffect::AnnounceSignedOut;
         }
-        let ready = self.all.ready;
+        let ready = self.state.ready;
         let load = self.load();
         let takes_offers = ready && !self.is_cooling_down(now);
         // The matchmaker prefers agents who have been idle longer. While an offer is open, `idle_since` is
@@ -80,13 +80,13 @@ impl AgentDay {
         let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
         let has_offer = self.reservations().values().any(is_open);
         AgentEffect::AnnounceSignedIn(Availability {
-            queues: self.all.queues.clone(),
-            ready,
-            free_capacity: if takes_offers { self.all.capacity.saturating_sub(load.total()) } else { 0 },
+            queues: self.state.queues.clone(),
+            is_ready: ready,
+            free_capacity: if takes_offers { self.state.capacity.saturating_sub(load.total()) } else { 0 },
             free_consults: if ready { load.weightless_consults_left() } else { 0 },
-            idle_since: if has_offer { self.last_event_at() } else { self.all.idle_since },
-            load: load.total(),
-            capacity: self.all.capacity,
+            idle_since: if has_offer { self.last_event_at() } else { self.state.idle_since },
+            used_capacity: load.total(),
+            capacity: self.state.capacity,
         })
     }
 
@@ -101,24 +101,25 @@ impl AgentDay {
         now: Time,
     ) -> Option<PendingAgentEffect> {
         let held = &known.held;
-        let agent = self.all.agent.clone();
+        let agent = self.state.agent.clone();
         let queue = held.queue.clone();
         let deadline = held.offer_deadline;
         let overdue = deadline.plus(limits::RESERVATION_GRACE_MS) <= now;
-        let lost_queue = held.terms.purpose == ReservationPurpose::Offer && !self.all.queues.contains(&queue);
+        let lost_queue =
+            held.terms.purpose == ReservationPurpose::Offer && !self.state.queues.contains(&queue);
         let is_dropped = self.devices().is_empty() || lost_queue || is_displaced;
         let message = match held.stage {
-            Stage::Engaged if self.all.has_signed_out => {
+            Stage::Engaged if self.state.has_signed_out => {
                 let message = FromAgent::SignedOut { reservation, agent };
                 return Some(PendingAgentEffect {
                     after_seq: self.seq(),
-                    want: AgentEffect::NotifySession { session: held.session, message },
+                    effect: AgentEffect::NotifySession { session: held.session, message },
                 });
             }
             Stage::Engaged if overdue => {
                 let message = FromAgent::CheckHeld { reservation, agent };
-                let want = AgentEffect::CheckReservation { session: held.session, message };
-                return Some(PendingAgentEffect { after_seq: known.stage_seq, want });
+                let effect = AgentEffect::CheckReservation { session: held.session, message };
+                return Some(PendingAgentEffect { after_seq: known.stage_seq, effect });
             }
             Stage::Engaged => return None,
             Stage::Reserved | Stage::Offered if overdue => FromAgent::CheckHeld { reservation, agent },
@@ -128,11 +129,11 @@ impl AgentDay {
             // The reservation was dropped because of an event, such as a sign-out. That event must be
             // published before the session is notified.
             Stage::Reserved | Stage::Offered if is_dropped => {
-                let want = AgentEffect::NotifySession {
+                let effect = AgentEffect::NotifySession {
                     session: held.session,
                     message: FromAgent::GaveUp { reservation, agent },
                 };
-                return Some(PendingAgentEffect { after_seq: self.seq(), want });
+                return Some(PendingAgentEffect { after_seq: self.seq(), effect });
             }
             Stage::Reserved => {
                 FromAgent::Reserved { reservation, agent, queue, deadline, terms: held.terms.clone() }
@@ -141,7 +142,7 @@ impl AgentDay {
         };
         Some(PendingAgentEffect {
             after_seq: known.stage_seq,
-            want: AgentEffect::NotifySession { session: held.session, message },
+            effect: AgentEffect::NotifySession { session: held.session, message },
         })
     }
 
@@ -159,13 +160,13 @@ impl AgentDay {
             .reservations()
             .values()
             .map(|known| known.held.offer_deadline.plus(limits::RESERVATION_GRACE_MS));
-        let upcoming = overdue.chain(self.all.cooldown_until).filter(|at| *at > now);
+        let upcoming = overdue.chain(self.state.cooldown_until).filter(|at| *at > now);
         let expiries = self.external_work().values().map(|work| work.expires_at);
         absent.chain(upcoming).chain(expiries).chain([self.ends_at()]).min()
     }
 
     pub(super) fn ends_at(&self) -> Time {
-        self.all.opened_at.plus(if self.is_empty() {
+        self.state.opened_at.plus(if self.is_empty() {
             limits::AGENT_ABSENT_AFTER_MS
         } else {
             limits::AGENT_DAY_MAX_MS

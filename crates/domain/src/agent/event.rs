@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{
-    AgentId, Alert, Invitation, MessageId, ReservationId, ReservationTerms, Seq, SessionId, Time,
+    AgentId, Alert, ConsultInvitation, MessageId, ReservationId, ReservationTerms, Seq, SessionId, Time,
 };
 
 use crate::session::event::{ReservationCommand, UnknownEvent};
@@ -21,7 +21,7 @@ pub struct AgentEvent {
     pub at: Time,
     /// The id of the request that caused it; set only on the request's first event.
     pub request_id: Option<MessageId>,
-    pub what: AgentEventKind,
+    pub kind: AgentEventKind,
 }
 
 /// The payload of an event. The reserved keys hold the other fields of [`AgentEvent`].
@@ -71,7 +71,7 @@ pub enum AgentEventKind {
     #[store(8)]
     Released {
         #[store(18)] reservation: ReservationId,
-        #[store(22)] why: ReleaseReason,
+        #[store(22)] reason: ReleaseReason,
         #[store(183, default)] is_offer_missed: bool,
         #[store(184, default)] cooldown_until: Option<Time>,
     },
@@ -92,8 +92,8 @@ pub enum AgentEventKind {
 impl AgentEventKind {
     /// A release without a missed offer or a cooldown.
     #[must_use]
-    pub const fn released(reservation: ReservationId, why: ReleaseReason) -> Self {
-        Self::Released { reservation, why, is_offer_missed: false, cooldown_until: None }
+    pub const fn released(reservation: ReservationId, reason: ReleaseReason) -> Self {
+        Self::Released { reservation, reason, is_offer_missed: false, cooldown_until: None }
     }
 }
 
@@ -203,13 +203,13 @@ pub enum AgentInput {
     /// A session invites this agent by name. A rejection is answered with `GaveUp`.
     Invite {
         session: SessionId,
-        invitation: Invitation,
+        invitation: ConsultInvitation,
     },
     /// A session alerts this agent. It is answered with `Absent` if no device is signed in.
     Alert(WorkbinAlert),
     SessionReply {
         reservation: ReservationId,
-        answer: ReservationReply,
+        reply: ReservationReply,
     },
     /// The wake-up that `next_wake` requested, or an earlier one.
     Clock,
@@ -230,9 +230,9 @@ pub enum AgentAct {
     /// A supervisor or an API key sets the state; `by` is its name in the audit log.
     #[peer(180)]
     ForceState { #[peer(5)] ready: bool, #[peer(6)] reason: Option<String>, #[peer(180)] #[show] by: String },
-    /// Sets or renews external work for `ttl` milliseconds. By default it takes all capacity.
+    /// Sets or renews external work for `ttl_ms` milliseconds. By default it takes all capacity.
     #[peer(181)]
-    SetBusy { #[peer(181)] work: String, #[peer(182)] weight: Option<u32>, #[peer(183)] ttl: u64 },
+    SetBusy { #[peer(181)] work: String, #[peer(182)] weight: Option<u32>, #[peer(183)] ttl_ms: u64 },
     #[peer(182)]
     EndBusy { #[peer(181)] work: String },
     /// The time in its receipt is the reservation's deadline, by the wall clock.

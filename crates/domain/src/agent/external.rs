@@ -22,51 +22,54 @@ impl AgentDay {
         &self,
         work: &str,
         weight: Option<u32>,
-        ttl: u64,
+        ttl_ms: u64,
         now: Time,
     ) -> Result<AgentEventKind, AgentRejection> {
         check_name("work", work)?;
         if weight.is_some_and(|weight| !(1..=limits::AGENT_CAPACITY_MAX).contains(&weight)) {
-            return Err(AgentRejection::Malformed { field: "weight", wants: "must be from 1 to 1000" });
+            return Err(AgentRejection::Malformed { field: "weight", requirement: "must be from 1 to 1000" });
         }
-        if !(1..=EXTERNAL_TTL_MS_MAX).contains(&ttl) {
-            return Err(AgentRejection::Malformed { field: "ttl_s", wants: "must be from 1 to 3600" });
+        if !(1..=EXTERNAL_TTL_MS_MAX).contains(&ttl_ms) {
+            return Err(AgentRejection::Malformed { field: "ttl_s", requirement: "must be from 1 to 3600" });
         }
-        if self.all.devices.is_empty() {
+        if self.state.devices.is_empty() {
             return Err(AgentRejection::NotSignedIn);
         }
-        if self.all.external_work.len() >= EXTERNAL_WORK_MAX && !self.all.external_work.contains_key(work) {
+        if self.state.external_work.len() >= EXTERNAL_WORK_MAX && !self.state.external_work.contains_key(work)
+        {
             return Err(AgentRejection::TooMuchWork { limit: EXTERNAL_WORK_MAX });
         }
-        let details =
-            ExternalWork { weight: weight.unwrap_or(self.all.capacity.max(1)), expires_at: now.plus(ttl) };
+        let details = ExternalWork {
+            weight: weight.unwrap_or(self.state.capacity.max(1)),
+            expires_at: now.plus(ttl_ms),
+        };
         Ok(AgentEventKind::BusySet { work: work.to_owned(), details })
     }
 
     pub(super) fn end_busy(&self, work: &str) -> Option<AgentEventKind> {
         let ended = || AgentEventKind::BusyEnded { work: work.to_owned(), expired: false };
-        self.all.external_work.contains_key(work).then(ended)
+        self.state.external_work.contains_key(work).then(ended)
     }
 
     pub(super) fn expire_busy(&self, now: Time) -> impl Iterator<Item = AgentEventKind> {
-        let due = self.all.external_work.iter().filter(move |(_, details)| details.expires_at <= now);
+        let due = self.state.external_work.iter().filter(move |(_, details)| details.expires_at <= now);
         due.map(|(work, _)| AgentEventKind::BusyEnded { work: work.clone(), expired: true })
     }
 
     /// The open offers that no longer fit beside the external work. Those with the earliest deadline stay.
     pub(super) fn displaced_offers(&self) -> BTreeSet<ReservationId> {
-        if self.all.external_work.is_empty() {
+        if self.state.external_work.is_empty() {
             return BTreeSet::new();
         }
         let (mut open, taken): (Vec<_>, Vec<_>) =
-            (self.all.reservations.iter()).map(|(id, known)| (*id, &known.held)).partition(|(_, held)| {
+            (self.state.reservations.iter()).map(|(id, known)| (*id, &known.held)).partition(|(_, held)| {
                 held.stage != Stage::Engaged && held.terms.purpose != ReservationPurpose::Pull
             });
         open.sort_by_key(|(_, held)| held.offer_deadline);
-        let mut load = Load::compute(taken.into_iter().map(|(_, held)| held), &self.all.external_work);
+        let mut load = Load::compute(taken.into_iter().map(|(_, held)| held), &self.state.external_work);
         let mut displaced = BTreeSet::new();
         for (id, held) in open {
-            if load.admit_held(self.all.capacity, held).is_ok() {
+            if load.check_held_fits(self.state.capacity, held).is_ok() {
                 load.add(held);
             } else {
                 displaced.insert(id);

@@ -18,25 +18,27 @@ pub const WEIGHTLESS_CONSULTS_MAX: u32 = 4;
 pub struct Load {
     sessions: BTreeMap<SessionId, SessionLoad>,
     total: u32,
-    weightless: u32,
+    weightless_consults: u32,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 struct SessionLoad {
-    offers: u32,
-    others: u32,
+    offer_weight: u32,
+    max_other_weight: u32,
 }
 
 impl SessionLoad {
     fn weight(self) -> u32 {
-        self.offers.max(self.others)
+        self.offer_weight.max(self.max_other_weight)
     }
 
     fn with(self, weight: u32, purpose: ReservationPurpose) -> Self {
         match purpose {
-            ReservationPurpose::Offer => Self { offers: self.offers.saturating_add(weight), ..self },
+            ReservationPurpose::Offer => {
+                Self { offer_weight: self.offer_weight.saturating_add(weight), ..self }
+            }
             ReservationPurpose::Consult(_) | ReservationPurpose::Pull => {
-                Self { others: self.others.max(weight), ..self }
+                Self { max_other_weight: self.max_other_weight.max(weight), ..self }
             }
         }
     }
@@ -63,14 +65,14 @@ impl Load {
     /// How many more consults of weight 0 are allowed.
     #[must_use]
     pub const fn weightless_consults_left(&self) -> u32 {
-        WEIGHTLESS_CONSULTS_MAX.saturating_sub(self.weightless)
+        WEIGHTLESS_CONSULTS_MAX.saturating_sub(self.weightless_consults)
     }
 
     pub(super) fn add(&mut self, held: &HeldReservation) {
         let weight = held.terms.weight;
         let purpose = held.terms.purpose;
         self.total = self.total_with(held.session, weight, purpose);
-        self.weightless += u32::from(weight == 0);
+        self.weightless_consults += u32::from(weight == 0);
         let known = self.sessions.entry(held.session).or_default();
         *known = known.with(weight, purpose);
     }
@@ -101,7 +103,11 @@ impl Load {
         if fits { Ok(()) } else { Err(AgentRejection::AtCapacity) }
     }
 
-    pub(super) fn admit_held(&self, capacity: u32, held: &HeldReservation) -> Result<(), AgentRejection> {
+    pub(super) fn check_held_fits(
+        &self,
+        capacity: u32,
+        held: &HeldReservation,
+    ) -> Result<(), AgentRejection> {
         self.check_fits(capacity, held.session, held.terms.weight, held.terms.purpose)
     }
 }

@@ -41,9 +41,9 @@ pub enum AgentRejection {
     #[peer(9)]
     TooManyDevices { #[peer(3)] limit: usize },
     /// A field is empty, too long, or has control characters.
-    #[error("{field}: {wants}")]
+    #[error("{field}: {requirement}")]
     #[peer(10)]
-    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
+    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] requirement: &'static str },
     /// The act would store an event that some node's release cannot read.
     #[error("this requires storage level {required}")]
     #[peer(11)]

@@ -21,21 +21,22 @@ impl AgentDay {
         now: Time,
     ) -> Vec<AgentEventKind> {
         let queue = center.queues.get(&held.queue);
-        let (pause, own_max) = queue.map_or((0, 0), |queue| (queue.cooldown, queue.missed_max));
+        let (cooldown, queue_max) = queue.map_or((0, 0), |queue| (queue.cooldown, queue.missed_max));
         let default_max = center.missed_offers_max();
-        let missed_max = if own_max > 0 { own_max } else { default_max };
-        let is_bot = center.agents.get(&self.all.agent).is_some_and(|agent| agent.is_bot);
+        let missed_max = if queue_max > 0 { queue_max } else { default_max };
+        let is_bot = center.agents.get(&self.state.agent).is_some_and(|agent| agent.is_bot);
         let missed =
             timed_out && queue.is_some() && held.terms.purpose == ReservationPurpose::Offer && !is_bot;
-        let cooldown_until = (pause > 0 && self.ends_weighted_work(id, held)).then(|| now.plus(pause));
+        let cooldown_until = (cooldown > 0 && self.ends_weighted_work(id, held)).then(|| now.plus(cooldown));
         let released = AgentEventKind::Released {
             reservation: id,
-            why: ReleaseReason::BySession,
+            reason: ReleaseReason::BySession,
             is_offer_missed: missed,
             cooldown_until,
         };
-        let is_away =
-            missed && self.all.ready && (1..=self.all.missed_offers.saturating_add(1)).contains(&missed_max);
+        let is_away = missed
+            && self.state.ready
+            && (1..=self.state.missed_offers.saturating_add(1)).contains(&missed_max);
         let not_ready = || AgentEventKind::State {
             ready: false,
             reason: Some(NO_ANSWER_REASON.to_owned()),
@@ -48,7 +49,7 @@ impl AgentDay {
     fn ends_weighted_work(&self, id: ReservationId, held: &HeldReservation) -> bool {
         let is_replaced = held.terms.purpose != ReservationPurpose::Offer
             && self
-                .all
+                .state
                 .reservations
                 .iter()
                 .any(|(other, known)| *other != id && known.held.session == held.session);
@@ -58,6 +59,6 @@ impl AgentDay {
     /// Whether offers are paused after a conclusion.
     #[must_use]
     pub fn is_cooling_down(&self, now: Time) -> bool {
-        self.all.cooldown_until.is_some_and(|until| now < until)
+        self.state.cooldown_until.is_some_and(|until| now < until)
     }
 }

@@ -3,7 +3,7 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{
-    AgentId, Invitation, ReservationId, ReservationPurpose, ReservationTerms, SessionId, Time,
+    AgentId, ConsultInvitation, ReservationId, ReservationPurpose, ReservationTerms, SessionId, Time,
 };
 
 use super::day::AgentDay;
@@ -19,8 +19,8 @@ pub const PULL_TIMEOUT_MS: u64 = 10_000;
 pub(super) enum Requester {
     /// The agent must be ready and serve the queue.
     Matchmaker,
-    /// The agent was named and only has to be signed in. They may exceed their capacity by `extra`.
-    ByName { extra: u32 },
+    /// The agent was named and only has to be signed in. They may exceed their capacity by `extra_capacity`.
+    ByName { extra_capacity: u32 },
 }
 
 impl Pull {
@@ -37,10 +37,10 @@ impl AgentDay {
         &self,
         id: ReservationId,
         new: HeldReservation,
-        source: Requester,
+        requester: Requester,
         now: Time,
     ) -> Decided {
-        if let Some(known) = self.all.reservations.get(&id) {
+        if let Some(known) = self.state.reservations.get(&id) {
             let same = known.held.session == new.session;
             return if same {
                 Ok((Vec::new(), AgentReceipt::Reserved))
@@ -48,10 +48,10 @@ impl AgentDay {
                 Err(AgentRejection::Conflict)
             };
         }
-        if self.past(id).is_some() {
+        if self.past_reservation(id).is_some() {
             return Err(AgentRejection::Over);
         }
-        self.check_reservation(&new, source, now)?;
+        self.check_reservation(&new, requester, now)?;
         let HeldReservation { session, queue, offer_deadline: deadline, terms, .. } = new;
         let reserved = AgentEventKind::Reserved { reservation: id, session, queue, deadline, terms };
         Ok((vec![reserved], AgentReceipt::Reserved))
@@ -60,18 +60,18 @@ impl AgentDay {
     fn check_reservation(
         &self,
         new: &HeldReservation,
-        source: Requester,
+        requester: Requester,
         now: Time,
     ) -> Result<(), AgentRejection> {
         if new.offer_deadline <= now || new.offer_deadline.since(now) > limits::OFFER_TIMEOUT_MAX_MS {
             return Err(AgentRejection::BadDeadline);
         }
-        if self.all.devices.is_empty() {
+        if self.state.devices.is_empty() {
             return Err(AgentRejection::NotSignedIn);
         }
-        let extra = match source {
-            Requester::ByName { extra } => extra,
-            Requester::Matchmaker if !self.all.ready || !self.all.queues.contains(&new.queue) => {
+        let extra = match requester {
+            Requester::ByName { extra_capacity: extra } => extra,
+            Requester::Matchmaker if !self.state.ready || !self.state.queues.contains(&new.queue) => {
                 return Err(AgentRejection::NotReady);
             }
             Requester::Matchmaker if new.terms.weight > 0 && self.is_cooling_down(now) => {
@@ -79,8 +79,8 @@ impl AgentDay {
             }
             Requester::Matchmaker => 0,
         };
-        self.load().admit_held(self.all.capacity.saturating_add(extra), new)?;
-        if source == Requester::Matchmaker && self.is_duplicate_proposal(new) {
+        self.load().check_held_fits(self.state.capacity.saturating_add(extra), new)?;
+        if requester == Requester::Matchmaker && self.is_duplicate_proposal(new) {
             return Err(AgentRejection::Conflict);
         }
         Ok(())
@@ -88,15 +88,16 @@ impl AgentDay {
 
     /// An evicted matchmaker and its successor may both propose the same request.
     fn is_duplicate_proposal(&self, new: &HeldReservation) -> bool {
-        self.all.reservations.values().map(|known| &known.held).any(|held| {
+        self.state.reservations.values().map(|known| &known.held).any(|held| {
             (held.session, held.terms.purpose) == (new.session, new.terms.purpose)
                 && held.stage != Stage::Engaged
         })
     }
 
     /// The session learns of the reservation through [`AgentDay::effects`], and of a rejection at once.
-    pub(super) fn invite(&self, session: SessionId, invitation: &Invitation, now: Time) -> Decided {
-        let Invitation { reservation, ref queue, deadline, weight, consult_seq: consult } = *invitation;
+    pub(super) fn invite(&self, session: SessionId, invitation: &ConsultInvitation, now: Time) -> Decided {
+        let ConsultInvitation { reservation, ref queue, deadline, weight, consult_seq: consult } =
+            *invitation;
         let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult));
         let held = HeldReservation {
             session,
@@ -105,10 +106,10 @@ impl AgentDay {
             stage: Stage::Reserved,
             terms,
         };
-        match self.reserve(reservation, held, Requester::ByName { extra: 0 }, now) {
+        match self.reserve(reservation, held, Requester::ByName { extra_capacity: 0 }, now) {
             Ok((events, _)) => Ok((events, AgentReceipt::Done)),
             Err(_) => {
-                let rejected = FromAgent::GaveUp { reservation, agent: self.all.agent.clone() };
+                let rejected = FromAgent::GaveUp { reservation, agent: self.state.agent.clone() };
                 Ok((Vec::new(), AgentReceipt::SessionResponse(rejected)))
             }
         }
@@ -122,7 +123,8 @@ impl AgentDay {
             stage: Stage::Reserved,
             terms: ReservationTerms::new(pull.weight, ReservationPurpose::Pull),
         };
-        let source = Requester::ByName { extra: pull.overload_allowance.saturating_mul(pull.weight) };
-        self.reserve(pull.reservation_id(&self.all.agent), held, source, now)
+        let requester =
+            Requester::ByName { extra_capacity: pull.overload_allowance.saturating_mul(pull.weight) };
+        self.reserve(pull.reservation_id(&self.state.agent), held, requester, now)
     }
 }

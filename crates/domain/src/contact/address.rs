@@ -29,7 +29,8 @@ impl ChannelAddress {
     /// `None` unless it has 1 to 320 bytes without control characters.
     #[must_use]
     pub fn new(kind: ChannelKind, address: &str) -> Option<Self> {
-        if !(1..=limits::IDENTIFIER_BYTES).contains(&address.len()) || address.contains(char::is_control) {
+        if !(1..=limits::IDENTIFIER_BYTES_MAX).contains(&address.len()) || address.contains(char::is_control)
+        {
             return None;
         }
         let number = match kind {
@@ -107,12 +108,12 @@ impl ChannelAddress {
 
     /// Whether two email threads have the same address and verification, and strangers do not share it.
     #[must_use]
-    pub fn is_same_sender(one: &str, other: &str) -> bool {
-        let (email, is_verified) = Self::split_email(one);
+    pub fn is_same_sender(address: &str, other: &str) -> bool {
+        let (email, is_verified) = Self::split_email(address);
         let (other_email, is_other_verified) = Self::split_email(other);
         email.eq_ignore_ascii_case(other_email)
             && is_verified == is_other_verified
-            && Self::shared_sender(one).or_else(|| Self::shared_sender(other)).is_none()
+            && Self::shared_sender(address).or_else(|| Self::shared_sender(other)).is_none()
     }
 
     /// The service of an email thread, unless it is the channel's.

@@ -89,7 +89,7 @@ pub fn is_coincidental_match(
     request: &SuppliedValues,
     by: StatedBy,
 ) -> bool {
-    let is_chance = |(number, shape): (&Identifier, Guessability)| {
+    let is_coincidence = |(number, guessability): (&Identifier, Guessability)| {
         let address = compare_addresses(contact, number, request);
         let is_confirmed =
             contact.confirmed_identifiers().into_iter().any(|held| number.matches_stored(held));
@@ -105,7 +105,7 @@ pub fn is_coincidental_match(
         {
             return true;
         }
-        match (is_confirmed, shape) {
+        match (is_confirmed, guessability) {
             (true, Guessability::Short | Guessability::Distinctive) => false,
             (true, Guessability::Pattern) | (false, Guessability::Distinctive) => {
                 conflicts && name == MatchEvidence::Differs
@@ -118,19 +118,27 @@ pub fn is_coincidental_match(
             }
         }
     };
-    let shared = request.identifiers.iter().filter(|one| contact.has_identifier(one));
-    let mut numbers = shared.filter_map(|one| Some((one, one.guessability()?))).peekable();
-    numbers.peek().is_some() && numbers.all(is_chance)
+    let shared = request.identifiers.iter().filter(|identifier| contact.has_identifier(identifier));
+    let mut numbers =
+        shared.filter_map(|identifier| Some((identifier, identifier.guessability()?))).peekable();
+    numbers.peek().is_some() && numbers.all(is_coincidence)
 }
 
 /// Compares the request's identifiers other than `number` with the contact's. A verified identifier that both
 /// share means agreement. Otherwise the strongest kind of identifier that both have decides.
 fn compare_addresses(contact: &Contact, number: &Identifier, request: &SuppliedValues) -> MatchEvidence {
-    let others = || request.identifiers.iter().filter(|one| !one.is_same(number) && !one.is_guessable());
-    let strongest = others().find(|one| contact.held().any(|held| held.is_comparable(one)));
+    let others = || {
+        request
+            .identifiers
+            .iter()
+            .filter(|identifier| !identifier.is_same(number) && !identifier.is_guessable())
+    };
+    let strongest =
+        others().find(|identifier| contact.stored_identifiers().any(|held| held.is_comparable(identifier)));
     let Some(strongest) = strongest else { return MatchEvidence::Unknown };
-    let agrees =
-        others().any(|one| (one.verified || one.is_comparable(strongest)) && contact.has_identifier(one));
+    let agrees = others().any(|identifier| {
+        (identifier.verified || identifier.is_comparable(strongest)) && contact.has_identifier(identifier)
+    });
     if agrees { MatchEvidence::Agrees } else { MatchEvidence::Differs }
 }
 

@@ -33,32 +33,32 @@ pub struct TagSource {
 
 impl TagSource {
     /// A tag that was set in a conversation.
-    pub fn for_session(tag: &str, visit: &LinkedSession) -> Self {
-        let conversation = Some(visit.session);
-        let proof = visit.supplied.proven_identifiers().next().cloned();
+    pub fn for_session(tag: &str, linked: &LinkedSession) -> Self {
+        let conversation = Some(linked.session);
+        let proof = linked.supplied.proven_identifiers().next().cloned();
         Self {
             tag: tag.to_owned(),
             session: conversation,
-            verified: visit.verified,
+            verified: linked.verified,
             visible_to_identifier: proof,
             doubted_session: None,
         }
     }
 
     /// A tag that was set outside any conversation; see [`Contact::doubted_session`].
-    pub fn for_contact(tag: &str, doubt: Option<SessionId>) -> Self {
+    pub fn for_contact(tag: &str, doubted_session: Option<SessionId>) -> Self {
         Self {
             tag: tag.to_owned(),
             session: None,
-            verified: doubt.is_none(),
+            verified: doubted_session.is_none(),
             visible_to_identifier: None,
-            doubted_session: doubt,
+            doubted_session,
         }
     }
 
-    fn reaches(&self, visit: &LinkedSession) -> bool {
-        self.verified && visit.verified
-            || self.visible_to_identifier.as_ref().is_some_and(|proof| visit.supplied.has_proven(proof))
+    fn is_visible_to(&self, linked: &LinkedSession) -> bool {
+        self.verified && linked.verified
+            || self.visible_to_identifier.as_ref().is_some_and(|proof| linked.supplied.has_proven(proof))
     }
 
     fn has_same_readers(&self, other: &Self) -> bool {
@@ -136,29 +136,30 @@ pub fn select_verified<'a>(identifiers: &[Identifier], candidates: &'a [Contact]
 
 impl Contact {
     /// The tags that a conversation's flow may see, sorted.
-    pub fn tags_for(&self, visit: &LinkedSession) -> Vec<String> {
+    pub fn tags_for(&self, linked: &LinkedSession) -> Vec<String> {
         let sources: Vec<TagSource> = self.profiles().iter().flat_map(Profile::all_tag_sources).collect();
         let mut tags = self.tags();
-        tags.retain(|tag| sources.iter().any(|source| source.tag == *tag && source.reaches(visit)));
+        tags.retain(|tag| sources.iter().any(|source| source.tag == *tag && source.is_visible_to(linked)));
         tags
     }
 
     /// Whether some customer gets a verified link to it.
     pub fn has_verified_identifier(&self) -> bool {
-        self.held().any(|held| held.verified)
+        self.stored_identifiers().any(|held| held.verified)
     }
 
     /// The first unverified conversation that shares only typed identifiers with the contact. Either customer
     /// may have typed the other's address, so staff who tag the contact may mean either.
-    pub fn doubted_session(&self, visits: &[LinkedSession]) -> Option<SessionId> {
-        let is_certain =
-            |one: &Identifier| self.profiles().iter().any(|profile| profile.is_verifiable_by(one));
-        let is_doubtful = |visit: &&LinkedSession| {
-            let identifiers = &visit.supplied.identifiers;
-            // Only staff bring a conversation without identifiers into a contact.
-            !visit.verified && !identifiers.is_empty() && !identifiers.iter().any(is_certain)
+    pub fn doubted_session(&self, sessions: &[LinkedSession]) -> Option<SessionId> {
+        let is_certain = |identifier: &Identifier| {
+            self.profiles().iter().any(|profile| profile.is_verifiable_by(identifier))
         };
-        visits.iter().find(is_doubtful).map(|visit| visit.session)
+        let is_doubtful = |linked: &&LinkedSession| {
+            let identifiers = &linked.supplied.identifiers;
+            // Only staff bring a conversation without identifiers into a contact.
+            !linked.verified && !identifiers.is_empty() && !identifiers.iter().any(is_certain)
+        };
+        sessions.iter().find(is_doubtful).map(|linked| linked.session)
     }
 
     /// Whether a tag is withheld because of this conversation.
@@ -186,12 +187,12 @@ impl Contact {
     }
 
     /// Applies the change of a flow, which removes only what it may see.
-    pub fn change_tags_for(&mut self, profile: ContactId, visit: &LinkedSession, change: &ContactTagChange) {
+    pub fn change_tags_for(&mut self, profile: ContactId, linked: &LinkedSession, change: &ContactTagChange) {
         let before = self.tags();
         for profile in self.profiles_mut() {
-            profile.take_tags(|source| change.remove.contains(&source.tag) && source.reaches(visit));
+            profile.take_tags(|source| change.remove.contains(&source.tag) && source.is_visible_to(linked));
         }
-        change.add.iter().for_each(|tag| self.add_tag(profile, TagSource::for_session(tag, visit)));
+        change.add.iter().for_each(|tag| self.add_tag(profile, TagSource::for_session(tag, linked)));
         if self.tags() != before {
             self.survivor_mut().version += 1;
         }

@@ -31,10 +31,10 @@ pub fn apply_edit_to(
         return Err(ContactError::VersionConflict { current: contact.version() });
     }
     let mut edited = contact.clone();
-    edited.profiles_mut().iter_mut().for_each(|profile| remove(profile, edit));
+    edited.profiles_mut().iter_mut().for_each(|profile| apply_removals(profile, edit));
     edited.update_profile(target, |profile| set_attributes(profile, &edit.set));
     for identifier in &edit.add_identifiers {
-        if !edited.held().any(|held| held.is_same(identifier)) {
+        if !edited.stored_identifiers().any(|held| held.is_same(identifier)) {
             let added = Identifier { verified: false, ..identifier.clone() };
             edited.update_profile(target, |profile| profile.identifiers.push(added));
         }
@@ -69,7 +69,11 @@ fn prefer_member_attributes(
         }
     }
     let chosen = contact.survivor().members.iter().flat_map(|entry| &entry.chosen_attributes);
-    check_size("set", chosen.map(|(key, value)| key.len() + value.len()).sum(), 2 * limits::ATTRIBUTE_BYTES)
+    check_size(
+        "set",
+        chosen.map(|(key, value)| key.len() + value.len()).sum(),
+        2 * limits::ATTRIBUTE_BYTES_MAX,
+    )
 }
 
 /// Sets attributes, which replace the values chosen in merges. The attribute `name` becomes the first name.
@@ -106,7 +110,7 @@ pub(super) fn remove_attributes(profile: &mut Profile, keys: &[String]) {
     }
 }
 
-fn remove(profile: &mut Profile, edit: &Edit) {
+fn apply_removals(profile: &mut Profile, edit: &Edit) {
     remove_attributes(profile, &edit.remove);
     let is_removed = |held: &Identifier| {
         edit.remove_identifiers.iter().any(|removed| {
@@ -202,9 +206,11 @@ impl ContactRow {
     /// numbers, so an equal one counts only if the row contradicts neither the name nor an address.
     fn is_same_person(&self, contact: &Contact) -> bool {
         let confirmed = contact.confirmed_identifiers();
-        let is_confirmed = |one: &&Identifier| confirmed.iter().any(|held| one.matches_stored(held));
-        let differs = |one: &Identifier| {
-            contact.held().any(|held| held.is_comparable(one)) && !contact.has_identifier(one)
+        let is_confirmed =
+            |identifier: &&Identifier| confirmed.iter().any(|held| identifier.matches_stored(held));
+        let differs = |identifier: &Identifier| {
+            contact.stored_identifiers().any(|held| held.is_comparable(identifier))
+                && !contact.has_identifier(identifier)
         };
         let known = contact.names();
         let is_other_name = |name: &String| {
@@ -216,7 +222,7 @@ impl ContactRow {
         self.identifiers
             .iter()
             .filter(is_confirmed)
-            .any(|one| one.kind != IdentifierKind::CustomerNumber || !is_contradicted)
+            .any(|identifier| identifier.kind != IdentifierKind::CustomerNumber || !is_contradicted)
     }
 
     /// A new contact with the row's values.
@@ -239,7 +245,10 @@ impl ContactRow {
         let mut set = self.attributes.clone();
         set.retain(|key, value| held.get(key) != Some(value));
         let is_visible = contact.is_visible_in(std::slice::from_ref(&self.unit));
-        if is_visible && set.is_empty() && self.identifiers.iter().all(|one| contact.has_identifier(one)) {
+        if is_visible
+            && set.is_empty()
+            && self.identifiers.iter().all(|identifier| contact.has_identifier(identifier))
+        {
             return Ok(None);
         }
         let change = Edit { set, add_identifiers: self.identifiers.clone(), ..Edit::default() };

@@ -71,9 +71,9 @@ pub enum InvalidIdentifier {
     #[error("must not be a value that `contacts.ignore` lists")]
     Ignored,
     #[error("must be of a kind that `contacts.identify` lists")]
-    Unused,
+    KindDisabled,
     #[error("must be of the kind customer, email or phone")]
-    NotTyped,
+    KindNotEnterable,
     #[error("must not be a placeholder such as n/a")]
     Placeholder,
     #[error("must not be a number that a spreadsheet has rounded, such as 4.91512E+11")]
@@ -123,7 +123,7 @@ impl Identifier {
         typed: &str,
         phone_region: Option<&str>,
     ) -> Result<Self, InvalidIdentifier> {
-        let fits = |text: &str| (1..=limits::IDENTIFIER_BYTES).contains(&text.len());
+        let fits = |text: &str| (1..=limits::IDENTIFIER_BYTES_MAX).contains(&text.len());
         if !fits(typed) {
             return Err(InvalidIdentifier::Length);
         }

@@ -78,8 +78,8 @@ impl ContactImport {
             Self::Profile(import) => {
                 check_profile(&import.profile)?;
                 import.notes.iter().try_for_each(|note| {
-                    check_size("text", note.text.len(), limits::NOTE_BYTES)?;
-                    check_size("note", encode(note).len(), 2 * limits::NOTE_BYTES)
+                    check_size("text", note.text.len(), limits::NOTE_BYTES_MAX)?;
+                    check_size("note", encode(note).len(), 2 * limits::NOTE_BYTES_MAX)
                 })
             }
             Self::Item(item) => {
@@ -117,7 +117,8 @@ impl ProfileImport {
     #[must_use]
     pub fn merged_with(&self, stored: Option<&Profile>, is_complete: bool) -> Profile {
         let stamp = self.profile.stamp.saturating_sub(u64::from(!is_complete));
-        let mut profile = Profile { stamp: 0, recent_requests: vec![mark(stamp)], ..self.profile.clone() };
+        let mut profile =
+            Profile { stamp: 0, recent_requests: vec![import_marker(stamp)], ..self.profile.clone() };
         if let Some(stored) = stored {
             stored.units.iter().for_each(|unit| profile.add_unit(unit));
             profile.history_years.extend(
@@ -141,7 +142,7 @@ impl Profile {
             sources: Vec::new(),
             tag_sources: Vec::new(),
             attribute_sources: Vec::new(),
-            replaced: Vec::new(),
+            replaced_identifiers: Vec::new(),
             ..profile.clone()
         };
         // A profile that release 0.3.0 stored has no sources.
@@ -163,13 +164,13 @@ impl Link {
     }
 
     /// The link to store instead of `stored`.
-    pub fn merged_with(&self, stored: Option<&Self>, decided: u128) -> Self {
+    pub fn merged_with(&self, stored: Option<&Self>, decision_position: u128) -> Self {
         let stamp = stored.map_or(0, |stored| stored.stamp);
-        Self { decision_position: decided, stamp, recent_requests: vec![mark(self.stamp)], ..self.clone() }
+        Self { decision_position, stamp, recent_requests: vec![import_marker(self.stamp)], ..self.clone() }
     }
 }
 
-const fn mark(stamp: u64) -> AppliedRequest {
+const fn import_marker(stamp: u64) -> AppliedRequest {
     AppliedRequest { id: IMPORT_REQUEST_ID, content_hash: stamp, decision: None }
 }
 

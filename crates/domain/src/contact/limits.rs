@@ -3,11 +3,11 @@
 /// Identifiers of one profile. A conversation's further ones are not indexed; an edit is rejected.
 pub const IDENTIFIERS_MAX: usize = 32;
 /// Bytes of an identifier's value.
-pub const IDENTIFIER_BYTES: usize = 320;
+pub const IDENTIFIER_BYTES_MAX: usize = 320;
 /// Names of one profile; further ones are not indexed.
 pub const NAMES_MAX: usize = 4;
 /// Bytes of an indexed name.
-pub const NAME_BYTES: usize = 256;
+pub const NAME_BYTES_MAX: usize = 256;
 /// Words of one name that are indexed.
 pub const NAME_WORDS_MAX: usize = 8;
 /// Places in one name at which a prefix may start: words, or characters of a script without spaces.
@@ -15,9 +15,9 @@ pub const NAME_PREFIX_STARTS_MAX: usize = 24;
 /// Attributes that staff set on one contact.
 pub const ATTRIBUTES_MAX: usize = 32;
 /// Bytes of those attributes, names and values together. The values chosen in merges have the same limit.
-pub const ATTRIBUTE_BYTES: usize = 8 << 10;
+pub const ATTRIBUTE_BYTES_MAX: usize = 8 << 10;
 /// Characters of an attribute's name, a tag or an item's kind.
-pub const KEY_CHARS: usize = 64;
+pub const KEY_CHARS_MAX: usize = 64;
 /// Tags of one contact.
 pub const TAGS_MAX: usize = 16;
 /// Sources of tags in one profile, beyond which a tag gets no further one from a conversation.
@@ -34,10 +34,9 @@ pub const PROFILE_REQUEST_IDS_MAX: usize = 32;
 pub const LINK_REQUEST_IDS_MAX: usize = 8;
 /// Notes of one contact.
 pub const NOTES_MAX: usize = 1_000;
-/// Bytes of a note.
-pub const NOTE_BYTES: usize = 4 << 10;
+pub const NOTE_BYTES_MAX: usize = 4 << 10;
 /// Bytes of an item's title, text and URL together.
-pub const ITEM_BYTES: usize = 8 << 10;
+pub const ITEM_BYTES_MAX: usize = 8 << 10;
 /// Contacts that are considered for one identifier.
 pub const CANDIDATES_MAX: usize = 8;
 /// Conversations that are searched for the previous agent.

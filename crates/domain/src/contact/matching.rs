@@ -64,12 +64,12 @@ pub fn select_preferring_units<'a>(
 /// The identifiers in the order of matching. A typed customer number such as `forgot` or `123` may be
 /// anyone's answer, so it goes last unless staff entered it in one of the candidates.
 pub fn in_match_order(identifiers: &[Identifier], candidates: &[Contact]) -> Vec<Identifier> {
-    let is_doubtful = |one: &Identifier| {
+    let is_doubtful = |identifier: &Identifier| {
         let mut confirmed = candidates.iter().flat_map(Contact::confirmed_identifiers);
-        one.kind == IdentifierKind::CustomerNumber
-            && !one.verified
-            && (!one.value.contains(char::is_numeric) || one.is_pattern())
-            && !confirmed.any(|held| one.matches_stored(held))
+        identifier.kind == IdentifierKind::CustomerNumber
+            && !identifier.verified
+            && (!identifier.value.contains(char::is_numeric) || identifier.is_pattern())
+            && !confirmed.any(|held| identifier.matches_stored(held))
     };
     let mut ranked = identifiers.to_vec();
     ranked.sort_by_cached_key(is_doubtful);
@@ -80,7 +80,7 @@ pub fn in_match_order(identifiers: &[Identifier], candidates: &[Contact]) -> Vec
 fn has_conflicting_identifier(contact: &Contact, stronger: &[&Identifier]) -> bool {
     stronger.iter().any(|identifier| {
         let mut same_kind = stronger.iter().filter(|other| other.is_comparable(identifier));
-        contact.held().any(|held| held.is_comparable(identifier))
+        contact.stored_identifiers().any(|held| held.is_comparable(identifier))
             && !same_kind.any(|other| contact.has_identifier(other))
     })
 }
@@ -100,7 +100,7 @@ pub fn add_identifiers(
     is_verified: bool,
 ) {
     for identifier in identifiers {
-        let is_new = !contact.held().any(|held| held.is_same(identifier));
+        let is_new = !contact.stored_identifiers().any(|held| held.is_same(identifier));
         contact.update_profile(profile, |profile| {
             if is_new && profile.identifiers.len() < limits::IDENTIFIERS_MAX {
                 profile.identifiers.push(Identifier { verified: false, ..identifier.clone() });

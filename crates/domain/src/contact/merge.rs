@@ -13,7 +13,7 @@ use super::{AppliedRequest, Contact, ContactError, Member, Profile, limits};
 pub fn merge(
     survivor: &Contact,
     source: &Contact,
-    values: &BTreeMap<String, String>,
+    chosen_attributes: &BTreeMap<String, String>,
     request: AppliedRequest,
 ) -> Result<Vec<Profile>, ContactError> {
     if survivor.id() == source.id() {
@@ -25,10 +25,10 @@ pub fn merge(
     let mut parent = survivor.survivor().clone();
     // Entries of merges that were never completed would otherwise accumulate.
     parent.members.retain(|member| survivor.profile(member.contact).is_some());
-    parent.members.push(Member { contact: source.id(), chosen_attributes: values.clone() });
+    parent.members.push(Member { contact: source.id(), chosen_attributes: chosen_attributes.clone() });
     let chosen = parent.members.iter().flat_map(|member| &member.chosen_attributes);
-    if chosen.map(|(key, value)| key.len() + value.len()).sum::<usize>() > limits::ATTRIBUTE_BYTES {
-        return Err(too_large("values", limits::ATTRIBUTE_BYTES));
+    if chosen.map(|(key, value)| key.len() + value.len()).sum::<usize>() > limits::ATTRIBUTE_BYTES_MAX {
+        return Err(too_large("values", limits::ATTRIBUTE_BYTES_MAX));
     }
     parent.merged_into = None;
     // The source's id now stands for the survivor, so no version that the source had may be valid for it.

@@ -36,6 +36,6 @@ pub fn matches(name: &str, search: &str) -> bool {
 pub fn stored_form(name: &str) -> Option<String> {
     let name = single_line(name).trim().to_owned();
     let is_usable =
-        name.len() <= limits::NAME_BYTES && !name.contains('*') && !folded_words(&name).is_empty();
+        name.len() <= limits::NAME_BYTES_MAX && !name.contains('*') && !folded_words(&name).is_empty();
     is_usable.then_some(name)
 }

@@ -27,25 +27,25 @@ const TRACKED_NUMBERS_MAX: usize = 1_000_000;
 /// Whether a value of any kind only says that there is none: `n/a`, `(null)`, `-`, `?`, `0` or `xxx`.
 #[must_use]
 pub fn is_placeholder(typed: &str) -> bool {
-    if typed.len() > limits::IDENTIFIER_BYTES {
+    if typed.len() > limits::IDENTIFIER_BYTES_MAX {
         return false;
     }
     let folded = fold_name(typed);
     if let Some((local, domain)) = folded.split_once('@').filter(|(local, _)| !local.is_empty()) {
         let name = domain.split_once('.').map_or(domain, |(name, _)| name);
-        return PLACEHOLDER_MAILBOXES.contains(&bare(local).as_str())
+        return PLACEHOLDER_MAILBOXES.contains(&alphanumerics(local).as_str())
             || (is_filler(local) && (is_filler(name) || name == "email"));
     }
     folded == "-1" || is_filler(&folded)
 }
 
 fn is_filler(folded: &str) -> bool {
-    let bare = bare(folded);
+    let bare = alphanumerics(folded);
     ['0', 'x'].into_iter().any(|filler| bare.chars().all(|c| c == filler))
         || PLACEHOLDER_WORDS.split(' ').any(|word| word == bare)
 }
 
-fn bare(text: &str) -> String {
+fn alphanumerics(text: &str) -> String {
     text.chars().filter(|c| c.is_alphanumeric()).collect()
 }
 

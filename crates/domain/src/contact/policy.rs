@@ -56,7 +56,7 @@ impl<'a> IdentifierPolicy<'a> {
         let attribute = |kind, name: &str| self.parse(kind, attributes.get(name)?).ok();
         let identifier = |kind| match kind {
             IdentifierKind::Identity => identity
-                .filter(|subject| (1..=limits::IDENTIFIER_BYTES).contains(&subject.len()))
+                .filter(|subject| (1..=limits::IDENTIFIER_BYTES_MAX).contains(&subject.len()))
                 .filter(|subject| !self.rules.ignore.iter().any(|ignored| ignored == subject))
                 .map(|subject| Identifier::identity(self.realm, subject)),
             IdentifierKind::Channel => None,
@@ -64,7 +64,7 @@ impl<'a> IdentifierPolicy<'a> {
             IdentifierKind::Email => attribute(kind, "email").or_else(|| attribute(kind, "mail")),
             IdentifierKind::Phone => attribute(kind, "phone"),
         };
-        self.kinds().filter_map(identifier).collect()
+        self.enabled_kinds().filter_map(identifier).collect()
     }
 
     /// Adds the verified identifiers of a customer's addresses on a channel, and keeps the strongest first.
@@ -83,12 +83,12 @@ impl<'a> IdentifierPolicy<'a> {
         for identifier in
             verified.filter(|identifier| !self.is_ignored(identifier)).chain(identifiers.drain(..))
         {
-            let is_used = self.kinds().any(|used| used == identifier.kind);
+            let is_used = self.enabled_kinds().any(|used| used == identifier.kind);
             if is_used && !all.iter().any(|known| known.is_same(&identifier)) {
                 all.push(identifier);
             }
         }
-        all.sort_by_key(|identifier| self.kinds().position(|kind| kind == identifier.kind));
+        all.sort_by_key(|identifier| self.enabled_kinds().position(|kind| kind == identifier.kind));
         *identifiers = all;
     }
 
@@ -113,8 +113,8 @@ impl<'a> IdentifierPolicy<'a> {
 
     /// Reads a customer number, email address or phone number from a conversation or a request.
     pub fn parse(&self, kind: IdentifierKind, typed: &str) -> Result<Identifier, InvalidIdentifier> {
-        self.require_used(kind)?;
-        Ok(self.reading(kind, typed)?.identifier)
+        self.require_enabled(kind)?;
+        Ok(self.parse_allowed(kind, typed)?.identifier)
     }
 
     /// Like [`Self::parse`], for a value from a file; see [`ParsedIdentifier::parse_imported`].
@@ -123,8 +123,8 @@ impl<'a> IdentifierPolicy<'a> {
         kind: IdentifierKind,
         typed: &str,
     ) -> Result<ParsedIdentifier, InvalidIdentifier> {
-        let reading = self.reading(kind, typed)?;
-        self.require_used(kind)?;
+        let reading = self.parse_allowed(kind, typed)?;
+        self.require_enabled(kind)?;
         Ok(reading.with_repaired_format())
     }
 
@@ -133,21 +133,29 @@ impl<'a> IdentifierPolicy<'a> {
     #[must_use]
     pub fn is_identifying(&self, key: &str, value: &str) -> bool {
         let Some(kind) = IdentifierKind::for_attribute(key) else { return false };
-        let reading = self.reading(kind, value);
+        let reading = self.parse_allowed(kind, value);
         let digits: String = value.chars().filter(|c| c.is_numeric()).collect();
         let is_number = || digits.chars().count() >= LOCAL_PHONE_DIGITS_MIN && !is_run_or_repetition(&digits);
         reading.is_ok() || (reading == Err(InvalidIdentifier::Phone) && is_number())
     }
 
-    fn require_used(&self, kind: IdentifierKind) -> Result<(), InvalidIdentifier> {
+    fn require_enabled(&self, kind: IdentifierKind) -> Result<(), InvalidIdentifier> {
         if matches!(kind, IdentifierKind::Identity | IdentifierKind::Channel) {
-            return Err(InvalidIdentifier::NotTyped);
+            return Err(InvalidIdentifier::KindNotEnterable);
         }
-        if self.kinds().any(|used| used == kind) { Ok(()) } else { Err(InvalidIdentifier::Unused) }
+        if self.enabled_kinds().any(|used| used == kind) {
+            Ok(())
+        } else {
+            Err(InvalidIdentifier::KindDisabled)
+        }
     }
 
-    fn reading(&self, kind: IdentifierKind, typed: &str) -> Result<ParsedIdentifier, InvalidIdentifier> {
-        if typed.len() > limits::IDENTIFIER_BYTES {
+    fn parse_allowed(
+        &self,
+        kind: IdentifierKind,
+        typed: &str,
+    ) -> Result<ParsedIdentifier, InvalidIdentifier> {
+        if typed.len() > limits::IDENTIFIER_BYTES_MAX {
             return Err(InvalidIdentifier::Length);
         }
         if self.is_masked(typed) {
@@ -183,7 +191,7 @@ impl<'a> IdentifierPolicy<'a> {
                 identifiers.push(identifier);
             }
         }
-        identifiers.sort_by_key(|identifier| self.kinds().position(|kind| kind == identifier.kind));
+        identifiers.sort_by_key(|identifier| self.enabled_kinds().position(|kind| kind == identifier.kind));
         Ok(identifiers)
     }
 
@@ -192,7 +200,7 @@ impl<'a> IdentifierPolicy<'a> {
         Identifier::normalize(kind, typed, self.phone_region)
     }
 
-    fn kinds(&self) -> impl Iterator<Item = IdentifierKind> {
+    fn enabled_kinds(&self) -> impl Iterator<Item = IdentifierKind> {
         self.rules.identify.iter().copied().map(IdentifierKind::from)
     }
 
@@ -223,7 +231,7 @@ impl<'a> IdentifierPolicy<'a> {
 #[must_use]
 pub fn search_identifiers(center: &Center, kind: Option<IdentifierKind>, typed: &str) -> Vec<Identifier> {
     let mut identifiers = Vec::new();
-    if typed.len() > limits::IDENTIFIER_BYTES {
+    if typed.len() > limits::IDENTIFIER_BYTES_MAX {
         return identifiers;
     }
     let texts = [IdentifierKind::CustomerNumber, IdentifierKind::Email].into_iter().flat_map(|kind| {

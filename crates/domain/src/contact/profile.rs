@@ -141,7 +141,7 @@ pub struct Profile {
     #[store(165, default)]
     pub attribute_sources: Vec<AttributeSource>,
     #[store(166, default)]
-    pub replaced: Vec<ReplacedIdentifier>,
+    pub replaced_identifiers: Vec<ReplacedIdentifier>,
     /// The other profiles of a contact that has three or more. It is only a hint, with which a reader fetches
     /// them all at once.
     #[store(180, default)]
@@ -174,7 +174,7 @@ impl Profile {
             sources: Vec::new(),
             tag_sources: Vec::new(),
             attribute_sources: Vec::new(),
-            replaced: Vec::new(),
+            replaced_identifiers: Vec::new(),
             erased: false,
         }
     }
@@ -287,11 +287,11 @@ pub struct Link {
 impl Link {
     /// A link that is not stored yet.
     #[must_use]
-    pub const fn new(contact: ContactId, verified: bool, decided: u128) -> Self {
+    pub const fn new(contact: ContactId, verified: bool, decision_position: u128) -> Self {
         Self {
             contact,
             verified,
-            decision_position: decided,
+            decision_position,
             stamp: 0,
             recent_requests: Vec::new(),
             supplied_values: None,
@@ -302,7 +302,7 @@ impl Link {
     }
 
     /// Its conversation, with the values that it had when it was linked, if those are known.
-    pub fn visit(&self, conversation: &SessionFacts) -> LinkedSession {
+    pub fn linked_session(&self, conversation: &SessionFacts) -> LinkedSession {
         let supplied =
             self.supplied_values.clone().unwrap_or_else(|| SuppliedValues::from_session(conversation));
         LinkedSession { session: conversation.session, verified: self.verified, supplied }

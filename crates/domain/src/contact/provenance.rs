@@ -21,8 +21,10 @@ pub enum LookupValue {
 impl LookupValue {
     pub(super) fn is_same(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::Identifier(one), Self::Identifier(other)) => one.is_same(other),
-            (Self::Name(one), Self::Name(other)) => names::folded_words(one) == names::folded_words(other),
+            (Self::Identifier(identifier), Self::Identifier(other)) => identifier.is_same(other),
+            (Self::Name(identifier), Self::Name(other)) => {
+                names::folded_words(identifier) == names::folded_words(other)
+            }
             (Self::Identifier(_) | Self::Name(_), _) => false,
         }
     }
@@ -153,7 +155,7 @@ impl Profile {
     }
 
     /// Whether a conversation created the profile, and this is its first identifier of that kind.
-    fn is_original(&self, identifier: &Identifier) -> bool {
+    fn is_first_supplied(&self, identifier: &Identifier) -> bool {
         let first = self.identifiers.iter().find(|held| held.is_comparable(identifier));
         self.creating_request().is_none_or(|request| !request.is_by_staff())
             && first.is_some_and(|held| identifier.matches_stored(held))
@@ -165,10 +167,10 @@ impl Profile {
 
     /// Adds a conversation's values as far as there is room, and records it as the source of the new ones.
     /// Only a verified link makes an identifier verified.
-    pub fn add_session_values(&mut self, visit: &LinkedSession) {
+    pub fn add_session_values(&mut self, linked: &LinkedSession) {
         let known = self.values();
-        for identifier in &visit.supplied.identifiers {
-            let verified = visit.verified && identifier.verified;
+        for identifier in &linked.supplied.identifiers {
+            let verified = linked.verified && identifier.verified;
             let has_room = self.identifiers.len() < limits::IDENTIFIERS_MAX;
             match self.identifiers.iter_mut().find(|held| held.is_same(identifier)) {
                 Some(held) => held.verified |= verified,
@@ -176,10 +178,10 @@ impl Profile {
                 None => {}
             }
         }
-        self.add_name(visit.supplied.name.as_deref());
+        self.add_name(linked.supplied.name.as_deref());
         for value in self.values() {
             if !known.iter().any(|known| known.is_same(&value)) {
-                self.set_source(value, Some(visit.session));
+                self.set_source(value, Some(linked.session));
             }
         }
     }
@@ -232,14 +234,18 @@ impl Contact {
     pub(super) fn has_only_other_confirmed(&self, identifiers: &[Identifier]) -> bool {
         let confirmed = self.confirmed_identifiers();
         !confirmed.is_empty()
-            && !confirmed.iter().any(|held| identifiers.iter().any(|one| one.matches_stored(held)))
+            && !confirmed
+                .iter()
+                .any(|held| identifiers.iter().any(|identifier| identifier.matches_stored(held)))
     }
 
     /// Whether a lookup by staff may select the contact, which adds the identifiers that it lacks. What was
     /// only typed into the contact of a signed-in, channel or imported customer does not select it.
     #[must_use]
     pub fn accepts_lookup(&self, identifiers: &[Identifier]) -> bool {
-        let is_original = |one: &Identifier| self.profiles().iter().any(|profile| profile.is_original(one));
+        let is_original = |identifier: &Identifier| {
+            self.profiles().iter().any(|profile| profile.is_first_supplied(identifier))
+        };
         let typed_values_suffice = !self.has_verified_identifier() && identifiers.iter().all(is_original);
         (typed_values_suffice || !self.has_only_other_confirmed(identifiers))
             && !is_coincidental_match(
@@ -272,7 +278,9 @@ impl Contact {
     /// Records the sources after a request that is no conversation has selected the contact, which was `before`.
     pub fn record_lookup(&mut self, before: Option<&Self>, identifiers: &[Identifier]) {
         let known = before.map(Self::profiles).unwrap_or_default();
-        let is_new = |one: &Identifier| before.is_none_or(|old| !old.held().any(|held| held.is_same(one)));
+        let is_new = |identifier: &Identifier| {
+            before.is_none_or(|old| !old.stored_identifiers().any(|held| held.is_same(identifier)))
+        };
         // A lookup of a number that a stranger typed does not make it the contact's own.
         let names_contact = known.iter().any(|profile| {
             let mut own = profile
@@ -280,16 +288,19 @@ impl Contact {
                 .iter()
                 .filter(|held| profile.is_staff_entered(held))
                 .chain(&profile.origin);
-            own.any(|held| identifiers.iter().any(|one| one.matches_stored(held)))
+            own.any(|held| identifiers.iter().any(|identifier| identifier.matches_stored(held)))
         });
-        let entered = identifiers.iter().filter(|one| !one.verified && (names_contact || is_new(one)));
+        let entered = identifiers
+            .iter()
+            .filter(|identifier| !identifier.verified && (names_contact || is_new(identifier)));
         self.mark_staff_entered(&entered.cloned().collect::<Vec<_>>());
         // A provider reported a further address, which belongs with the known one.
         for profile in known {
-            let Some(session) = identifiers.iter().find_map(|one| profile.source_session(one)) else {
+            let Some(session) = identifiers.iter().find_map(|identifier| profile.source_session(identifier))
+            else {
                 continue;
             };
-            for address in identifiers.iter().filter(|one| one.verified && is_new(one)) {
+            for address in identifiers.iter().filter(|identifier| identifier.verified && is_new(identifier)) {
                 let value = LookupValue::Identifier(address.clone());
                 self.update_profile(profile.id, |profile| profile.set_source(value, Some(session)));
             }

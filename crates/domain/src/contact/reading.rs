@@ -18,7 +18,7 @@ pub struct ParsedIdentifier {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum ParseWarning {
     #[error("has thousands separators, which a spreadsheet may have added; they are ignored")]
-    Grouped,
+    ThousandsSeparators,
     #[error("has decimal places, which a spreadsheet may have added; they are ignored")]
     Decimal,
     #[error("has no plus sign, which a spreadsheet may have removed; it is read as an international number")]
@@ -32,7 +32,7 @@ impl ParseWarning {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Grouped => "thousands_separators",
+            Self::ThousandsSeparators => "thousands_separators",
             Self::Decimal => "decimal_number",
             Self::MissingPlus => "missing_plus",
             Self::MaybeInternational => "maybe_international",
@@ -56,7 +56,7 @@ impl ParsedIdentifier {
         typed: &str,
         phone_region: Option<&str>,
     ) -> Result<Self, InvalidIdentifier> {
-        if typed.len() > limits::IDENTIFIER_BYTES {
+        if typed.len() > limits::IDENTIFIER_BYTES_MAX {
             return Err(InvalidIdentifier::Length);
         }
         let folded = fold_name(typed);
@@ -67,32 +67,37 @@ impl ParsedIdentifier {
             return Err(InvalidIdentifier::Rounded);
         }
         let reading = match kind {
-            IdentifierKind::Identity | IdentifierKind::Channel => return Err(InvalidIdentifier::NotTyped),
+            IdentifierKind::Identity | IdentifierKind::Channel => {
+                return Err(InvalidIdentifier::KindNotEnterable);
+            }
             IdentifierKind::CustomerNumber => {
                 let decimal = number::without_zero_fraction(&folded).map(|_| ParseWarning::Decimal);
-                let doubt = decimal.or_else(|| number::ungrouped(&folded).map(|_| ParseWarning::Grouped));
-                Self { identifier: Identifier::normalize(kind, typed, None)?, warning: doubt }
+                let warning =
+                    decimal.or_else(|| number::ungrouped(&folded).map(|_| ParseWarning::ThousandsSeparators));
+                Self { identifier: Identifier::normalize(kind, typed, None)?, warning }
             }
             IdentifierKind::Email => Self {
                 identifier: Identifier::normalize(kind, email::bare_address(&folded), None)?,
                 warning: None,
             },
-            IdentifierKind::Phone => Self::phone(&folded, phone_region).ok_or(InvalidIdentifier::Phone)?,
+            IdentifierKind::Phone => {
+                Self::parse_phone(&folded, phone_region).ok_or(InvalidIdentifier::Phone)?
+            }
         };
         if reading.identifier.is_placeholder() { Err(InvalidIdentifier::Placeholder) } else { Ok(reading) }
     }
 
-    fn phone(folded: &str, region: Option<&str>) -> Option<Self> {
+    fn parse_phone(folded: &str, region: Option<&str>) -> Option<Self> {
         let is_remark = |text: &str| text.ends_with(')') && !text.contains(char::is_numeric);
         let remark = folded.rsplit_once('(').filter(|(_, rest)| is_remark(rest));
         let folded = remark.map_or(folded, |(number, _)| number.trim_end());
         let (value, guess) = phone::most_likely_e164(folded, region)?;
-        let doubt = match guess {
+        let warning = match guess {
             Some(Guess::International) => Some(ParseWarning::MissingPlus),
             Some(Guess::National) => Some(ParseWarning::MaybeInternational),
             None => number::without_zero_fraction(folded).map(|_| ParseWarning::Decimal),
         };
-        Some(Self { identifier: Identifier::unverified(IdentifierKind::Phone, value), warning: doubt })
+        Some(Self { identifier: Identifier::unverified(IdentifierKind::Phone, value), warning })
     }
 
     /// A format that lookups do not try, such as `20'577`, is kept: a contact may be stored under it.

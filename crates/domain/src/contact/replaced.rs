@@ -24,8 +24,10 @@ impl SuppliedValues {
     pub fn replaced_by(&self, current: &Self) -> Self {
         let new = current.clone().without(self).identifiers;
         let mut identifiers = self.clone().without(current).identifiers;
-        identifiers
-            .retain(|old| !old.verified && new.iter().any(|one| !one.verified && one.is_comparable(old)));
+        identifiers.retain(|old| {
+            !old.verified
+                && new.iter().any(|identifier| !identifier.verified && identifier.is_comparable(old))
+        });
         Self { identifiers, name: None }
     }
 }
@@ -35,24 +37,29 @@ impl Profile {
     pub fn add_replaced(&mut self, conversation: SessionId, identifiers: &[Identifier]) {
         for identifier in identifiers {
             let entry = ReplacedIdentifier { identifier: identifier.clone(), conversation, source: None };
-            if !self.replaced.contains(&entry) && self.replaced.len() < limits::IDENTIFIERS_MAX {
-                self.replaced.push(entry);
+            if !self.replaced_identifiers.contains(&entry)
+                && self.replaced_identifiers.len() < limits::IDENTIFIERS_MAX
+            {
+                self.replaced_identifiers.push(entry);
             }
         }
     }
 
     /// Records which identifiers of an unverified conversation its agent removed from the profile, which was `before`.
-    pub fn record_removals(&mut self, visit: &LinkedSession, before: &Self) {
+    pub fn record_removals(&mut self, linked: &LinkedSession, before: &Self) {
         for held in before.identifiers.iter().filter(|held| held.scope.is_empty()) {
             let value = LookupValue::Identifier(held.clone());
             let is_removed = !self.identifiers.iter().any(|kept| kept.is_same(held));
-            if is_removed && visit.supplied.has(&value) && self.replaced.len() < limits::IDENTIFIERS_MAX {
+            if is_removed
+                && linked.supplied.has(&value)
+                && self.replaced_identifiers.len() < limits::IDENTIFIERS_MAX
+            {
                 let known = before.source(&value).cloned();
                 let source =
                     known.or(Some(ValueSource { value, session: None, is_shared_with_erased: false }));
-                self.replaced.push(ReplacedIdentifier {
+                self.replaced_identifiers.push(ReplacedIdentifier {
                     identifier: held.clone(),
-                    conversation: visit.session,
+                    conversation: linked.session,
                     source,
                 });
             }
@@ -68,7 +75,9 @@ impl Profile {
         let is_restored = |it: &mut ReplacedIdentifier| {
             it.conversation == conversation && it.source.as_ref().is_some_and(|source| matches(&source.value))
         };
-        for ReplacedIdentifier { identifier, source, .. } in self.replaced.extract_if(.., is_restored) {
+        for ReplacedIdentifier { identifier, source, .. } in
+            self.replaced_identifiers.extract_if(.., is_restored)
+        {
             let is_missing = !self.identifiers.iter().any(|held| held.is_same(&identifier));
             if is_missing && self.identifiers.len() < limits::IDENTIFIERS_MAX {
                 self.identifiers.push(identifier);
@@ -85,18 +94,19 @@ impl Profile {
     ) -> Vec<Identifier> {
         let is_taken =
             |it: &mut ReplacedIdentifier| it.conversation == conversation && matches(&it.identifier);
-        self.replaced.extract_if(.., is_taken).map(|it| it.identifier).collect()
+        self.replaced_identifiers.extract_if(.., is_taken).map(|it| it.identifier).collect()
     }
 }
 
 impl Contact {
     /// The replaced identifiers of all profiles.
     pub fn replaced_identifiers(&self) -> impl Iterator<Item = &ReplacedIdentifier> {
-        self.profiles().iter().flat_map(|profile| &profile.replaced)
+        self.profiles().iter().flat_map(|profile| &profile.replaced_identifiers)
     }
 
     /// Whether one of its conversations replaced one of these identifiers.
     pub fn has_replaced(&self, identifiers: &[Identifier]) -> bool {
-        self.replaced_identifiers().any(|it| identifiers.iter().any(|one| one.matches_stored(&it.identifier)))
+        self.replaced_identifiers()
+            .any(|it| identifiers.iter().any(|identifier| identifier.matches_stored(&it.identifier)))
     }
 }

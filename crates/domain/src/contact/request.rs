@@ -160,21 +160,21 @@ pub enum Change {
     AddNote { #[peer(5)] contact: ContactId, #[peer(4)] unit: String, #[peer(8)] text: String },
     /// Like [`Self::AddNote`], from within a conversation.
     #[peer(165)]
-    AddNoteThrough {
+    AddNoteViaSession {
         #[peer(5)] contact: ContactId,
         #[peer(4)] unit: String,
         #[peer(8)] text: String,
-        #[peer(165)] through: SessionId,
+        #[peer(165)] via_session: SessionId,
     },
     /// Succeeds if the note does not exist.
     #[peer(4)]
     DeleteNote { #[peer(5)] contact: ContactId, #[peer(9)] note: EntryId },
-    /// Merges `from` into `contact`. Where attributes conflict, `values` wins, and then `contact`.
+    /// Merges `from` into `contact`. Where attributes conflict, `chosen_attributes` wins, and then `contact`.
     #[peer(5)]
     Merge {
         #[peer(5)] contact: ContactId,
         #[peer(10)] from: ContactId,
-        #[peer(3)] values: BTreeMap<String, String>,
+        #[peer(3)] chosen_attributes: BTreeMap<String, String>,
     },
     /// Undoes the merge of `member`, which takes its own members along.
     #[peer(6)]
@@ -194,7 +194,7 @@ pub enum Change {
     Block { #[peer(11)] conversation: SessionFacts, #[peer(13)] until: Option<Time> },
     /// Sets the `reply_address` of a stopped conversation's link.
     #[peer(166)]
-    ReplyAddress { #[peer(11)] conversation: SessionFacts, #[peer(8)] address: String },
+    SetReplyAddress { #[peer(11)] conversation: SessionFacts, #[peer(8)] address: String },
     /// Creates or updates the contact that a spreadsheet row describes.
     #[peer(253)]
     ImportRow(#[peer(14)] ContactRow),
@@ -268,9 +268,9 @@ pub struct ErasureResult {
     #[peer(1)]
     pub emptied_profiles: Vec<ContactId>,
     #[peer(2)]
-    pub notes: u64,
+    pub erased_notes: u64,
     #[peer(3)]
-    pub items: u64,
+    pub erased_items: u64,
 }
 
 /// Why the directory rejected a request. Nothing was changed.
@@ -294,9 +294,9 @@ pub enum ContactError {
     #[error("{field} is over its limit of {limit}")]
     #[peer(5)]
     TooLarge { #[peer(2, get = get_field_name)] field: &'static str, #[peer(3)] limit: u64 },
-    #[error("{field} {wants}")]
+    #[error("{field} {requirement}")]
     #[peer(6)]
-    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
+    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] requirement: &'static str },
     #[error("the identifiers belong to more than one contact")]
     #[peer(253)]
     Ambiguous,

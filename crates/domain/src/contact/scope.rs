@@ -128,7 +128,7 @@ impl<'a> LookupScope<'a> {
         let Author::Customer { separates_units } = self.author else { return false };
         let mut proofs = supplied.identifiers.clone();
         proofs.retain(|proof| proof.kind != IdentifierKind::CustomerNumber && !proof.is_guessable());
-        let shares_address = proofs.iter().any(|one| contact.has_identifier(one));
+        let shares_address = proofs.iter().any(|identifier| contact.has_identifier(identifier));
         proofs.retain(|proof| !separates_units || proof.kind == IdentifierKind::Identity);
         contact.profiles().iter().any(|profile| profile.accepts_as_verified(&proofs))
             || !separates_units && shares_address && contact.reveals_nothing_beyond(supplied)

@@ -46,7 +46,7 @@ impl SearchKey {
     /// The keys of a profile's names and identifiers.
     pub fn for_profile(profile: &Profile) -> impl Iterator<Item = Self> {
         let names = profile.names.iter().flat_map(|name| Self::for_name(name));
-        names.chain(profile.identifiers.iter().flat_map(Self::of_identifier))
+        names.chain(profile.identifiers.iter().flat_map(Self::for_identifier))
     }
 
     /// `Müller` has the keys of `Mueller` too.
@@ -68,7 +68,7 @@ impl SearchKey {
         (0..words.len().min(limits::NAME_PREFIX_STARTS_MAX)).map(key).collect()
     }
 
-    fn of_identifier(identifier: &Identifier) -> Vec<Self> {
+    fn for_identifier(identifier: &Identifier) -> Vec<Self> {
         let value = &identifier.value;
         let (forms, can_end) = match identifier.kind {
             IdentifierKind::Identity | IdentifierKind::Channel => return Vec::new(),
@@ -148,8 +148,8 @@ impl SearchTerm {
 
     /// Whether a phone number of the contact matches.
     pub fn matches_phone(&self, contact: &Contact) -> bool {
-        let phones = contact.held().filter(|held| held.kind == IdentifierKind::Phone);
-        phones.flat_map(SearchKey::of_identifier).any(|key| self.matches_key(&key))
+        let phones = contact.stored_identifiers().filter(|held| held.kind == IdentifierKind::Phone);
+        phones.flat_map(SearchKey::for_identifier).any(|key| self.matches_key(&key))
     }
 
     /// Whether it consists of titles such as `Herr` or `Dr.`.

@@ -25,7 +25,9 @@ impl Contact {
         let is_from =
             |held: &Identifier| self.profiles().iter().any(|it| it.source_session(held) == Some(session));
         let mut added = self.identifiers();
-        added.retain(|held| is_from(held) && !supplied.identifiers.iter().any(|one| one.is_same(held)));
+        added.retain(|held| {
+            is_from(held) && !supplied.identifiers.iter().any(|identifier| identifier.is_same(held))
+        });
         added.into_iter().map(|held| Identifier { verified: false, ..held }).collect()
     }
 
@@ -33,17 +35,17 @@ impl Contact {
     /// conversation supplied it too.
     pub fn sole_source_sessions(
         &self,
-        one: &Identifier,
+        identifier: &Identifier,
         departure: &DepartingSession,
     ) -> Option<Vec<SessionId>> {
         let supplier = |(profile, held): (&Profile, &Identifier)| {
             let value = LookupValue::Identifier(held.clone());
             match profile.source(&value) {
                 Some(source) => source.session.filter(|_| !source.is_shared_with_erased),
-                None => profile.is_from(&value, departure).then_some(departure.visit.session),
+                None => profile.is_from(&value, departure).then_some(departure.linked.session),
             }
         };
         let held = self.profiles().iter().flat_map(|it| it.identifiers.iter().map(move |held| (it, held)));
-        held.filter(|(_, held)| one.matches_stored(held)).map(supplier).collect()
+        held.filter(|(_, held)| identifier.matches_stored(held)).map(supplier).collect()
     }
 }

@@ -21,11 +21,11 @@ impl Change {
                 check_attributes("attributes", attributes)
             }
             Self::Edit { edit, .. } => check_edit(edit),
-            Self::AddNote { text, .. } | Self::AddNoteThrough { text, .. } => {
+            Self::AddNote { text, .. } | Self::AddNoteViaSession { text, .. } => {
                 check_text("text", text)?;
-                check_size("text", text.len(), limits::NOTE_BYTES)
+                check_size("text", text.len(), limits::NOTE_BYTES_MAX)
             }
-            Self::Merge { values, .. } => check_attributes("values", values),
+            Self::Merge { chosen_attributes: values, .. } => check_attributes("values", values),
             Self::Relink { contact: None, identifiers, .. } => check_identifiers(identifiers),
             Self::Relink { contact: Some(_), identifiers, .. } if !identifiers.is_empty() => {
                 Err(malformed("identifiers", "cannot be combined with `contact_id`"))
@@ -38,7 +38,7 @@ impl Change {
             | Self::DeleteNote { .. }
             | Self::Split { .. }
             | Self::Block { .. }
-            | Self::ReplyAddress { .. } => Ok(()),
+            | Self::SetReplyAddress { .. } => Ok(()),
         }
     }
 }
@@ -47,8 +47,8 @@ pub(super) const fn too_large(field: &'static str, limit: usize) -> ContactError
     ContactError::TooLarge { field, limit: limit as u64 }
 }
 
-const fn malformed(field: &'static str, wants: &'static str) -> ContactError {
-    ContactError::Malformed { field, wants }
+const fn malformed(field: &'static str, requirement: &'static str) -> ContactError {
+    ContactError::Malformed { field, requirement }
 }
 
 pub(super) fn check_size(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
@@ -60,7 +60,7 @@ fn check_text(field: &'static str, text: &str) -> Result<(), ContactError> {
 }
 
 fn is_key(key: &str) -> bool {
-    !key.trim().is_empty() && key.chars().count() <= limits::KEY_CHARS && !key.contains(char::is_control)
+    !key.trim().is_empty() && key.chars().count() <= limits::KEY_CHARS_MAX && !key.contains(char::is_control)
 }
 
 fn check_identifiers(identifiers: &[Identifier]) -> Result<(), ContactError> {
@@ -76,7 +76,7 @@ pub(super) fn check_attributes(
     }
     check_size(field, attributes.len(), limits::ATTRIBUTES_MAX)?;
     let bytes = attributes.iter().map(|(key, value)| key.len() + value.len()).sum();
-    check_size(field, bytes, limits::ATTRIBUTE_BYTES)
+    check_size(field, bytes, limits::ATTRIBUTE_BYTES_MAX)
 }
 
 fn check_edit(edit: &Edit) -> Result<(), ContactError> {
@@ -109,5 +109,5 @@ pub(super) fn check_item(item: &NewItem, now: Time) -> Result<(), ContactError> 
         return Err(malformed("at", "must not be more than a day in the future"));
     }
     let bytes = item.title.len() + item.text.iter().chain(&item.url).map(String::len).sum::<usize>();
-    check_size("text", bytes, limits::ITEM_BYTES)
+    check_size("text", bytes, limits::ITEM_BYTES_MAX)
 }

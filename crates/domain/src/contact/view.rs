@@ -80,7 +80,7 @@ impl Contact {
     #[must_use]
     pub fn identifiers(&self) -> Vec<Identifier> {
         let mut all: Vec<Identifier> = Vec::new();
-        for held in self.held() {
+        for held in self.stored_identifiers() {
             match all.iter_mut().find(|known| known.is_same(held)) {
                 Some(known) => known.verified |= held.verified,
                 None => all.push(held.clone()),
@@ -147,7 +147,7 @@ impl Contact {
     /// Whether a lookup of the identifier finds this contact.
     #[must_use]
     pub fn has_identifier(&self, identifier: &Identifier) -> bool {
-        self.held().any(|held| identifier.matches_stored(held))
+        self.stored_identifiers().any(|held| identifier.matches_stored(held))
     }
 
     pub(super) fn profiles_mut(&mut self) -> &mut [Profile] {
@@ -158,7 +158,7 @@ impl Contact {
         &mut self.profiles[0]
     }
 
-    pub(super) fn held(&self) -> impl Iterator<Item = &Identifier> {
+    pub(super) fn stored_identifiers(&self) -> impl Iterator<Item = &Identifier> {
         self.profiles.iter().flat_map(|profile| &profile.identifiers)
     }
 }

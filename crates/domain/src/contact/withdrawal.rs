@@ -12,7 +12,7 @@ use super::{Contact, ContactBlock, Identifier, Profile, limits};
 /// A conversation that leaves a profile.
 #[derive(Clone, Debug)]
 pub struct DepartingSession {
-    pub visit: LinkedSession,
+    pub linked: LinkedSession,
     /// The id of the request that identified the conversation. Set only if the conversation's values were
     /// stored without a source.
     pub untracked_request_id: Option<u128>,
@@ -39,28 +39,30 @@ impl Profile {
     /// Whether the profile has values that depend on this conversation, unless another one supplies them too.
     pub fn depends_on(&self, departure: &DepartingSession) -> bool {
         self.values().iter().any(|value| self.is_from(value, departure))
-            || self.replaced.iter().any(|it| it.conversation == departure.visit.session)
-            || self.identifiers.iter().any(|held| self.is_verified_only_by(held, &departure.visit))
+            || self.replaced_identifiers.iter().any(|it| it.conversation == departure.linked.session)
+            || self.identifiers.iter().any(|held| self.is_verified_only_by(held, &departure.linked))
     }
 
     /// Whether `held` was originally typed by a customer, and may be verified only because this conversation
     /// verified it.
-    fn is_verified_only_by(&self, held: &Identifier, visit: &LinkedSession) -> bool {
+    fn is_verified_only_by(&self, held: &Identifier, linked: &LinkedSession) -> bool {
         held.verified
             && held.scope.is_empty()
             && self.source_session(held).is_some()
-            && visit.supplied.has_proven(held)
+            && linked.supplied.has_proven(held)
     }
 
     pub(super) fn is_from(
         &self,
         value: &LookupValue,
-        DepartingSession { visit, untracked_request_id: untracked }: &DepartingSession,
+        DepartingSession { linked, untracked_request_id: untracked }: &DepartingSession,
     ) -> bool {
         match (self.source(value), untracked) {
             _ if self.is_staff_name(value) => false,
-            (Some(source), _) => source.session == Some(visit.session),
-            (None, Some(request)) => visit.supplied.has(value) && self.may_have_added(value, visit, *request),
+            (Some(source), _) => source.session == Some(linked.session),
+            (None, Some(request)) => {
+                linked.supplied.has(value) && self.may_have_added(value, linked, *request)
+            }
             (None, None) => false,
         }
     }
@@ -68,8 +70,8 @@ impl Profile {
     /// Whether this conversation may have added a value that has no recorded source. Values are stored in
     /// order of arrival. Unless the conversation created the profile, it added neither the earliest name nor
     /// its own earliest stored identifier, which is the one that matched it to the profile.
-    fn may_have_added(&self, value: &LookupValue, visit: &LinkedSession, request: u128) -> bool {
-        if self.was_created_by(visit.session, request) {
+    fn may_have_added(&self, value: &LookupValue, linked: &LinkedSession, request: u128) -> bool {
+        if self.was_created_by(linked.session, request) {
             return true;
         }
         match value {
@@ -85,7 +87,7 @@ impl Profile {
             }
             LookupValue::Identifier(identifier) => {
                 let is_supplied = |held: &&Identifier| {
-                    visit.supplied.identifiers.iter().any(|one| one.matches_stored(held))
+                    linked.supplied.identifiers.iter().any(|one| one.matches_stored(held))
                 };
                 !self.is_staff_entered(identifier)
                     && self.identifiers.iter().find(is_supplied) != Some(identifier)
@@ -101,23 +103,27 @@ impl Profile {
     /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
     /// and gets the first of them as its source.
     pub fn withdraw(&mut self, departure: &DepartingSession, remaining: &[LinkedSession]) -> WithdrawnValues {
-        self.restore_removals(departure.visit.session, |_| true);
-        let attributes = self.take_attributes(departure.visit.session);
+        self.restore_removals(departure.linked.session, |_| true);
+        let attributes = self.take_attributes(departure.linked.session);
         let mut added = self.values();
         added.retain(|value| self.is_from(value, departure));
         let identifiers = self.remove_unsupplied(added, remaining);
         let mut kept = self.identifiers.clone();
-        for held in kept.iter_mut().filter(|held| self.is_verified_only_by(held, &departure.visit)) {
-            held.verified = remaining.iter().any(|visit| visit.verified && visit.supplied.has_proven(held));
+        for held in kept.iter_mut().filter(|held| self.is_verified_only_by(held, &departure.linked)) {
+            held.verified =
+                remaining.iter().any(|linked| linked.verified && linked.supplied.has_proven(held));
         }
         self.identifiers = kept;
         let has_left = |block: &mut ContactBlock| {
-            block.identity.as_ref().is_some_and(|blocked| identifiers.iter().any(|one| one.is_same(blocked)))
+            block
+                .identity
+                .as_ref()
+                .is_some_and(|blocked| identifiers.iter().any(|identifier| identifier.is_same(blocked)))
         };
         let blocks = self.blocks.extract_if(.., has_left).collect();
-        let tags = self.take_tags(|source| source.session == Some(departure.visit.session));
+        let tags = self.take_tags(|source| source.session == Some(departure.linked.session));
         self.prune_sources();
-        let replaced = self.take_replaced(departure.visit.session, |_| true);
+        let replaced = self.take_replaced(departure.linked.session, |_| true);
         WithdrawnValues { attributes, identifiers, replaced, tags, blocks }
     }
 
@@ -128,12 +134,12 @@ impl Profile {
         departure: &DepartingSession,
         remaining: &[LinkedSession],
     ) {
-        self.restore_removals(departure.visit.session, |value| redacted.has(value));
+        self.restore_removals(departure.linked.session, |value| redacted.has(value));
         let mut added = self.values();
         added.retain(|value| redacted.has(value) && self.is_from(value, departure));
         self.remove_unsupplied(added, remaining);
-        self.take_replaced(departure.visit.session, |one| {
-            redacted.has(&LookupValue::Identifier(one.clone()))
+        self.take_replaced(departure.linked.session, |identifier| {
+            redacted.has(&LookupValue::Identifier(identifier.clone()))
         });
     }
 
@@ -141,7 +147,7 @@ impl Profile {
     fn remove_unsupplied(&mut self, added: Vec<LookupValue>, remaining: &[LinkedSession]) -> Vec<Identifier> {
         let mut identifiers = Vec::new();
         for value in added {
-            match (remaining.iter().find(|visit| visit.supplied.has(&value)), value) {
+            match (remaining.iter().find(|linked| linked.supplied.has(&value)), value) {
                 (Some(heir), value) => self.set_source(value, Some(heir.session)),
                 (None, LookupValue::Name(name)) => self.names.retain(|held| *held != name),
                 (None, LookupValue::Identifier(removed)) => {
@@ -157,27 +163,28 @@ impl Profile {
     /// Adds a conversation's values to this profile when staff link the conversation to it. If the profile
     /// has only different identifiers of the same kind, an identifier that the customer typed may be a typo,
     /// so it is recorded as replaced instead of being added.
-    pub fn add_relinked_values(&mut self, visit: &LinkedSession, mut withdrawn: WithdrawnValues) {
+    pub fn add_relinked_values(&mut self, linked: &LinkedSession, mut withdrawn: WithdrawnValues) {
         let as_supplied =
-            |moved: Identifier| Identifier { verified: visit.supplied.has_proven(&moved), ..moved };
-        let is_supplied = |one: &Identifier| visit.supplied.has(&LookupValue::Identifier(one.clone()));
-        withdrawn.identifiers.extend(withdrawn.replaced.extract_if(.., |one| is_supplied(one)));
-        let is_replaced = |one: &Identifier| {
-            !one.verified
-                && is_supplied(one)
-                && self.identifiers.iter().any(|held| held.is_comparable(one))
-                && !self.identifiers.iter().any(|held| one.matches_stored(held))
+            |moved: Identifier| Identifier { verified: linked.supplied.has_proven(&moved), ..moved };
+        let is_supplied =
+            |identifier: &Identifier| linked.supplied.has(&LookupValue::Identifier(identifier.clone()));
+        withdrawn.identifiers.extend(withdrawn.replaced.extract_if(.., |identifier| is_supplied(identifier)));
+        let is_replaced = |identifier: &Identifier| {
+            !identifier.verified
+                && is_supplied(identifier)
+                && self.identifiers.iter().any(|held| held.is_comparable(identifier))
+                && !self.identifiers.iter().any(|held| identifier.matches_stored(held))
         };
         let (replaced, identifiers): (Vec<_>, Vec<_>) =
             withdrawn.identifiers.drain(..).map(as_supplied).partition(is_replaced);
         withdrawn.replaced.extend(replaced);
-        let supplied = SuppliedValues { identifiers, name: visit.supplied.name.clone() };
-        self.add_session_values(&LinkedSession { session: visit.session, verified: true, supplied });
-        self.add_replaced(visit.session, &withdrawn.replaced);
+        let supplied = SuppliedValues { identifiers, name: linked.supplied.name.clone() };
+        self.add_session_values(&LinkedSession { session: linked.session, verified: true, supplied });
+        self.add_replaced(linked.session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(TagSource { verified: true, ..source });
         }
-        self.receive_attributes(visit.session, std::mem::take(&mut withdrawn.attributes));
+        self.receive_attributes(linked.session, std::mem::take(&mut withdrawn.attributes));
         self.add_withdrawn_blocks(withdrawn);
     }
 

@@ -21,7 +21,7 @@ pub(crate) fn session_init() -> SessionInit {
         last_inbound_at: Some(Time(42)),
         sent_since_inbound: 2,
         automatic_since: Time(40),
-        automatic: 3,
+        automatic_count: 3,
     };
     let channel = ChannelOrigin {
         name: "wa".into(),
@@ -83,7 +83,7 @@ fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
     let answer = Answer { question_seq: SEQ, picked_ids: vec!["y".into()], field_values: Vec::new() };
     let receipt = ChannelReceipt {
         status: ReceiptStatus::Failed,
-        of: Some(of()),
+        message_id: Some(of()),
         correlation,
         watermark: Some(Time(42)),
         reason: Some(UndeliveredReason::Unreachable),
@@ -93,12 +93,12 @@ fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
     vec![
         ("channel-message", ChannelEventKind::Message(message())),
         ("channel-choice", ChannelEventKind::Choice { text: text(), answer }),
-        ("channel-reaction", ChannelEventKind::Reaction { of: of(), emoji: Some("👍".into()) }),
-        ("channel-edit", ChannelEventKind::Edit { of: of(), text: text() }),
-        ("channel-unsend", ChannelEventKind::Unsend { of: of() }),
+        ("channel-reaction", ChannelEventKind::Reaction { message_id: of(), emoji: Some("👍".into()) }),
+        ("channel-edit", ChannelEventKind::Edit { message_id: of(), text: text() }),
+        ("channel-unsend", ChannelEventKind::Unsend { message_id: of() }),
         ("channel-echo", ChannelEventKind::Echo { message: message(), correlation }),
         ("channel-receipt", ChannelEventKind::Receipt(receipt)),
-        ("channel-typing", ChannelEventKind::Typing { on: true }),
+        ("channel-typing", ChannelEventKind::Typing { is_typing: true }),
         ("channel-consent", ChannelEventKind::Consent),
         ("channel-look-up", ChannelEventKind::FindDuplicate),
         ("channel-probe", ChannelEventKind::CheckOpen),
@@ -123,14 +123,17 @@ fn receive(kind: ChannelEventKind) -> Act {
 /// One act of each kind, by the name of its golden line.
 pub fn acts() -> Vec<(&'static str, Act)> {
     let id = Some(TARGET);
-    let why = TargetRemoval::CustomerRequest;
-    let removal = RemoveDeliveryTarget { kind: TargetKind::Push, id, device: Some("phone".into()), why };
+    let reason = TargetRemoval::CustomerRequest;
+    let removal = RemoveDeliveryTarget { kind: TargetKind::Push, id, device: Some("phone".into()), reason };
     let file = "f1".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
-    let stored = AttachmentStored { attachment: SEQ, file_id: file, name, bytes: 9, mime };
-    let failed =
-        AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected, exceeded_limit_bytes: None };
+    let stored = AttachmentStored { attachment_seq: SEQ, file_id: file, name, bytes: 9, mime };
+    let failed = AttachmentFailed {
+        attachment_seq: SEQ,
+        reason: AttachmentFailure::Infected,
+        exceeded_limit_bytes: None,
+    };
     let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
     let init = Box::new(session_init());
     let nick = "Kim".into();

@@ -54,5 +54,5 @@ pub fn reopened() -> Box<Reopened> {
 
 /// A change of a contact's tags.
 pub fn tag_change() -> TagChange {
-    TagChange { of: TagScope::Contact, add: vec!["pro".into()], remove: vec!["new".into()] }
+    TagChange { scope: TagScope::Contact, add: vec!["pro".into()], remove: vec!["new".into()] }
 }

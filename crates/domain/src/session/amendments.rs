@@ -17,16 +17,16 @@ pub struct Amendments {
     edited: BTreeMap<Seq, String>,
     unsent: BTreeSet<Seq>,
     retracted: BTreeSet<Seq>,
-    bytes: usize,
+    text_bytes: usize,
 }
 
 impl Amendments {
     /// Takes note of the next event.
     pub fn collect(&mut self, event: &Event) {
-        match &event.what {
-            EventKind::MessageEdited(edit) if self.bytes + edit.text.len() <= EDITED_TEXT_BYTES_MAX => {
+        match &event.kind {
+            EventKind::MessageEdited(edit) if self.text_bytes + edit.text.len() <= EDITED_TEXT_BYTES_MAX => {
                 let replaced = self.edited.insert(edit.seq, edit.text.clone());
-                self.bytes = self.bytes + edit.text.len() - replaced.map_or(0, |text| text.len());
+                self.text_bytes = self.text_bytes + edit.text.len() - replaced.map_or(0, |text| text.len());
             }
             EventKind::MessageDeleted(deleted) if deleted.retracted => self.retracted.extend([deleted.seq]),
             EventKind::MessageDeleted(deleted) => self.unsent.extend([deleted.seq]),
@@ -37,7 +37,7 @@ impl Amendments {
     /// The bytes of edited text that it holds.
     #[must_use]
     pub const fn text_bytes(&self) -> usize {
-        self.bytes
+        self.text_bytes
     }
 
     /// Whether an agent retracted this message. A staff transcript still shows it.
@@ -48,14 +48,14 @@ impl Amendments {
 
     /// The event as the transcript shows it; `None` if it holds unsent text.
     pub fn apply<'e>(&self, event: &'e Event) -> Option<Cow<'e, Event>> {
-        let edited = if let EventKind::MessageEdited(edit) = &event.what { Some(edit.seq) } else { None };
-        let attachment = event.what.meta().and_then(|meta| meta.attachment_seq);
+        let edited = if let EventKind::MessageEdited(edit) = &event.kind { Some(edit.seq) } else { None };
+        let attachment = event.kind.meta().and_then(|meta| meta.attachment_seq);
         if [Some(event.seq), edited, attachment].iter().flatten().any(|seq| self.unsent.contains(seq)) {
             return None;
         }
         let mut event = Cow::Borrowed(event);
         if let Some(edited) = self.edited.get(&event.seq)
-            && let EventKind::Message { text, .. } = &mut event.to_mut().what
+            && let EventKind::Message { text, .. } = &mut event.to_mut().kind
         {
             text.clone_from(edited);
         }

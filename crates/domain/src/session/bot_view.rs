@@ -41,7 +41,7 @@ fn strip_meta(meta: &mut MessageMeta) {
         .retain(|fact, _| email::RANGE_FACTS.iter().any(|(lines, chars)| fact == lines || fact == chars));
 }
 
-fn strip(event: &mut EventKind, is_own: bool) {
+fn strip_for_bot(event: &mut EventKind, is_own: bool) {
     if event.envelope().is_some() {
         event.set_envelope(None::<Envelope>);
     }
@@ -65,7 +65,7 @@ fn strip(event: &mut EventKind, is_own: bool) {
             removed.retain(|key| is_for_bots(key));
         }
         // Without its id, a file cannot be downloaded or forwarded.
-        EventKind::Notice(Notice::File { file, .. }) if !is_own => file.clear(),
+        EventKind::Notice(Notice::File { file_id: file, .. }) if !is_own => file.clear(),
         EventKind::AttachmentPending(pending) => {
             strip_meta(&mut pending.meta);
             pending.media.location.clear();
@@ -84,7 +84,7 @@ fn strip(event: &mut EventKind, is_own: bool) {
     }
 }
 
-fn hide(masks: &Masks, text: &mut String) {
+fn mask_in_place(masks: &Masks, text: &mut String) {
     if let Cow::Owned(shown) = masks.mask(text).text {
         *text = shown;
     }
@@ -96,14 +96,14 @@ impl Reader {
     pub fn filtered_event(&self, event: &Arc<Event>) -> Arc<Event> {
         let Some(masks) = &self.bot_masks else { return Arc::clone(event) };
         let mut shown = Event::clone(event);
-        strip(&mut shown.what, self.wrote(&event.by));
+        strip_for_bot(&mut shown.kind, self.wrote(&event.by));
         shown.mask(masks);
         Arc::new(Event { masked_count: event.masked_count, ..shown })
     }
 
     /// Masks a nickname for a bot. On a channel it may be the customer's address.
-    pub fn hide_nick(&self, nick: &mut String) {
-        self.bot_masks.iter().for_each(|masks| hide(masks, nick));
+    pub fn mask_nick(&self, nick: &mut String) {
+        self.bot_masks.iter().for_each(|masks| mask_in_place(masks, nick));
     }
 
     /// Removes from a conversation's head and userdata what this reader must not get.
@@ -114,6 +114,6 @@ impl Reader {
         (head.signed_subject, head.excerpt) = (None, None);
         let nicks = head.parking.iter_mut().map(|parking| &mut parking.customer_nick);
         let nicks = nicks.chain(head.follow_up.iter_mut().map(|entry| &mut entry.customer_nick));
-        data.values_mut().chain(nicks).for_each(|text| hide(masks, text));
+        data.values_mut().chain(nicks).for_each(|text| mask_in_place(masks, text));
     }
 }

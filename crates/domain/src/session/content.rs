@@ -176,17 +176,17 @@ impl RichPart {
         if let Self::Answer(answer) = self { Some(answer) } else { None }
     }
 
-    /// Calls `each` with every text that a user may have written.
-    pub fn for_each_text(&mut self, mut each: impl FnMut(&mut String)) {
+    /// Calls `visit` with every text that a user may have written.
+    pub fn for_each_text(&mut self, mut visit: impl FnMut(&mut String)) {
         match self {
-            Self::Content(content) => content.texts(&mut each),
-            Self::Attributes(attributes) => attributes.values_mut().for_each(each),
-            Self::Template(template) => template.values.iter_mut().for_each(each),
+            Self::Content(content) => content.for_each_text(&mut visit),
+            Self::Attributes(attributes) => attributes.values_mut().for_each(visit),
+            Self::Template(template) => template.values.iter_mut().for_each(visit),
             Self::Answer(answer) => {
-                answer.picked_ids.iter_mut().for_each(&mut each);
+                answer.picked_ids.iter_mut().for_each(&mut visit);
                 answer.field_values.iter_mut().for_each(|(id, value)| {
-                    each(id);
-                    each(value);
+                    visit(id);
+                    visit(value);
                 });
             }
         }
@@ -199,21 +199,21 @@ impl RichPart {
     pub fn check(&self) -> Result<(), Rejection> {
         let field = if matches!(self, Self::Answer(_)) { "answer" } else { "content" };
         let mut bytes = 0;
-        let mut hidden = false;
+        let mut has_control_chars = false;
         self.clone().for_each_text(|text| {
             bytes += text.len();
-            hidden |= text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'));
+            has_control_chars |= text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'));
         });
         if bytes > limits::CONTENT_BYTES {
             return Err(Rejection::TooLarge { field, limit: limits::CONTENT_BYTES as u64 });
         }
-        if hidden {
-            return Err(Rejection::Malformed { field, wants: "contains control characters" });
+        if has_control_chars {
+            return Err(Rejection::Malformed { field, requirement: "contains control characters" });
         }
         match self {
             Self::Content(content) => content.check(),
             Self::Answer(answer) if answer.picked_ids.is_empty() && answer.field_values.is_empty() => {
-                Err(Rejection::Malformed { field, wants: "must have `picked` or `values`" })
+                Err(Rejection::Malformed { field, requirement: "must have `picked` or `values`" })
             }
             Self::Answer(answer)
                 if answer.picked_ids.len().max(answer.field_values.len()) > limits::CONTENT_ITEMS_MAX =>
@@ -240,32 +240,32 @@ impl Content {
         Self { kind: RichKind::QuickReplies, button_label: None, is_multi_select: false, items }
     }
 
-    fn texts(&mut self, each: &mut impl FnMut(&mut String)) {
-        self.button_label.iter_mut().for_each(&mut *each);
+    fn for_each_text(&mut self, visit: &mut impl FnMut(&mut String)) {
+        self.button_label.iter_mut().for_each(&mut *visit);
         for item in &mut self.items {
-            each(&mut item.id);
-            each(&mut item.title);
+            visit(&mut item.id);
+            visit(&mut item.title);
             let more = [&mut item.text, &mut item.image_url, &mut item.section, &mut item.url];
-            more.into_iter().flatten().chain(&mut item.choices).for_each(&mut *each);
+            more.into_iter().flatten().chain(&mut item.choices).for_each(&mut *visit);
             for action in &mut item.buttons {
-                each(&mut action.id);
-                each(&mut action.title);
-                action.url.iter_mut().for_each(&mut *each);
+                visit(&mut action.id);
+                visit(&mut action.title);
+                action.url.iter_mut().for_each(&mut *visit);
             }
         }
     }
 
     fn check(&self) -> Result<(), Rejection> {
-        let most = match self.kind {
+        let max_items = match self.kind {
             RichKind::Cards => limits::CONTENT_CARDS_MAX,
             RichKind::Link | RichKind::Media => 1,
             _ => limits::CONTENT_ITEMS_MAX,
         };
         if self.items.is_empty() {
-            return Err(wrong("has no `items`"));
+            return Err(malformed_content("has no `items`"));
         }
-        if self.items.len() > most {
-            return Err(Rejection::TooLarge { field: "content", limit: most as u64 });
+        if self.items.len() > max_items {
+            return Err(Rejection::TooLarge { field: "content", limit: max_items as u64 });
         }
         self.items.iter().try_for_each(|item| item.check(self.kind))?;
         let actions = self.items.iter().flat_map(|item| &item.buttons).map(|action| &action.id);
@@ -273,7 +273,7 @@ impl Content {
             self.items.iter().map(|item| &item.id).chain(actions).filter(|id| !id.is_empty()).collect();
         ids.sort_unstable();
         if ids.windows(2).any(|pair| pair[0] == pair[1]) {
-            return Err(wrong("has a duplicate `id`"));
+            return Err(malformed_content("has a duplicate `id`"));
         }
         Ok(())
     }
@@ -305,49 +305,51 @@ impl Item {
     fn check(&self, kind: RichKind) -> Result<(), Rejection> {
         let long = |id: &String| id.chars().count() > limits::CONTENT_ID_CHARS;
         if long(&self.id) || self.buttons.iter().any(|action| long(&action.id)) {
-            return Err(wrong("has an `id` of more than 64 characters"));
+            return Err(malformed_content("has an `id` of more than 64 characters"));
         }
         let is_answered = !matches!(kind, RichKind::Link | RichKind::Media | RichKind::Cards);
         if is_answered && self.id.is_empty() {
-            return Err(wrong("has an item without `id`"));
+            return Err(malformed_content("has an item without `id`"));
         }
         if self.title.trim().is_empty() && kind != RichKind::Media {
-            return Err(wrong("has an item without `title`"));
+            return Err(malformed_content("has an item without `title`"));
         }
         let pages = self.buttons.iter().filter_map(|action| action.url.as_ref());
-        if !pages.chain(&self.url).chain(&self.image_url).all(|url| is_page(url)) {
-            return Err(wrong("has an address that does not begin with https://"));
+        if !pages.chain(&self.url).chain(&self.image_url).all(|url| is_https_url(url)) {
+            return Err(malformed_content("has an address that does not begin with https://"));
         }
         match kind {
-            RichKind::Link if self.url.is_none() => Err(wrong("is a link without `url`")),
+            RichKind::Link if self.url.is_none() => Err(malformed_content("is a link without `url`")),
             RichKind::Media if self.url.is_none() && self.file.is_none() => {
-                Err(wrong("is a media item without `url` or `file`"))
+                Err(malformed_content("is a media item without `url` or `file`"))
             }
-            RichKind::TimeSlots if self.slot_start.is_none() => Err(wrong("has a time without `at`")),
+            RichKind::TimeSlots if self.slot_start.is_none() => {
+                Err(malformed_content("has a time without `at`"))
+            }
             RichKind::Form if self.input == Some(FieldInput::Choice) && self.choices.is_empty() => {
-                Err(wrong("has a choice field without `choices`"))
+                Err(malformed_content("has a choice field without `choices`"))
             }
             _ if self.buttons.len() > limits::CARD_ACTIONS_MAX => {
-                Err(wrong("has a card with over 5 `actions`"))
+                Err(malformed_content("has a card with over 5 `actions`"))
             }
             _ if self.buttons.iter().any(|action| action.title.trim().is_empty()) => {
-                Err(wrong("has an action without `title`"))
+                Err(malformed_content("has an action without `title`"))
             }
             _ if self.buttons.iter().any(|action| action.id.is_empty() && action.url.is_none()) => {
-                Err(wrong("has an action with neither `id` nor `url`"))
+                Err(malformed_content("has an action with neither `id` nor `url`"))
             }
             _ => Ok(()),
         }
     }
 }
 
-fn is_page(url: &str) -> bool {
+fn is_https_url(url: &str) -> bool {
     let host = url.strip_prefix("https://").unwrap_or_default();
     !host.is_empty() && url.len() <= limits::URL_BYTES && !url.chars().any(char::is_whitespace)
 }
 
-const fn wrong(wants: &'static str) -> Rejection {
-    Rejection::Malformed { field: "content", wants }
+const fn malformed_content(requirement: &'static str) -> Rejection {
+    Rejection::Malformed { field: "content", requirement }
 }
 
 impl Question {
@@ -362,7 +364,7 @@ impl Question {
         let known = |id: &String| self.choices.iter().any(|(choice, _)| choice == id);
         let filled =
             |id: &String| answer.field_values.iter().any(|(field, value)| field == id && !value.is_empty());
-        let wants = if !answer.picked_ids.iter().all(known) {
+        let requirement = if !answer.picked_ids.iter().all(known) {
             "picks something that the question does not offer"
         } else if !self.is_multi_select && answer.picked_ids.len() > 1 {
             "picks several options, but only one is allowed"
@@ -374,7 +376,7 @@ impl Question {
         } else {
             return Ok(());
         };
-        Err(Rejection::Malformed { field: "answer", wants })
+        Err(Rejection::Malformed { field: "answer", requirement })
     }
 
     /// Interprets typed text as a choice, by its title or its position in the list.

@@ -32,10 +32,10 @@ pub const UNFOLDED_LINES_FACT: &str = "email.new_lines";
 const UNFOLDED_CHARS_FACT: &str = "email.new";
 /// The fact of an act with the new lines above a signature that is not folded.
 pub const MAIN_LINES_FACT: &str = "email.main_lines";
-const MAIN_CHARS: &str = "email.main";
+const MAIN_CHARS_FACT: &str = "email.main";
 /// The facts with a range of the text: in an act, and in an event.
 pub(super) const RANGE_FACTS: [(&str, &str); 2] =
-    [(UNFOLDED_LINES_FACT, UNFOLDED_CHARS_FACT), (MAIN_LINES_FACT, MAIN_CHARS)];
+    [(UNFOLDED_LINES_FACT, UNFOLDED_CHARS_FACT), (MAIN_LINES_FACT, MAIN_CHARS_FACT)];
 const QUOTE_REMOVED_TEXT: &str = "[Quote of an erased conversation removed]";
 /// The detail of an attached email that was read and has no files.
 pub const CONTAINER_DETAIL: &str = "email.container";
@@ -172,7 +172,7 @@ pub fn format_range(range: &Range<usize>) -> String {
     format!("{}-{}", range.start, range.end)
 }
 
-fn read_range(value: &str) -> Option<Range<usize>> {
+fn parse_range(value: &str) -> Option<Range<usize>> {
     let (start, end) = value.split_once('-')?;
     Some(start.parse::<usize>().ok()?..end.parse::<usize>().ok()?).filter(|range| range.start <= range.end)
 }
@@ -204,7 +204,7 @@ impl ChannelEvent {
     /// Replaces what is folded in an email that answers an erased conversation, because it quotes that one.
     pub fn remove_quote(&mut self) {
         let ChannelEventKind::Message(message) = &mut self.kind else { return };
-        let Some(new) = self.facts.get(UNFOLDED_LINES_FACT).and_then(|it| read_range(it)) else { return };
+        let Some(new) = self.facts.get(UNFOLDED_LINES_FACT).and_then(|it| parse_range(it)) else { return };
         let kept: Vec<_> = message.text.split('\n').take(new.end).skip(new.start).collect();
         self.facts.insert(UNFOLDED_LINES_FACT.to_owned(), format_range(&(0..kept.len())));
         self.facts.retain(|fact, _| fact != MAIN_LINES_FACT || new.start == 0);
@@ -231,7 +231,7 @@ impl ChannelEvent {
     }
 
     pub(super) fn fact_byte_range(&self, fact: &str, text: &str) -> Option<Range<usize>> {
-        let lines = read_range(self.facts.get(fact)?)?;
+        let lines = parse_range(self.facts.get(fact)?)?;
         let offset = |line: usize| -> usize { text.split_inclusive('\n').take(line).map(str::len).sum() };
         let start = offset(lines.start);
         let length = text[start..offset(lines.end)].trim_end().len();
@@ -249,7 +249,7 @@ impl MessageMeta {
     /// The characters of an email's text that are not folded; `None` if all are shown.
     #[must_use]
     pub fn unfolded_chars(&self) -> Option<Range<usize>> {
-        read_range(self.facts.get(UNFOLDED_CHARS_FACT)?)
+        parse_range(self.facts.get(UNFOLDED_CHARS_FACT)?)
     }
 }
 
@@ -263,7 +263,8 @@ impl EventKind {
     /// The part of a message that the first of these facts names, or else all of it.
     fn text_in_fact_range(&self, facts: &[&str]) -> Option<&str> {
         let Self::Message { text, meta, .. } = self else { return None };
-        let Some(chars) = facts.iter().find_map(|fact| read_range(meta.as_deref()?.facts.get(*fact)?)) else {
+        let Some(chars) = facts.iter().find_map(|fact| parse_range(meta.as_deref()?.facts.get(*fact)?))
+        else {
             return Some(text);
         };
         let offset = |count: usize| text.char_indices().nth(count).map_or(text.len(), |(at, _)| at);
@@ -273,7 +274,7 @@ impl EventKind {
     /// [`Self::unfolded_text`] without an email's salutation, sign-off and signature.
     #[must_use]
     pub fn main_text(&self) -> Option<&str> {
-        let new = self.text_in_fact_range(&[MAIN_CHARS, UNFOLDED_CHARS_FACT])?;
+        let new = self.text_in_fact_range(&[MAIN_CHARS_FACT, UNFOLDED_CHARS_FACT])?;
         Some(if self.meta().is_some_and(|meta| meta.is_email()) { salutation::strip(new) } else { new })
     }
 }

@@ -4,21 +4,21 @@
 
 use holdfast_text::normalize::{multiline, single_line};
 
-const PARAGRAPH: &str = "\n\n";
-const FILE: &str = "📎 ";
+const PARAGRAPH_BREAK: &str = "\n\n";
+const FILE_MARK: &str = "📎 ";
 /// Precedes the day in the heading of a message from our side. No name or quoted line can stand there.
 pub const OUR_MESSAGE_MARK: &str = "↩ ";
 
 /// The paragraph for a message, with its leading empty line.
 #[must_use]
 pub fn quote_message(day: &str, author: &str, text: &str) -> String {
-    format!("{PARAGRAPH}{day} {}\n> {}", single_line(author), quote_further_lines(&multiline(text)))
+    format!("{PARAGRAPH_BREAK}{day} {}\n> {}", single_line(author), quote_further_lines(&multiline(text)))
 }
 
 /// The paragraph for a file, with its leading empty line.
 #[must_use]
 pub fn quote_file(name: &str) -> String {
-    format!("{PARAGRAPH}{FILE}{}", single_line(name))
+    format!("{PARAGRAPH_BREAK}{FILE_MARK}{}", single_line(name))
 }
 
 pub(crate) fn quote_further_lines(text: &str) -> String {
@@ -31,10 +31,10 @@ pub(crate) fn quote_further_lines(text: &str) -> String {
 pub fn split_remark_and_quote(text: &str) -> (&str, &str) {
     let is_quoted = |paragraph: &&str| match paragraph.split_once('\n') {
         Some((_, quote)) => quote.lines().all(|line| line.starts_with('>')),
-        None => paragraph.starts_with(FILE),
+        None => paragraph.starts_with(FILE_MARK),
     };
-    let quoted = text.rsplit(PARAGRAPH).take_while(is_quoted);
-    let bytes: usize = quoted.map(|paragraph| PARAGRAPH.len() + paragraph.len()).sum();
+    let quoted = text.rsplit(PARAGRAPH_BREAK).take_while(is_quoted);
+    let bytes: usize = quoted.map(|paragraph| PARAGRAPH_BREAK.len() + paragraph.len()).sum();
     text.split_at(text.len().saturating_sub(bytes))
 }
 

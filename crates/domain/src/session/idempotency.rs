@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use holdfast_base::codec::Row;
 use holdfast_base::types::file::FileId;
-use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time, Via};
+use holdfast_base::types::{AgentId, AssignedVia, Audience, PartyId, ReservationId, Seq, Time};
 use holdfast_config::center::integrations::parse_arguments;
 use holdfast_text::masking::Masks;
 use holdfast_text::normalize::{fold_name, multiline, single_line};
@@ -54,7 +54,7 @@ pub fn retry_result(
 ) -> Result<Receipt, Rejection> {
     let receipt = original_receipt(request, event)?;
     if differs_under_masks(request, event, masks) {
-        return Err(reused(request));
+        return Err(reuse_rejection(request));
     }
     Ok(with_later_masked_count(receipt, later))
 }
@@ -62,10 +62,10 @@ pub fn retry_result(
 /// Whether the event has masked text that none of these masks makes of the request.
 #[must_use]
 pub fn differs_under_masks(request: &ActRequest, event: &Event, masks: &[Masks]) -> bool {
-    event.masked_count > 0 && !request.matches_when_masked(&event.what, masks)
+    event.masked_count > 0 && !request.matches_when_masked(&event.kind, masks)
 }
 
-const fn reused(request: &ActRequest) -> Rejection {
+const fn reuse_rejection(request: &ActRequest) -> Rejection {
     if matches!(request.act, Act::Create { .. }) { Rejection::AlreadyCreated } else { Rejection::IdReused }
 }
 
@@ -74,17 +74,17 @@ const fn reused(request: &ActRequest) -> Rejection {
 /// # Errors
 /// [`Rejection::IdReused`] or, for a create, [`Rejection::AlreadyCreated`].
 pub fn original_receipt(request: &ActRequest, event: &Event) -> Result<Receipt, Rejection> {
-    if let (Act::Join { invitation_holder: Some(_), .. }, EventKind::Joined(_)) = (&request.act, &event.what)
+    if let (Act::Join { invitation_holder: Some(_), .. }, EventKind::Joined(_)) = (&request.act, &event.kind)
     {
         if !is_invitation_holder(request, event) {
             return Err(Rejection::InvitationUsed);
         }
     } else if !is_same_act(&request.act, event) {
-        return Err(reused(request));
+        return Err(reuse_rejection(request));
     }
     let by_customer =
-        matches!(&event.what, EventKind::Created(init) if matches!(init.creator, Actor::Party(_)));
-    let party = if let EventKind::Joined(party) = &event.what {
+        matches!(&event.kind, EventKind::Created(init) if matches!(init.creator, Actor::Party(_)));
+    let party = if let EventKind::Joined(party) = &event.kind {
         Some(party.id)
     } else {
         by_customer.then_some(PartyId(1))
@@ -112,7 +112,7 @@ pub fn with_later_masked_count(receipt: Receipt, later: impl Iterator<Item = Arc
 /// holder, so then the nickname must match.
 fn is_invitation_holder(request: &ActRequest, event: &Event) -> bool {
     let (Act::Join { invitation_holder: holder, nick, .. }, EventKind::Joined(party)) =
-        (&request.act, &event.what)
+        (&request.act, &event.kind)
     else {
         return false;
     };
@@ -146,7 +146,7 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
             *meta = None;
         }
         // A retried upload stores the same bytes under another key.
-        if let Notice::File { file, .. } = &mut notice
+        if let Notice::File { file_id: file, .. } = &mut notice
             && let Some(id) = FileId::parse(file)
         {
             *file = FileId { key: 0, is_scanned: false, ..id }.to_string();
@@ -161,10 +161,10 @@ fn same_redaction(redaction: &crate::session::event::MessageRedacted, kind: &Eve
 }
 
 fn is_same_act(act: &Act, event: &Event) -> bool {
-    match act.email() {
+    match act.whole_email() {
         // The first event depends on which steps changed something.
         _ if act.is_contentless_reply() => {
-            !matches!(event.what, EventKind::Message { .. } | EventKind::Notice(_))
+            !matches!(event.kind, EventKind::Message { .. } | EventKind::Notice(_))
         }
         Some((text, email)) if !email.is_chat => is_same_email(text, email, event),
         Some(("", email)) => starts_with_first_file(email, event),
@@ -173,15 +173,15 @@ fn is_same_act(act: &Act, event: &Event) -> bool {
 }
 
 fn starts_with_first_file(email: &WholeEmail, event: &Event) -> bool {
-    let EventKind::Notice(first) = &event.what else { return false };
+    let EventKind::Notice(first) = &event.kind else { return false };
     event.masked_count > 0 || email.files.first().is_none_or(|file| same_notice(file, first))
 }
 
 /// A request that only searches for the conversation of an earlier attempt has no files.
 fn is_same_email(text: &str, email: &WholeEmail, event: &Event) -> bool {
-    let Some(stored) = event.what.envelope() else { return false };
+    let Some(stored) = event.kind.envelope() else { return false };
     let parts = usize::from(!text.is_empty()) + email.files.len();
-    let has_same_start = match &event.what {
+    let has_same_start = match &event.kind {
         EventKind::Notice(_) => text.is_empty() && starts_with_first_file(email, event),
         _ => same_message(text, None, event),
     };
@@ -192,7 +192,7 @@ fn is_same_email(text: &str, email: &WholeEmail, event: &Event) -> bool {
 /// is unknown, so texts are not compared.
 fn is_same_content(act: &Act, event: &Event) -> bool {
     use EventKind as Kind;
-    let (kind, masked) = (&event.what, event.masked_count > 0);
+    let (kind, masked) = (&event.kind, event.masked_count > 0);
     match act {
         Act::Create { init, .. } => matches!(kind, Kind::Created(stored) if same_init(init, stored, masked)),
         // Nicknames of staff come from the configuration, which may have changed.
@@ -226,13 +226,13 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         Act::Transfer { target } => {
             !masked
                 && (matches!(kind, Kind::Transferred(stored) if target == stored)
-                    || matches!(kind, Kind::Assigned { via: Via::WarmTransfer, .. })
+                    || matches!(kind, Kind::Assigned { via: AssignedVia::WarmTransfer, .. })
                     || starts_handover(kind))
         }
         Act::Accept { reservation } => !masked && accepts(*reservation, kind),
         Act::Decline { reservation } => !masked && declines(*reservation, kind),
-        Act::RemoveFile { file } => {
-            !masked && matches!(kind, Kind::FileDeleted { file: it, .. } if file == it)
+        Act::RemoveFile { file_seq: file } => {
+            !masked && matches!(kind, Kind::FileDeleted { file_seq: it, .. } if file == it)
         }
         Act::RemoveParty { party } => !masked && matches!(kind, Kind::Left { party: it, .. } if party == it),
         Act::Leave { .. } => !masked && matches!(kind, Kind::Left { .. }),
@@ -243,7 +243,7 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         Act::Typing { .. } | Act::UploadStatus { .. } => false,
         Act::Identified(_) => matches!(kind, Kind::Identified(_)),
         Act::Consult(consult) => same_consult(consult, kind, masked),
-        Act::EndConsult { consult } => ends_consult(*consult, kind),
+        Act::EndConsult { consult_seq: consult } => ends_consult(*consult, kind),
         Act::Pull(_) => starts_pull(kind),
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
         Act::ChangeTags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
@@ -292,18 +292,18 @@ fn same_action(command: &ActionCommand, stored: &ActionEvent, masked: bool) -> b
         }
         ActionCommand::Approve { proposal } => (proposal, stored.step == ActionStep::Approved),
         ActionCommand::Decline { proposal } => {
-            (proposal, matches!(stored.step, ActionStep::Ended { why: ActionEnd::StaffDeclined, .. }))
+            (proposal, matches!(stored.step, ActionStep::Ended { reason: ActionEnd::StaffDeclined, .. }))
         }
         ActionCommand::Resolve { proposal, happened } => {
             (proposal, stored.step == ActionStep::Resolved { happened: *happened })
         }
         ActionCommand::Report { proposal, .. } => (proposal, true),
     };
-    is_same_step && *proposal == stored.proposal
+    is_same_step && *proposal == stored.proposal_seq
 }
 
 fn same_correction(correction: &Correction, event: &Event) -> bool {
-    let kind = &event.what;
+    let kind = &event.kind;
     match correction {
         Correction::Complete { .. } => {
             concludes(kind, event.masked_count > 0)
@@ -331,33 +331,33 @@ const fn concludes(kind: &EventKind, masked: bool) -> bool {
 }
 
 fn same_note(text: &str, agents: &[AgentId], event: &Event) -> bool {
-    matches!(&event.what, EventKind::Note { text: stored, mentions, .. }
+    matches!(&event.kind, EventKind::Note { text: stored, mentions, .. }
         if mentions == agents && (event.masked_count > 0 || same_text(text, stored)))
 }
 
 fn same_reply(text: &str, rich: Option<&RichPart>, reply_to: Option<Seq>, event: &Event) -> bool {
-    same_message(text, rich, event) && event.what.meta().and_then(|meta| meta.reply_to) == reply_to
+    same_message(text, rich, event) && event.kind.meta().and_then(|meta| meta.reply_to) == reply_to
 }
 
 /// What was masked in a template's values is counted in `Created`, so only the keys are compared.
 fn is_same_start(start: &StartOnChannel, event: &Event) -> bool {
-    if let Some(RichPart::Template(asked)) = start.rich.as_deref() {
-        let key = RichPart::Template(Template { key: asked.key.clone(), ..Template::default() });
+    if let Some(RichPart::Template(requested)) = start.rich.as_deref() {
+        let key = RichPart::Template(Template { key: requested.key.clone(), ..Template::default() });
         return same_message("", Some(&key), event);
     }
     same_message(&start.text, start.rich.as_deref(), event)
 }
 
 fn same_message(text: &str, rich: Option<&RichPart>, event: &Event) -> bool {
-    let EventKind::Message { text: stored, rich: stored_rich, .. } = &event.what else { return false };
+    let EventKind::Message { text: stored, rich: stored_rich, .. } = &event.kind else { return false };
     match (rich, stored_rich.as_deref()) {
         _ if event.masked_count > 0 => true,
         // The session wrote the text, and replaced empty values by their defaults.
-        (Some(RichPart::Template(asked)), Some(RichPart::Template(stored))) => {
+        (Some(RichPart::Template(requested)), Some(RichPart::Template(stored))) => {
             let same = |(a, b): (&String, &String)| {
                 a.trim().is_empty() || a.split_whitespace().eq(b.split_whitespace())
             };
-            asked.key == stored.key && asked.values.iter().zip(&stored.values).all(same)
+            requested.key == stored.key && requested.values.iter().zip(&stored.values).all(same)
         }
         // Only the text was stored if some node could not read structured content yet.
         (rich, stored_rich) => same_text(text, stored) && (rich == stored_rich || stored_rich.is_none()),
@@ -369,7 +369,7 @@ const fn starts_handover(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::Concluded { .. }
-            | EventKind::OfferEnded { why: OfferEnd::Withdrawn, .. }
+            | EventKind::OfferEnded { reason: OfferEnd::Withdrawn, .. }
             | EventKind::ConsultOfferEnded(_)
             | EventKind::ConsultEnded(_)
             | EventKind::Unparked(_)
@@ -402,13 +402,13 @@ fn same_consult(consult: &Consult, kind: &EventKind, masked: bool) -> bool {
 }
 
 fn ends_consult(consult: Seq, kind: &EventKind) -> bool {
-    matches!(kind, EventKind::ConsultEnded(ended) if ended.consult == consult)
-        || matches!(kind, EventKind::ConsultOfferEnded(ended) if ended.consult == consult)
+    matches!(kind, EventKind::ConsultEnded(ended) if ended.consult_seq == consult)
+        || matches!(kind, EventKind::ConsultOfferEnded(ended) if ended.consult_seq == consult)
 }
 
 /// An event lists only the tags that changed.
 fn is_part_of(stored: &TagChange, change: &TagChange) -> bool {
-    stored.of == change.of
+    stored.scope == change.scope
         && stored.add.iter().all(|tag| change.add.contains(tag))
         && stored.remove.iter().all(|tag| change.remove.contains(tag))
 }
@@ -448,7 +448,7 @@ mod tests {
             audience: Audience::All,
             request_id: id,
             masked_count: 0,
-            what,
+            kind: what,
         }
     }
 

@@ -13,7 +13,7 @@ use crate::session::event::{
     ActionCommand, Actor, AfterLeave, AttachmentFailed, AttachmentStored, BotProposal, ChannelEvent, Consult,
     ContactIdentified, Correction, DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved,
     MessageRedacted, Notice, Park, Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit,
-    StartOnChannel, TagChange, Target, WholeEmail,
+    StartOnChannel, TagChange, TransferTarget, WholeEmail,
 };
 
 /// An input of the session's state machine.
@@ -78,7 +78,7 @@ pub enum Act {
     Notice { #[peer(18)] notice: Notice, #[peer(11)] audience: Audience },
     /// A typing indicator, which is never stored. Only staff see the preview.
     #[peer(5)]
-    Typing { #[peer(19)] on: bool, #[peer(10)] preview: Option<String> },
+    Typing { #[peer(19)] is_typing: bool, #[peer(10)] preview: Option<String> },
     #[peer(6)]
     ChangeUserdata { #[peer(20)] set: BTreeMap<String, String>, #[peer(21)] remove: Vec<String> },
     #[peer(7)]
@@ -95,14 +95,14 @@ pub enum Act {
     #[peer(12)]
     Conclude { #[peer(25)] disposition: Option<String>, #[peer(10)] note: Option<String> },
     #[peer(13)]
-    Transfer { #[peer(26)] target: Target },
+    Transfer { #[peer(26)] target: TransferTarget },
     #[peer(14)]
     Note { #[peer(10)] text: String },
     #[peer(15)]
     Disposition { #[peer(25)] code: String },
-    /// Deletes the content of the file that event `file` shared.
+    /// Deletes the content of the file that event `file_seq` shared.
     #[peer(20)]
-    RemoveFile { #[peer(32)] file: Seq },
+    RemoveFile { #[peer(32)] file_seq: Seq },
     /// An external system's response to a flow step. A late response has no effect.
     #[peer(25)]
     StepResponse {
@@ -126,9 +126,9 @@ pub enum Act {
     /// Invites a colleague to a consult or conference.
     #[peer(61)]
     Consult(#[peer(61)] Consult),
-    /// Cancels or ends the consult that event `consult` requested.
+    /// Cancels or ends the consult that event `consult_seq` requested.
     #[peer(62)]
-    EndConsult { #[peer(62)] consult: Seq },
+    EndConsult { #[peer(62)] consult_seq: Seq },
     #[peer(63)]
     Pull(#[peer(63)] Pull),
     #[peer(64)]
@@ -189,12 +189,12 @@ pub enum Act {
     #[peer(134)]
     GuardedNotice { #[peer(18)] notice: Notice },
     /// The assignment job gives an open conversation to an agent, unless its assignee or queue has changed after
-    /// the event `listed`.
+    /// the event `listed_seq`.
     #[peer(135)]
-    Assign { #[peer(135)] agent: AgentId, #[peer(136)] listed: Seq },
+    Assign { #[peer(135)] agent: AgentId, #[peer(136)] listed_seq: Seq },
     /// The file for this message is on its way, or no longer is. It causes no event.
     #[peer(210)]
-    UploadStatus { #[peer(210)] message: MessageId, #[peer(211)] is_running: bool },
+    UploadStatus { #[peer(210)] message_id: MessageId, #[peer(211)] is_running: bool },
     #[peer(160)]
     Correct(#[peer(160)] Correction),
     #[peer(180)]
@@ -297,7 +297,7 @@ pub enum FromAgent {
     CommandDone { #[peer(2)] reservation: ReservationId, #[peer(6)] command: ReservationCommand },
     /// The agent is signed out, and did not get the alert for this event. It needs no reply.
     #[peer(180)]
-    Absent { #[peer(3)] agent: AgentId, #[peer(181)] alert: Seq },
+    Absent { #[peer(3)] agent: AgentId, #[peer(181)] alert_seq: Seq },
 }
 
 impl FromAgent {

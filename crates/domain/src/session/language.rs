@@ -20,7 +20,7 @@ type Values = BTreeMap<String, String>;
 /// The language of a conversation with this userdata and these contact attributes; empty if it is unknown.
 #[must_use]
 pub fn resolve<'a>(data: &'a Values, contact: &'a Values) -> &'a str {
-    given(data, CHOSEN_KEY)
+    non_empty(data, CHOSEN_KEY)
         .or_else(|| inferred(data, contact))
         .or_else(|| data.get(LOCALE_KEY))
         .map_or("", String::as_str)
@@ -29,7 +29,7 @@ pub fn resolve<'a>(data: &'a Values, contact: &'a Values) -> &'a str {
 /// The same without the guess from the sender's app or browser.
 #[must_use]
 pub fn known<'a>(data: &'a Values, contact: &'a Values) -> Option<&'a String> {
-    given(data, CHOSEN_KEY).filter(|_| guessed(data).is_none()).or_else(|| inferred(data, contact))
+    non_empty(data, CHOSEN_KEY).filter(|_| guessed(data).is_none()).or_else(|| inferred(data, contact))
 }
 
 /// The userdata that passes the browser's language on as a guess; empty if the language is known.
@@ -43,14 +43,14 @@ pub fn inherited_guess(data: &Values, contact: &Values) -> Values {
 }
 
 fn guessed(data: &Values) -> Option<&String> {
-    given(data, GUESS_KEY).filter(|guess| data.get(CHOSEN_KEY) == Some(*guess))
+    non_empty(data, GUESS_KEY).filter(|guess| data.get(CHOSEN_KEY) == Some(*guess))
 }
 
 fn inferred<'a>(data: &'a Values, contact: &'a Values) -> Option<&'a String> {
-    given(contact, CONTACT_ATTRIBUTE).or_else(|| given(data, DETECTED_KEY))
+    non_empty(contact, CONTACT_ATTRIBUTE).or_else(|| non_empty(data, DETECTED_KEY))
 }
 
-fn given<'a>(values: &'a Values, key: &str) -> Option<&'a String> {
+fn non_empty<'a>(values: &'a Values, key: &str) -> Option<&'a String> {
     values.get(key).filter(|value| !value.is_empty())
 }
 

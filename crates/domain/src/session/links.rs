@@ -38,17 +38,18 @@ impl LinkCheck {
     pub fn strip_supplied_labels(&mut self, events: &[Arc<Event>]) {
         let mut supplied = Vec::new();
         for event in events {
-            let mut is_customers = self.customers.contains(&event.by);
-            if let EventKind::Joined(party) = &event.what
+            let mut is_from_customer = self.customers.contains(&event.by);
+            if let EventKind::Joined(party) = &event.kind
                 && party.role == Role::Customer
             {
                 self.customers.push(Actor::Party(party.id));
-                is_customers = true;
+                is_from_customer = true;
             }
-            self.has_passed_original |= !is_customers && event.request_id.as_ref() == Some(&self.request.id);
+            self.has_passed_original |=
+                !is_from_customer && event.request_id.as_ref() == Some(&self.request.id);
             if !self.has_passed_original {
-                let fields = event.what.text_fields().into_iter();
-                let own = fields.filter(|(name, _)| is_customers || name.starts_with("data.customer."));
+                let fields = event.kind.text_fields().into_iter();
+                let own = fields.filter(|(name, _)| is_from_customer || name.starts_with("data.customer."));
                 supplied.extend(own.map(|(_, text)| text));
             }
         }

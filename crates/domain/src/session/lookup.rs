@@ -87,7 +87,7 @@ impl KnowledgeLookup {
     /// The record that an event holds.
     #[must_use]
     pub fn from_event(event: &Event) -> Option<Self> {
-        let EventKind::UserdataChanged { set, .. } = &event.what else { return None };
+        let EventKind::UserdataChanged { set, .. } = &event.kind else { return None };
         Self::parse(set.get(KEY).filter(|_| event.by == Actor::System)?)
     }
 }

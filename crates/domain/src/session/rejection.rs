@@ -38,9 +38,9 @@ pub enum Rejection {
     #[peer(8)]
     TooLarge { #[peer(2, get = get_field_name)] field: &'static str, #[peer(3)] limit: u64 },
     /// A field is empty, has control characters, or is not an allowed value.
-    #[error("{field}: {wants}")]
+    #[error("{field}: {requirement}")]
     #[peer(9)]
-    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
+    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] requirement: &'static str },
     #[error("this key belongs to a name space that the caller may not write")]
     #[peer(10)]
     WrongNamespace,
@@ -63,9 +63,9 @@ pub enum Rejection {
     #[peer(16)]
     TooFast { #[peer(5)] retry_ms: u64 },
     /// The owner knows fewer events than the sender does.
-    #[error("this owner knows only up to {known}")]
+    #[error("this owner knows only up to {known_seq}")]
     #[peer(17)]
-    StaleOwner { #[peer(6)] known: Seq },
+    StaleOwner { #[peer(6)] known_seq: Seq },
     #[error("this session was restored to an earlier state: it ends before what the caller knows")]
     #[peer(18)]
     LostInRestore,

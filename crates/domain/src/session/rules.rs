@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::types::{Audience, SessionId, Time};
-use holdfast_config::center::templates::{Budget, Context, TemplateError, first_name};
+use holdfast_config::center::templates::{FuelBudget, TemplateContext, TemplateError, first_name};
 use holdfast_config::center::{AssigneeCondition, Center, Rule, SenderKind, Trigger};
 use holdfast_text::language;
 use holdfast_text::masking::Masks;
@@ -17,26 +17,26 @@ use crate::session::{DecisionContext, Phase, Session, email};
 impl Session {
     /// What an event triggers in this state. A conversation that staff bring into the inbox is theirs already.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events trigger only as a customer's message")]
-    pub(super) fn event_trigger(&self, by: &Actor, audience: Audience, what: &EventKind) -> Option<Trigger> {
-        let trigger = match what {
-            EventKind::InboxChanged(changed) if *by == Actor::System => match changed.why {
+    pub(super) fn event_trigger(&self, by: &Actor, audience: Audience, kind: &EventKind) -> Option<Trigger> {
+        let trigger = match kind {
+            EventKind::InboxChanged(changed) if *by == Actor::System => match changed.reason {
                 InboxReason::Entered => Trigger::EnteredInbox,
                 InboxReason::Unattended => Trigger::Unattended,
                 _ => return None,
             },
             EventKind::ReplyDeadlineMissed(_) if self.inbox().is_some() => Trigger::Overdue,
             EventKind::Reaction(_) => return None,
-            _ if audience == Audience::All && self.is_customer_request(by, what) => Trigger::Message,
+            _ if audience == Audience::All && self.is_customer_request(by, kind) => Trigger::Message,
             _ => return None,
         };
         (self.phase == Phase::Online).then_some(trigger)
     }
 
     /// The positions of the rules whose trigger and `words` fit an event.
-    pub(super) fn candidate_rules(&self, center: &Center, trigger: Trigger, what: &EventKind) -> Vec<usize> {
+    pub(super) fn candidate_rules(&self, center: &Center, trigger: Trigger, kind: &EventKind) -> Vec<usize> {
         let subject = self.data.get(email::SUBJECT_KEY).map(String::as_str);
-        let is_email = what.meta().is_some_and(|meta| meta.is_email());
-        let texts = what.main_text().map(|text| if is_email { around_signature(text) } else { [text, ""] });
+        let is_email = kind.meta().is_some_and(|meta| meta.is_email());
+        let texts = kind.main_text().map(|text| if is_email { around_signature(text) } else { [text, ""] });
         center.rules.candidates(trigger, texts.into_iter().flatten().chain(subject))
     }
 
@@ -75,7 +75,7 @@ impl Session {
         rule: &Rule,
         rules: &DecisionContext<'_>,
         now: Time,
-        budget: &mut Budget,
+        budget: &mut FuelBudget,
     ) -> Result<bool, TemplateError> {
         match &rule.condition {
             _ if !self.meets_basic_conditions(rule) => Ok(false),
@@ -85,7 +85,7 @@ impl Session {
     }
 
     /// The variables of a rule's templates. None has the text of a message.
-    pub(super) fn rule_context(&self, rules: &DecisionContext<'_>, now: Time) -> Context {
+    pub(super) fn rule_context(&self, rules: &DecisionContext<'_>, now: Time) -> TemplateContext {
         let mut context = self.template_context(rules, now);
         context.put("channel", self.channel().map_or("", |origin| origin.name.as_str()));
         context.put("assignee", self.inbox_assignee().map_or("", |agent| agent.0.as_str()));
@@ -148,9 +148,9 @@ impl RuleReplay {
     /// Takes the next event. No rule matches in a service that `center` lacks.
     pub fn apply(&mut self, center: &Center, event: &Event) {
         self.session.apply(event);
-        let positions = match self.session.event_trigger(&event.by, event.audience, &event.what) {
-            Some(trigger) => self.session.candidate_rules(center, trigger, &event.what),
-            None if matches!(event.what, EventKind::Identified(_)) => {
+        let positions = match self.session.event_trigger(&event.by, event.audience, &event.kind) {
+            Some(trigger) => self.session.candidate_rules(center, trigger, &event.kind),
+            None if matches!(event.kind, EventKind::Identified(_)) => {
                 std::mem::take(&mut self.deferred_rules).into_iter().collect()
             }
             None => return,
@@ -170,7 +170,7 @@ impl RuleReplay {
             queues: &(),
             masks: &masks,
         };
-        let mut budget = Budget::default();
+        let mut budget = FuelBudget::default();
         let first = rules.first_contact_rule(self.session.service()).unwrap_or(usize::MAX);
         for position in positions {
             let (_, rule) = &center.rules.all()[position];
@@ -185,12 +185,18 @@ impl RuleReplay {
                 self.matched.push(position);
             }
             if !rule.disabled {
-                self.label(rule, &rules, event.at, &mut budget);
+                self.apply_tags_and_userdata(rule, &rules, event.at, &mut budget);
             }
         }
     }
 
-    fn label(&mut self, rule: &Rule, rules: &DecisionContext<'_>, now: Time, budget: &mut Budget) {
+    fn apply_tags_and_userdata(
+        &mut self,
+        rule: &Rule,
+        rules: &DecisionContext<'_>,
+        now: Time,
+        budget: &mut FuelBudget,
+    ) {
         let session = &mut self.session;
         session.tags.names.retain(|tag| !rule.remove_tags.contains(tag));
         for tag in &rule.add_tags {

@@ -22,10 +22,10 @@ pub enum ViewLevel {
 /// A caller who may read a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reader {
-    who: Actor,
+    actor: Actor,
     parties: Vec<PartyId>,
     level: ViewLevel,
-    until: Option<Seq>,
+    readable_until: Option<Seq>,
     /// The retracted messages that are hidden from this reader. Empty unless the reader has the customer's
     /// view.
     hidden_retractions: Vec<Retraction>,
@@ -40,10 +40,10 @@ impl Reader {
     pub const fn for_webhook(for_staff: bool) -> Self {
         let level = if for_staff { ViewLevel::Staff } else { ViewLevel::Customer };
         Self {
-            who: Actor::Integration(String::new()),
+            actor: Actor::Integration(String::new()),
             parties: Vec::new(),
             level,
-            until: None,
+            readable_until: None,
             hidden_retractions: Vec::new(),
             bot_masks: None,
         }
@@ -60,19 +60,20 @@ impl Reader {
     /// Whether this reader may see the event.
     #[must_use]
     pub fn may_see(&self, event: &Event) -> bool {
-        let is_withheld = self.hidden_retractions.iter().any(|retraction| retraction.message == event.seq);
+        let is_withheld =
+            self.hidden_retractions.iter().any(|retraction| retraction.message_seq == event.seq);
         let is_own_receipt =
-            || matches!(event.what, EventKind::Notice(Notice::Read(_))) && self.wrote(&event.by);
-        if is_withheld || self.until.is_some_and(|until| event.seq > until && !is_own_receipt()) {
+            || matches!(event.kind, EventKind::Notice(Notice::Read(_))) && self.wrote(&event.by);
+        if is_withheld || self.readable_until.is_some_and(|until| event.seq > until && !is_own_receipt()) {
             return false;
         }
         match event.audience {
             // The server's own jobs see every event. For example, a job may need to find all files of a
             // conversation. These jobs disclose nothing that they read.
-            _ if self.who == Actor::System => true,
+            _ if self.actor == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
-            Audience::Staff if self.is_bot() && bot_view::is_visible_to_bot(&event.what) => true,
+            Audience::Staff if self.is_bot() && bot_view::is_visible_to_bot(&event.kind) => true,
             // Authors always see their own direct messages. Staff also see any other event that they wrote,
             // even if the event's audience excludes them.
             Audience::Only(_) => self.wrote(&event.by),
@@ -87,7 +88,7 @@ impl Reader {
     /// such check, because `until` already marks the end of the access.
     #[must_use]
     pub fn loses_access_at(&self, event: &Event) -> bool {
-        let EventKind::Left { party, reason, .. } = event.what else { return false };
+        let EventKind::Left { party, reason, .. } = event.kind else { return false };
         let chat_ended = matches!(reason, LeaveReason::ChatClosed | LeaveReason::Idle);
         !chat_ended && self.level == ViewLevel::Customer && self.parties.contains(&party)
     }
@@ -96,14 +97,14 @@ impl Reader {
     /// only its own read receipts.
     #[must_use]
     pub fn has_lost_access(&self, published: Seq) -> bool {
-        self.until.is_some_and(|until| until <= published)
+        self.readable_until.is_some_and(|until| until <= published)
     }
 
     /// Whether the reader sees this typing indicator. Readers do not see their own typing.
     #[must_use]
-    pub fn may_see_typing(&self, ephemeral: &TypingSignal) -> bool {
-        let is_own = matches!(&self.who, Actor::Staff(agent) if Some(agent) == ephemeral.agent.as_ref());
-        self.admits(ephemeral.audience) && !is_own && !self.parties.contains(&ephemeral.party)
+    pub fn may_see_typing(&self, signal: &TypingSignal) -> bool {
+        let is_own = matches!(&self.actor, Actor::Staff(agent) if Some(agent) == signal.agent.as_ref());
+        self.admits(signal.audience) && !is_own && !self.parties.contains(&signal.party)
     }
 
     /// Whether the reader sees previews of the text being typed.
@@ -139,41 +140,41 @@ impl Reader {
     pub(super) fn wrote(&self, by: &Actor) -> bool {
         match by {
             Actor::Party(party) => self.parties.contains(party),
-            Actor::Staff(_) | Actor::Integration(_) => *by == self.who,
+            Actor::Staff(_) | Actor::Integration(_) => *by == self.actor,
             Actor::System => false,
         }
     }
 }
 
 impl Session {
-    /// Builds the reader for a caller. `supervisor` is true if the caller has the supervisor role. The API
+    /// Builds the reader for a caller. `is_supervisor` is true if the caller has the supervisor role. The API
     /// layer has already checked that the caller may access the session's unit.
     ///
     /// # Errors
     /// The caller is an unknown party, or an agent who is not involved in the conversation.
-    pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Rejection> {
+    pub fn reader(&self, actor: &Actor, is_supervisor: bool) -> Result<Reader, Rejection> {
         if self.phase == Phase::NotCreated {
             return Err(Rejection::NoSession);
         }
-        let (parties, level) = match who {
+        let (parties, level) = match actor {
             Actor::Party(party) => (vec![*party], self.level_of(*party).ok_or(Rejection::NotInSession)?),
-            Actor::Staff(agent) => self.staff_reader(agent, supervisor)?,
-            Actor::Integration(_) if supervisor => (Vec::new(), ViewLevel::Supervisor),
+            Actor::Staff(agent) => self.staff_reader(agent, is_supervisor)?,
+            Actor::Integration(_) if is_supervisor => (Vec::new(), ViewLevel::Supervisor),
             Actor::Integration(_) => (Vec::new(), ViewLevel::Staff),
             Actor::System => (Vec::new(), ViewLevel::Supervisor),
         };
-        let until = match who {
+        let until = match actor {
             Actor::Party(party) if level == ViewLevel::Customer => {
-                self.past_parties.iter().find(|gone| gone.id == *party)
+                self.past_parties.iter().find(|past| past.id == *party)
             }
             Actor::Party(_) | Actor::Staff(_) | Actor::Integration(_) | Actor::System => None,
         };
-        let until = until.and_then(|gone| gone.readable_until);
+        let until = until.and_then(|past| past.readable_until);
         Ok(Reader {
-            who: who.clone(),
+            actor: actor.clone(),
             parties,
             level,
-            until,
+            readable_until: until,
             hidden_retractions: self.withheld_from(level),
             bot_masks: None,
         })
@@ -189,29 +190,29 @@ impl Session {
     pub fn reader_with_center(
         &self,
         center: &Center,
-        who: &Actor,
-        supervisor: bool,
+        actor: &Actor,
+        is_supervisor: bool,
     ) -> Result<Reader, Rejection> {
-        let reader = self.reader(who, supervisor).or_else(|rejection| {
+        let reader = self.reader(actor, is_supervisor).or_else(|rejection| {
             let parties = Vec::new();
             let level = ViewLevel::Staff;
             let withheld = Vec::new();
-            let is_admitted = matches!(who, Actor::Staff(agent)
+            let is_admitted = matches!(actor, Actor::Staff(agent)
                 if self.is_orphaned(center) || self.is_inbox_member(center, agent)
                     || center.has_team_reading() && center.is_team_member(agent, self.unit()));
             is_admitted
                 .then(|| Reader {
-                    who: who.clone(),
+                    actor: actor.clone(),
                     parties,
                     level,
-                    until: None,
+                    readable_until: None,
                     hidden_retractions: withheld,
                     bot_masks: None,
                 })
                 .ok_or(rejection)
         })?;
         let is_bot =
-            matches!(who, Actor::Staff(agent) if center.agents.get(agent).is_some_and(|it| it.is_bot));
+            matches!(actor, Actor::Staff(agent) if center.agents.get(agent).is_some_and(|it| it.is_bot));
         let masks = || match center.services.get(self.service()) {
             Some(service) => center.bot_masks_of(service),
             None => center.bot_masks_of(&Service::default()),
@@ -240,40 +241,40 @@ impl Session {
     fn staff_reader(
         &self,
         agent: &AgentId,
-        supervisor: bool,
+        is_supervisor: bool,
     ) -> Result<(Vec<PartyId>, ViewLevel), Rejection> {
         let mut stays = self.parties_of(agent);
         // An earlier join as a supervisor grants access only while the agent still has the supervisor role.
-        stays.retain(|(_, role)| supervisor || *role != Role::Supervisor);
-        let line = &self.line;
+        stays.retain(|(_, role)| is_supervisor || *role != Role::Supervisor);
+        let line = &self.routing;
         let concerned = !stays.is_empty()
-            || self.tally.agents.contains(agent)
+            || self.totals.agents.contains(agent)
             || self.inbox.mentioned_agents.contains(agent)
             || self.paused_parking().is_some_and(|parking| parking.is_open_to(agent))
-            || line.work.as_ref().is_some_and(|work| work.agent == *agent)
+            || line.assignment.as_ref().is_some_and(|work| work.agent == *agent)
             || line.offer.as_ref().is_some_and(|offer| offer.agent == *agent)
             || self.colleagues().any(|colleague| colleague.agent == *agent);
-        if !concerned && !supervisor {
+        if !concerned && !is_supervisor {
             return Err(Rejection::NotInSession);
         }
-        let level = if supervisor { ViewLevel::Supervisor } else { ViewLevel::Staff };
+        let level = if is_supervisor { ViewLevel::Supervisor } else { ViewLevel::Staff };
         Ok((stays.into_iter().map(|(party, _)| party).collect(), level))
     }
 
     /// The agent's present and past parties. An agent becomes a new party each time they join.
     pub(super) fn parties_of(&self, agent: &AgentId) -> Vec<(PartyId, Role)> {
         let here = self.present.iter().map(|here| (&here.party.agent, here.party.id, here.party.role));
-        let gone = self.past_parties.iter().map(|gone| (&gone.agent, gone.id, gone.role));
-        here.chain(gone)
-            .filter(|(who, ..)| who.as_ref() == Some(agent))
+        let past = self.past_parties.iter().map(|past| (&past.agent, past.id, past.role));
+        here.chain(past)
+            .filter(|(actor, ..)| actor.as_ref() == Some(agent))
             .map(|(_, id, role)| (id, role))
             .collect()
     }
 
     fn level_of(&self, party: PartyId) -> Option<ViewLevel> {
-        let here = self.find(party).map(|here| here.party.role);
+        let here = self.present_party(party).map(|here| here.party.role);
         let role =
-            here.or_else(|| self.past_parties.iter().find(|gone| gone.id == party).map(|gone| gone.role))?;
+            here.or_else(|| self.past_parties.iter().find(|past| past.id == party).map(|past| past.role))?;
         Some(match role {
             Role::Customer => ViewLevel::Customer,
             Role::Agent | Role::Bot | Role::Flow => ViewLevel::Staff,

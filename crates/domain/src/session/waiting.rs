@@ -66,7 +66,7 @@ struct Turn {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum AnswerTrust {
     All,
-    Keys,
+    ApiKeys,
     None,
 }
 
@@ -134,7 +134,7 @@ impl Turn {
     /// Whether it is an answer that counts, provided that it stands.
     fn is_answer(&self, trust: AnswerTrust) -> bool {
         let is_trusted =
-            trust == AnswerTrust::All || trust == AnswerTrust::Keys && self.kind == TurnKind::ApiKeyAnswer;
+            trust == AnswerTrust::All || trust == AnswerTrust::ApiKeys && self.kind == TurnKind::ApiKeyAnswer;
         self.kind == TurnKind::PersonAnswer || self.is_by_program() && (self.is_confirmed || is_trusted)
     }
 }

@@ -11,10 +11,10 @@ use super::{encode, parse};
 #[must_use]
 pub fn encode_revocations(all: &[Revocation]) -> Vec<u8> {
     encode(|row| {
-        row.rows(1, all.iter(), |row, one| {
-            row.put(1, &one.agent);
-            row.put(2, &one.device);
-            row.put(3, &one.cutoff);
+        row.rows(1, all.iter(), |row, revocation| {
+            row.put(1, &revocation.agent);
+            row.put(2, &revocation.device);
+            row.put(3, &revocation.cutoff);
         });
     })
 }
@@ -45,17 +45,17 @@ pub fn decode_binding(bytes: &[u8]) -> Decoded<Option<IdentityBinding>> {
 
 /// Encodes a single sign-on user.
 #[must_use]
-pub fn encode_person(agent: &AgentId, person: &SsoUser) -> Vec<u8> {
+pub fn encode_sso_user(agent: &AgentId, user: &SsoUser) -> Vec<u8> {
     encode(|row| {
         row.put(1, agent);
-        row.put(2, &person.nick);
-        row.put(3, &person.provider);
-        row.put(4, &person.groups);
+        row.put(2, &user.nick);
+        row.put(3, &user.provider);
+        row.put(4, &user.groups);
     })
 }
 
 /// Decodes a single sign-on user.
-pub fn decode_person(bytes: &[u8]) -> Decoded<(AgentId, SsoUser)> {
+pub fn decode_sso_user(bytes: &[u8]) -> Decoded<(AgentId, SsoUser)> {
     let row = parse(bytes)?;
     Ok((row.get(1)?, SsoUser { nick: row.get(2)?, provider: row.get(3)?, groups: row.get(4)? }))
 }

@@ -10,14 +10,14 @@ use crate::session::event::UnknownEvent;
 
 /// Appends an event to `out`. Its `seq` is stored in the row's key.
 pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {
-    if let AgentEventKind::Unknown(UnknownEvent(row)) = &event.what {
+    if let AgentEventKind::Unknown(UnknownEvent(row)) = &event.kind {
         return out.extend_from_slice(row);
     }
     Writer::row(VERSION, out, |row| {
-        row.u64(KIND_KEY, event.what.kind());
+        row.u64(KIND_KEY, event.kind.kind());
         row.put(2, &event.at);
         row.put(3, &event.request_id);
-        event.what.write_fields(row);
+        event.kind.write_fields(row);
     });
 }
 
@@ -33,7 +33,7 @@ pub fn decode_agent_event(seq: Seq, bytes: &[u8]) -> Decoded<AgentEvent> {
     let kind = row.get(KIND_KEY)?;
     let is_known = kind != UNKNOWN_KIND && AgentEventKind::has_kind(kind);
     let what = if is_known { row.flatten()? } else { AgentEventKind::Unknown(UnknownEvent(bytes.to_vec())) };
-    Ok(AgentEvent { seq, at, request_id: id, what })
+    Ok(AgentEvent { seq, at, request_id: id, kind: what })
 }
 
 /// Appends a checkpoint to `out`.

@@ -8,7 +8,7 @@ mod session;
 #[cfg(test)]
 mod tests;
 
-pub use access::{decode_person, encode_person};
+pub use access::{decode_sso_user, encode_sso_user};
 pub use agent::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
 pub use session::{decode_event, decode_head, decode_session, encode_event, encode_head, encode_session};
 

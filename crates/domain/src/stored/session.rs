@@ -4,28 +4,30 @@ use holdfast_base::codec::{Decoded, Field, Keys, Kinds, Row, Store};
 use holdfast_base::types::{Seq, SessionId};
 
 use super::{Fields, KIND_KEY, UNKNOWN_KIND, VERSION, Writer, encode, parse};
-use crate::session::event::{Actor, Event, EventKind, Notice, StepEntry, StepState, Target, UnknownEvent};
+use crate::session::event::{
+    Actor, Event, EventKind, Notice, StepEntry, StepState, TransferTarget, UnknownEvent,
+};
 use crate::session::{Head, IdleTimes, Session};
 
-/// The kind number of [`EventKind::Notice`]. The field `NOTICE_KIND` says which type of notice it is.
+/// The kind number of [`EventKind::Notice`]. The field `NOTICE_KIND_KEY` says which type of notice it is.
 const NOTICE_EVENT_KIND: u64 = 7;
-const NOTICE_KIND: u64 = 15;
+const NOTICE_KIND_KEY: u64 = 15;
 
 /// Appends an event to `out`. Its `seq` is stored in the row's key.
 pub fn encode_event(event: &Event, out: &mut Vec<u8>) {
-    if let EventKind::Unknown(UnknownEvent(row)) = &event.what
+    if let EventKind::Unknown(UnknownEvent(row)) = &event.kind
         && !row.is_empty()
     {
         return out.extend_from_slice(row);
     }
     Writer::row(VERSION, out, |row| {
-        row.u64(KIND_KEY, event.what.kind());
+        row.u64(KIND_KEY, event.kind.kind());
         row.put(2, &event.at);
         row.put(3, &event.by);
         row.put(6, &event.audience);
         row.put(8, &event.request_id);
         row.put(35, &(event.masked_count > 0).then_some(event.masked_count));
-        event.what.write_fields(row);
+        event.kind.write_fields(row);
     });
 }
 
@@ -43,14 +45,14 @@ pub fn decode_event(seq: Seq, bytes: &[u8]) -> Decoded<Event> {
         audience: row.get(6)?,
         request_id: row.get(8)?,
         masked_count: row.get_or_default(35)?,
-        what: if is_known(&row)? { row.flatten()? } else { EventKind::Unknown(UnknownEvent(bytes.to_vec())) },
+        kind: if is_known(&row)? { row.flatten()? } else { EventKind::Unknown(UnknownEvent(bytes.to_vec())) },
     })
 }
 
 fn is_known(row: &Fields<'_>) -> Decoded<bool> {
     Ok(match row.get(KIND_KEY)? {
         UNKNOWN_KIND => false,
-        NOTICE_EVENT_KIND => <Notice as Kinds<Store>>::has_kind(row.get(NOTICE_KIND)?),
+        NOTICE_EVENT_KIND => <Notice as Kinds<Store>>::has_kind(row.get(NOTICE_KIND_KEY)?),
         kind => EventKind::has_kind(kind),
     })
 }
@@ -59,8 +61,8 @@ fn is_known(row: &Fields<'_>) -> Decoded<bool> {
 pub fn encode_session(session: &Session, out: &mut Vec<u8>) {
     Writer::row(VERSION, out, |row| {
         row.flatten(session);
-        row.put(30, &session.idle_times.alert_after);
-        row.put(31, &session.idle_times.close_after);
+        row.put(30, &session.idle_times.alert_after_ms);
+        row.put(31, &session.idle_times.close_after_ms);
         if let Some(flow) = &session.flow {
             row.put(32, &flow.custom_step);
         }
@@ -72,8 +74,11 @@ pub fn encode_session(session: &Session, out: &mut Vec<u8>) {
 pub fn decode_session(bytes: &[u8]) -> Decoded<Session> {
     let row = parse(bytes)?;
     let mut session: Session = row.flatten()?;
-    session.idle_times =
-        IdleTimes { alert_after: row.get(30)?, close_after: row.get(31)?, has_alerted_twice: row.get(33)? };
+    session.idle_times = IdleTimes {
+        alert_after_ms: row.get(30)?,
+        close_after_ms: row.get(31)?,
+        has_alerted_twice: row.get(33)?,
+    };
     if let Some(flow) = &mut session.flow {
         flow.custom_step = row.get(32)?;
     }
@@ -137,7 +142,7 @@ impl Row<Store> for StepState {
     }
 }
 
-impl Row<Store> for Target {
+impl Row<Store> for TransferTarget {
     const KEYS: Keys = Keys::of(&[24, 26, 30, 64]);
 
     fn write(&self, row: &mut Writer<'_>) {

@@ -5,7 +5,9 @@ mod probe;
 use crate::evaluate::{Evaluator, Finding};
 use crate::impact::{Fault, Group, Impact, Victims, pooled_baseline};
 use crate::limits::Suite;
-use probe::{BASELINE_WINDOW, HEARTBEAT_TIMEOUT_MS, HOMES, Run, SHARD_OWNERS, WINDOWS, describe_limits};
+use probe::{
+    BASELINE_WINDOW, CLIENT_NODES, HEARTBEAT_TIMEOUT_MS, Run, SHARD_OWNERS, WINDOWS, describe_limits,
+};
 
 /// Lines of `verdicts.txt` whose limits were tightened since, with their present verdicts.
 const TIGHTENED_VERDICTS: [&str; 10] = [
@@ -30,13 +32,13 @@ fn impacts(run: &Run) -> [Impact; 2] {
     let fault = |window, evictions, rejoined| Fault {
         baseline: BASELINE_WINDOW,
         window,
-        victims: Victims::new(&run.victims, &SHARD_OWNERS, &HOMES),
+        victims: Victims::new(&run.victims, &SHARD_OWNERS, &CLIENT_NODES),
         heartbeat_timeout_ms: HEARTBEAT_TIMEOUT_MS,
         evictions,
         has_rejoined: rejoined,
         second_connections: None,
     };
-    [fault(WINDOWS[0], 0, true), fault(WINDOWS[1], run.evictions, run.rejoined)]
+    [fault(WINDOWS[0], 0, true), fault(WINDOWS[1], run.evictions, run.has_rejoined)]
         .map(|fault| Impact::measure(fault, &run.history))
 }
 
@@ -98,7 +100,8 @@ fn a_slow_cluster_allows_one_second_connection_per_client() {
 fn the_operator_findings_keep_their_released_wording() {
     let [first, second] = impacts(&Run::new(|_, session| u64::from(session) * 20));
     let findings = Evaluator::new(Suite::Operator).evaluate("drain", &[&first, &second]).unwrap();
-    let finding = |what: &str, found, most, unit| Finding { label: what.to_owned(), found, most, unit };
+    let finding =
+        |what: &str, found, most, unit| Finding { label: what.to_owned(), value: found, limit: most, unit };
     let expected = [
         finding("drain: p99 pause of 4 affected conversations", 40.0, 57.0, "ms"),
         finding("drain: p99 pause of 4 unaffected conversations", 80.0, 57.0, "ms"),

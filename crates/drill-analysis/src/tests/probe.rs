@@ -6,16 +6,16 @@ use std::fmt::Write as _;
 use crate::history::{FailedRequest, History};
 use crate::window::{MessageTiming, Span};
 
-const SECOND: u64 = 1_000_000;
+const SECOND_US: u64 = 1_000_000;
 /// The window before both rounds, in which every pause is [`BASELINE_MS`].
-pub const BASELINE_WINDOW: Span = Span { from: 0, to: 10 * SECOND };
+pub const BASELINE_WINDOW: Span = Span { from: 0, to: 10 * SECOND_US };
 const BASELINE_MS: u64 = 7;
 pub const WINDOWS: [Span; 2] =
-    [Span { from: 10 * SECOND, to: 40 * SECOND }, Span { from: 100 * SECOND, to: 130 * SECOND }];
+    [Span { from: 10 * SECOND_US, to: 40 * SECOND_US }, Span { from: 100 * SECOND_US, to: 130 * SECOND_US }];
 pub const HEARTBEAT_TIMEOUT_MS: f64 = 400.0;
 /// The owners of shards 0 and 1, and the nodes that clients are assigned to in turn.
 pub const SHARD_OWNERS: [Option<u8>; 2] = [Some(2), Some(1)];
-pub const HOMES: [u8; 3] = [1, 2, 3];
+pub const CLIENT_NODES: [u8; 3] = [1, 2, 3];
 const UNLIMITED_PAUSE_MS: u64 = 20_000;
 
 /// Node 2 owns session 1. The client of session 2 is connected to it, and reconnects. Session 3 is
@@ -27,7 +27,7 @@ pub struct Run {
     pub history: History,
     pub victims: Vec<u8>,
     pub evictions: usize,
-    pub rejoined: bool,
+    pub has_rejoined: bool,
 }
 
 impl Run {
@@ -37,18 +37,18 @@ impl Run {
             session,
             scheduled_at: scheduled,
             first_sent_at: scheduled,
-            acknowledged: Some(scheduled + pause_ms * 1_000),
+            acknowledged_at: Some(scheduled + pause_ms * 1_000),
         };
         let mut history =
             History { session_shards: [(1, 0), (2, 1), (3, 1), (4, 1)].into(), ..History::default() };
-        history.customer_messages.extend((1..=4).map(|session| message(session, SECOND, BASELINE_MS)));
+        history.customer_messages.extend((1..=4).map(|session| message(session, SECOND_US, BASELINE_MS)));
         for (round, Span { from, .. }) in WINDOWS.into_iter().enumerate() {
             history
                 .customer_messages
                 .extend((1..=4).map(|session| message(session, from, pause_ms(round, session))));
             history.reconnections.extend([(4, from + 1_000), (2, from + 1_000)]);
         }
-        Self { history, victims: vec![2], evictions: 0, rejoined: true }
+        Self { history, victims: vec![2], evictions: 0, has_rejoined: true }
     }
 
     fn fail_request(&mut self, session: u32) {
@@ -66,13 +66,13 @@ const INCIDENTS: [Incident; 9] = [
     ("owned-failure", |run| run.fail_request(1)),
     ("other-failure", |run| run.fail_request(3)),
     // The last round's message of session 3.
-    ("no-ack", |run| run.history.customer_messages[10].acknowledged = None),
+    ("no-ack", |run| run.history.customer_messages[10].acknowledged_at = None),
     ("eviction", |run| run.evictions = 1),
-    ("no-rejoin", |run| run.rejoined = false),
+    ("no-rejoin", |run| run.has_rejoined = false),
     ("no-reconnect", |run| run.history.reconnections.truncate(3)),
-    ("late-reconnect", |run| run.history.reconnections[3].1 += 10 * SECOND),
+    ("late-reconnect", |run| run.history.reconnections[3].1 += 10 * SECOND_US),
     ("no-victim", |run| run.victims.clear()),
-    ("storm", |run| run.history.reconnections.extend([(4, WINDOWS[1].from + SECOND); 100])),
+    ("storm", |run| run.history.reconnections.extend([(4, WINDOWS[1].from + SECOND_US); 100])),
 ];
 
 /// For example `owned=500 client=500 other=any reconnected=any all=100 fails: no-ack`.

@@ -31,12 +31,12 @@ impl Journal {
     /// Whether the journal accepted the input.
     pub(super) fn try_apply(&mut self, input: &AgentInput, center: &Center, now: Time) -> bool {
         let Ok(decision) = self.day.decide(&mut self.presence, input, center, now) else { return false };
-        decision.drafts.into_iter().for_each(|draft| self.append(draft.what, now));
+        decision.drafts.into_iter().for_each(|draft| self.append(draft.kind, now));
         if self.day.carried_reservations().is_some() {
             let next = AgentDay::new(self.agent().clone(), self.day.day_number().saturating_add(1));
             let ended = std::mem::replace(&mut self.day, next);
             if !ended.devices().is_empty() || !ended.carried_over().is_empty() {
-                ended.next_day_events().into_iter().for_each(|what| self.append(what, now));
+                ended.next_day_events().into_iter().for_each(|kind| self.append(kind, now));
             }
         }
         true
@@ -57,7 +57,7 @@ impl Journal {
         }
         acts.push(match shift.external.min(limits::AGENT_CAPACITY_MAX) {
             0 => AgentAct::EndBusy { work },
-            weight => AgentAct::SetBusy { work, weight: Some(weight), ttl: EXTERNAL_TTL_MS_MAX },
+            weight => AgentAct::SetBusy { work, weight: Some(weight), ttl_ms: EXTERNAL_TTL_MS_MAX },
         });
         for act in acts {
             self.try_apply(&AgentInput::Request { id: MessageId(DEVICE.to_owned()), act }, center, now);
@@ -66,7 +66,7 @@ impl Journal {
 
     /// What the journal announces to the matchmaker; `None` while the agent is signed out.
     pub(super) fn availability(&self, now: Time) -> Option<Availability> {
-        self.day.effects(now).into_iter().find_map(|effect| match effect.want {
+        self.day.effects(now).into_iter().find_map(|effect| match effect.effect {
             AgentEffect::AnnounceSignedIn(available) => Some(available),
             AgentEffect::AnnounceSignedOut
             | AgentEffect::NotifySession { .. }
@@ -79,7 +79,7 @@ impl Journal {
         self.day.next_wake(&self.presence, now)
     }
 
-    fn append(&mut self, what: AgentEventKind, at: Time) {
-        self.day.apply(&AgentEvent { seq: self.day.seq().next(), at, request_id: None, what });
+    fn append(&mut self, kind: AgentEventKind, at: Time) {
+        self.day.apply(&AgentEvent { seq: self.day.seq().next(), at, request_id: None, kind });
     }
 }

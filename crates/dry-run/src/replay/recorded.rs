@@ -40,15 +40,15 @@ impl<'a> SessionWaits<'a> {
 
     /// Adds the session's next event.
     pub fn add(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Queued { queue, priority, since, requirements } => {
                 // The request is written again when a preferred agent becomes known.
                 if !self.is_waiting || self.waits.last().is_some_and(|wait| wait.queue != *queue) {
                     self.abandon(event.at);
-                    self.begin(event.at, queue, *priority, *since);
+                    self.begin_wait(event.at, queue, *priority, *since);
                 }
                 self.weight = requirements.as_ref().map_or(1, |required| required.weight);
-                let prefer = requirements.as_ref().and_then(|required| required.prefer.as_ref());
+                let prefer = requirements.as_ref().and_then(|required| required.preference.as_ref());
                 if let Some(wait) = self.waits.last_mut() {
                     wait.prefer = prefer.map(|preferred| preferred.agent.0.clone());
                 }
@@ -68,7 +68,7 @@ impl<'a> SessionWaits<'a> {
         self.waits
     }
 
-    fn begin(&mut self, at: Time, queue: &str, priority: i32, since: Time) {
+    fn begin_wait(&mut self, at: Time, queue: &str, priority: i32, since: Time) {
         let configured = self.center.queues.get(queue).map(|queue| queue.priority);
         self.is_waiting = true;
         self.waits.push(Wait {
@@ -124,7 +124,7 @@ pub fn shifts(agent: &AgentId, events: &[AgentEvent]) -> Vec<Shift> {
     let mut day = AgentDay::new(agent.clone(), 0);
     let mut shifts = Vec::with_capacity(events.len());
     for event in events {
-        if matches!(event.what, AgentEventKind::Opened { .. }) {
+        if matches!(event.kind, AgentEventKind::Opened { .. }) {
             day = AgentDay::new(agent.clone(), 0);
         }
         day.apply(event);

@@ -51,8 +51,9 @@ impl<'a> ReplayReport<'a> {
     #[must_use]
     pub fn table(&self) -> String {
         let actual = self.waits.iter().filter_map(|wait| Some((wait, wait.actual.as_ref()?)));
-        let actual = self.side("actual", actual, self.recorded_rosters);
-        let simulated = self.side("simulated", self.waits.iter().zip(self.outcomes), self.simulated_rosters);
+        let actual = self.result_set("actual", actual, self.recorded_rosters);
+        let simulated =
+            self.result_set("simulated", self.waits.iter().zip(self.outcomes), self.simulated_rosters);
         let mut rows = vec![HEADER.map(str::to_owned)];
         for queue in simulated.outcomes.keys() {
             rows.extend([&actual, &simulated].into_iter().filter_map(|side| side.row(queue)));
@@ -101,13 +102,14 @@ impl<'a> ReplayReport<'a> {
         Ok(out.flush()?)
     }
 
-    fn side(
+    fn result_set(
         &self,
         name: &'static str,
         results: impl Iterator<Item = (&'a Wait, &'a Outcome)>,
         rosters: &'a [Roster],
     ) -> ResultSet<'a> {
-        let agents = rosters.iter().map(|roster| (roster.agent.as_str(), self.capacity(roster))).collect();
+        let agents =
+            rosters.iter().map(|roster| (roster.agent.as_str(), self.capacity_usage(roster))).collect();
         let mut side = ResultSet { name, outcomes: BTreeMap::new(), agents };
         for (wait, outcome) in results {
             side.outcomes.entry(&wait.queue).or_default().push(outcome);
@@ -116,23 +118,23 @@ impl<'a> ReplayReport<'a> {
             {
                 let start = wait.arrives.saturating_add(outcome.wait);
                 usage.used +=
-                    self.overlap(start, start.saturating_add(answer.handle)) * u128::from(answer.weight);
+                    self.overlap_ms(start, start.saturating_add(answer.handle)) * u128::from(answer.weight);
             }
         }
         side
     }
 
-    fn capacity(&self, roster: &'a Roster) -> CapacityUsage<'a> {
+    fn capacity_usage(&self, roster: &'a Roster) -> CapacityUsage<'a> {
         let mut usage = CapacityUsage::default();
         let ends = roster.shifts.iter().skip(1).map(|next| next.at).chain([u64::MAX]);
         for (shift, end) in roster.shifts.iter().zip(ends).filter(|(shift, _)| shift.signed_in) {
-            usage.available += self.overlap(shift.at, end) * u128::from(shift.capacity);
+            usage.available += self.overlap_ms(shift.at, end) * u128::from(shift.capacity);
             usage.queues.extend(shift.queues.iter().map(String::as_str));
         }
         usage
     }
 
-    fn overlap(&self, start: u64, end: u64) -> u128 {
+    fn overlap_ms(&self, start: u64, end: u64) -> u128 {
         end.min(self.period.1).saturating_sub(start.max(self.period.0)).into()
     }
 }

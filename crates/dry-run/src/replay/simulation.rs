@@ -25,7 +25,7 @@ pub const DEFAULT_HANDLE_MS: u64 = 300_000;
 enum Step {
     Conclude { agent: usize, reservation: ReservationId },
     Wake { agent: usize },
-    Change { agent: usize, shift: usize },
+    ShiftChange { agent: usize, shift: usize },
     Arrive { wait: usize },
     Match,
     Abandon { wait: usize },
@@ -91,7 +91,7 @@ struct Simulation<'a> {
     steps: BTreeSet<(Time, Step)>,
     outcomes: Vec<Option<Outcome>>,
     open_waits: usize,
-    reservations: u128,
+    last_reservation_id: u128,
     now: Time,
     /// The last arrival, abandonment or conclusion that is known.
     active_until: Time,
@@ -107,7 +107,7 @@ impl<'a> Simulation<'a> {
                 .shifts
                 .iter()
                 .enumerate()
-                .map(move |(shift, known)| (Time(known.at), Step::Change { agent, shift }))
+                .map(move |(shift, known)| (Time(known.at), Step::ShiftChange { agent, shift }))
         });
         let names = || rosters.iter().map(|roster| AgentId(roster.agent.clone()));
         Self {
@@ -118,11 +118,11 @@ impl<'a> Simulation<'a> {
             rosters,
             journals: names().map(Journal::new).collect(),
             agents: names().zip(0..).collect(),
-            median_handle_times: medians(waits),
+            median_handle_times: median_handle_times(waits),
             steps: arrivals.chain(changes).collect(),
             outcomes: vec![None; waits.len()],
             open_waits: waits.len(),
-            reservations: 0,
+            last_reservation_id: 0,
             now: Time(0),
             active_until: Time(waits.iter().map(|wait| wait.arrives).max().unwrap_or(0)),
         }
@@ -131,18 +131,18 @@ impl<'a> Simulation<'a> {
     fn step(&mut self, step: Step) {
         match step {
             Step::Conclude { agent, reservation } => {
-                self.command(agent, reservation, ReservationCommand::Release)
+                self.send_command(agent, reservation, ReservationCommand::Release)
             }
             Step::Wake { agent } => {
                 self.journals[agent].try_apply(&AgentInput::Clock, &self.center, self.now);
                 self.announce(agent);
             }
-            Step::Change { agent, shift } => {
+            Step::ShiftChange { agent, shift } => {
                 self.journals[agent].apply_shift(&self.rosters[agent].shifts[shift], &self.center, self.now);
                 self.announce(agent);
             }
             Step::Arrive { wait } => self.arrive(wait),
-            Step::Abandon { wait } => self.end(wait, OutcomeKind::Abandoned, None),
+            Step::Abandon { wait } => self.end_wait(wait, OutcomeKind::Abandoned, None),
             Step::Match => return self.match_all(),
         }
         self.steps.insert((self.now, Step::Match));
@@ -155,7 +155,7 @@ impl<'a> Simulation<'a> {
         let mut required =
             default_requirements(&self.center, service.unwrap_or(&self.default_service), &wait.queue);
         let prefer = wait.prefer.clone().zip(queue.and_then(|queue| queue.prefer_for));
-        required.prefer =
+        required.preference =
             prefer.map(|(agent, duration)| AgentPreference { agent: AgentId(agent), duration_ms: duration });
         let request = RoutingRequest {
             queue: wait.queue.clone(),
@@ -176,11 +176,11 @@ impl<'a> Simulation<'a> {
 
     fn match_all(&mut self) {
         loop {
-            let mut draw = || {
-                self.reservations += 1;
-                ReservationId(self.reservations)
+            let mut next_id = || {
+                self.last_reservation_id += 1;
+                ReservationId(self.last_reservation_id)
             };
-            let proposals = self.matchmaker.make_matches(self.now, &mut draw);
+            let proposals = self.matchmaker.make_matches(self.now, &mut next_id);
             if proposals.is_empty() {
                 break;
             }
@@ -211,13 +211,13 @@ impl<'a> Simulation<'a> {
                 .copied()
         };
         let handle = wait.handle.or_else(median).unwrap_or(DEFAULT_HANDLE_MS);
-        self.end(index, OutcomeKind::Answered, Some(Answer { agent: name.0, weight, handle }));
-        self.command(agent, reservation, ReservationCommand::Engage);
+        self.end_wait(index, OutcomeKind::Answered, Some(Answer { agent: name.0, weight, handle }));
+        self.send_command(agent, reservation, ReservationCommand::Engage);
         self.steps.insert((self.now.plus(handle), Step::Conclude { agent, reservation }));
         self.active_until = self.active_until.max(self.now.plus(handle));
     }
 
-    fn end(&mut self, index: usize, ending: OutcomeKind, answer: Option<Answer>) {
+    fn end_wait(&mut self, index: usize, ending: OutcomeKind, answer: Option<Answer>) {
         if self.outcomes[index].is_none() {
             self.matchmaker.withdraw(session_id(index).into(), self.now);
             let wait = self.now.since(Time(self.waits[index].arrives));
@@ -227,7 +227,7 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    fn command(&mut self, agent: usize, reservation: ReservationId, command: ReservationCommand) {
+    fn send_command(&mut self, agent: usize, reservation: ReservationId, command: ReservationCommand) {
         let input = AgentInput::SessionCommand { reservation, command, missed: false };
         self.journals[agent].try_apply(&input, &self.center, self.now);
         self.announce(agent);
@@ -254,7 +254,7 @@ fn index_of(session: SessionId) -> usize {
     usize::try_from(u128::from_be_bytes(session.0)).unwrap_or(usize::MAX)
 }
 
-fn medians(waits: &[Wait]) -> BTreeMap<Option<&str>, u64> {
+fn median_handle_times(waits: &[Wait]) -> BTreeMap<Option<&str>, u64> {
     let mut handles: BTreeMap<Option<&str>, Vec<u64>> = BTreeMap::new();
     for wait in waits {
         for key in [None, Some(wait.queue.as_str())] {

@@ -47,7 +47,7 @@ struct Columns {
 /// that name no queue are in `default`.
 pub fn read(text: &str, center: Option<&Center>) -> Result<Vec<Wait>, InvalidFile> {
     let waits = match Reader::new(text.as_bytes(), Encoding::UTF_8, header_score) {
-        Ok(reader) => rows(reader, center)?,
+        Ok(reader) => read_waits(reader, center)?,
         Err(SheetError::Empty) => Vec::new(),
         Err(error) => return Err(error.into()),
     };
@@ -69,7 +69,7 @@ pub fn header_score(cells: &[String]) -> usize {
     usize::from(cells.len() > 1 && cells.iter().any(|cell| fold_name(cell).contains("arrives")))
 }
 
-fn rows(reader: Reader<&[u8]>, center: Option<&Center>) -> Result<Vec<Wait>, InvalidFile> {
+fn read_waits(reader: Reader<&[u8]>, center: Option<&Center>) -> Result<Vec<Wait>, InvalidFile> {
     let header = reader.header();
     let columns = Columns::read(&header.cells, reader.separator());
     let columns = columns.map_err(|problem| InvalidFile { line: header.line, problem })?;
@@ -83,7 +83,9 @@ fn rows(reader: Reader<&[u8]>, center: Option<&Center>) -> Result<Vec<Wait>, Inv
             return Err(InvalidFile { line, problem: format!("more than {WAITS_MAX} customers") });
         }
         waits.push(
-            columns.row(&cells, waits.len() + 1, center).map_err(|problem| InvalidFile { line, problem })?,
+            columns
+                .parse_row(&cells, waits.len() + 1, center)
+                .map_err(|problem| InvalidFile { line, problem })?,
         );
     }
     Ok(waits)
@@ -131,7 +133,7 @@ impl Columns {
         })
     }
 
-    fn row(&self, record: &[String], number: usize, center: Option<&Center>) -> Result<Wait, String> {
+    fn parse_row(&self, record: &[String], number: usize, center: Option<&Center>) -> Result<Wait, String> {
         if record.iter().skip(self.count).any(|cell| !cell.is_empty()) {
             return Err(format!("{} values, but the header has {} columns", record.len(), self.count));
         }
@@ -144,7 +146,7 @@ impl Columns {
         let missing = |column: TimeColumn| format!("`{}` is empty", column.title());
         let arrives = TIME_ORIGIN_MS
             + time(Some(self.arrives), ARRIVAL_MS_MAX)?.ok_or_else(|| missing(self.arrives))?;
-        let ending = text(self.outcome).map(ending).transpose()?;
+        let ending = text(self.outcome).map(parse_outcome).transpose()?;
         let handle = time(Some(self.handle), DURATION_MS_MAX)?;
         if handle.is_none() && ending != Some(OutcomeKind::Abandoned) {
             return Err(format!(
@@ -221,7 +223,7 @@ fn has_thousands_separator(cell: &str, separator: char) -> bool {
     })
 }
 
-fn ending(cell: &str) -> Result<OutcomeKind, String> {
+fn parse_outcome(cell: &str) -> Result<OutcomeKind, String> {
     let known = [OutcomeKind::Answered, OutcomeKind::Abandoned]
         .into_iter()
         .find(|known| cell.eq_ignore_ascii_case(known.name()));
@@ -235,18 +237,18 @@ fn service_and_queue(
     center: Option<&Center>,
 ) -> Result<(String, String), String> {
     let Some(center) = center else { return Ok((String::new(), fold_name(queue.unwrap_or("default")))) };
-    let service = service.map(|name| named("service", &center.services, name)).transpose()?;
+    let service = service.map(|name| find_named("service", &center.services, name)).transpose()?;
     let mut real = center.queues.iter().filter(|(_, queue)| !synthetic::is_test_name(&queue.unit));
     let only = real.next().map(|(name, _)| name).filter(|_| real.next().is_none());
     let queue = match queue {
-        Some(name) => named("queue", &center.queues, name)?.0,
+        Some(name) => find_named("queue", &center.queues, name)?.0,
         None => (service.map(|(_, service)| &service.queue).or(only))
             .ok_or("the row needs a `queue` or a `service`, because the configuration has several queues")?,
     };
     Ok((service.map(|(name, _)| name.clone()).unwrap_or_default(), queue.clone()))
 }
 
-fn named<'a, T>(
+fn find_named<'a, T>(
     kind: &str,
     all: &'a std::collections::BTreeMap<String, T>,
     name: &str,

@@ -20,7 +20,7 @@ pub struct Line {
     pub number: usize,
     /// Milliseconds since the start of the scene, if the line has a time.
     pub at_ms: Option<u64>,
-    pub what: LineContent,
+    pub content: LineContent,
 }
 
 /// The content of a line.
@@ -59,21 +59,23 @@ pub fn read(text: &str) -> Result<Vec<Scene>, String> {
     let mut comments: Vec<String> = Vec::new();
     for (index, line) in text.lines().enumerate() {
         let number = index + 1;
-        let plain = line.trim();
-        if plain.starts_with('#') {
-            comments.push(plain.to_owned());
-        } else if let Some(title) = after_keyword(plain, "scene") {
+        let trimmed = line.trim();
+        if trimmed.starts_with('#') {
+            comments.push(trimmed.to_owned());
+        } else if let Some(title) = after_keyword(trimmed, "scene") {
             let title = title.trim().to_owned();
             let comments = std::mem::take(&mut comments);
             scenes.push(Scene { title, comments, title_line_number: number, ..Scene::default() });
-        } else if !plain.is_empty() {
+        } else if !trimmed.is_empty() {
             let scene =
                 scenes.last_mut().ok_or_else(|| format!("{number}: expected `scene  TITLE` first"))?;
-            match after_keyword(plain, "begin") {
+            match after_keyword(trimmed, "begin") {
                 Some(begin) => {
-                    scene.begin_pairs = parse_pairs(begin).map_err(|why| format!("{number}: {why}"))?
+                    scene.begin_pairs = parse_pairs(begin).map_err(|reason| format!("{number}: {reason}"))?
                 }
-                None => scene.lines.push(one(number, plain).map_err(|why| format!("{number}: {why}"))?),
+                None => scene
+                    .lines
+                    .push(parse_line(number, trimmed).map_err(|reason| format!("{number}: {reason}"))?),
             }
         }
     }
@@ -106,7 +108,7 @@ pub fn parse_pairs(text: &str) -> Result<Vec<(String, String)>, String> {
     Ok(pairs)
 }
 
-fn one(number: usize, text: &str) -> Result<Line, String> {
+fn parse_line(number: usize, text: &str) -> Result<Line, String> {
     let (first, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     let (at, rest) = match parse_time(first) {
         Some(at) => (Some(at), rest.trim()),
@@ -121,7 +123,7 @@ fn one(number: usize, text: &str) -> Result<Line, String> {
             );
         }
     };
-    Ok(Line { number, at_ms: at, what })
+    Ok(Line { number, at_ms: at, content: what })
 }
 
 /// Parses `m:ss` or `h:mm:ss` into milliseconds.
@@ -167,9 +169,9 @@ pub fn write(scenes: &[Scene]) -> String {
         let _ = writeln!(text, "scene  {}\nbegin  {begin}", scene.title);
         let mut before = 0;
         for line in &scene.lines {
-            let at = line.at_ms.filter(|at| matches!(line.what, LineContent::Action(_)) || *at != before);
+            let at = line.at_ms.filter(|at| matches!(line.content, LineContent::Action(_)) || *at != before);
             before = line.at_ms.unwrap_or(before);
-            let (sign, what) = match &line.what {
+            let (sign, what) = match &line.content {
                 LineContent::Action(what) => (' ', what),
                 LineContent::Output(what) => ('>', what),
             };

@@ -28,22 +28,22 @@ const TYPES_BY_CLASS_ID: [(u32, &str); 4] =
 /// Finds directory entries in a file as it arrives.
 #[derive(Default)]
 pub struct DirectoryScanner {
-    partial: Vec<u8>,
-    root: Option<&'static str>,
+    partial_entry: Vec<u8>,
+    root_type: Option<&'static str>,
     /// Several if the document has others embedded in it.
-    streams: Vec<&'static str>,
+    stream_types: Vec<&'static str>,
 }
 
 impl DirectoryScanner {
     /// Inspects the next bytes.
     pub fn push(&mut self, mut bytes: &[u8]) {
         while !bytes.is_empty() {
-            let (taken, rest) = bytes.split_at(bytes.len().min(ENTRY_BYTES - self.partial.len()));
-            self.partial.extend_from_slice(taken);
+            let (taken, rest) = bytes.split_at(bytes.len().min(ENTRY_BYTES - self.partial_entry.len()));
+            self.partial_entry.extend_from_slice(taken);
             bytes = rest;
-            if let Some(entry) = self.partial.first_chunk().copied() {
+            if let Some(entry) = self.partial_entry.first_chunk().copied() {
                 self.inspect(&entry);
-                self.partial.clear();
+                self.partial_entry.clear();
             }
         }
     }
@@ -58,16 +58,16 @@ impl DirectoryScanner {
                 && pairs.all(|(unit, byte)| unit.eq_ignore_ascii_case(&[byte, 0]))
         };
         match entry[66] {
-            ROOT if self.root.is_none() && is_named("Root Entry") => {
+            ROOT if self.root_type.is_none() && is_named("Root Entry") => {
                 let class =
                     TYPES_BY_CLASS_ID.iter().find(|(class, _)| entry[80..].starts_with(&class.to_le_bytes()));
-                self.root = class.map(|(_, mime)| *mime);
+                self.root_type = class.map(|(_, mime)| *mime);
             }
             STREAM => {
                 let found = TYPES_BY_STREAM
                     .iter()
-                    .find(|(name, mime)| is_named(name) && !self.streams.contains(mime));
-                self.streams.extend(found.map(|(_, mime)| *mime));
+                    .find(|(name, mime)| is_named(name) && !self.stream_types.contains(mime));
+                self.stream_types.extend(found.map(|(_, mime)| *mime));
             }
             _ => {}
         }
@@ -75,7 +75,7 @@ impl DirectoryScanner {
 
     /// The media type, once the whole file has been inspected.
     pub fn media_type(&self, extension: &str) -> &'static str {
-        match self.root.or(self.streams.first().copied()) {
+        match self.root_type.or(self.stream_types.first().copied()) {
             Some(ENCRYPTED_STREAM) => office_zip_type(extension).unwrap_or(GENERIC_MEDIA_TYPE),
             found => found.unwrap_or(GENERIC_MEDIA_TYPE),
         }

@@ -26,8 +26,9 @@ pub fn plain_text_type(head: &[u8], extension: &str) -> Option<&'static str> {
         return None;
     }
     let start = ascii_prefix(head);
-    let is_document = start.starts_with("%pdf-") || (start.starts_with('<') && markup(&start).is_some());
-    (!is_document && (is_text(head) || is_nearly_text(head) || is_utf16(head))).then(|| format(extension))
+    let is_document = start.starts_with("%pdf-") || (start.starts_with('<') && markup_type(&start).is_some());
+    (!is_document && (is_text(head) || is_nearly_text(head) || is_utf16(head)))
+        .then(|| type_by_extension(extension))
 }
 
 /// The type of a file that has no magic number.
@@ -35,11 +36,11 @@ pub fn media_type(head: &[u8], extension: &str) -> &'static str {
     if !is_text(head) || SCRIPT_EXTENSIONS.contains(&extension) {
         return UNKNOWN_TYPE;
     }
-    markup(&String::from_utf8_lossy(&head[..head.len().min(1_024)]).to_ascii_lowercase())
-        .unwrap_or_else(|| format(extension))
+    markup_type(&String::from_utf8_lossy(&head[..head.len().min(1_024)]).to_ascii_lowercase())
+        .unwrap_or_else(|| type_by_extension(extension))
 }
 
-fn format(extension: &str) -> &'static str {
+fn type_by_extension(extension: &str) -> &'static str {
     TYPES_BY_EXTENSION.iter().find(|(known, _)| *known == extension).map_or("text/plain", |(_, mime)| mime)
 }
 
@@ -49,7 +50,7 @@ fn ascii_prefix(head: &[u8]) -> String {
     printable.skip_while(|byte| **byte == b' ').map(|byte| char::from(byte.to_ascii_lowercase())).collect()
 }
 
-fn markup(start: &str) -> Option<&'static str> {
+fn markup_type(start: &str) -> Option<&'static str> {
     if start.contains("<svg") {
         return Some("image/svg+xml");
     }

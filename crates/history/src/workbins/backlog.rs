@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-use holdfast_shard_api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};
+use holdfast_shard_api::backlog::{UnitBacklog, WaitLocation, WaitingCustomer};
 use holdfast_shard_api::parking::UnitList;
 use holdfast_store::rows::ReadError;
 
@@ -25,47 +25,50 @@ impl ListReader {
     /// # Errors
     /// The store does not respond.
     pub async fn backlog(&self, unit: &str) -> Result<Arc<UnitBacklog>, ReadError> {
-        let heads = self.shared.backlog_head_counts.lock().get(unit).copied().unwrap_or(0);
+        let heads = self.cache.backlog_head_counts.lock().get(unit).copied().unwrap_or(0);
         let age = (self.runtime.monotonic_nanos(), COUNT_CACHE_MS + CACHE_MS_PER_HEAD * heads);
-        self.shared.backlogs.get(unit.to_owned(), age, self.read_backlog(unit)).await
+        self.cache.backlogs.get(unit.to_owned(), age, self.read_backlog(unit)).await
     }
 
     async fn read_backlog(&self, unit: &str) -> Result<Arc<UnitBacklog>, ReadError> {
         let lists = [
-            (WaitPlace::Inbox, List::Unit(UnitList::Open, unit.to_owned())),
-            (WaitPlace::Snoozed, List::Unit(UnitList::Parked, unit.to_owned())),
-            (WaitPlace::FollowUp, List::FollowUps(unit.to_owned())),
+            (WaitLocation::Inbox, List::Unit(UnitList::Open, unit.to_owned())),
+            (WaitLocation::Snoozed, List::Unit(UnitList::Parked, unit.to_owned())),
+            (WaitLocation::FollowUp, List::FollowUps(unit.to_owned())),
         ];
         let mut threads = BTreeMap::<SessionId, WaitingCustomer>::new();
         let mut heads = 0;
         let mut is_partial = false;
         for (place, list) in lists {
-            let keys =
-                self.by_day(&list, RowQuery::first(self.start(&list), HEADS_PER_LIST_MAX)).await?.keys();
+            let keys = self
+                .read_by_day(&list, RowQuery::first(self.start_key(&list), HEADS_PER_LIST_MAX))
+                .await?
+                .keys();
             heads += keys.len() as u64;
             is_partial |= keys.len() >= HEADS_PER_LIST_MAX;
             for chunk in keys.chunks(HEADS_IN_MEMORY_MAX) {
-                let found = self.verify(&list, chunk.to_vec()).await?.into_iter();
+                let found = self.with_verified_heads(&list, chunk.to_vec()).await?.into_iter();
                 found.filter_map(|(_, head)| head).for_each(|head| add_to_thread(&mut threads, head, place));
             }
         }
-        self.shared.backlog_head_counts.lock().insert(unit.to_owned(), heads);
+        self.cache.backlog_head_counts.lock().insert(unit.to_owned(), heads);
         Ok(Arc::new(UnitBacklog { customers: threads.into_values().collect(), is_partial }))
     }
 }
 
 /// A follow-up stays listed while its thread continues, so a thread keeps its first place and its oldest
 /// wait.
-fn add_to_thread(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitPlace) {
+fn add_to_thread(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitLocation) {
     // The other party of a forward is not a customer.
     let Some(since) = head.listed_waiting_since().filter(|_| head.forwarded_from().is_none()) else { return };
     let assignee = head.inbox.as_ref().and_then(|inbox| inbox.assignee.as_ref());
-    let agent =
-        assignee.or_else(|| head.parking.as_ref()?.workbin_agent()).filter(|_| place != WaitPlace::FollowUp);
+    let agent = assignee
+        .or_else(|| head.parking.as_ref()?.workbin_agent())
+        .filter(|_| place != WaitLocation::FollowUp);
     let customer = WaitingCustomer {
         session: head.id,
         since,
-        place,
+        location: place,
         agent: agent.cloned(),
         service: head.service,
         channel: head.channel,
@@ -92,14 +95,14 @@ mod tests {
         };
         let links = EmailLinks { forwarded_from: Some(first), ..EmailLinks::default() };
         let mut threads = BTreeMap::new();
-        add_to_thread(&mut threads, Head { thread: Some(first), ..head(2, 20) }, WaitPlace::Inbox);
+        add_to_thread(&mut threads, Head { thread: Some(first), ..head(2, 20) }, WaitLocation::Inbox);
         add_to_thread(
             &mut threads,
             Head { email_links: Some(Box::new(links)), ..head(3, 5) },
-            WaitPlace::Inbox,
+            WaitLocation::Inbox,
         );
-        add_to_thread(&mut threads, head(1, 10), WaitPlace::FollowUp);
-        let found: Vec<_> = threads.values().map(|customer| (customer.place, customer.since)).collect();
-        assert_eq!(found, [(WaitPlace::Inbox, Time(10))]);
+        add_to_thread(&mut threads, head(1, 10), WaitLocation::FollowUp);
+        let found: Vec<_> = threads.values().map(|customer| (customer.location, customer.since)).collect();
+        assert_eq!(found, [(WaitLocation::Inbox, Time(10))]);
     }
 }

@@ -40,7 +40,7 @@ const NO_UNDATED_ROWS_CACHE_MS: u64 = 60_000;
 
 pub(super) const BAD_CURSOR: Rejection = Rejection::Malformed {
     field: "cursor",
-    wants: "is invalid: use the value returned with the previous page",
+    requirement: "is invalid: use the value returned with the previous page",
 };
 
 /// Rows in order, each with its head if that agrees.
@@ -161,7 +161,7 @@ pub struct ListReader {
     pub rows: Arc<dyn Rows>,
     pub heads: ContactReader,
     pub runtime: Arc<dyn Runtime>,
-    pub shared: Arc<ListCache>,
+    pub cache: Arc<ListCache>,
 }
 
 impl ListReader {
@@ -217,7 +217,7 @@ impl ListReader {
     ) -> Result<RecordPage, RequestError> {
         let (after, limit) = page_bounds(paging)?;
         let reads: Vec<_> =
-            lists.iter().map(|list| self.keys(list, self.resume(list, after), limit + 1)).collect();
+            lists.iter().map(|list| self.keys(list, self.resume_key(list, after), limit + 1)).collect();
         let listed = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?;
         let listed = lists.iter().cloned().zip(listed).collect();
         self.merge_into_page(listed, units, limit, None).await.map_err(|_| RequestError::Unknown)
@@ -236,7 +236,7 @@ impl ListReader {
         let mut reads = Vec::new();
         for (list, keys) in &listed {
             let keys = keys.iter().copied().filter(|key| last.is_none_or(|last| *key <= last)).collect();
-            reads.push(self.verify(list, keys));
+            reads.push(self.with_verified_heads(list, keys));
         }
         let verified = try_join_all(reads).await?;
         let mine = listed.iter().map(|(list, _)| list).find(|list| matches!(list, List::Mine(_)));
@@ -265,15 +265,15 @@ impl ListReader {
     pub async fn count_follow_ups(&self, unit: &str) -> Result<u32, ReadError> {
         let list = List::FollowUps(unit.to_owned());
         let read = async {
-            let keys = self.keys(&list, self.start(&list), COUNTED_FOLLOW_UPS_MAX as usize).await?;
+            let keys = self.keys(&list, self.start_key(&list), COUNTED_FOLLOW_UPS_MAX as usize).await?;
             let count = u32::try_from(keys.len()).unwrap_or(COUNTED_FOLLOW_UPS_MAX);
-            self.shared.latest_follow_up_counts.lock().insert(unit.to_owned(), count);
+            self.cache.latest_follow_up_counts.lock().insert(unit.to_owned(), count);
             Ok(count)
         };
-        self.shared.counts.get(list.clone(), (self.runtime.monotonic_nanos(), COUNT_CACHE_MS), read).await
+        self.cache.counts.get(list.clone(), (self.runtime.monotonic_nanos(), COUNT_CACHE_MS), read).await
     }
 
-    fn start(&self, list: &List) -> RowKey {
+    fn start_key(&self, list: &List) -> RowKey {
         RowKey::first_at(match list {
             List::Workbin(_) | List::Unit(UnitList::Parked, _) => {
                 Time(self.runtime.now().0.saturating_sub(LOOK_BACK_MS))
@@ -284,8 +284,8 @@ impl ListReader {
         })
     }
 
-    fn resume(&self, list: &List, after: Option<RowKey>) -> RowKey {
-        after.map_or(self.start(list), |after| after.successor().max(self.start(list)))
+    fn resume_key(&self, list: &List, after: Option<RowKey>) -> RowKey {
+        after.map_or(self.start_key(list), |after| after.successor().max(self.start_key(list)))
     }
 
     async fn rows_after(
@@ -294,12 +294,13 @@ impl ListReader {
         after: Option<RowKey>,
         limit: usize,
     ) -> Result<Arc<RowsWithHeads>, ReadError> {
-        let from = self.resume(list, after);
-        let read = async { self.verify(list, self.keys(list, from, limit).await?).await.map(Arc::new) };
+        let from = self.resume_key(list, after);
+        let read =
+            async { self.with_verified_heads(list, self.keys(list, from, limit).await?).await.map(Arc::new) };
         if after.is_some() || list.is_personal() {
             return read.await;
         }
-        self.shared
+        self.cache
             .first_pages
             .get((list.clone(), limit), (self.runtime.monotonic_nanos(), PAGE_CACHE_MS), read)
             .await
@@ -310,27 +311,27 @@ impl ListReader {
         if list.is_personal() {
             return list.read_undated(rows, from, limit).await;
         }
-        let by_day = self.by_day(list, RowQuery::first(from, limit));
+        let by_day = self.read_by_day(list, RowQuery::first(from, limit));
         let (dated, undated) = try_join(by_day, self.undated_keys(list, from, limit)).await?;
         Ok(lowest_keys([dated.keys(), undated].concat(), limit))
     }
 
-    async fn by_day(&self, list: &List, wanted: RowQuery<'_>) -> Result<ListedRows, ReadError> {
-        list.read_by_day(&*self.rows, wanted, self.runtime.now(), &self.shared.partitions).await
+    async fn read_by_day(&self, list: &List, wanted: RowQuery<'_>) -> Result<ListedRows, ReadError> {
+        list.read_by_day(&*self.rows, wanted, self.runtime.now(), &self.cache.partitions).await
     }
 
     /// The rows of a group workbin from before level 4.
     async fn undated_keys(&self, list: &List, from: RowKey, limit: usize) -> Result<Vec<RowKey>, ReadError> {
         let rows = &*self.rows;
         let age = (self.runtime.monotonic_nanos(), NO_UNDATED_ROWS_CACHE_MS);
-        let probe = async { Ok(!list.read_undated(rows, self.start(list), 1).await?.is_empty()) };
-        if matches!(list, List::Workbin(_)) && self.shared.has_undated.get(list.clone(), age, probe).await? {
+        let probe = async { Ok(!list.read_undated(rows, self.start_key(list), 1).await?.is_empty()) };
+        if matches!(list, List::Workbin(_)) && self.cache.has_undated.get(list.clone(), age, probe).await? {
             return list.read_undated(rows, from, limit).await;
         }
         Ok(Vec::new())
     }
 
-    async fn verify(&self, list: &List, keys: Vec<RowKey>) -> Result<RowsWithHeads, ReadError> {
+    async fn with_verified_heads(&self, list: &List, keys: Vec<RowKey>) -> Result<RowsWithHeads, ReadError> {
         let reads: Vec<_> = keys.iter().map(|key| self.heads.stored_head_and_link(key.session)).collect();
         let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEAD_READS).try_collect().await?;
         let mut found = Vec::new();

@@ -67,7 +67,9 @@ impl ListReader {
     /// The store does not respond.
     pub async fn open_rows(&self, unit: &str) -> Result<OpenRows, ReadError> {
         let list = List::Unit(UnitList::Open, unit.to_owned());
-        Ok(OpenRows(self.by_day(&list, RowQuery::first(self.start(&list), UNIT_ROWS_MAX)).await?.rows))
+        Ok(OpenRows(
+            self.read_by_day(&list, RowQuery::first(self.start_key(&list), UNIT_ROWS_MAX)).await?.rows,
+        ))
     }
 
     /// The conversations of these rows that no bot has. It reads their heads, and deletes outdated rows.
@@ -75,7 +77,7 @@ impl ListReader {
     /// # Errors
     /// The store does not respond.
     pub async fn check_open(&self, unit: &str, keys: Vec<RowKey>) -> Result<Vec<CheckedRow>, ReadError> {
-        let found = self.verify(&List::Unit(UnitList::Open, unit.to_owned()), keys).await?;
+        let found = self.with_verified_heads(&List::Unit(UnitList::Open, unit.to_owned()), keys).await?;
         let checked = found.into_iter().filter_map(|(key, head)| {
             let head = head.filter(|head| !head.is_with_bot())?;
             let is_waiting = head.inbox.as_ref()?.wait.is_some();

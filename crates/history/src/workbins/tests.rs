@@ -14,7 +14,7 @@ use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 
 use super::*;
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 /// A store that counts its reads, and a paused clock.
 struct Fixture {
@@ -22,12 +22,12 @@ struct Fixture {
     clock: Arc<PausedClock>,
 }
 
-fn world() -> (Fixture, ListReader) {
+fn fixture() -> (Fixture, ListReader) {
     let store = Arc::new(FaultyRows::new(Arc::new(MemoryRows::default())));
-    let world = Fixture { store: store.clone(), clock: PausedClock::starting_at(Time(0)) };
+    let fixture = Fixture { store: store.clone(), clock: PausedClock::starting_at(Time(0)) };
     let heads = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
-    let reader = ListReader { rows: store, heads, runtime: world.clock.clone(), shared: Arc::default() };
-    (world, reader)
+    let reader = ListReader { rows: store, heads, runtime: fixture.clock.clone(), cache: Arc::default() };
+    (fixture, reader)
 }
 
 impl Fixture {
@@ -51,7 +51,7 @@ fn group() -> WorkbinId {
     WorkbinId::Group("g".into())
 }
 
-fn listed(number: u8, unit: &str, since: u64, is_open: bool) -> Head {
+fn follow_up_head(number: u8, unit: &str, since: u64, is_open: bool) -> Head {
     let entry = FollowUp {
         is_open,
         reason: FollowUpReason::Unanswered,
@@ -67,7 +67,7 @@ fn listed(number: u8, unit: &str, since: u64, is_open: bool) -> Head {
     Head { seq, unit: unit.into(), follow_up, ..Session::new(session(number)).head() }
 }
 
-async fn all(reader: &ListReader, lists: &[List]) -> Vec<SessionId> {
+async fn read_all_pages(reader: &ListReader, lists: &[List]) -> Vec<SessionId> {
     let units = ["", "a", "b"].map(str::to_owned);
     let mut sessions = Vec::new();
     let mut paging = Paging { limit: 3, cursor: None };
@@ -83,12 +83,12 @@ async fn all(reader: &ListReader, lists: &[List]) -> Vec<SessionId> {
 
 #[tokio::test(start_paused = true)]
 async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
-    let (world, reader) = world();
+    let (fixture, reader) = fixture();
     for number in 0..40 {
         let parking = Parking {
             stage: ParkStage::Parked,
             workbin: Some(group()),
-            due_at: Time(u64::from(number) * DAY / 7),
+            due_at: Time(u64::from(number) * DAY_MS / 7),
             on_due: Default::default(),
             seq: Seq(1),
             customer_nick: String::new(),
@@ -103,52 +103,58 @@ async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
         let Mutation::Delete { partition, clustering, .. } = list.delete(key, false) else { unreachable!() };
         let undated = vec![crate::list_rows::put(partition, clustering, vec![1].into())];
         let layouts = [undated.clone(), dated.clone(), [undated, dated].concat()];
-        world.put(&head, layouts[usize::from(number % 3)].clone()).await;
+        fixture.put(&head, layouts[usize::from(number % 3)].clone()).await;
     }
-    assert_eq!(all(&reader, &[List::Workbin(group())]).await, (0..40).map(session).collect::<Vec<_>>());
+    assert_eq!(
+        read_all_pages(&reader, &[List::Workbin(group())]).await,
+        (0..40).map(session).collect::<Vec<_>>()
+    );
 }
 
 #[tokio::test(start_paused = true)]
 async fn any_number_of_desks_cost_one_read_a_second_for_an_empty_list() {
     for (list, first) in [(List::Workbin(group()), 17), (List::FollowUps("a".into()), 1)] {
-        let (world, reader) = world();
+        let (fixture, reader) = fixture();
         for expected in [first, 1, 1] {
-            futures_util::future::join_all((0..100).map(|_| all(&reader, std::slice::from_ref(&list)))).await;
-            assert_eq!(world.advance_and_count_reads(PAGE_CACHE_MS).await, expected);
+            futures_util::future::join_all(
+                (0..100).map(|_| read_all_pages(&reader, std::slice::from_ref(&list))),
+            )
+            .await;
+            assert_eq!(fixture.advance_and_count_reads(PAGE_CACHE_MS).await, expected);
         }
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn follow_ups_never_age_out_and_resolved_days_are_not_read_again() {
-    let (world, reader) = world();
+    let (fixture, reader) = fixture();
     let lists = ["a", "b"].map(|unit| List::FollowUps(unit.into()));
     let head = |number: u8, is_open| {
-        listed(number, ["a", "b"][usize::from(number % 2)], u64::from(number) * DAY, is_open)
+        follow_up_head(number, ["a", "b"][usize::from(number % 2)], u64::from(number) * DAY_MS, is_open)
     };
     for number in 0..20 {
-        world.put(&head(number, true), follow_up_rows(&head(number, true), world.clock.now())).await;
-        world.advance_and_count_reads(DAY).await;
+        fixture.put(&head(number, true), follow_up_rows(&head(number, true), fixture.clock.now())).await;
+        fixture.advance_and_count_reads(DAY_MS).await;
     }
-    world.advance_and_count_reads(3_000 * DAY).await;
-    assert_eq!(all(&reader, &lists).await, (0..20).map(session).collect::<Vec<_>>());
+    fixture.advance_and_count_reads(3_000 * DAY_MS).await;
+    assert_eq!(read_all_pages(&reader, &lists).await, (0..20).map(session).collect::<Vec<_>>());
     assert_eq!(reader.count_follow_ups("a").await, Ok(10));
     for number in 1..20 {
         // One delete is lost.
         let deletes =
-            follow_up_rows(&head(number, false), world.clock.now()).into_iter().filter(|_| number != 4);
-        world.put(&head(number, false), deletes.collect()).await;
+            follow_up_rows(&head(number, false), fixture.clock.now()).into_iter().filter(|_| number != 4);
+        fixture.put(&head(number, false), deletes.collect()).await;
     }
     for _ in 0..3 {
-        world.advance_and_count_reads(COUNT_CACHE_MS).await;
-        assert_eq!(all(&reader, &lists).await, [session(0)]);
+        fixture.advance_and_count_reads(COUNT_CACHE_MS).await;
+        assert_eq!(read_all_pages(&reader, &lists).await, [session(0)]);
     }
-    assert_eq!(world.advance_and_count_reads(0).await, 4, "two indexes, one day and one head");
+    assert_eq!(fixture.advance_and_count_reads(0).await, 4, "two indexes, one day and one head");
     // An import writes into a day whose pointer was deleted.
-    let late = listed(99, "a", 2 * DAY, true);
-    world.put(&late, follow_up_rows(&late, world.clock.now())).await;
-    world.advance_and_count_reads(COUNT_CACHE_MS).await;
-    assert_eq!(all(&reader, &lists).await, [session(0), session(99)]);
-    world.store.write(Batch { mutations: erase_rows(&late) }).await.unwrap();
+    let late = follow_up_head(99, "a", 2 * DAY_MS, true);
+    fixture.put(&late, follow_up_rows(&late, fixture.clock.now())).await;
+    fixture.advance_and_count_reads(COUNT_CACHE_MS).await;
+    assert_eq!(read_all_pages(&reader, &lists).await, [session(0), session(99)]);
+    fixture.store.write(Batch { mutations: erase_rows(&late) }).await.unwrap();
     assert_eq!(reader.count_follow_ups("a").await, Ok(1));
 }

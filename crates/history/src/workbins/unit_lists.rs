@@ -22,19 +22,19 @@ const CACHE_MS_PER_ROW: u64 = 2;
 /// Milliseconds for which a unit without the inbox is known to have no conversations left in it.
 const UNUSED_CACHE_MS: u64 = 600_000;
 
-fn is_selected(selection: &ListFilter, center: &Center, unit: &str, value: &[u8]) -> bool {
+fn is_selected(list_filter: &ListFilter, center: &Center, unit: &str, value: &[u8]) -> bool {
     let RowLabel { is_inbox, queue, agent, .. } = RowLabel::parse(value);
     let is_in_team = |queues: &Vec<String>| {
         center.team_queue(unit, queue, agent.as_ref()).is_none_or(|it| queues.iter().any(|own| own == it))
     };
     let is_private = !is_inbox
-        && selection.reader.as_ref().zip(agent.as_ref()).is_some_and(|(reader, owner)| {
+        && list_filter.reader.as_ref().zip(agent.as_ref()).is_some_and(|(reader, owner)| {
             reader != owner && center.has_workbin(&WorkbinId::Agent(owner.clone()), unit)
         });
     !is_private
-        && (selection.queue.is_none() || selection.queue.as_deref() == queue)
-        && (selection.agent.is_none() || selection.agent == agent)
-        && selection.team_queues.as_ref().is_none_or(is_in_team)
+        && (list_filter.queue.is_none() || list_filter.queue.as_deref() == queue)
+        && (list_filter.agent.is_none() || list_filter.agent == agent)
+        && list_filter.team_queues.as_ref().is_none_or(is_in_team)
 }
 
 impl ListReader {
@@ -46,24 +46,24 @@ impl ListReader {
         &self,
         center: &Center,
         list: UnitList,
-        selection: &ListFilter,
+        list_filter: &ListFilter,
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
         let (after, limit) = page_bounds(paging)?;
         let read = async {
-            if selection.is_prioritized {
-                return self.prioritized(center, list, selection, limit).await;
+            if list_filter.is_prioritized {
+                return self.prioritized_page(center, list, list_filter, limit).await;
             }
             let mut reads = Vec::new();
-            for unit in &selection.units {
-                reads.push(self.selected_keys(center, list, unit, selection, after, limit + 1));
+            for unit in &list_filter.units {
+                reads.push(self.selected_keys(center, list, unit, list_filter, after, limit + 1));
             }
             let (listed, stops): (Vec<_>, Vec<_>) = try_join_all(reads).await?.into_iter().unzip();
             let stopped = stops.into_iter().flatten().min();
-            let mut page = self.merge_into_page(listed, &selection.units, limit, stopped).await?;
+            let mut page = self.merge_into_page(listed, &list_filter.units, limit, stopped).await?;
             page.heads.retain(|(_, head)| {
                 let hint = HintRow::for_head(head).into_iter().find(|hint| !hint.list.is_personal());
-                hint.is_some_and(|hint| is_selected(selection, center, &head.unit, &hint.label))
+                hint.is_some_and(|hint| is_selected(list_filter, center, &head.unit, &hint.label))
             });
             Ok::<_, ReadError>(page)
         };
@@ -71,25 +71,25 @@ impl ListReader {
             read.await
         } else {
             let age = (self.runtime.monotonic_nanos(), PAGE_CACHE_MS);
-            self.shared.unit_pages.get((list, selection.clone(), limit), age, read).await
+            self.cache.unit_pages.get((list, list_filter.clone(), limit), age, read).await
         };
         page.map_err(|_| RequestError::Unknown)
     }
 
     /// Counting reads every row's value, so it also finds these. They lag as much as the counts do.
-    async fn prioritized(
+    async fn prioritized_page(
         &self,
         center: &Center,
         list: UnitList,
-        selection: &ListFilter,
+        list_filter: &ListFilter,
         limit: usize,
     ) -> Result<RecordPage, ReadError> {
         let counts =
-            try_join_all(selection.units.iter().map(|unit| self.unit_counts(center, list, unit))).await?;
+            try_join_all(list_filter.units.iter().map(|unit| self.unit_counts(center, list, unit))).await?;
         let mut found = Vec::new();
-        for (unit, counts) in selection.units.iter().zip(&counts) {
+        for (unit, counts) in list_filter.units.iter().zip(&counts) {
             let rows =
-                counts.prioritized.iter().filter(|(_, value)| is_selected(selection, center, unit, value));
+                counts.prioritized.iter().filter(|(_, value)| is_selected(list_filter, center, unit, value));
             found.extend(rows.take(limit));
         }
         found.sort_by_cached_key(|(_, value)| Reverse(RowLabel::parse(value).priority));
@@ -102,8 +102,8 @@ impl ListReader {
             let wanted = List::Unit(list, head.unit.clone());
             if let Some(hint) = HintRow::for_head(&head).into_iter().find(|hint| hint.list == wanted)
                 && head.priority() > 0
-                && selection.units.contains(&head.unit)
-                && is_selected(selection, center, &head.unit, &hint.label)
+                && list_filter.units.contains(&head.unit)
+                && is_selected(list_filter, center, &head.unit, &hint.label)
             {
                 heads.push((hint.key, head));
             }
@@ -118,17 +118,17 @@ impl ListReader {
         center: &Center,
         list: UnitList,
         unit: &str,
-        selection: &ListFilter,
+        list_filter: &ListFilter,
         after: Option<RowKey>,
         limit: usize,
     ) -> Result<((List, Vec<RowKey>), Option<RowKey>), ReadError> {
         let list = List::Unit(list, unit.to_owned());
-        let matches: Filter<'_> = &|value: &[u8]| is_selected(selection, center, unit, value);
+        let matches: Filter<'_> = &|value: &[u8]| is_selected(list_filter, center, unit, value);
         let is_filtered =
-            *selection != ListFilter { units: selection.units.clone(), ..ListFilter::default() };
-        let from = self.resume(&list, after);
+            *list_filter != ListFilter { units: list_filter.units.clone(), ..ListFilter::default() };
+        let from = self.resume_key(&list, after);
         let filter = is_filtered.then_some(matches);
-        let listed = self.by_day(&list, RowQuery { from, limit, filter, is_bounded: true }).await?;
+        let listed = self.read_by_day(&list, RowQuery { from, limit, filter, is_bounded: true }).await?;
         Ok(((list, listed.keys()), listed.stopped_at))
     }
 
@@ -143,21 +143,22 @@ impl ListReader {
         unit: &str,
     ) -> Result<Arc<ListCounts>, ReadError> {
         let list = List::Unit(kind, unit.to_owned());
-        let latest = self.shared.latest_unit_counts(kind, unit);
+        let latest = self.cache.latest_unit_counts(kind, unit);
         let total = latest.as_ref().map_or(0, |counts| u64::from(counts.total));
         let is_unused = total == 0 && kind != UnitList::Parked && !center.unit_has_inbox(unit);
         let age = if is_unused { UNUSED_CACHE_MS } else { COUNT_CACHE_MS + CACHE_MS_PER_ROW * total };
         let read = async {
-            let listed = self.by_day(&list, RowQuery::first(self.start(&list), COUNTED_ROWS_MAX)).await?;
+            let listed =
+                self.read_by_day(&list, RowQuery::first(self.start_key(&list), COUNTED_ROWS_MAX)).await?;
             let counts = Arc::new(count(center, unit, listed.rows));
             if latest.as_ref() != Some(&counts) {
                 // Desks reload the list when its count changes.
-                self.shared.unit_pages.invalidate(|(other, ..)| *other == kind);
+                self.cache.unit_pages.invalidate(|(other, ..)| *other == kind);
             }
-            self.shared.latest_unit_counts.lock().insert(list.clone(), counts.clone());
+            self.cache.latest_unit_counts.lock().insert(list.clone(), counts.clone());
             Ok(counts)
         };
-        self.shared
+        self.cache
             .unit_counts
             .get((list.clone(), is_unused), (self.runtime.monotonic_nanos(), age), read)
             .await
@@ -182,8 +183,8 @@ fn count(center: &Center, unit: &str, rows: Vec<(RowKey, Bytes)>) -> ListCounts 
         let team = center.team_queue(unit, queue, agent.as_ref());
         counts.total += count;
         *counts.by_team.entry(team.map(str::to_owned)).or_default() += count;
-        *counts.channels.entry(channel.map(str::to_owned)).or_default() += count;
-        *counts.agents.entry(agent).or_default() += count;
+        *counts.by_channel.entry(channel.map(str::to_owned)).or_default() += count;
+        *counts.by_agent.entry(agent).or_default() += count;
     }
     prioritized.sort_unstable();
     counts.prioritized = prioritized.into_iter().map(|(_, key, value)| (key.session, value)).collect();

@@ -87,7 +87,7 @@ impl Manifest {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
             read => read.map_err(io_context("read", path))?,
         };
-        let invalid = |why: String| ArchiveError::Manifest { path: path.to_owned(), why };
+        let invalid = |reason: String| ArchiveError::Manifest { path: path.to_owned(), reason };
         let text = encoding::decode(&bytes).map_err(|error| invalid(error.to_string()))?;
         let Version { format } = serde_json::from_str(&text).map_err(|error| invalid(error.to_string()))?;
         if format != FORMAT_VERSION {

@@ -31,10 +31,10 @@ pub enum ArchiveError {
     NoManifest(PathBuf),
     #[error("the archive in {} is incomplete; finish it with `records export --resume`", .0.display())]
     Incomplete(PathBuf),
-    #[error("{} is invalid: {why}", path.display())]
-    Manifest { path: PathBuf, why: String },
+    #[error("{} is invalid: {reason}", path.display())]
+    Manifest { path: PathBuf, reason: String },
     #[error("{} holds other files or an archive of other data; choose an empty directory", .0.display())]
-    Occupied(PathBuf),
+    NotEmpty(PathBuf),
     #[error(transparent)]
     Damaged(#[from] Damage),
 }

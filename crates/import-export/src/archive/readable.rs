@@ -27,15 +27,15 @@ pub(super) fn with_content<T>(
             }
             Vec::new()
         }
-        Kind::Contact => entry.body().map(|body| contact(&body)).unwrap_or_default(),
-        Kind::Item => entry.body().iter().map(item).collect(),
+        Kind::Contact => entry.body().map(|body| contact_json(&body)).unwrap_or_default(),
+        Kind::Item => entry.body().iter().map(item_json).collect(),
         Kind::Hold | Kind::Erasure => serde_json::from_slice(&entry.data).into_iter().collect(),
         Kind::Person | Kind::Password | Kind::AgentDay | Kind::Erased | Kind::Audit => Vec::new(),
     };
     write(&mut values.iter().map(Value::to_string))
 }
 
-fn contact(body: &ContactBody) -> Vec<Value> {
+fn contact_json(body: &ContactBody) -> Vec<Value> {
     let Profile { identifiers, names, attributes, tags, merged_into, .. } = &body.profile;
     let identifiers: Vec<_> = identifiers
         .iter()
@@ -46,18 +46,18 @@ fn contact(body: &ContactBody) -> Vec<Value> {
         "tags": tags, "merged_into": merged_into.map(|survivor| survivor.to_string()),
     });
     let notes = body.notes.iter().map(|Note { author, unit, at, text, .. }| {
-        json!({"type": "note", "author": author, "unit": unit, "at": moment(*at), "text": text})
+        json!({"type": "note", "author": author, "unit": unit, "at": format_time(*at), "text": text})
     });
     std::iter::once(profile).chain(notes).collect()
 }
 
-fn item(ExternalItem { contact, unit, kind, at, title, text, url, .. }: &ExternalItem) -> Value {
+fn item_json(ExternalItem { contact, unit, kind, at, title, text, url, .. }: &ExternalItem) -> Value {
     json!({
-        "type": "item", "contact": contact.to_string(), "unit": unit, "kind": kind, "at": moment(*at),
+        "type": "item", "contact": contact.to_string(), "unit": unit, "kind": kind, "at": format_time(*at),
         "title": title, "text": text, "url": url,
     })
 }
 
-fn moment(at: Time) -> Option<String> {
+fn format_time(at: Time) -> Option<String> {
     jiff::Timestamp::from_millisecond(at.0.cast_signed()).ok().map(|at| at.to_string())
 }

@@ -25,11 +25,11 @@ pub struct Archive {
 
 /// A line that cannot be used, or a problem with a whole file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{file}{}: {why}", line.map(|line| format!(", line {line}")).unwrap_or_default())]
+#[error("{file}{}: {reason}", line.map(|line| format!(", line {line}")).unwrap_or_default())]
 pub struct Damage {
     pub file: FileName,
     pub line: Option<u64>,
-    pub why: String,
+    pub reason: String,
 }
 
 /// An entry and its first line.
@@ -58,8 +58,8 @@ impl Archive {
             line: 0,
             partial_entry: None,
             ready: VecDeque::new(),
-            complete: 0,
-            damaged: 0,
+            complete_count: 0,
+            damaged_count: 0,
             is_skipping: false,
             checksum: Sha256::new(),
         };
@@ -106,8 +106,8 @@ pub struct Entries {
     /// An entry that lacks further parts, and the number of its latest part.
     partial_entry: Option<(LocatedEntry, u32)>,
     ready: VecDeque<Result<LocatedEntry, Damage>>,
-    complete: u64,
-    damaged: u64,
+    complete_count: u64,
+    damaged_count: u64,
     /// Whether the remaining parts of a damaged entry may follow.
     is_skipping: bool,
     checksum: Sha256,
@@ -146,7 +146,7 @@ impl Entries {
                 self.checksum.update(checksum);
                 self.assemble(entry, part);
             }
-            Err(why) => self.skip_damaged(why),
+            Err(reason) => self.skip_damaged(reason),
         }
     }
 
@@ -159,7 +159,7 @@ impl Entries {
             located.entry.data.extend(entry.data);
             located
         } else if part.number == 1 {
-            self.abandon_started();
+            self.abandon_partial();
             LocatedEntry { line: self.line, entry }
         } else if self.is_skipping {
             return;
@@ -173,7 +173,7 @@ impl Entries {
         if located.entry.data.len() > ENTRY_BYTES_MAX {
             self.skip_damaged(format!("the entry is larger than {} MiB", ENTRY_BYTES_MAX >> 20));
         } else if part.is_last {
-            self.complete += 1;
+            self.complete_count += 1;
             self.ready.push_back(Ok(located));
         } else {
             self.partial_entry = Some((located, part.number));
@@ -181,12 +181,12 @@ impl Entries {
     }
 
     /// Reports the current line, and drops the entry that it may belong to.
-    fn skip_damaged(&mut self, why: String) {
+    fn skip_damaged(&mut self, reason: String) {
         (self.partial_entry, self.is_skipping) = (None, true);
-        self.report(Some(self.line), why);
+        self.report(Some(self.line), reason);
     }
 
-    fn abandon_started(&mut self) {
+    fn abandon_partial(&mut self) {
         if let Some((LocatedEntry { line, entry }, _)) = self.partial_entry.take() {
             self.report(Some(line), format!("the last part of {} is missing", entry.id.escape_debug()));
         }
@@ -194,19 +194,19 @@ impl Entries {
 
     fn end(&mut self) {
         self.input = None;
-        self.abandon_started();
-        let found = self.complete + self.damaged;
+        self.abandon_partial();
+        let found = self.complete_count + self.damaged_count;
         let expected = self.listed.entries;
-        if found < expected || self.complete > expected {
+        if found < expected || self.complete_count > expected {
             self.report(None, format!("the file has {found} entries, but the manifest lists {expected}"));
-        } else if self.damaged == 0 && hex(&self.checksum.clone().finalize()) != self.listed.checksum {
+        } else if self.damaged_count == 0 && hex(&self.checksum.clone().finalize()) != self.listed.checksum {
             self.report(None, "the file's lines differ from those that the manifest lists".to_owned());
         }
     }
 
-    fn report(&mut self, line: Option<u64>, why: String) {
-        self.damaged += 1;
-        self.ready.push_back(Err(Damage { file: self.listed.name, line, why }));
+    fn report(&mut self, line: Option<u64>, reason: String) {
+        self.damaged_count += 1;
+        self.ready.push_back(Err(Damage { file: self.listed.name, line, reason }));
     }
 }
 

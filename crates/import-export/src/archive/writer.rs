@@ -24,7 +24,7 @@ pub struct ArchiveWriter {
     directory: PathBuf,
     manifest: Manifest,
     unfinished: BTreeMap<FileName, Totals>,
-    open: BTreeMap<FileName, BufWriter<File>>,
+    open_files: BTreeMap<FileName, BufWriter<File>>,
     render: Option<Render>,
 }
 
@@ -62,7 +62,8 @@ impl ArchiveWriter {
             .map_err(io_context("create", directory))?;
         let unfinished = BTreeMap::new();
         let open = BTreeMap::new();
-        let writer = Self { directory: directory.to_owned(), manifest, unfinished, open, render: None };
+        let writer =
+            Self { directory: directory.to_owned(), manifest, unfinished, open_files: open, render: None };
         writer.save_manifest()?;
         writer.remove_unlisted().map_err(io_context("clear", directory))?;
         Ok(writer)
@@ -87,7 +88,7 @@ impl ArchiveWriter {
 
     /// Adds an entry to an unfinished file.
     pub fn append(&mut self, name: FileName, entry: &Entry) -> Result<(), ArchiveError> {
-        let path = self.partial(name);
+        let path = self.partial_path(name);
         let render = self.render;
         let (file, totals) = self.file(name)?;
         let written = with_content(entry, render, |content| write_entry(file, totals, entry, content));
@@ -96,12 +97,12 @@ impl ArchiveWriter {
 
     /// Completes a file, which may be empty.
     pub fn finish_file(&mut self, name: FileName) -> Result<(), ArchiveError> {
-        let partial = self.partial(name);
+        let partial = self.partial_path(name);
         let path = self.directory.join(name.to_string());
         let (file, _) = self.file(name)?;
         let stored = file.flush().and_then(|()| file.get_ref().sync_all());
         stored.and_then(|()| fs::rename(&partial, &path)).map_err(io_context("write", &path))?;
-        self.open.remove(&name);
+        self.open_files.remove(&name);
         let Totals { entries, checksum } = self.unfinished.remove(&name).unwrap_or_default();
         self.manifest.files.push(ListedFile { name, entries, checksum: hex(&checksum.finalize()) });
         self.manifest.files.sort_by_key(|file| file.name);
@@ -119,27 +120,27 @@ impl ArchiveWriter {
         Ok(self.manifest)
     }
 
-    fn partial(&self, name: FileName) -> PathBuf {
+    fn partial_path(&self, name: FileName) -> PathBuf {
         self.directory.join(format!("{name}.{PARTIAL_EXTENSION}"))
     }
 
     fn file(&mut self, name: FileName) -> Result<(&mut BufWriter<File>, &mut Totals), ArchiveError> {
-        let path = self.partial(name);
-        if self.open.len() >= OPEN_FILES_MAX && !self.open.contains_key(&name) {
-            self.open
+        let path = self.partial_path(name);
+        if self.open_files.len() >= OPEN_FILES_MAX && !self.open_files.contains_key(&name) {
+            self.open_files
                 .values_mut()
                 .try_for_each(BufWriter::flush)
                 .map_err(io_context("write", &self.directory))?;
-            self.open.clear();
+            self.open_files.clear();
         }
-        let file = match self.open.remove(&name) {
+        let file = match self.open_files.remove(&name) {
             Some(file) => file,
             None => {
                 let file = File::options().create(true).append(true).open(&path);
                 BufWriter::new(file.map_err(io_context("write", &path))?)
             }
         };
-        Ok((self.open.entry(name).or_insert(file), self.unfinished.entry(name).or_default()))
+        Ok((self.open_files.entry(name).or_insert(file), self.unfinished.entry(name).or_default()))
     }
 
     fn save_manifest(&self) -> Result<(), ArchiveError> {
@@ -194,7 +195,7 @@ fn earlier_manifest(directory: &Path, origin: &Origin) -> Result<Option<Manifest
             .flatten()
             .all(|found| found.file_name() == "lost+found"),
     };
-    if is_usable { Ok(manifest) } else { Err(ArchiveError::Occupied(directory.to_owned())) }
+    if is_usable { Ok(manifest) } else { Err(ArchiveError::NotEmpty(directory.to_owned())) }
 }
 
 fn write_entry(

@@ -48,13 +48,13 @@ struct Builder<'a> {
     files: Vec<(FileId, PathBuf)>,
 }
 
-pub(super) fn parts(
+pub(super) fn build_parts(
     chat: &Chat,
     messages: &[Message<'_>],
     settings: &Settings,
     summary: &mut Summary,
 ) -> Result<Vec<Part>, InvalidJournal> {
-    let contact = contact(chat, settings, summary);
+    let contact = contact_attributes(chat, settings, summary);
     let data = userdata_groups(chat, settings, summary);
     let service = chat.service.as_deref().map(fold_name).filter(|service| !service.is_empty());
     let service = service.as_ref().unwrap_or(&settings.default_service);
@@ -81,7 +81,7 @@ pub(super) fn parts(
         };
         for burst in messages.chunk_by(|earlier, later| later.at.since(earlier.at) < SILENCE_MS) {
             // Waiting for days is not handle time.
-            builder.dismiss(|_| true);
+            builder.remove_parties(|_| true);
             burst.iter().for_each(|message| builder.add(message));
         }
         // It must count once, and not move to another part later.
@@ -105,7 +105,7 @@ fn split<'a, 'b>(messages: &'a [Message<'b>]) -> impl Iterator<Item = &'a [Messa
     })
 }
 
-fn contact(chat: &Chat, settings: &Settings, summary: &mut Summary) -> Items {
+fn contact_attributes(chat: &Chat, settings: &Settings, summary: &mut Summary) -> Items {
     let Some(customer) = &chat.customer else { return Items::new() };
     let given = [
         (NAME_ATTRIBUTE, None, customer.name.clone()),
@@ -175,17 +175,17 @@ impl Builder<'_> {
     fn add(&mut self, message: &Message<'_>) {
         self.journal.advance_to(message.at);
         let audience = if message.is_internal { Audience::Staff } else { Audience::All };
-        let by = self.sender(message, audience);
+        let by = self.join_author(message, audience);
         for text in split_text(&message.text, split_before_number) {
             let what = if message.is_internal { EventKind::note(text) } else { EventKind::message(text) };
             self.journal.push(by.clone(), audience, what);
         }
         message.files.iter().for_each(|file| self.add_file(file, by.clone(), audience));
-        self.dismiss(|party| party.audience != Audience::All);
+        self.remove_parties(|party| party.audience != Audience::All);
     }
 
     /// An author who is not present joins: invisibly for a note, or else in place of the party with their role.
-    fn sender(&mut self, message: &Message<'_>, audience: Audience) -> Actor {
+    fn join_author(&mut self, message: &Message<'_>, audience: Audience) -> Actor {
         let name = author_name(message);
         let (role, unnamed) = match message.from {
             Sender::System => return Actor::System,
@@ -209,14 +209,14 @@ impl Builder<'_> {
             let name = name.map(|name| format!(" ({})", shorten(name))).unwrap_or_default();
             self.journal.summary.unmapped_agents.insert(shorten(key) + &name);
         }
-        self.dismiss(|party| party.role == role && audience == Audience::All);
+        self.remove_parties(|party| party.role == role && audience == Audience::All);
         let nick = name.or(agent.map(|agent| agent.0.as_str())).unwrap_or(unnamed);
         let party = self.journal.join(role, audience, nick, agent.cloned());
         self.other_parties.push((party.clone(), key.to_owned()));
         Actor::Party(party.id)
     }
 
-    fn dismiss(&mut self, leaves: impl Fn(&Party) -> bool) {
+    fn remove_parties(&mut self, leaves: impl Fn(&Party) -> bool) {
         for (party, _) in self.other_parties.extract_if(.., |(party, _)| leaves(party)) {
             self.journal.leave(party.id, Actor::Party(party.id), LeaveReason::Requested, AfterLeave::Keep);
         }
@@ -231,7 +231,7 @@ impl Builder<'_> {
             )
         });
         let notice = Notice::File {
-            file: copy.as_ref().map_or_else(|| "import".to_owned(), |(id, _)| id.to_string()),
+            file_id: copy.as_ref().map_or_else(|| "import".to_owned(), |(id, _)| id.to_string()),
             name: self.journal.one_line_name(file.name, limits::NAME_CHARS),
             bytes: file.bytes,
             mime: self.journal.one_line_name(file.mime, limits::NAME_CHARS),

@@ -15,7 +15,7 @@ use super::{ChatError, Dropped, Report, Settings, invalid};
 use crate::conversation::PLAUSIBLE_TIMES;
 
 const UNKNOWN_TYPE: &str = "application/octet-stream";
-const OUTSIDE: &str = "must be relative, and must not leave the directory of --files";
+const PATH_OUTSIDE_DIR: &str = "must be relative, and must not leave the directory of --files";
 
 /// A message that has a text or a file.
 pub(super) struct Message<'a> {
@@ -50,7 +50,7 @@ pub(super) fn read<'a>(
     let mut at = Time(0);
     for (index, message) in chat.messages.iter().enumerate() {
         let field = |name: &str| format!("messages[{index}].{name}");
-        at = at.max(time(&message.at).map_err(|problem| invalid(field("at"), problem))?);
+        at = at.max(parse_time(&message.at).map_err(|problem| invalid(field("at"), problem))?);
         if message.from == Sender::Agent && message.internal.is_none() {
             return Err(invalid(field("internal"), "must be true or false in an agent's message"));
         }
@@ -60,7 +60,7 @@ pub(super) fn read<'a>(
         let mut files = Vec::new();
         for (index, given) in message.files.iter().flatten().enumerate() {
             let failed = |error| invalid(field(&format!("files[{index}].path")), error);
-            files.push(file(given, settings, report).map_err(failed)?);
+            files.push(read_file(given, settings, report).map_err(failed)?);
             images.remove(given.url.as_deref().unwrap_or_default());
         }
         files.extend(images.iter().map(|_| File {
@@ -70,7 +70,7 @@ pub(super) fn read<'a>(
             content: None,
         }));
         if text.is_empty() && files.is_empty() {
-            report.summary.count(Dropped::EmptyMessage);
+            report.summary.count_dropped(Dropped::EmptyMessage);
             continue;
         }
         let author = message.author.as_ref();
@@ -83,7 +83,7 @@ pub(super) fn read<'a>(
     Ok(messages)
 }
 
-fn time(at: &At) -> Result<Time, &'static str> {
+fn parse_time(at: &At) -> Result<Time, &'static str> {
     let milliseconds = match at {
         At::Seconds(seconds) if PLAUSIBLE_TIMES.contains(&Time(*seconds as u64)) => {
             return Err("must be in Unix seconds, not milliseconds");
@@ -112,7 +112,7 @@ fn plain_text(message: &format::Message) -> Result<PlainText, String> {
     }
 }
 
-fn file<'a>(given: &'a format::File, settings: &Settings, report: &mut Report) -> io::Result<File<'a>> {
+fn read_file<'a>(given: &'a format::File, settings: &Settings, report: &mut Report) -> io::Result<File<'a>> {
     // Programs may save a download under its name, so it must not be a path.
     let name = given.name.rsplit(['/', '\\']).next().filter(|name| !name.trim_matches(['.', ' ']).is_empty());
     let name = name.unwrap_or("file");
@@ -122,7 +122,7 @@ fn file<'a>(given: &'a format::File, settings: &Settings, report: &mut Report) -
         return Ok(deleted);
     };
     if !stays_below(path) {
-        return Err(io::Error::other(OUTSIDE));
+        return Err(io::Error::other(PATH_OUTSIDE_DIR));
     }
     let Some(directory) = &settings.files_dir else { return Ok(deleted) };
     let Some(path) = locate(directory, path)? else {
@@ -160,7 +160,7 @@ fn locate(directory: &Path, path: &Path) -> io::Result<Option<PathBuf>> {
         path => path?,
     };
     if !path.starts_with(directory) {
-        return Err(io::Error::other(OUTSIDE));
+        return Err(io::Error::other(PATH_OUTSIDE_DIR));
     }
     let found = fs::metadata(&path)?;
     if !found.is_file() {

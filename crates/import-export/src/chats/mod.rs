@@ -79,7 +79,7 @@ pub enum ChatError {
          For Chatwoot, Intercom and Zendesk, use the recipes in docs/administration/history-import.md"
     )]
     Format(String),
-    #[error("it is longer than {} MiB", source::LINE_BYTES >> 20)]
+    #[error("it is longer than {} MiB", source::LINE_BYTES_MAX >> 20)]
     TooLarge,
     #[error("{0}")]
     Encoding(String),
@@ -137,21 +137,21 @@ pub fn convert(
         out,
         writer: None,
         converted_ids: HashSet::new(),
-        shared: SharedNumbers::default(),
+        shared_numbers: SharedNumbers::default(),
         report: Report::default(),
     };
-    for (place, chat) in inputs.iter().flat_map(|path| source::read_chats(path)) {
+    for (location, chat) in inputs.iter().flat_map(|path| source::read_chats(path)) {
         let mut details = Report::default();
         match chat.and_then(|chat| conversion.checked_parts(&chat, &mut details)) {
             Ok(parts) => {
                 conversion.write(parts, details)?;
-                observe(&place, None);
+                observe(&location, None);
             }
             Err(error) => {
                 let is_skipped = matches!(error, ChatError::Skipped { .. });
                 conversion.report.skipped_lines += u64::from(is_skipped);
                 conversion.report.summary.failed += u64::from(!is_skipped);
-                observe(&place, Some(&error));
+                observe(&location, Some(&error));
             }
         }
     }
@@ -167,7 +167,7 @@ struct Conversion<'a> {
     writer: Option<ArchiveWriter>,
     /// The first part of each converted line.
     converted_ids: HashSet<SessionId>,
-    shared: SharedNumbers,
+    shared_numbers: SharedNumbers,
     report: Report,
 }
 
@@ -179,7 +179,7 @@ impl Conversion<'_> {
             return Err(ChatError::Duplicate);
         }
         let messages = messages::read(chat, &self.settings, details)?;
-        let parts = events::parts(chat, &messages, &self.settings, &mut details.summary)?;
+        let parts = events::build_parts(chat, &messages, &self.settings, &mut details.summary)?;
         self.converted_ids.insert(first);
         let counts = &mut self.report.unmapped;
         for kind in chat.unmapped.iter().flatten().map(|kind| shorten(kind)) {
@@ -208,7 +208,7 @@ impl Conversion<'_> {
                 report.copied_files += 1;
             }
             writer.append(name, &entry)?;
-            report.summary.check_number(&conversation, &mut self.shared);
+            report.summary.track_shared_number(&conversation, &mut self.shared_numbers);
             report.parts += 1;
         }
         report.summary.converted += 1;

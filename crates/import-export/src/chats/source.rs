@@ -12,7 +12,7 @@ use super::ChatError;
 use super::format::Chat;
 use crate::archive::{read_line, trim_line};
 
-pub(super) const LINE_BYTES: usize = 16 << 20;
+pub(super) const LINE_BYTES_MAX: usize = 16 << 20;
 /// A file is in another format if none of its first lines resembles a conversation.
 const PROBED_LINES: usize = 100;
 
@@ -72,12 +72,12 @@ impl Iterator for Lines {
     fn next(&mut self) -> Option<Line> {
         let error = loop {
             self.number += 1;
-            let line = match read_line(self.input.as_mut()?, LINE_BYTES) {
+            let line = match read_line(self.input.as_mut()?, LINE_BYTES_MAX) {
                 Ok(line) => line?,
                 Err(error) => break error.into(),
             };
             match trim_line(&line) {
-                [] if line.len() <= LINE_BYTES => {}
+                [] if line.len() <= LINE_BYTES_MAX => {}
                 [b'[', ..] if !self.has_content => {
                     break ChatError::Format("it is a JSON array, which `jq -c '.[]'` splits".to_owned());
                 }
@@ -100,7 +100,7 @@ impl Iterator for Lines {
 }
 
 fn parse(line: &[u8]) -> Result<Value, ChatError> {
-    if line.len() > LINE_BYTES {
+    if line.len() > LINE_BYTES_MAX {
         return Err(ChatError::TooLarge);
     }
     let text = encoding::decode(trim_line(line)).map_err(|error| ChatError::Encoding(error.problem))?;

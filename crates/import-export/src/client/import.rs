@@ -75,25 +75,28 @@ struct PieceCombiner(Option<EntryOutcome>);
 
 impl PieceCombiner {
     /// Takes the next result, and returns those that are complete.
-    fn add(&mut self, mut done: EntryOutcome) -> [Option<EntryOutcome>; 2] {
-        if let Some(earlier) = self.0.take_if(|earlier| earlier.id == done.id && earlier.kind == done.kind) {
-            done.result.masked |= earlier.result.masked;
+    fn add(&mut self, mut outcome: EntryOutcome) -> [Option<EntryOutcome>; 2] {
+        if let Some(earlier) =
+            self.0.take_if(|earlier| earlier.id == outcome.id && earlier.kind == outcome.kind)
+        {
+            outcome.result.masked |= earlier.result.masked;
             let has_failed = matches!(earlier.result.outcome, Outcome::Conflict | Outcome::Rejected);
-            if has_failed || done.result.outcome == Outcome::Unchanged {
-                done.line = earlier.line;
-                (done.result.outcome, done.result.detail) = (earlier.result.outcome, earlier.result.detail);
+            if has_failed || outcome.result.outcome == Outcome::Unchanged {
+                outcome.line = earlier.line;
+                (outcome.result.outcome, outcome.result.detail) =
+                    (earlier.result.outcome, earlier.result.detail);
             }
         }
         let unfinished = self.finish();
-        self.0 = Some(done);
-        [unfinished, self.0.take_if(|done| !done.has_more_pieces)]
+        self.0 = Some(outcome);
+        [unfinished, self.0.take_if(|outcome| !outcome.has_more_pieces)]
     }
 
     /// The conversation that still lacks pieces, if there is one.
     fn finish(&mut self) -> Option<EntryOutcome> {
-        self.0.take().map(|done| EntryOutcome {
-            result: Outcome::Rejected.because("its last piece is missing"),
-            ..done
+        self.0.take().map(|outcome| EntryOutcome {
+            result: Outcome::Rejected.with_detail("its last piece is missing"),
+            ..outcome
         })
     }
 }
@@ -128,7 +131,7 @@ pub async fn import(
         expired_files: 0,
     };
     for file in &archive.manifest.files {
-        Import { node, archive, observer, purpose }.file(file, &mut report).await?;
+        Import { node, archive, observer, purpose }.import_file(file, &mut report).await?;
     }
     for (cause, count) in report.causes.iter().filter(|(_, count)| **count > NAMED_PER_CAUSE_MAX) {
         observer.report_problem(&format!("{} more: {cause}", count - NAMED_PER_CAUSE_MAX));
@@ -137,7 +140,7 @@ pub async fn import(
 }
 
 impl<N: Node> Import<'_, N> {
-    async fn file(&self, file: &ListedFile, report: &mut ImportReport) -> Result<(), TransferError> {
+    async fn import_file(&self, file: &ListedFile, report: &mut ImportReport) -> Result<(), TransferError> {
         let is_ordered = matches!(
             file.name.section,
             Section::Holds | Section::Accounts | Section::AgentDays | Section::Erasures
@@ -155,13 +158,13 @@ impl<N: Node> Import<'_, N> {
             // Nothing more is read while a very large entry is in memory.
             let is_alone = is_last || is_ordered || has_piece || bytes > 4 * BATCH_FLUSH_BYTES;
             while running.len() >= if is_alone { 1 } else { CONCURRENT_BATCHES } {
-                let done = running.next().await.transpose()?.unwrap_or_default();
-                self.observer.advance(&file.name.to_string(), done.len() as u64);
-                let complete = done.into_iter().flat_map(|done| pieces.add(done)).flatten();
-                complete.for_each(|done| report.add(file.name, done, self.observer));
+                let outcome = running.next().await.transpose()?.unwrap_or_default();
+                self.observer.advance(&file.name.to_string(), outcome.len() as u64);
+                let complete = outcome.into_iter().flat_map(|outcome| pieces.add(outcome)).flatten();
+                complete.for_each(|outcome| report.add(file.name, outcome, self.observer));
             }
             if is_last {
-                pieces.finish().into_iter().for_each(|done| report.add(file.name, done, self.observer));
+                pieces.finish().into_iter().for_each(|outcome| report.add(file.name, outcome, self.observer));
                 return Ok(());
             }
         }
@@ -198,9 +201,9 @@ impl<N: Node> Import<'_, N> {
         if results.len() != lines.len() {
             return Err(TransferError::Node("the node did not return a result for each entry".to_owned()));
         }
-        let mut done = Vec::new();
+        let mut outcome = Vec::new();
         for ((line, entry), result) in lines.into_iter().zip(batch.entries).zip(results) {
-            let converted = self.converted(&entry);
+            let converted = self.converted_record(&entry);
             let mut file_problems = Vec::new();
             for file in &result.missing_files {
                 let predicted =
@@ -211,7 +214,7 @@ impl<N: Node> Import<'_, N> {
                 file_problems.extend(problem.map(|problem| shown + &problem));
             }
             let continues = entry.piece().is_some_and(|piece| !piece.is_last);
-            done.push(EntryOutcome {
+            outcome.push(EntryOutcome {
                 line,
                 kind: entry.kind,
                 id: entry.id,
@@ -221,10 +224,10 @@ impl<N: Node> Import<'_, N> {
                 has_more_pieces: continues,
             });
         }
-        Ok(done)
+        Ok(outcome)
     }
 
-    fn converted(&self, entry: &Entry) -> Option<ImportedRecord> {
+    fn converted_record(&self, entry: &Entry) -> Option<ImportedRecord> {
         if self.archive.manifest.origin != Origin::Converted || entry.kind != Kind::Conversation {
             return None;
         }
@@ -262,9 +265,9 @@ impl ImportReport {
         self.outcomes.values().sum()
     }
 
-    fn add(&mut self, file: FileName, done: EntryOutcome, observer: &dyn Observer) {
-        let EntryOutcome { line, kind, id, result, file_problems, converted_record: converted, .. } = done;
-        let events = || converted.iter().flat_map(|it| &it.events).map(|event| &event.what);
+    fn add(&mut self, file: FileName, outcome: EntryOutcome, observer: &dyn Observer) {
+        let EntryOutcome { line, kind, id, result, file_problems, converted_record: converted, .. } = outcome;
+        let events = || converted.iter().flat_map(|it| &it.events).map(|event| &event.kind);
         if result.outcome == Outcome::Added {
             self.deleted_files +=
                 events().filter(|what| matches!(what, EventKind::FileDeleted { .. })).count() as u64;

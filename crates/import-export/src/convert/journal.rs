@@ -6,7 +6,9 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
+use holdfast_base::types::{
+    AgentId, AssignedVia, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time,
+};
 use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Party,
     Reopened, ReservationCommand, SessionInit, StopReason,
@@ -23,8 +25,8 @@ pub(crate) struct Journal<'a> {
     events: Vec<Event>,
     now: Time,
     present: BTreeMap<PartyId, Audience>,
-    joined: u32,
-    assigned: Option<(PartyId, AgentId, ReservationId)>,
+    last_party_id: u32,
+    assignment: Option<(PartyId, AgentId, ReservationId)>,
     data: Userdata,
 }
 
@@ -45,7 +47,7 @@ impl<'a> Journal<'a> {
         let events = Vec::new();
         let present = BTreeMap::new();
         let data = Userdata::default();
-        Self { summary, id, events, now, present, joined: 0, assigned: None, data }
+        Self { summary, id, events, now, present, last_party_id: 0, assignment: None, data }
     }
 
     /// Sets the time of the next events. It never goes back.
@@ -54,15 +56,15 @@ impl<'a> Journal<'a> {
     }
 
     /// Appends an event at the current time.
-    pub fn push(&mut self, by: Actor, audience: Audience, what: EventKind) -> Seq {
+    pub fn push(&mut self, by: Actor, audience: Audience, kind: EventKind) -> Seq {
         let seq = Seq(self.events.len() as u64 + 1);
-        self.events.push(Event { seq, at: self.now, by, audience, request_id: None, masked_count: 0, what });
+        self.events.push(Event { seq, at: self.now, by, audience, request_id: None, masked_count: 0, kind });
         seq
     }
 
     /// Returns the items that fit and change something, for the caller to put into an event.
     pub fn set_data(&mut self, items: Items) -> Items {
-        self.data.set(items, self.summary)
+        self.data.merge_within_limits(items, self.summary)
     }
 
     /// Appends the first event. The import fills in the unit and the configuration version.
@@ -93,7 +95,7 @@ impl<'a> Journal<'a> {
     pub fn one_line_name(&mut self, text: &str, chars: usize) -> String {
         let text = single_line(text.trim());
         if text.chars().count() > chars {
-            self.summary.count(Dropped::ExcessText);
+            self.summary.count_dropped(Dropped::ExcessText);
         }
         text.chars().take(chars).collect()
     }
@@ -105,9 +107,10 @@ impl<'a> Journal<'a> {
 
     /// Adds a new party, and assigns the conversation to it if [`Self::assign`] allows that.
     pub fn join(&mut self, role: Role, audience: Audience, nick: &str, agent: Option<AgentId>) -> Party {
-        self.joined += 1;
+        self.last_party_id += 1;
         let nick = self.one_line_name(nick, limits::NICK_CHARS);
-        let party = Party { id: PartyId(self.joined), role, nick, agent, audience, invitation_holder: None };
+        let party =
+            Party { id: PartyId(self.last_party_id), role, nick, agent, audience, invitation_holder: None };
         self.assign(&party);
         self.push(Actor::Party(party.id), audience, EventKind::Joined(party.clone()));
         self.present.insert(party.id, audience);
@@ -116,11 +119,12 @@ impl<'a> Journal<'a> {
 
     /// Assigns the conversation to a visible agent, if nobody has it.
     pub fn assign(&mut self, party: &Party) {
-        let serves = party.role == Role::Agent && party.audience == Audience::All && self.assigned.is_none();
+        let serves =
+            party.role == Role::Agent && party.audience == Audience::All && self.assignment.is_none();
         let Some(agent) = party.agent.clone().filter(|_| serves) else { return };
         let reservation = ReservationId(u128::from_be_bytes(self.id.0) ^ u128::from(party.id.0));
-        let via = if self.is_present(party) { Via::Promoted } else { Via::Pull };
-        self.assigned = Some((party.id, agent.clone(), reservation));
+        let via = if self.is_present(party) { AssignedVia::Promoted } else { AssignedVia::Pull };
+        self.assignment = Some((party.id, agent.clone(), reservation));
         self.push(
             Actor::Staff(agent.clone()),
             Audience::Staff,
@@ -130,30 +134,35 @@ impl<'a> Journal<'a> {
 
     /// Shows the file that an event shares as deleted.
     pub fn mark_file_deleted(&mut self, file: Seq, audience: Audience) {
-        self.summary.count(Dropped::FileContent);
-        self.push(Actor::System, audience, EventKind::FileDeleted { file, why: DeletionReason::Retention });
+        self.summary.count_dropped(Dropped::FileContent);
+        self.push(
+            Actor::System,
+            audience,
+            EventKind::FileDeleted { file_seq: file, reason: DeletionReason::Retention },
+        );
     }
 
     /// Removes a party, and ends its assignment.
     pub fn leave(&mut self, party: PartyId, by: Actor, reason: LeaveReason, then: AfterLeave) {
         let Some(audience) = self.present.remove(&party) else { return };
         self.push(by, audience, EventKind::Left { party, reason, then });
-        let Some((_, agent, reservation)) = self.assigned.take_if(|(holder, ..)| *holder == party) else {
+        let Some((_, agent, reservation)) = self.assignment.take_if(|(holder, ..)| *holder == party) else {
             return;
         };
-        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::Done };
+        let concluded =
+            EventKind::Concluded { reservation, agent: agent.clone(), reason: ConcludeReason::Done };
         self.push(Actor::Staff(agent), Audience::Staff, concluded);
         let settled = EventKind::CommandAcknowledged { reservation, command: ReservationCommand::Release };
         self.push(Actor::System, Audience::Nobody, settled);
     }
 
     /// Without a verdict, the conversation is never listed as needing a follow-up.
-    pub fn finish(mut self, why: CloseReason) -> ImportedRecord {
-        self.push(Actor::System, Audience::All, EventKind::Closed { why, verdict: None });
+    pub fn finish(mut self, reason: CloseReason) -> ImportedRecord {
+        self.push(Actor::System, Audience::All, EventKind::Closed { reason, verdict: None });
         while let Some(party) = self.present.keys().next().copied() {
             self.leave(party, Actor::System, LeaveReason::ChatClosed, AfterLeave::Keep);
         }
-        self.push(Actor::System, Audience::Staff, EventKind::Stopped { why: StopReason::Done });
+        self.push(Actor::System, Audience::Staff, EventKind::Stopped { reason: StopReason::Done });
         ImportedRecord { id: self.id, events: self.events }
     }
 }

@@ -37,8 +37,8 @@ pub enum Dropped {
     EventAttributes,
     DamagedIdentifier,
     ExcessText,
-    Characters,
-    Sender,
+    InvalidCharacters,
+    UnjoinedSender,
     UnknownElement,
     OtherFile,
     Placeholder,
@@ -57,10 +57,10 @@ impl fmt::Display for Dropped {
             Self::DamagedIdentifier => "identifiers in scientific notation",
             Self::Placeholder => "identifiers that are placeholders, such as n/a or 0",
             Self::ExcessText => "ends of oversized names and notices",
-            Self::Characters => {
+            Self::InvalidCharacters => {
                 "characters that are invalid in the source (they appear as U+FFFD; see --encoding)"
             }
-            Self::Sender => "senders who never joined (their events are the system's)",
+            Self::UnjoinedSender => "senders who never joined (their events are the system's)",
             Self::UnknownElement => "unknown elements, and repeated joins and leaves",
             Self::OtherFile => "files whose names do not end in .xml",
         })
@@ -82,12 +82,12 @@ pub struct Summary {
 }
 
 impl Summary {
-    pub(crate) fn count(&mut self, what: Dropped) {
-        *self.dropped.entry(what).or_default() += 1;
+    pub(crate) fn count_dropped(&mut self, kind: Dropped) {
+        *self.dropped.entry(kind).or_default() += 1;
     }
 
-    pub(crate) fn check_number(&mut self, conversation: &ImportedRecord, shared: &mut SharedNumbers) {
-        if let Some(EventKind::Created(init)) = conversation.events.first().map(|event| &event.what)
+    pub(crate) fn track_shared_number(&mut self, conversation: &ImportedRecord, shared: &mut SharedNumbers) {
+        if let Some(EventKind::Created(init)) = conversation.events.first().map(|event| &event.kind)
             && let Some((number, email)) =
                 init.contact_attributes.get("customer").zip(init.contact_attributes.get("email"))
             && shared.add(&fold_name(number), &fold_name(email))
@@ -98,11 +98,11 @@ impl Summary {
     }
 
     pub(crate) fn add(&mut self, other: Self) {
-        other.dropped.into_iter().for_each(|(what, count)| *self.dropped.entry(what).or_default() += count);
+        other.dropped.into_iter().for_each(|(kind, count)| *self.dropped.entry(kind).or_default() += count);
         other
             .doubtful_identifiers
             .into_iter()
-            .for_each(|(what, count)| *self.doubtful_identifiers.entry(what).or_default() += count);
+            .for_each(|(kind, count)| *self.doubtful_identifiers.entry(kind).or_default() += count);
         let room = UNMAPPED_MAX.saturating_sub(self.unmapped_agents.len());
         let new: Vec<String> =
             other.unmapped_agents.difference(&self.unmapped_agents).take(room).cloned().collect();

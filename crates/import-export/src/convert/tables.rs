@@ -19,37 +19,38 @@ const NAME_HEADERS: &[&str] = &["name", "username", "signinname", "agent", "benu
 
 pub(crate) type Rows = Reader<Box<dyn Read>>;
 
-pub(crate) fn column(titles: &[String], headers: &[&str]) -> Option<usize> {
+pub(crate) fn find_column(titles: &[String], headers: &[&str]) -> Option<usize> {
     headers.iter().find_map(|header| titles.iter().position(|title| header_key(title) == *header))
 }
 
 /// Opens a CSV file or a workbook, and finds the columns that it must have, each given as headers and a name.
 pub(crate) fn open_table<const N: usize>(
     path: &Path,
-    chosen: Option<Encoding>,
+    forced_encoding: Option<Encoding>,
     required: [(&[&str], &str); N],
 ) -> Result<(Rows, [usize; N]), ConvertError> {
     let score =
-        |titles: &[String]| required.iter().filter_map(|(headers, _)| column(titles, headers)).count();
-    let rows = open_rows(path, chosen, score).map_err(|error| input_error(path, error))?;
+        |titles: &[String]| required.iter().filter_map(|(headers, _)| find_column(titles, headers)).count();
+    let rows = open_rows(path, forced_encoding, score).map_err(|error| input_error(path, error))?;
     let mut columns = [0; N];
     for (index, (headers, name)) in columns.iter_mut().zip(required) {
         let missing = || input_error(path, format!("the file needs a header row with a column `{name}`"));
-        *index = column(&rows.header().cells, headers).ok_or_else(missing)?;
+        *index = find_column(&rows.header().cells, headers).ok_or_else(missing)?;
     }
     Ok((rows, columns))
 }
 
 fn open_rows(
     path: &Path,
-    chosen: Option<Encoding>,
+    forced_encoding: Option<Encoding>,
     score: impl Fn(&[String]) -> usize,
 ) -> Result<Rows, SheetError> {
     let mut file = File::open(path)?;
     let mut start = Vec::new();
     (&file).take(FILE_BYTES_MAX as u64 + 1).read_to_end(&mut start)?;
     if !is_workbook(&start) {
-        let encoding = Encoding::detect(start.as_slice().chain(&file), chosen, Encoding::DEFAULT_COUNTRY)?;
+        let encoding =
+            Encoding::detect(start.as_slice().chain(&file), forced_encoding, Encoding::DEFAULT_COUNTRY)?;
         file.rewind()?;
         return Rows::new(Box::new(file), encoding, score);
     }
@@ -71,7 +72,7 @@ pub(crate) fn read_agents(
     for record in rows {
         let record = record.map_err(|error| input_error(path, error))?;
         let invalid = |problem: String| input_error(path, format!("row {}: {problem}", record.row));
-        let [person, name] =
+        let [source_id, name] =
             columns.map(|index| record.cells.get(index).map(|cell| clean(cell)).unwrap_or_default());
         let name = AgentId(fold_name(&name));
         if name.0.is_empty() {
@@ -80,11 +81,11 @@ pub(crate) fn read_agents(
         if !AGENT_NAME_RULE.allows(&name.0) {
             return Err(invalid(format!("`name` {}", AGENT_NAME_RULE.error_message(&shorten(&name.0)))));
         }
-        if person.is_empty() || holdfast_spreadsheet::is_scientific(&person) {
+        if source_id.is_empty() || holdfast_spreadsheet::is_scientific(&source_id) {
             return Err(invalid(format!("`{id_title}` must not be empty or in scientific notation")));
         }
-        if agents.insert(person.clone(), name.clone()).is_some_and(|earlier| earlier != name) {
-            return Err(invalid(format!("an earlier row gives `{}` another name", shorten(&person))));
+        if agents.insert(source_id.clone(), name.clone()).is_some_and(|earlier| earlier != name) {
+            return Err(invalid(format!("an earlier row gives `{}` another name", shorten(&source_id))));
         }
         if agents.len() > ROWS_MAX {
             return Err(input_error(path, SheetError::TooManyRows(ROWS_MAX)));

@@ -23,7 +23,7 @@ pub(crate) fn drop_secrets(items: &mut Items, drop_data: &[String], summary: &mu
         let is_secret =
             key.contains("token") || drop_data.iter().any(|text| key.contains(&text.to_lowercase()));
         if is_secret {
-            summary.count(Dropped::SecretData);
+            summary.count_dropped(Dropped::SecretData);
         }
         !is_secret
     });
@@ -38,7 +38,7 @@ pub(crate) fn clean_attribute(
 ) -> Option<String> {
     let value = single_line(value).into_owned();
     if value.len() > ATTRIBUTE_BYTES_MAX {
-        summary.count(Dropped::ExcessData);
+        summary.count_dropped(Dropped::ExcessData);
         return None;
     }
     match kind.filter(|_| !value.is_empty()) {
@@ -51,15 +51,15 @@ pub(crate) fn clean_attribute(
 /// archive, because only that node knows the default region for phone numbers.
 fn clean_identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Option<String> {
     let dropped = match ParsedIdentifier::parse_imported(kind, &value, None) {
-        Ok(ParsedIdentifier { identifier, warning: Some(doubt) }) => {
-            *summary.doubtful_identifiers.entry((kind, doubt)).or_default() += 1;
+        Ok(ParsedIdentifier { identifier, warning: Some(warning) }) => {
+            *summary.doubtful_identifiers.entry((kind, warning)).or_default() += 1;
             return Some(if kind == IdentifierKind::Phone { value } else { identifier.value });
         }
         Err(InvalidIdentifier::Placeholder) => Dropped::Placeholder,
         Err(InvalidIdentifier::Rounded) => Dropped::DamagedIdentifier,
         Ok(_) | Err(_) => return Some(value),
     };
-    summary.count(dropped);
+    summary.count_dropped(dropped);
     None
 }
 
@@ -72,7 +72,7 @@ pub(crate) struct Userdata {
 impl Userdata {
     /// Adds the items that fit within the limits, and returns the added items that are new or have a new
     /// value.
-    pub(crate) fn set(&mut self, items: Items, summary: &mut Summary) -> Items {
+    pub(crate) fn merge_within_limits(&mut self, items: Items, summary: &mut Summary) -> Items {
         let mut changed = Items::new();
         for (key, value) in items {
             let key = single_line(&key);
@@ -85,7 +85,7 @@ impl Userdata {
             let has_room = bytes <= limits::USERDATA_BYTES
                 && (old.is_some() || self.values.len() < limits::USERDATA_KEYS_MAX);
             if !has_room || !(1..=limits::USERDATA_KEY_BYTES).contains(&key.len()) {
-                summary.count(Dropped::ExcessData);
+                summary.count_dropped(Dropped::ExcessData);
             } else if old != Some(&value) {
                 self.bytes = bytes;
                 self.values.insert(key.clone(), value.clone());

@@ -44,9 +44,9 @@ pub enum RecordsError {
     #[error("temporarily unavailable: {0}")]
     Unavailable(String),
     #[error("the store is full")]
-    Full,
+    StoreFull,
     #[error("the cursor is invalid")]
-    Cursor,
+    InvalidCursor,
     #[error("earlier conversations are still being linked to contacts")]
     BackfillRunning,
 }
@@ -81,15 +81,15 @@ impl RecordsService {
 
     /// The file, if this conversation's record names it.
     pub async fn file(&self, session: SessionId, id: FileId) -> Result<Option<NamedFile>, RecordsError> {
-        Ok(self.outline(session).await?.and_then(|outline| self.named_file(&outline, id)))
+        Ok(self.load_outline(session).await?.and_then(|outline| self.named_file(&outline, id)))
     }
 
     /// The name under which this conversation's record shares the file.
     pub async fn file_name(&self, session: SessionId, id: FileId) -> Result<Option<String>, RecordsError> {
-        Ok(self.outline(session).await?.and_then(|outline| outline.file_name(id).cloned()))
+        Ok(self.load_outline(session).await?.and_then(|outline| outline.file_name(id).cloned()))
     }
 
-    async fn outline(&self, session: SessionId) -> Result<Option<ImportedRecord>, RecordsError> {
+    async fn load_outline(&self, session: SessionId) -> Result<Option<ImportedRecord>, RecordsError> {
         let journal = JournalId::Session(session);
         let Some(EndProof::Record(head)) = end_proof(&*self.rows, &journal).await? else { return Ok(None) };
         Ok(stored::read_outline(&*self.rows, session, head.part_count).await?)
@@ -99,9 +99,9 @@ impl RecordsService {
         let (shared, _, bytes) = conversation.files().find(|(_, named, _)| *named == id)?;
         let center = self.router.center();
         let keep = |service: &str| center.services.get(service)?.files.as_ref()?.keep;
-        let expiries = conversation.events.iter().filter_map(|event| match &event.what {
+        let expiries = conversation.events.iter().filter_map(|event| match &event.kind {
             EventKind::Created(init) => Some(shared.at.plus(keep(&init.service)?)),
-            EventKind::FileDeleted { file, .. } if *file == shared.seq => Some(event.at),
+            EventKind::FileDeleted { file_seq: file, .. } if *file == shared.seq => Some(event.at),
             _ => None,
         });
         Some(NamedFile { bytes, expires_at: expiries.min() })
@@ -145,14 +145,14 @@ unavailable!(ReadError, SourceError, AddressError, PrivacyError, holdfast_audit:
 
 impl From<RequestError> for RecordsError {
     fn from(error: RequestError) -> Self {
-        if error == RequestError::StoreFull { Self::Full } else { Self::Unavailable(error.to_string()) }
+        if error == RequestError::StoreFull { Self::StoreFull } else { Self::Unavailable(error.to_string()) }
     }
 }
 
 impl From<WriteError> for RecordsError {
     fn from(error: WriteError) -> Self {
         if error == WriteError::Rejected(WriteRejection::Full) {
-            Self::Full
+            Self::StoreFull
         } else {
             Self::Unavailable(error.to_string())
         }

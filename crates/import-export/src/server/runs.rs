@@ -18,7 +18,7 @@ impl RecordsService {
             return Err(RecordsError::BackfillRunning);
         }
         let store = format!("{:032x}", self.hasher.hash("store", &[]));
-        Ok(RecordsRun { run: self.token(actor, action, self.now()), store })
+        Ok(RecordsRun { run: self.sign_token(actor, action, self.now()), store })
     }
 
     /// The action of this caller's run; `None` if the token is invalid or has expired.
@@ -27,12 +27,12 @@ impl RecordsService {
         let started = Time(token.split_once('.')?.0.parse().ok()?);
         // Comparing hashes of the tokens takes no longer for a better guess.
         let digest = |token: &str| self.hasher.hash("records token", &[token.as_bytes()]);
-        let is_signed = |action: &Action| digest(&self.token(actor, *action, started)) == digest(token);
+        let is_signed = |action: &Action| digest(&self.sign_token(actor, *action, started)) == digest(token);
         let action = [Action::Export, Action::Import, Action::Compare].into_iter().find(is_signed);
         action.filter(|_| self.now().since(started) < TOKEN_LIFETIME_MS)
     }
 
-    fn token(&self, actor: &str, action: Action, started: Time) -> String {
+    fn sign_token(&self, actor: &str, action: Action, started: Time) -> String {
         let signed = [actor.as_bytes(), &[action as u8], &started.0.to_be_bytes()];
         format!("{}.{:032x}", started.0, self.hasher.hash("records run", &signed))
     }

@@ -14,7 +14,7 @@ use crate::entry::ENTRY_BYTES_MAX;
 
 pub(super) enum StoredRecord {
     /// No record. The journal may be open, or an import may have been interrupted.
-    Nothing,
+    Missing,
     Erased(Marker),
     Record(Vec<StoredEvent>),
     TooLarge,
@@ -28,7 +28,7 @@ pub(super) async fn read(rows: &dyn Rows, id: &JournalId) -> Result<StoredRecord
 pub(super) async fn read_up_to(
     rows: &dyn Rows,
     id: &JournalId,
-    limit: usize,
+    bytes_max: usize,
 ) -> Result<StoredRecord, ReadError> {
     let damaged = |error: Unreadable| StoredRecord::Damaged(error.to_string());
     let mut found = PartitionRows::new(rows, Table::Records, keys::journal(id).into(), Bytes::new());
@@ -37,7 +37,7 @@ pub(super) async fn read_up_to(
             return Ok(Marker::read(&first.value).map_or_else(damaged, StoredRecord::Erased));
         }
         Some(first) if first.clustering == part_key(0) => RecordHead::read(&first.value),
-        Some(_) | None => return Ok(StoredRecord::Nothing),
+        Some(_) | None => return Ok(StoredRecord::Missing),
     };
     let head = match head {
         Ok(head) => head,
@@ -49,7 +49,7 @@ pub(super) async fn read_up_to(
         && let Some(part) = found.next().await?
     {
         bytes += part.value.len();
-        if bytes > limit {
+        if bytes > bytes_max {
             return Ok(StoredRecord::TooLarge);
         }
         parts.push(part);
@@ -78,7 +78,7 @@ pub(super) async fn part(
         Slice { table: Table::Records, partition, from, to, limit: 1, bytes_max: usize::MAX, reverse: false };
     Ok(rows.read(slice).await?.rows.pop().and_then(|Row { value, .. }| {
         let events = read_part(&value).ok()?;
-        let piece = Some(Piece { number, first: events.first()?.0, is_last: false });
+        let piece = Some(Piece { number, first_seq: events.first()?.0, is_last: false });
         let events = events.into_iter().map(|(_, body)| body.into()).collect();
         let body = JournalBody { piece, ..JournalBody::new(id, events) };
         Some(RecordPart { value, decoded: ImportedRecord::decode(&body).ok()?, body })
@@ -89,10 +89,10 @@ pub(super) async fn part(
 pub(super) async fn read_outline(
     rows: &dyn Rows,
     id: SessionId,
-    parts: u32,
+    part_count: u32,
 ) -> Result<Option<ImportedRecord>, ReadError> {
     let mut outline = ImportedRecord { id, events: Vec::new() };
-    for number in 1..=parts {
+    for number in 1..=part_count {
         let Some(part) = part(rows, id, number).await? else { return Ok(None) };
         outline.extend_outline(part.decoded.events);
     }

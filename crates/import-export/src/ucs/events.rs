@@ -23,7 +23,7 @@ struct Builder<'a> {
     settings: &'a Settings,
     journal: Journal<'a>,
     party_by_user_id: BTreeMap<String, Party>,
-    close: CloseReason,
+    close_reason: CloseReason,
 }
 
 /// Converts one transcript. `columns` are the contact columns of a CSV row. If a column and an item of the
@@ -35,7 +35,7 @@ pub(super) fn to_record(
     summary: &mut Summary,
 ) -> ImportedRecord {
     let Transcript { session, started, mut entries } = transcript;
-    let is_customer = |entry: &Entry| matches!(&entry.body, Body::Party { user_type, .. } if role(user_type, false) == Role::Customer);
+    let is_customer = |entry: &Entry| matches!(&entry.body, Body::Party { user_type, .. } if role_of(user_type, false) == Role::Customer);
     let creator =
         if entries.first().is_some_and(is_customer) { Actor::Party(PartyId(1)) } else { Actor::System };
     let customer = entries.iter_mut().find(|entry| is_customer(entry));
@@ -47,20 +47,24 @@ pub(super) fn to_record(
         }
     }
     let journal = Journal::new(session_id(&session), started, summary);
-    let mut builder =
-        Builder { settings, journal, party_by_user_id: BTreeMap::new(), close: CloseReason::NoPartiesLeft };
+    let mut builder = Builder {
+        settings,
+        journal,
+        party_by_user_id: BTreeMap::new(),
+        close_reason: CloseReason::NoPartiesLeft,
+    };
     builder.create(session, creator, items);
     for entry in entries {
-        let offset = u64::try_from(entry.seconds).unwrap_or(0).saturating_mul(1_000);
+        let offset = u64::try_from(entry.offset_seconds).unwrap_or(0).saturating_mul(1_000);
         builder.journal.advance_to(Time(started.0.saturating_add(offset)));
         builder.add(entry);
     }
-    builder.journal.finish(builder.close)
+    builder.journal.finish(builder.close_reason)
 }
 
 /// Maps a Genesys user type to a role. An unknown type maps to the system role, so that the party is never
 /// counted as a person.
-fn role(user_type: &str, is_bot: bool) -> Role {
+fn role_of(user_type: &str, is_bot: bool) -> Role {
     match user_type.to_ascii_uppercase().as_str() {
         "CLIENT" => Role::Customer,
         "AGENT" if is_bot => Role::Bot,
@@ -95,20 +99,20 @@ impl Builder<'_> {
         let audience = self.audience(&entry, sender.as_ref());
         let Entry { user, mut data, body, .. } = entry;
         match body {
-            Body::Party { person, nick, user_type, is_bot } => {
+            Body::Party { person_id: person, nick, user_type, is_bot } => {
                 data.remove("GCTI_Chat_PartyStyle");
-                self.join(user, role(&user_type, is_bot), audience, &person, &nick);
+                self.join(user, role_of(&user_type, is_bot), audience, &person, &nick);
             }
-            Body::Message(text) => self.message(sender.as_ref(), audience, &text),
+            Body::Message(text) => self.push_message(sender.as_ref(), audience, &text),
             Body::Notice { notice_type, text } => {
                 let notice = self.convert_notice(&notice_type, &text, &mut data);
                 notice.into_iter().for_each(|notice| self.push_notice(sender.as_ref(), audience, notice));
             }
-            Body::Left { code, asker } => self.leave(sender.as_ref(), code, asker.as_deref()),
+            Body::Left { code, requester_id: asker } => self.leave(sender.as_ref(), code, asker.as_deref()),
         }
         // All staff can read userdata, so drop the data of an entry that only some staff may see.
         if !matches!(audience, Audience::All | Audience::Staff) {
-            return data.keys().for_each(|_| self.journal.summary.count(Dropped::HiddenData));
+            return data.keys().for_each(|_| self.journal.summary.count_dropped(Dropped::HiddenData));
         }
         drop_secrets(&mut data, &self.settings.dropped_key_parts, self.journal.summary);
         let set = self.journal.set_data(data);
@@ -135,14 +139,14 @@ impl Builder<'_> {
 
     fn actor(&mut self, sender: Option<&Party>) -> Actor {
         if sender.is_none() {
-            self.journal.summary.count(Dropped::Sender);
+            self.journal.summary.count_dropped(Dropped::UnjoinedSender);
         }
         sender.map_or(Actor::System, |party| Actor::Party(party.id))
     }
 
     fn join(&mut self, user: String, role: Role, audience: Audience, person: &str, nick: &str) {
         if self.party_by_user_id.get(&user).is_some_and(|party| self.journal.is_present(party)) {
-            return self.journal.summary.count(Dropped::UnknownElement);
+            return self.journal.summary.count_dropped(Dropped::UnknownElement);
         }
         let is_staff = matches!(role, Role::Agent | Role::Supervisor);
         let agent = self.settings.agents_by_person_id.get(person).filter(|_| is_staff).cloned();
@@ -152,9 +156,9 @@ impl Builder<'_> {
         self.party_by_user_id.insert(user, self.journal.join(role, audience, nick, agent));
     }
 
-    fn message(&mut self, sender: Option<&Party>, audience: Audience, text: &str) {
+    fn push_message(&mut self, sender: Option<&Party>, audience: Audience, text: &str) {
         if text.trim().is_empty() {
-            return self.journal.summary.count(Dropped::EmptyMessage);
+            return self.journal.summary.count_dropped(Dropped::EmptyMessage);
         }
         // If the assigned agent has left, the conversation is assigned to the next agent who writes to the
         // customer.
@@ -180,7 +184,7 @@ impl Builder<'_> {
             && !word.contains(|c: char| c.is_whitespace() || c.is_control());
         Some(match kind.as_str() {
             _ if kind.contains("TYPING") => {
-                self.journal.summary.count(Dropped::Typing);
+                self.journal.summary.count_dropped(Dropped::Typing);
                 data.clear();
                 return None;
             }
@@ -192,7 +196,7 @@ impl Builder<'_> {
                 let file = std::mem::take(data);
                 let item = |key: &str, default| file.get(key).map_or(default, String::as_str);
                 Notice::File {
-                    file: "ucs".to_owned(),
+                    file_id: "ucs".to_owned(),
                     name: self.journal.one_line_name(item("file-name", "file"), limits::NAME_CHARS),
                     bytes: item("file-size", "").parse().unwrap_or(0),
                     mime: self
@@ -208,7 +212,7 @@ impl Builder<'_> {
                 let mut data = multiline(text).into_owned();
                 let kept = data.floor_char_boundary(limits::TEXT_BYTES - name.len());
                 if kept < data.len() {
-                    self.journal.summary.count(Dropped::ExcessText);
+                    self.journal.summary.count_dropped(Dropped::ExcessText);
                 }
                 data.truncate(kept);
                 Notice::Custom { name, data }
@@ -227,7 +231,7 @@ impl Builder<'_> {
 
     fn leave(&mut self, sender: Option<&Party>, code: Option<u32>, asker: Option<&str>) {
         let Some(party) = sender.filter(|party| self.journal.is_present(party)) else {
-            return self.journal.summary.count(Dropped::UnknownElement);
+            return self.journal.summary.count_dropped(Dropped::UnknownElement);
         };
         let (reason, then) = match code {
             Some(1) => (LeaveReason::Requested, AfterLeave::CloseIfNoAgent),
@@ -239,9 +243,9 @@ impl Builder<'_> {
             Some(_) | None => (LeaveReason::Requested, AfterLeave::Keep),
         };
         if reason == LeaveReason::Idle {
-            self.close = CloseReason::Idle;
+            self.close_reason = CloseReason::Idle;
         } else if then == AfterLeave::Close {
-            self.close = CloseReason::AfterLeave;
+            self.close_reason = CloseReason::AfterLeave;
         }
         let by = match reason {
             LeaveReason::Requested => Some(party.id),

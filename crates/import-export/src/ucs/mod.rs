@@ -78,8 +78,8 @@ pub enum TranscriptError {
 /// same id, so a repeated import skips the chats that were already imported. This includes chats that were
 /// erased after the first import.
 #[must_use]
-pub fn session_id(genesys: &str) -> SessionId {
-    SessionId(hashed_id(&[b"ucs", genesys.as_bytes()]))
+pub fn session_id(genesys_id: &str) -> SessionId {
+    SessionId(hashed_id(&[b"ucs", genesys_id.as_bytes()]))
 }
 
 /// Converts one XML file. The summary lists what was dropped.
@@ -87,18 +87,21 @@ pub fn convert_transcript(
     file: &[u8],
     settings: &Settings,
 ) -> Result<(ImportedRecord, Summary), TranscriptError> {
-    convert_found(
+    convert_source(
         SourceTranscript { xml: xml::decode(file, settings.encoding)?, contact: BTreeMap::new() },
         settings,
     )
 }
 
-fn convert_found(
+fn convert_source(
     found: SourceTranscript,
     settings: &Settings,
 ) -> Result<(ImportedRecord, Summary), TranscriptError> {
     let mut summary = Summary::default();
-    found.xml.matches(char::REPLACEMENT_CHARACTER).for_each(|_| summary.count(Dropped::Characters));
+    found
+        .xml
+        .matches(char::REPLACEMENT_CHARACTER)
+        .for_each(|_| summary.count_dropped(Dropped::InvalidCharacters));
     let transcript = xml::parse(&found.xml, &mut summary)?;
     let conversation = events::to_record(transcript, found.contact, settings, &mut summary);
     Ok((conversation, summary))
@@ -126,23 +129,23 @@ pub fn convert(
     let mut summary = Summary::default();
     let mut seen = HashSet::new();
     let mut shared = SharedNumbers::default();
-    for (place, found) in std::iter::once(first).chain(&mut transcripts) {
-        let error = match found.and_then(|found| convert_found(found, settings)) {
+    for (location, found) in std::iter::once(first).chain(&mut transcripts) {
+        let error = match found.and_then(|found| convert_source(found, settings)) {
             Ok((conversation, _)) if seen.contains(&conversation.id) => Some(TranscriptError::Duplicate),
             Ok((conversation, details)) => match writer.add(&conversation) {
                 Ok(()) => {
                     seen.insert(conversation.id);
                     summary.add(details);
-                    summary.check_number(&conversation, &mut shared);
+                    summary.track_shared_number(&conversation, &mut shared);
                     None
                 }
-                Err(ArchiveError::Invalid(why)) => Some(why.into()),
+                Err(ArchiveError::Invalid(reason)) => Some(reason.into()),
                 Err(error) => return Err(error.into()),
             },
             Err(error) => Some(error),
         };
         *if error.is_some() { &mut summary.failed } else { &mut summary.converted } += 1;
-        report(&place, error.as_ref());
+        report(&location, error.as_ref());
     }
     summary
         .dropped

@@ -11,7 +11,7 @@ use holdfast_spreadsheet::{Encoding, Record, clean};
 use super::contact::{CUSTOMER_NUMBER, EMAIL, FIRST_NAME, LAST_NAME, PHONE};
 use super::{ConvertError, TranscriptError, xml};
 use crate::convert::input_error;
-use crate::convert::tables::{self, Rows, column, open_table};
+use crate::convert::tables::{self, Rows, find_column, open_table};
 
 /// Headers, as `header_key` writes them.
 const TRANSCRIPT_HEADERS: &[&str] = &["structuredtext"];
@@ -36,7 +36,7 @@ pub(super) enum Source {
         /// Files and folders, the next one last.
         pending_paths: Vec<PathBuf>,
         encoding: Option<Encoding>,
-        others: u64,
+        ignored_count: u64,
     },
     Table(Box<Table>),
 }
@@ -44,7 +44,7 @@ pub(super) enum Source {
 pub(super) struct Table {
     name: String,
     rows: Rows,
-    transcript: usize,
+    transcript_column: usize,
 }
 
 fn is_xml(path: &Path) -> bool {
@@ -64,16 +64,20 @@ impl Source {
             return Ok(Self::Files {
                 pending_paths: pending.map_err(|error| input_error(path, error))?,
                 encoding,
-                others: 0,
+                ignored_count: 0,
             });
         }
         let (rows, [transcript]) = open_table(path, encoding, [(TRANSCRIPT_HEADERS, "structured_text")])?;
-        Ok(Self::Table(Box::new(Table { name: path.display().to_string(), rows, transcript })))
+        Ok(Self::Table(Box::new(Table {
+            name: path.display().to_string(),
+            rows,
+            transcript_column: transcript,
+        })))
     }
 
     pub(super) const fn ignored_file_count(&self) -> u64 {
         match self {
-            Self::Files { others, .. } => *others,
+            Self::Files { ignored_count, .. } => *ignored_count,
             Self::Table(_) => 0,
         }
     }
@@ -84,8 +88,10 @@ impl Iterator for Source {
     type Item = (String, Result<SourceTranscript, TranscriptError>);
 
     fn next(&mut self) -> Option<Self::Item> {
-        let (pending, encoding, others) = match self {
-            Self::Files { pending_paths: pending, encoding, others } => (pending, *encoding, others),
+        let (pending, encoding, ignored_count) = match self {
+            Self::Files { pending_paths: pending, encoding, ignored_count } => {
+                (pending, *encoding, ignored_count)
+            }
             Self::Table(table) => return table.next(),
         };
         loop {
@@ -99,7 +105,7 @@ impl Iterator for Source {
             } else if is_xml(&path) {
                 return Some((path.display().to_string(), read_file(&path, encoding)));
             } else {
-                *others += 1;
+                *ignored_count += 1;
             }
         }
     }
@@ -136,9 +142,9 @@ impl Table {
         if record.has_stray_quote || record.cells.len() > titles.len() {
             return Err(TranscriptError::Quoting);
         }
-        let xml = record.cells.get_mut(self.transcript).map(std::mem::take).unwrap_or_default();
+        let xml = record.cells.get_mut(self.transcript_column).map(std::mem::take).unwrap_or_default();
         let value = |(headers, key): &(&[&str], &str)| {
-            let value = clean(record.cells.get(column(titles, headers)?)?);
+            let value = clean(record.cells.get(find_column(titles, headers)?)?);
             (!matches!(value.as_str(), "" | "NULL" | "\\N")).then(|| ((*key).to_owned(), value))
         };
         Ok(SourceTranscript { xml, contact: CONTACT_HEADERS.iter().filter_map(value).collect() })

@@ -30,7 +30,7 @@ pub(super) struct Transcript {
 
 pub(super) struct Entry {
     pub user: String,
-    pub seconds: i64,
+    pub offset_seconds: i64,
     pub visibility: Option<String>,
     pub receiver: Option<String>,
     pub data: Items,
@@ -38,10 +38,10 @@ pub(super) struct Entry {
 }
 
 pub(super) enum Body {
-    Party { person: String, nick: String, user_type: String, is_bot: bool },
+    Party { person_id: String, nick: String, user_type: String, is_bot: bool },
     Message(String),
     Notice { notice_type: String, text: String },
-    Left { code: Option<u32>, asker: Option<String> },
+    Left { code: Option<u32>, requester_id: Option<String> },
 }
 
 /// The text of a file: by its byte order mark, else its declaration, else `default`, else as UTF-8.
@@ -50,7 +50,7 @@ pub(super) fn decode(file: &[u8], default: Option<Encoding>) -> Result<String, T
         return Err(TranscriptError::TooLarge);
     }
     // A declaration that is readable as ASCII was not saved as UTF-16, whatever it says.
-    let named = declared(file).filter(|name| !name.to_ascii_lowercase().starts_with("utf-16"));
+    let named = declared_encoding(file).filter(|name| !name.to_ascii_lowercase().starts_with("utf-16"));
     let encoding = Encoding::from_bom(file).map(Ok).or_else(|| named.map(Encoding::named)).transpose()?;
     let encoding = encoding.or(default).unwrap_or(Encoding::UTF_8);
     let mut text = String::new();
@@ -65,7 +65,7 @@ pub(super) fn decode(file: &[u8], default: Option<Encoding>) -> Result<String, T
     }
 }
 
-fn declared(file: &[u8]) -> Option<&str> {
+fn declared_encoding(file: &[u8]) -> Option<&str> {
     let start = file.trim_ascii_start().strip_prefix(b"<?xml")?;
     let declaration = std::str::from_utf8(&start[..start.iter().position(|byte| *byte == b'>')?]).ok()?;
     declaration.split_once("encoding")?.1.split(['"', '\'']).nth(1)
@@ -98,7 +98,7 @@ fn is_too_deep(mut text: &str) -> bool {
     depth > DEPTH_MAX
 }
 
-fn document(text: &str) -> Result<Document<'_>, TranscriptError> {
+fn parse_document(text: &str) -> Result<Document<'_>, TranscriptError> {
     let text = text.trim_matches(|c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}');
     if text.is_empty() || text == "NULL" {
         return Err(TranscriptError::Empty);
@@ -122,7 +122,7 @@ fn document(text: &str) -> Result<Document<'_>, TranscriptError> {
 }
 
 pub(super) fn parse(text: &str, summary: &mut Summary) -> Result<Transcript, TranscriptError> {
-    let document = document(text)?;
+    let document = parse_document(text)?;
     let root = document.root_element();
     if root.tag_name().name() != "chatTranscript" {
         return Err(TranscriptError::Root(shorten(root.tag_name().name())));
@@ -133,15 +133,15 @@ pub(super) fn parse(text: &str, summary: &mut Summary) -> Result<Transcript, Tra
     let mut entries = Vec::new();
     let mut position = 0;
     for node in root.children().filter(Node::is_element) {
-        let Some(body) = body(node, summary)? else {
-            summary.count(Dropped::UnknownElement);
+        let Some(body) = parse_body(node, summary)? else {
+            summary.count_dropped(Dropped::UnknownElement);
             continue;
         };
         // An event without an id stays behind the one before it.
-        position = number(node, "eventId")?.unwrap_or(position);
+        position = number_attribute(node, "eventId")?.unwrap_or(position);
         let entry = Entry {
             user: attribute(node, "userId").unwrap_or_default(),
-            seconds: number(node, "timeShift")?.unwrap_or(0),
+            offset_seconds: number_attribute(node, "timeShift")?.unwrap_or(0),
             visibility: attribute(node, "visibility"),
             receiver: attribute(node, "receiverId"),
             data: list_items(node, "userData"),
@@ -153,18 +153,18 @@ pub(super) fn parse(text: &str, summary: &mut Summary) -> Result<Transcript, Tra
     Ok(Transcript { session, started, entries: entries.into_iter().map(|(_, entry)| entry).collect() })
 }
 
-fn body(node: Node<'_, '_>, summary: &mut Summary) -> Result<Option<Body>, TranscriptError> {
+fn parse_body(node: Node<'_, '_>, summary: &mut Summary) -> Result<Option<Body>, TranscriptError> {
     let of_child = |name, key| child(node, name).and_then(|child| attribute(child, key));
     let text_of = |name| child(node, name).map(text).unwrap_or_default();
     let mut attributes = list_items(node, "eventAttributes");
     let style = attributes.remove("GCTI_SYSTEM.party-info.style");
-    attributes.keys().for_each(|_| summary.count(Dropped::EventAttributes));
+    attributes.keys().for_each(|_| summary.count_dropped(Dropped::EventAttributes));
     Ok(Some(match node.tag_name().name() {
         "newParty" => {
             let style = style.or_else(|| list_items(node, "userData").remove("GCTI_Chat_PartyStyle"));
             let user_type = of_child("userInfo", "userType");
             Body::Party {
-                person: of_child("userInfo", "personId").unwrap_or_default(),
+                person_id: of_child("userInfo", "personId").unwrap_or_default(),
                 nick: of_child("userInfo", "userNick").unwrap_or_default(),
                 user_type: user_type.ok_or_else(|| invalid(node, "userType", "present in its `userInfo`"))?,
                 is_bot: style.is_some_and(|style| style.trim().eq_ignore_ascii_case("BOT")),
@@ -177,7 +177,7 @@ fn body(node: Node<'_, '_>, summary: &mut Summary) -> Result<Option<Body>, Trans
         },
         "partyLeft" => Body::Left {
             code: of_child("reason", "code").and_then(|code| code.parse().ok()),
-            asker: attribute(node, "askerId"),
+            requester_id: attribute(node, "askerId"),
         },
         _ => return Ok(None),
     }))
@@ -200,7 +200,7 @@ fn attribute(node: Node<'_, '_>, name: &str) -> Option<String> {
     node.attribute(name).map(str::trim).filter(|value| !value.is_empty()).map(str::to_owned)
 }
 
-fn number(node: Node<'_, '_>, name: &'static str) -> Result<Option<i64>, TranscriptError> {
+fn number_attribute(node: Node<'_, '_>, name: &'static str) -> Result<Option<i64>, TranscriptError> {
     attribute(node, name)
         .map(|text| text.parse().map_err(|_| invalid(node, name, "a whole number")))
         .transpose()

@@ -16,7 +16,7 @@ use tempfile::TempDir;
 
 /// 2026-03-04 at 12:00 UTC.
 pub const MARCH: Time = Time(1_772_625_600_000);
-pub const MONTH: u64 = 31 * 86_400_000;
+pub const MONTH_MS: u64 = 31 * 86_400_000;
 
 fn conversation(number: u8, at: Time, texts: &[String]) -> ImportedRecord {
     let created = EventKind::Created(SessionInit {
@@ -32,7 +32,8 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> ImportedRecord {
         has_excerpt: false,
     });
     let messages = texts.iter().map(EventKind::message);
-    let kinds = [created].into_iter().chain(messages).chain([EventKind::Stopped { why: StopReason::Done }]);
+    let kinds =
+        [created].into_iter().chain(messages).chain([EventKind::Stopped { reason: StopReason::Done }]);
     let event = |(what, seq)| Event {
         seq: Seq(seq),
         at,
@@ -40,17 +41,17 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> ImportedRecord {
         audience: Audience::All,
         request_id: None,
         masked_count: 0,
-        what,
+        kind: what,
     };
     ImportedRecord { id: SessionId([number; 16]), events: kinds.zip(1..).map(event).collect() }
 }
 
-fn small(number: u8) -> ImportedRecord {
+fn small_record(number: u8) -> ImportedRecord {
     conversation(number, MARCH, &[format!("Grüße\r\n{number} 😀")])
 }
 
 fn render(event: &Event) -> serde_json::Result<String> {
-    serde_json::to_string(&event.what.redactable_text())
+    serde_json::to_string(&event.kind.redactable_text())
 }
 
 /// The archive, and the file of March.
@@ -85,7 +86,7 @@ fn edit_lines(file: &Path, edit: impl FnOnce(&mut Vec<String>)) {
 
 #[test]
 fn conversations_of_many_months_are_read_as_they_were_written() {
-    let spread = |number: u8| conversation(number, Time(MARCH.0 - MONTH * u64::from(number % 40)), &[]);
+    let spread = |number: u8| conversation(number, Time(MARCH.0 - MONTH_MS * u64::from(number % 40)), &[]);
     let written: Vec<_> = (0..80).map(spread).collect();
     let (directory, _) = write_archive(&written);
     let mut read = read_conversations(directory.path()).unwrap();
@@ -96,7 +97,7 @@ fn conversations_of_many_months_are_read_as_they_were_written() {
 
 #[test]
 fn an_archive_that_windows_tools_have_copied_is_read() {
-    let written = [small(1), small(2)];
+    let written = [small_record(1), small_record(2)];
     let changes: [fn(&str) -> String; 6] = [
         |text| text.replace('\n', "\r\n"),
         |text| format!("\u{feff}{}", text.replace('\n', "\r\n")),
@@ -135,19 +136,19 @@ fn damage_is_named_by_file_and_line() {
         (Vec::clear, &[], "FILE: the file has 0 entries"),
     ];
     for (edit, ids, message) in cases {
-        let (directory, file) = write_archive(&[small(1), small(2), small(3)]);
+        let (directory, file) = write_archive(&[small_record(1), small_record(2), small_record(3)]);
         edit_lines(&file, edit);
         let (read, damage) = read_ids_and_damage(directory.path());
         assert!(read == ids && damage.len() == 1 && damage[0].starts_with(message), "{read:?} {damage:?}");
     }
-    let (directory, file) = write_archive(&[small(1)]);
+    let (directory, file) = write_archive(&[small_record(1)]);
     fs::remove_file(file).unwrap();
     assert!(read_ids_and_damage(directory.path()).1[0].starts_with("FILE: the file cannot be read"));
 }
 
 #[test]
 fn a_large_conversation_takes_several_lines_and_is_lost_only_as_a_whole() {
-    let written = [small(1), conversation(2, MARCH, &vec!["x".repeat(32_000); 34]), small(3)];
+    let written = [small_record(1), conversation(2, MARCH, &vec!["x".repeat(32_000); 34]), small_record(3)];
     let (directory, file) = write_archive(&written);
     assert_eq!(read_conversations(directory.path()).unwrap(), written);
     let original = fs::read(&file).unwrap();
@@ -166,7 +167,7 @@ fn a_manifest_of_another_format_or_with_a_foreign_file_is_rejected() {
         ("conversations-2026-03", "../conversations-2026-03", "is not the name of an archive file"),
         ("{", "", "manifest.json is invalid"),
     ] {
-        let (directory, _) = write_archive(&[small(1)]);
+        let (directory, _) = write_archive(&[small_record(1)]);
         let path = directory.path().join("manifest.json");
         fs::write(&path, fs::read_to_string(&path).unwrap().replacen(old, new, 1)).unwrap();
         let error = Archive::open(directory.path()).err().unwrap().to_string();
@@ -176,9 +177,9 @@ fn a_manifest_of_another_format_or_with_a_foreign_file_is_rejected() {
 
 #[test]
 fn a_writer_replaces_only_an_archive_of_the_same_origin() {
-    let (directory, file) = write_archive(&[small(1)]);
+    let (directory, file) = write_archive(&[small_record(1)]);
     let other = Origin::Exported { store: "other".into(), filter: Filter::default() };
-    assert!(matches!(ArchiveWriter::create(directory.path(), other), Err(ArchiveError::Occupied(_))));
+    assert!(matches!(ArchiveWriter::create(directory.path(), other), Err(ArchiveError::NotEmpty(_))));
     let mut writer = ArchiveWriter::create(directory.path(), Origin::Converted).unwrap();
     assert!(!file.exists());
     assert!(matches!(Archive::open(directory.path()), Err(ArchiveError::Incomplete(_))));
@@ -190,7 +191,7 @@ fn a_writer_replaces_only_an_archive_of_the_same_origin() {
     fs::write(documents.path().join("letter.txt"), "Dear Kim").unwrap();
     assert!(matches!(
         ArchiveWriter::create(documents.path(), Origin::Converted),
-        Err(ArchiveError::Occupied(_))
+        Err(ArchiveError::NotEmpty(_))
     ));
 }
 
@@ -200,18 +201,18 @@ fn a_conversation_that_no_node_would_import_is_not_written() {
     let cases: [Case; 6] = [
         (Vec::clear, InvalidJournal::Unfinished),
         (|events| drop(events.pop()), InvalidJournal::Unfinished),
-        (|events| drop(events.remove(1)), InvalidJournal::Order(Seq(3))),
-        (|events| events[1].what = events[0].what.clone(), InvalidJournal::Beginning),
-        (|events| events[0].at = Time(0), InvalidJournal::Time(Seq(1))),
+        (|events| drop(events.remove(1)), InvalidJournal::OutOfOrder(Seq(3))),
+        (|events| events[1].kind = events[0].kind.clone(), InvalidJournal::BadStart),
+        (|events| events[0].at = Time(0), InvalidJournal::ImplausibleTime(Seq(1))),
         (
-            |events| events[1].what = EventKind::message("x".repeat(100_000)),
-            InvalidJournal::LargeEvent(Seq(2)),
+            |events| events[1].kind = EventKind::message("x".repeat(100_000)),
+            InvalidJournal::EventTooLarge(Seq(2)),
         ),
     ];
     let directory = tempfile::tempdir().unwrap();
     let mut writer = ArchiveWriter::create(directory.path(), Origin::Converted).unwrap();
     for (edit, expected) in cases {
-        let mut conversation = small(1);
+        let mut conversation = small_record(1);
         edit(&mut conversation.events);
         assert!(
             matches!(writer.add(&conversation), Err(ArchiveError::Invalid(why)) if why == expected),
@@ -223,7 +224,8 @@ fn a_conversation_that_no_node_would_import_is_not_written() {
 
 #[test]
 fn a_changed_byte_is_noticed_and_costs_at_most_two_entries() {
-    let (directory, file) = write_archive(&[small(1), small(2), small(3), small(4)]);
+    let (directory, file) =
+        write_archive(&[small_record(1), small_record(2), small_record(3), small_record(4)]);
     let original = fs::read(&file).unwrap();
     let config =
         ProptestConfig { rng_seed: RngSeed::Fixed(48), failure_persistence: None, ..Default::default() };

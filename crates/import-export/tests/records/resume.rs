@@ -11,7 +11,7 @@ use holdfast_import_export::archive::{Archive, ArchiveWriter, Filter, Origin};
 use holdfast_import_export::client::{Node, Observer, TransferError, export};
 use holdfast_import_export::entry::{Entry, Kind, Section};
 
-use crate::archive::{MARCH, MONTH};
+use crate::archive::{MARCH, MONTH_MS};
 
 /// Has one audit entry, and three conversations in each of three months. A page holds two.
 struct FailingNode {
@@ -29,7 +29,7 @@ impl Node for FailingNode {
         self.requests_left.set(left);
         let (kind, mut times) = match section {
             Section::Conversations => {
-                (Kind::Conversation, (0..9).map(|n| MARCH.0 - n / 3 * MONTH - n).collect())
+                (Kind::Conversation, (0..9).map(|n| MARCH.0 - n / 3 * MONTH_MS - n).collect())
             }
             Section::Audit => (Kind::Audit, vec![0]),
             _ => return Ok(ExportPage::default()),

@@ -77,7 +77,7 @@ impl Attempt<'_> {
             if self.action.effect.may_resend() { &self.shared.client } else { &self.shared.write_client };
         // Set first, because the deadline may cancel this future.
         let before = self.may_have_arrived.swap(true, SeqCst);
-        let response = http::start_with(client, &post).await;
+        let response = http::send_with_client(client, &post).await;
         if matches!(response, Err(Failure::NotConnected(_) | Failure::InvalidRequest(_))) {
             self.may_have_arrived.store(before, SeqCst);
         }
@@ -110,8 +110,8 @@ impl Attempt<'_> {
 
     /// Like [`Self::call_once`], and whether an earlier attempt may have arrived.
     async fn call_with_retry_flag(&self) -> Result<(ActionReply, bool), Failure> {
-        let is_repeat = self.may_have_arrived.load(SeqCst);
-        Ok((self.call_once().await?, is_repeat))
+        let is_retry = self.may_have_arrived.load(SeqCst);
+        Ok((self.call_once().await?, is_retry))
     }
 }
 
@@ -137,12 +137,12 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
     let receiver = action.webhook.clone().or_else(|| Some(format!("mcp:{}", action.mcp.as_ref()?)));
     let receiver = receiver.unwrap_or_default();
     let destination = shared.named_destination(Kind::Webhook, &receiver, HTTP_CONCURRENCY);
-    let retries = Call { shared, destination: &destination, within };
+    let retries = Call { shared, destination: &destination, timeout: within };
     // A stalled attempt leaves time for another, if there can be one.
-    let attempt_max =
+    let attempt_timeout =
         if action.effect.may_resend() { Duration::from_millis(action.within / 2) } else { within };
     let (outcome, result) = match retries
-        .retry_while(attempt_max, || attempt.may_send(), || attempt.call_with_retry_flag())
+        .retry_while(attempt_timeout, || attempt.may_send(), || attempt.call_with_retry_flag())
         .await
     {
         Ok((ActionReply::Ok(result), _)) => (CallOutcome::Ok, result),

@@ -17,7 +17,7 @@ pub(super) async fn call(attempt: &Attempt<'_>, webhook: &Webhook) -> Result<Act
     };
     let mut response = attempt.send(post()?).await?;
     let status = response.status().as_u16();
-    let text = read_start(&mut response).await?;
+    let text = read_body_prefix(&mut response).await?;
     if response.status().is_success() {
         return Ok(ActionReply::Ok(text));
     }
@@ -27,7 +27,7 @@ pub(super) async fn call(attempt: &Attempt<'_>, webhook: &Webhook) -> Result<Act
     Err(http::status_failure(attempt.shared, &post()?, status, response.headers(), text.as_bytes()))
 }
 
-async fn read_start(response: &mut reqwest::Response) -> Result<String, Failure> {
+async fn read_body_prefix(response: &mut reqwest::Response) -> Result<String, Failure> {
     let mut body = Vec::new();
     while body.len() < READ_BYTES_MAX
         && let Some(chunk) = response.chunk().await.map_err(http::network_failure)?

@@ -6,7 +6,7 @@ use holdfast_domain::session::outbound::TurnRequest;
 use holdfast_knowledge::index::Scope;
 use serde_json::{Value, json};
 
-use super::knowledge::{library, unavailable};
+use super::knowledge::{unavailable, wait_for_library};
 use super::tools;
 use crate::knowledge::search::SearchOptions;
 use crate::model::Feature;
@@ -32,7 +32,7 @@ pub(super) async fn search_articles(
     else {
         return Ok("The call is invalid: `query` must be a string.".to_owned());
     };
-    let library = library(context).await?;
+    let library = wait_for_library(context).await?;
     let unit = library.center.services.get(&context.request.service).map(|service| service.unit.clone());
     let language = turn.language.clone();
     let service = Some(context.request.service.clone());

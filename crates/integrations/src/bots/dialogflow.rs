@@ -29,7 +29,7 @@ pub(super) struct Adapter<'a> {
 
 impl BotAdapter for Adapter<'_> {
     async fn build_request(&self, context: &RequestContext<'_>) -> Result<Post, Failure> {
-        let token = token(self.agent, context.shared.runtime.now())
+        let token = sign_token(self.agent, context.shared.runtime.now())
             .map_err(|_| Failure::invalid_request("`private_key` is not a valid RSA key in PEM"))?;
         let mut body = json!({
             "queryInput": {
@@ -45,7 +45,7 @@ impl BotAdapter for Adapter<'_> {
         }
         let path = format!("/sessions/{}:detectIntent", context.request.session);
         Post::json(http::endpoint(&self.turn.bot.url, &path)?, &body)
-            .header("authorization", &format!("Bearer {token}"))
+            .with_header("authorization", &format!("Bearer {token}"))
     }
 
     fn parse_answer(&self, response: &Response) -> Result<OutboundResult, Failure> {
@@ -62,11 +62,12 @@ pub fn parse(body: &[u8]) -> Result<OutboundResult, Failure> {
     let result =
         json.get("queryResult").ok_or_else(|| Failure::invalid_response("`queryResult` is missing"))?;
     let messages = &result["responseMessages"];
-    let end = END_RESULTS.iter().find(|(key, _)| array_items(messages).any(|one| one.get(key).is_some()));
+    let end =
+        END_RESULTS.iter().find(|(key, _)| array_items(messages).any(|message| message.get(key).is_some()));
     non_empty_answer(array_items(messages).filter_map(to_bot_act).collect(), end.map(|(_, result)| *result))
 }
 
-fn token(agent: &Dialogflow, now: Time) -> Result<String, InvalidInput> {
+fn sign_token(agent: &Dialogflow, now: Time) -> Result<String, InvalidInput> {
     let signer = Signer {
         client_email: &agent.client_email,
         private_key_id: &agent.private_key_id,
@@ -83,11 +84,11 @@ fn language<'a>(agent: &'a Dialogflow, turn: &TurnRequest) -> Option<&'a String>
 }
 
 /// A text, or the chips of a Dialogflow Messenger payload.
-fn to_bot_act(one: &Value) -> Option<BotAct> {
-    let chips = array_items(&one["payload"]["richContent"])
+fn to_bot_act(message: &Value) -> Option<BotAct> {
+    let chips = array_items(&message["payload"]["richContent"])
         .flat_map(array_items)
         .find(|part| part["type"] == "chips");
-    let lines: Vec<_> = array_items(&one["text"]["text"]).collect();
+    let lines: Vec<_> = array_items(&message["text"]["text"]).collect();
     buttons::message_with_buttons(
         &lines,
         chips.map_or(&Value::Null, |chips| &chips["options"]),

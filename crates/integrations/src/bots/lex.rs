@@ -105,13 +105,16 @@ pub fn parse(body: &[u8], ends: &BTreeMap<String, String>) -> Result<OutboundRes
     let json = http::parse_json(body)?;
     let state =
         json.get("sessionState").ok_or_else(|| Failure::invalid_response("`sessionState` is missing"))?;
-    non_empty_answer(array_items(&json["messages"]).filter_map(act).collect(), step_result(state, ends))
+    non_empty_answer(
+        array_items(&json["messages"]).filter_map(to_bot_act).collect(),
+        step_result(state, ends),
+    )
 }
 
-fn act(one: &Value) -> Option<BotAct> {
-    let card = &one["imageResponseCard"];
-    let lines = match one["contentType"].as_str()? {
-        "PlainText" => vec![&one["content"]],
+fn to_bot_act(message: &Value) -> Option<BotAct> {
+    let card = &message["imageResponseCard"];
+    let lines = match message["contentType"].as_str()? {
+        "PlainText" => vec![&message["content"]],
         "ImageResponseCard" => vec![&card["title"], &card["subtitle"], &card["imageUrl"]],
         // SSML and custom payloads are meant for other clients.
         _ => return None,

@@ -65,7 +65,7 @@ async fn exchange(
 }
 
 /// A response that neither says anything nor ends the step would leave the customer waiting.
-fn non_empty_answer(mut acts: Vec<BotAct>, done: Option<&str>) -> Result<OutboundResult, Failure> {
+fn non_empty_answer(mut acts: Vec<BotAct>, step_result: Option<&str>) -> Result<OutboundResult, Failure> {
     // Variation selectors, the Hangul filler and the blank Braille pattern show nothing either.
     let is_blank = |c: char| {
         c.is_whitespace()
@@ -74,10 +74,10 @@ fn non_empty_answer(mut acts: Vec<BotAct>, done: Option<&str>) -> Result<Outboun
             || matches!(c, '\u{fe00}'..='\u{fe0f}' | '\u{3164}' | '\u{2800}')
     };
     acts.retain(|act| !matches!(act, BotAct::SendText(text) if text.chars().all(is_blank)));
-    if acts.is_empty() && done.is_none() {
+    if acts.is_empty() && step_result.is_none() {
         return Err(Failure::EmptyResponse("no message that the customer can be shown"));
     }
-    Ok(OutboundResult::BotTurn(acts, done.map(str::to_owned)))
+    Ok(OutboundResult::BotTurn(acts, step_result.map(str::to_owned)))
 }
 
 /// The input for an intent-based bot: the value of the pressed button, or else the text.

@@ -36,9 +36,14 @@ pub fn parse(body: &[u8]) -> Result<OutboundResult, Failure> {
     let json = http::parse_json(body)?;
     let messages =
         json.as_array().ok_or_else(|| Failure::invalid_response("expected an array of messages"))?;
-    let act = |one: &Value| {
-        buttons::message_with_buttons(&[&one["text"], &one["image"]], &one["buttons"], "title", "payload")
+    let act = |message: &Value| {
+        buttons::message_with_buttons(
+            &[&message["text"], &message["image"]],
+            &message["buttons"],
+            "title",
+            "payload",
+        )
     };
-    let done = messages.iter().find_map(|one| one["custom"]["done"].as_str());
+    let done = messages.iter().find_map(|message| message["custom"]["done"].as_str());
     non_empty_answer(messages.iter().filter_map(act).collect(), done)
 }

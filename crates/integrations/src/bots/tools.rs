@@ -80,7 +80,7 @@ pub(super) fn recent_history(entries: &[TranscriptEntry], max_chars: usize) -> V
                 Part::Text(role, transcript::plain_text(entry).chars().take(max_chars).collect())
             }
         };
-        let length = if index == current { 0 } else { part.chars() };
+        let length = if index == current { 0 } else { part.char_count() };
         if index < current && length > available {
             break;
         }
@@ -104,7 +104,7 @@ fn in_order_of_proposals(entries: &[TranscriptEntry]) -> Vec<&TranscriptEntry> {
         let proposal = entry.action().map_or(Seq(u64::MAX), |action| action.proposal_seq);
         let at = ordered.partition_point(|earlier| earlier.seq < proposal);
         let was_answered =
-            entry.action().is_some_and(|it| it.needed_confirmation && it.why != ActionEnd::OtherMessage);
+            entry.action().is_some_and(|it| it.needed_confirmation && it.reason != ActionEnd::OtherMessage);
         let count = |role: Role| ordered[at..].iter().filter(|it| it.role == role).count();
         // A question may have been repeated.
         if was_answered && count(Role::Customer) == count(Role::Bot).max(1) {
@@ -120,7 +120,7 @@ fn call_of(action: &EndedAction, max_chars: usize) -> ToolCall {
     if action.is_truncated || result.len() < action.result.len() {
         result.push_str(TRUNCATION_MARK);
     }
-    let verdict = match (action.outcome, action.why) {
+    let verdict = match (action.outcome, action.reason) {
         (ActionOutcome::Ok, _) if result.is_empty() => "Done.",
         (ActionOutcome::Ok, _) => "",
         (ActionOutcome::Rejected, ActionEnd::InvalidProposal) => "Not done, because the call is invalid:",

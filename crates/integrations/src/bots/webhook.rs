@@ -22,7 +22,8 @@ pub(super) struct Adapter<'a> {
 
 impl BotAdapter for Adapter<'_> {
     async fn build_request(&self, context: &RequestContext<'_>) -> Result<Post, Failure> {
-        let post = Post::json(http::parse_url(&self.turn.bot.url)?, &body(context.request, self.turn));
+        let post =
+            Post::json(http::parse_url(&self.turn.bot.url)?, &request_body(context.request, self.turn));
         signature::sign(context, post, self.secrets)
     }
 
@@ -45,7 +46,7 @@ pub fn parse(body: &[u8]) -> Result<OutboundResult, Failure> {
     Ok(OutboundResult::BotTurn(acts, done))
 }
 
-fn body(request: &Request, turn: &TurnRequest) -> Value {
+fn request_body(request: &Request, turn: &TurnRequest) -> Value {
     let (earlier, message) = match turn.transcript.split_last() {
         Some((last, earlier)) if last.seq == turn.seq => (earlier, Some(last)),
         _ => (turn.transcript.as_slice(), None),
@@ -95,7 +96,7 @@ fn body(request: &Request, turn: &TurnRequest) -> Value {
 /// The message that cancels a proposal has no turn of its own, so the event has its text.
 fn result_event(entry: &TranscriptEntry, action: &EndedAction, earlier: &[TranscriptEntry]) -> Value {
     let mut event = json!({ "seq": entry.seq.0, "at": Moment(entry.at), "type": "action", "action": action_json(action) });
-    if action.why == ActionEnd::OtherMessage
+    if action.reason == ActionEnd::OtherMessage
         && let Some(message) = earlier.iter().rfind(|entry| entry.role == Role::Customer)
     {
         event["text"] = json!(message.text);
@@ -107,7 +108,7 @@ pub(super) fn action_json(action: &EndedAction) -> Value {
     json!({
         "name": action.name, "proposal": action.proposal_seq.0,
         "arguments": serde_json::from_str(&action.arguments).unwrap_or_else(|_| json!({})),
-        "outcome": action.outcome.name(), "why": action.why.name(),
+        "outcome": action.outcome.name(), "why": action.reason.name(),
         "result": action.result, "is_cut": action.is_truncated,
     })
 }

@@ -29,7 +29,7 @@ pub struct Account {
     pub(super) token: tokio::sync::Mutex<Option<AccessToken>>,
     /// Locked while an attachment is fetched from the mailbox.
     pub(super) downloads: tokio::sync::Mutex<DownloadState>,
-    buckets: Mutex<AddressBuckets>,
+    rate_limits: Mutex<AddressBuckets>,
 }
 
 pub(super) struct AccessToken {
@@ -41,7 +41,7 @@ pub(super) struct AccessToken {
 impl Account {
     pub(super) fn new(name: &str, config: &Channel, public_url: &str) -> Self {
         let BuiltAdapter { adapter, api_url } = adapters::build(name, config);
-        let provider = adapter.provider();
+        let provider = adapter.provider_profile();
         Self {
             name: name.to_owned(),
             config: config.clone(),
@@ -49,7 +49,7 @@ impl Account {
             hosts: AllowedHosts::new(&api_url, config.media_hosts.as_deref(), provider.media_hosts),
             token: tokio::sync::Mutex::default(),
             downloads: tokio::sync::Mutex::default(),
-            buckets: Mutex::default(),
+            rate_limits: Mutex::default(),
             adapter,
             provider,
         }
@@ -61,7 +61,7 @@ impl Account {
 
     /// Takes one message from the address's bucket, or returns how long to wait for it.
     pub(super) fn take_rate_token(&self, address: &str, now: Duration) -> Result<(), Duration> {
-        self.provider.address_rate.map_or(Ok(()), |rate| self.buckets.lock().take(address, rate, now))
+        self.provider.address_rate.map_or(Ok(()), |rate| self.rate_limits.lock().take(address, rate, now))
     }
 }
 

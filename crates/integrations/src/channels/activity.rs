@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use holdfast_config::center::messaging::Channel;
 use holdfast_runtime::Runtime;
 use holdfast_store::journal::record::index_partition;
@@ -128,7 +128,7 @@ pub struct Activity {
 }
 
 impl Activity {
-    fn of(error: &Reason) -> Self {
+    fn of(error: &FailureReason) -> Self {
         let class = error.class.name().to_owned();
         let text = error.to_string();
         Self { class, text, fix: error.fix.clone(), ..Self::default() }
@@ -146,15 +146,15 @@ impl ActivityLog {
         Self { rows, runtime, written_at: Mutex::default() }
     }
 
-    pub(super) fn note(&self, channel: &str, topic: ActivityTopic) {
+    pub(super) fn record(&self, channel: &str, topic: ActivityTopic) {
         self.write_if_due(channel, ActivityKey::Topic(topic), Activity::default());
     }
 
-    pub(super) fn note_delivery(&self, channel: &str) {
+    pub(super) fn record_delivery(&self, channel: &str) {
         self.write_if_due(channel, ActivityKey::Delivered, Activity::default());
     }
 
-    pub(super) fn note_error(&self, channel: &str, reason: &Reason, source: ErrorSource) {
+    pub(super) fn record_error(&self, channel: &str, reason: &FailureReason, source: ErrorSource) {
         let error = Activity::of(reason);
         if ChannelFault::of(&error).is_some() {
             let key = match source {
@@ -166,12 +166,12 @@ impl ActivityLog {
         self.write_if_due(channel, ActivityKey::Topic(ActivityTopic::Failed), error);
     }
 
-    pub(super) fn note_mailbox(&self, channel: &str, fault: Option<&Reason>) {
+    pub(super) fn record_mailbox(&self, channel: &str, fault: Option<&FailureReason>) {
         let key = if fault.is_some() { ActivityKey::MailboxFault } else { ActivityKey::MailboxRead };
         self.write_if_due(channel, key, fault.map(Activity::of).unwrap_or_default());
     }
 
-    pub(super) fn note_test(&self, channel: &str, phrase: &str, session: SessionId) {
+    pub(super) fn record_test(&self, channel: &str, phrase: &str, session: SessionId) {
         let text = phrase.trim().to_ascii_lowercase();
         let session = Some(session.to_string());
         self.write(
@@ -211,8 +211,8 @@ impl ActivityLog {
 
 impl Channels {
     /// Records that a webhook request had no valid signature.
-    pub fn note_bad_signature(&self, channel: &str) {
-        self.activity.note(channel, ActivityTopic::BadSignature);
+    pub fn record_bad_signature(&self, channel: &str) {
+        self.activity.record(channel, ActivityTopic::BadSignature);
     }
 
     /// The latest activity of a channel on all nodes.

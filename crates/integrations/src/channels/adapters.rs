@@ -98,9 +98,9 @@ fn open_adapter(name: &str, url: String, keys: &config::Open) -> open::OpenChann
             config::OpenSignature::Nexus => open::SignatureScheme::Nexus,
         },
         secrets: secrets(&keys.secrets),
-        content: content.collect(),
+        native_content: content.collect(),
         text_chars_max: keys.max_length as usize,
-        receipts: keys.receipts,
+        has_receipts: keys.receipts,
     }
 }
 
@@ -114,7 +114,7 @@ fn twilio_adapter(api_url: String, keys: &config::Twilio) -> twilio::Twilio {
         from: keys.from.clone(),
         messaging_service_sid: keys.messaging_service_sid.clone(),
         api_key: keys.api_key.as_ref().map(api_key),
-        mms: keys.mms,
+        has_mms: keys.mms,
     }
 }
 

@@ -17,7 +17,7 @@ use holdfast_store::status::RestorePhase;
 
 use super::jobs::AttemptOutput;
 use super::transport::Chunks;
-use super::{AccountError, Channels, JobError, system};
+use super::{AccountError, Channels, JobError, system_principal};
 use crate::Shared;
 
 pub(super) const CONCURRENT_DOWNLOADS: usize = 16;
@@ -92,8 +92,8 @@ impl Channels {
         }
         let mut backoff =
             BACKOFF_SECS.into_iter().take(if is_email { EMAIL_RETRIES } else { BACKOFF_SECS.len() });
-        let (why, largest) = loop {
-            let cause = match self.import(download).await {
+        let (why, exceeded_limit_bytes) = loop {
+            let cause = match self.try_import(download).await {
                 Ok(()) => return,
                 Err(ImportError::Rejected(why)) => break (why, None),
                 Err(ImportError::TooLarge(limit)) => break (AttachmentFailure::TooLarge, Some(limit)),
@@ -121,17 +121,17 @@ impl Channels {
         };
         let id = MessageId(format!("attachment-{:032x}", self.runtime.random()));
         let act = Act::AttachmentFailed(AttachmentFailed {
-            attachment: download.attachment,
-            why,
-            exceeded_limit_bytes: largest,
+            attachment_seq: download.attachment,
+            reason: why,
+            exceeded_limit_bytes,
         });
         let request = ActRequest { by: Actor::System, id, known_seq: None, act };
         // A failure can be ignored: the attachment stays pending, so the conversation's owner restarts the
         // download.
-        let _ = self.router.act(system(), download.session, request).await;
+        let _ = self.router.act(system_principal(), download.session, request).await;
     }
 
-    async fn import(&self, download: &Download) -> Result<(), ImportError> {
+    async fn try_import(&self, download: &Download) -> Result<(), ImportError> {
         let account =
             self.account(&self.router.center(), &download.channel).map_err(|error| match error {
                 AccountError::NotConfigured => ImportError::DownloadFailed(error.to_string()),

@@ -39,7 +39,7 @@ pub enum ForbiddenUrl {
     #[error("The URL is not a plain HTTP or HTTPS URL.")]
     Invalid,
     #[error("The URL's host is not in the channel's `media_hosts`.")]
-    Host,
+    UnlistedHost,
     #[error("The URL does not use HTTPS, and `media_hosts` does not name exactly its host.")]
     Unencrypted,
     #[error("The URL's host has a private address, and `media_hosts` does not name exactly that host.")]
@@ -63,9 +63,9 @@ impl AllowedHosts {
         if self.api.as_ref().is_some_and(|api| api.origin() == url.origin()) {
             return Ok(HostTrust::Configured);
         }
-        let is_plain = matches!(url.scheme(), "http" | "https") && url.username().is_empty();
+        let is_http = matches!(url.scheme(), "http" | "https") && url.username().is_empty();
         let host =
-            url.host_str().filter(|_| is_plain && url.password().is_none()).ok_or(ForbiddenUrl::Invalid)?;
+            url.host_str().filter(|_| is_http && url.password().is_none()).ok_or(ForbiddenUrl::Invalid)?;
         // An entry without a port stands for the scheme's default port.
         let with_port = url.port_or_known_default().map(|port| format!("{host}:{port}"));
         let names: Vec<&str> =
@@ -75,7 +75,7 @@ impl AllowedHosts {
         if is_exact && self.has_configured_hosts {
             Ok(HostTrust::Configured)
         } else if !is_exact && !suffixes.any(|suffix| names.iter().any(|name| name.ends_with(suffix))) {
-            Err(ForbiddenUrl::Host)
+            Err(ForbiddenUrl::UnlistedHost)
         } else if url.scheme() != "https" {
             Err(ForbiddenUrl::Unencrypted)
         } else {
@@ -90,7 +90,7 @@ impl AllowedHosts {
     /// It must not be requested.
     pub fn check_unlisted(&self, url: &Url) -> Result<HostTrust, ForbiddenUrl> {
         match self.check(url) {
-            Err(ForbiddenUrl::Host | ForbiddenUrl::Unencrypted) if !self.has_configured_hosts => {
+            Err(ForbiddenUrl::UnlistedHost | ForbiddenUrl::Unencrypted) if !self.has_configured_hosts => {
                 reject_private_ip(url.host_str().unwrap_or_default())
             }
             checked => checked,

@@ -11,7 +11,7 @@ use holdfast_mail::credentials;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS_MAX, Sent};
 use holdfast_shard_api::messaging::inbound::{
-    Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
+    CorrelationId, InboundAck, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
 
 use super::activity::{ActivityTopic, ErrorSource, is_test_phrase};
@@ -71,22 +71,22 @@ impl Channels {
         };
         let address = failure.as_ref().and_then(|_| event.addresses.first().cloned());
         let acknowledged = self.router.receive(&account.name, event).await?;
-        if let (Some(reason), Acknowledged::Stored(_)) = (failure, acknowledged) {
+        if let (Some(reason), InboundAck::Stored(_)) = (failure, acknowledged) {
             self.handle_failure(account, address.as_deref(), &reason, ErrorSource::Receipt).await;
             self.report_receipt(account, &error_outcome(reason.into(), false));
-        } else if is_delivery && !matches!(acknowledged, Acknowledged::Duplicate(_)) {
-            self.activity.note_delivery(&account.name);
+        } else if is_delivery && !matches!(acknowledged, InboundAck::Duplicate(_)) {
+            self.activity.record_delivery(&account.name);
             self.report_receipt(account, &delivery::Outcome::Sent(Sent::default()));
         }
-        if let (true, Acknowledged::Stored(Some(session))) = (is_message, acknowledged) {
-            self.activity.note(&account.name, ActivityTopic::Received);
+        if let (true, InboundAck::Stored(Some(session))) = (is_message, acknowledged) {
+            self.activity.record(&account.name, ActivityTopic::Received);
             sender.into_iter().for_each(|event| self.look_up_profile(account, session, event));
-            test_phrase.iter().for_each(|phrase| self.activity.note_test(&account.name, phrase, session));
+            test_phrase.iter().for_each(|phrase| self.activity.record_test(&account.name, phrase, session));
         }
         Ok(match acknowledged {
-            Acknowledged::Stored(session) => session,
-            Acknowledged::Duplicate(session) => Some(session),
-            Acknowledged::Dropped(_) => None,
+            InboundAck::Stored(session) => session,
+            InboundAck::Duplicate(session) => Some(session),
+            InboundAck::Dropped(_) => None,
         })
     }
 
@@ -163,7 +163,7 @@ fn without_credentials(mut event: InboundEvent) -> InboundEvent {
 
 fn receipt_error(
     event: &holdfast_channel_adapters::InboundEvent,
-) -> Option<holdfast_channel_adapters::Reason> {
+) -> Option<holdfast_channel_adapters::FailureReason> {
     match &event.kind {
         holdfast_channel_adapters::InboundKind::Receipt(holdfast_channel_adapters::Receipt {
             status: holdfast_channel_adapters::ReceiptStatus::Failed(reason),
@@ -208,13 +208,13 @@ fn convert_kind(kind: holdfast_channel_adapters::InboundKind) -> Option<InboundK
             files,
             answer: Some(chosen),
             ..
-        }) if files.is_empty() => InboundKind::Choice { text, answer: answer(chosen) },
-        Reported::Message(content) => InboundKind::Message(message(content)),
+        }) if files.is_empty() => InboundKind::Choice { text, answer: convert_answer(chosen) },
+        Reported::Message(content) => InboundKind::Message(convert_message(content)),
         Reported::Echo(echo) => InboundKind::Echo {
             correlation: echo.correlation.as_deref().and_then(parse_correlation),
-            message: message(echo.message),
+            message: convert_message(echo.message),
         },
-        Reported::Receipt(reported) => InboundKind::Receipt(receipt(reported)),
+        Reported::Receipt(reported) => InboundKind::Receipt(convert_receipt(reported)),
         Reported::Reaction { target, emoji } => InboundKind::Reaction { target, emoji },
         Reported::Edit { target, text } => InboundKind::Edit { target, text, revision: None },
         Reported::Delete { target } => InboundKind::Unsend { target },
@@ -232,12 +232,12 @@ fn convert_kind(kind: holdfast_channel_adapters::InboundKind) -> Option<InboundK
     })
 }
 
-fn message(message: holdfast_channel_adapters::InboundMessage) -> InboundMessage {
+fn convert_message(message: holdfast_channel_adapters::InboundMessage) -> InboundMessage {
     let files = message.files.into_iter().map(attachments::stored_media).collect();
     InboundMessage { text: message.text, files, reply_to: message.reply_to, envelope: None }
 }
 
-fn answer(answer: holdfast_channel_adapters::Answer) -> Answer {
+fn convert_answer(answer: holdfast_channel_adapters::Answer) -> Answer {
     let picked = answer.picked.into_iter().map(|pick| match pick {
         ChosenItem::Id(id) => id,
         ChosenItem::Position(position) => format!("#{position}"),
@@ -245,7 +245,7 @@ fn answer(answer: holdfast_channel_adapters::Answer) -> Answer {
     Answer { question_seq: Seq(answer.question), picked_ids: picked.collect(), field_values: answer.values }
 }
 
-fn receipt(receipt: holdfast_channel_adapters::Receipt) -> InboundReceipt {
+fn convert_receipt(receipt: holdfast_channel_adapters::Receipt) -> InboundReceipt {
     let (target, watermark) = match receipt.target {
         ReceiptTarget::Message(id) => (Some(id).filter(|id| !id.is_empty()), None),
         ReceiptTarget::Watermark(until) => (None, Some(Time(until.0))),

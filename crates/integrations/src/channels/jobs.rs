@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures_util::stream::{self, StreamExt as _};
 use holdfast_channel_adapters::{
-    Context, Download, ErrorClass, Job, Outcome, Reason, Response, Secret, Step, Time,
+    Context, Download, ErrorClass, FailureReason, Job, Outcome, Response, Secret, Step, Time,
 };
 use holdfast_config::center::messaging::ChannelKind;
 use reqwest::Url;
@@ -26,17 +26,17 @@ const RENEWED_TOKEN_TTL: Duration = Duration::from_secs(3_600);
 /// Why an attempt failed. It is safe to log.
 #[derive(Clone, Debug)]
 pub struct JobError {
-    pub reason: Reason,
+    pub reason: FailureReason,
     pub is_temporary: bool,
 }
 
 impl JobError {
     pub(super) fn permanent(class: ErrorClass, text: impl Into<String>) -> Self {
-        Self { reason: Reason::new(class, text), is_temporary: false }
+        Self { reason: FailureReason::new(class, text), is_temporary: false }
     }
 
     /// A temporary error in a response. A receiver that drops duplicates gets the request again in any case.
-    fn temporary(account: &Account, mut reason: Reason, may_be_sent: bool) -> Self {
+    fn temporary(account: &Account, mut reason: FailureReason, may_be_sent: bool) -> Self {
         if account.config.drops_duplicates() {
             reason.is_ambiguous = false;
         } else if may_be_sent && reason.class == ErrorClass::Transient {
@@ -50,8 +50,8 @@ impl JobError {
     }
 }
 
-impl From<Reason> for JobError {
-    fn from(reason: Reason) -> Self {
+impl From<FailureReason> for JobError {
+    fn from(reason: FailureReason) -> Self {
         Self { is_temporary: reason.class.is_temporary(), reason }
     }
 }
@@ -106,13 +106,13 @@ impl Channels {
     /// If the provider rejects a renewable token, the job runs once more with a new one.
     pub(super) async fn attempt_job(&self, account: &Account, job: &Job) -> Result<AttemptOutput, JobError> {
         if !account.provider.has_renewable_token || matches!(job, Job::Forward(_)) {
-            return self.steps(account, job, None).await;
+            return self.run_steps(account, job, None).await;
         }
         let token = self.access_token(account, None).await?;
-        match self.steps(account, job, Some(token.clone())).await {
+        match self.run_steps(account, job, Some(token.clone())).await {
             Err(error) if error.reason.class == ErrorClass::AuthExpired => {
                 let renewed = self.access_token(account, Some(&token)).await?;
-                self.steps(account, job, Some(renewed)).await
+                self.run_steps(account, job, Some(renewed)).await
             }
             finished => finished,
         }
@@ -133,9 +133,9 @@ impl Channels {
             return Ok(token);
         }
         // Messages wait while the operator repairs the credentials.
-        let fetched = self.steps(account, &Job::FetchToken, None).await;
+        let fetched = self.run_steps(account, &Job::FetchToken, None).await;
         let fetched = fetched.map_err(|error| JobError {
-            reason: Reason { is_ambiguous: false, ..error.reason },
+            reason: FailureReason { is_ambiguous: false, ..error.reason },
             is_temporary: true,
         })?;
         let AttemptOutput::Done(Outcome::Token { token, expires_in }) = fetched else {
@@ -149,7 +149,7 @@ impl Channels {
         Ok(token)
     }
 
-    pub(super) async fn steps(
+    pub(super) async fn run_steps(
         &self,
         account: &Account,
         job: &Job,
@@ -190,18 +190,12 @@ impl Channels {
         download: Download,
     ) -> Result<Result<OpenFile, Response>, JobError> {
         let Download {
-            mut request,
-            cipher,
-            error_media_types: error_types,
-            name,
-            size,
-            allows_any_host: is_unlisted,
-            ..
+            mut request, cipher, error_media_types: error_types, name, size, allows_any_host, ..
         } = download;
         let mut url = Url::parse(&request.url).map_err(|_| ForbiddenUrl::Invalid)?;
         for _ in 0..=REDIRECTS_MAX {
             let trust =
-                if is_unlisted { account.hosts.check_unlisted(&url) } else { account.hosts.check(&url) };
+                if allows_any_host { account.hosts.check_unlisted(&url) } else { account.hosts.check(&url) };
             let response = self.send_request(&request, url.clone(), trust?).await?;
             let header = |name| response.headers().get(name).and_then(|value| value.to_str().ok());
             if let Some(location) = header(LOCATION).filter(|_| response.status().is_redirection()) {
@@ -224,13 +218,13 @@ impl Channels {
                     .map_err(|cause| interrupted_error(false, cause));
             }
             let size = response.content_length().or(size);
-            return Ok(Ok(OpenFile { name, size, chunks: with_cipher(chunks(response), cipher) }));
+            return Ok(Ok(OpenFile { name, size, chunks: with_cipher(body_chunks(response), cipher) }));
         }
         Err(JobError::permanent(ErrorClass::ContentRejected, "The download was redirected too often."))
     }
 }
 
-fn chunks(response: reqwest::Response) -> Chunks {
+fn body_chunks(response: reqwest::Response) -> Chunks {
     let next = |mut response: reqwest::Response| async move {
         match response.chunk().await {
             Ok(chunk) => Ok(chunk.map(|chunk| (chunk, response))),

@@ -156,11 +156,11 @@ impl Channels {
     pub fn sibling_account(
         &self,
         center: &Center,
-        of: &Account,
+        original: &Account,
         id: &str,
     ) -> Result<Arc<Account>, AccountError> {
         let mut same_kind =
-            center.configured_channels().filter(|(_, other)| other.kind() == of.config.kind());
+            center.configured_channels().filter(|(_, other)| other.kind() == original.config.kind());
         let found = same_kind.find(|(name, other)| match self.account(center, name) {
             Ok(account) => account.adapter.account() == id,
             Err(_) => adapters::build(name, other).adapter.account() == id,
@@ -170,7 +170,7 @@ impl Channels {
 
     /// What a channel can do for the customer whose latest message had these facts.
     #[must_use]
-    pub fn traits(&self, name: &str, facts: &BTreeMap<String, String>) -> Option<ChannelTraits> {
+    pub fn traits_of(&self, name: &str, facts: &BTreeMap<String, String>) -> Option<ChannelTraits> {
         let account = self.account(&self.router.center(), name).ok()?;
         let conversation = outgoing::conversation_info(facts, None, None);
         let capabilities = account.adapter.capabilities(&self.adapter_context(&account), &conversation);
@@ -191,12 +191,12 @@ impl Channels {
         }
     }
 
-    /// The future's output, or `None` if `limit` passes first.
-    pub async fn timeout<T>(&self, limit: Duration, future: impl Future<Output = T>) -> Option<T> {
+    /// The future's output, or `None` if `duration` passes first.
+    pub async fn timeout<T>(&self, duration: Duration, future: impl Future<Output = T>) -> Option<T> {
         tokio::select! {
             biased;
             output = future => Some(output),
-            () = self.runtime.sleep(limit) => None,
+            () = self.runtime.sleep(duration) => None,
         }
     }
 }
@@ -220,6 +220,6 @@ impl ChannelsSlot {
     }
 }
 
-const fn system() -> Principal {
+const fn system_principal() -> Principal {
     Principal::from_actor(Actor::System)
 }

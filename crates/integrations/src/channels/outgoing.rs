@@ -6,7 +6,7 @@ use holdfast_base::limits::CHANNEL_FILE_LINK_TTL_MS;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_channel_adapters::render::markdown;
-use holdfast_channel_adapters::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
+use holdfast_channel_adapters::{ContentKind, ConversationInfo, OutgoingFile, OutgoingMessage};
 use holdfast_config::center::messaging::TemplateHeaderKind;
 use holdfast_domain::session::content::{Content, FieldInput, Item, RichKind, RichPart, Template};
 use holdfast_domain::session::event::{Event, EventKind, Notice, UndeliveredReason};
@@ -17,7 +17,7 @@ use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::delivery::{Outcome, OutgoingMessage};
 
 use super::incoming::DEVICE_FACT;
-use super::{Account, Channels, system};
+use super::{Account, Channels, system_principal};
 
 /// A message that is sent late gets a later link, in steps of this many milliseconds.
 const LINK_RENEWAL_STEP_MS: u64 = 24 * 3_600_000;
@@ -28,31 +28,31 @@ impl Channels {
         &self,
         account: &Account,
         message: &OutgoingMessage,
-    ) -> Result<Outgoing, Outcome> {
+    ) -> Result<OutgoingMessage, Outcome> {
         let session = message.session.id();
         let event = &*message.event;
         let reply_to = message.quoted_provider_id.clone();
-        let mut outgoing = Outgoing { seq: event.seq.0, reply_to, ..Outgoing::default() };
-        match &event.what {
+        let mut outgoing = OutgoingMessage { seq: event.seq.0, reply_to, ..OutgoingMessage::default() };
+        match &event.kind {
             EventKind::Message { text, rich, .. } => {
                 let (own, quoted) = split_quote(&message.session, text);
                 outgoing.text = markdown::convert(own, account.provider.markup) + quoted;
                 match rich.as_deref() {
                     Some(RichPart::Content(shown)) => {
                         outgoing.file = self.displayed_file(account, session, shown).await?;
-                        outgoing.content = Some(content(shown));
+                        outgoing.content = Some(convert_content(shown));
                     }
                     Some(RichPart::Template(template)) => {
                         // The provider has approved the text as it is.
                         outgoing.text.clone_from(text);
-                        outgoing.template = Some(approved(account, template));
+                        outgoing.template = Some(convert_template(account, template));
                     }
                     Some(RichPart::Answer(_) | RichPart::Attributes(_)) | None => {}
                 }
             }
             EventKind::Notice(Notice::Url(url)) => outgoing.text.clone_from(url),
             // A file that another system keeps.
-            EventKind::Notice(Notice::File { file, name, .. }) if FileId::parse(file).is_none() => {
+            EventKind::Notice(Notice::File { file_id: file, name, .. }) if FileId::parse(file).is_none() => {
                 let is_url = file.starts_with("https://") || file.starts_with("http://");
                 outgoing.text = if is_url { format!("{name}\n{file}") } else { name.clone() };
             }
@@ -73,7 +73,7 @@ impl Channels {
     ) -> Result<Option<OutgoingFile>, Outcome> {
         let item = content.items.first().filter(|_| content.kind == RichKind::Media);
         let Some(seq) = item.and_then(|item| item.file).filter(|seq| seq.0 > 0) else { return Ok(None) };
-        let page = match self.router.page(system(), session, Seq(seq.0 - 1), 1).await {
+        let page = match self.router.page(system_principal(), session, Seq(seq.0 - 1), 1).await {
             Ok(page) => page,
             Err(RequestError::Rejected(_)) => return Ok(None),
             Err(_) => return Err(Outcome::retry(UndeliveredReason::Unavailable)),
@@ -91,7 +91,7 @@ impl Channels {
         session: SessionId,
         event: &Event,
     ) -> Result<Option<OutgoingFile>, Outcome> {
-        let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what else {
+        let EventKind::Notice(Notice::File { file_id: file, name, bytes, mime, .. }) = &event.kind else {
             return Ok(None);
         };
         let Some(id) = FileId::parse(file) else { return Ok(None) };
@@ -145,7 +145,7 @@ pub(super) fn conversation_info(
     }
 }
 
-fn approved(account: &Account, sent: &Template) -> holdfast_channel_adapters::Template {
+fn convert_template(account: &Account, sent: &Template) -> holdfast_channel_adapters::Template {
     let configured = account.config.templates.get(&sent.key);
     let header = configured.and_then(|template| {
         let kind = match template.header? {
@@ -164,7 +164,7 @@ fn approved(account: &Account, sent: &Template) -> holdfast_channel_adapters::Te
     }
 }
 
-pub(super) fn content(content: &Content) -> holdfast_channel_adapters::Content {
+pub(super) fn convert_content(content: &Content) -> holdfast_channel_adapters::Content {
     let kind = match content.kind {
         RichKind::QuickReplies => ContentKind::QuickReplies,
         RichKind::List => ContentKind::List,
@@ -174,7 +174,7 @@ pub(super) fn content(content: &Content) -> holdfast_channel_adapters::Content {
         RichKind::Link => ContentKind::Link,
         RichKind::Media => ContentKind::Media,
     };
-    let items = content.items.iter().cloned().map(item).collect();
+    let items = content.items.iter().cloned().map(convert_item).collect();
     holdfast_channel_adapters::Content {
         kind,
         button_label: content.button_label.clone(),
@@ -183,7 +183,7 @@ pub(super) fn content(content: &Content) -> holdfast_channel_adapters::Content {
     }
 }
 
-fn item(item: Item) -> holdfast_channel_adapters::Item {
+fn convert_item(item: Item) -> holdfast_channel_adapters::Item {
     let Item {
         id,
         title,

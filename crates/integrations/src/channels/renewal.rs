@@ -14,9 +14,9 @@ use super::jobs::AttemptOutput;
 /// Instagram renews only a token that is a day old.
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(25 * 3_600);
 
-struct Renewal(Weak<Channels>);
+struct RenewalJob(Weak<Channels>);
 
-impl MaintenanceJob for Renewal {
+impl MaintenanceJob for RenewalJob {
     /// It needs no fence, because a replaced token stays valid until it expires.
     fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let channels = self.0.upgrade();
@@ -40,7 +40,7 @@ fn configured_token(channel: &Channel) -> Option<&str> {
 impl Channels {
     /// The job that renews the tokens.
     pub fn renewal_job(&self) -> Arc<dyn MaintenanceJob> {
-        Arc::new(Renewal(self.weak_self.clone()))
+        Arc::new(RenewalJob(self.weak_self.clone()))
     }
 
     /// The latest token of a channel, if this job renews it.
@@ -52,7 +52,7 @@ impl Channels {
     async fn renew(&self, name: &str) {
         let Ok(account) = self.account(&self.router.center(), name) else { return };
         let Some(configured) = configured_token(&account.config) else { return };
-        match self.steps(&account, &Job::FetchToken, self.renewed_token(&account.config).await).await {
+        match self.run_steps(&account, &Job::FetchToken, self.renewed_token(&account.config).await).await {
             Ok(AttemptOutput::Done(Outcome::Token { token, .. })) => {
                 self.save_refresh_token(configured, token.expose()).await;
                 *account.token.lock().await = None;

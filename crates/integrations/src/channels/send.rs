@@ -22,7 +22,7 @@ impl Channels {
         if let Some(mailbox) = account.config.mailbox() {
             return self.send_email(&account, mailbox, &attempt.center, message).await;
         }
-        let (delivery, segment, more) = match self.prepare_part(&account, message).await {
+        let (delivery, segment, has_more_parts) = match self.prepare_part(&account, message).await {
             Ok(prepared) => prepared,
             Err(outcome) => return outcome,
         };
@@ -35,7 +35,7 @@ impl Channels {
         };
         let error = match result {
             Ok(holdfast_channel_adapters::Outcome::Sent { provider_id, receipt_wait: await_receipt }) => {
-                self.activity.note(&account.name, ActivityTopic::Sent);
+                self.activity.record(&account.name, ActivityTopic::Sent);
                 if account.config.is_paid() {
                     holdfast_metrics::messaging()
                         .billable_messages
@@ -46,7 +46,7 @@ impl Channels {
                 return Outcome::Sent(Sent {
                     provider_id,
                     used_fallback: fallback,
-                    has_more_parts: more,
+                    has_more_parts,
                     await_receipt,
                     ..Sent::default()
                 });
@@ -64,10 +64,10 @@ impl Channels {
         &self,
         account: &Account,
         address: Option<&str>,
-        reason: &holdfast_channel_adapters::Reason,
+        reason: &holdfast_channel_adapters::FailureReason,
         source: ErrorSource,
     ) {
-        self.activity.note_error(&account.name, reason, source);
+        self.activity.record_error(&account.name, reason, source);
         if let Some(address) = address.filter(|_| reason.class == ErrorClass::OptedOut) {
             // If this write is lost, the provider rejects the next message too.
             let _ = self.router.set_opted_out(&account.name, address, true).await;
@@ -116,9 +116,11 @@ impl Channels {
         let Ok(account) = self.account(&indicator.center, &indicator.channel) else { return };
         let latest = &indicator.last_inbound;
         let conversation = conversation_info(&latest.facts, latest.provider_id.as_deref(), None);
-        if account.adapter.capabilities(&self.adapter_context(&account), &conversation).typing {
+        if account.adapter.capabilities(&self.adapter_context(&account), &conversation).has_typing {
             let to = adapters::address(account.config.kind(), &indicator.address);
-            let _ = self.run_job(&account, &Job::Typing { to, on: indicator.on, conversation }).await;
+            let _ = self
+                .run_job(&account, &Job::Typing { to, is_typing: indicator.is_typing, conversation })
+                .await;
         }
     }
 }
@@ -134,7 +136,8 @@ fn billed_messages(account: &Account, body: &PartBody) -> u64 {
 
 /// What an error means for its message, whether a response or a receipt reported it.
 pub(super) fn error_outcome(error: JobError, is_template: bool) -> Outcome {
-    let holdfast_channel_adapters::Reason { class, code, retry_after, is_ambiguous, .. } = error.reason;
+    let holdfast_channel_adapters::FailureReason { class, code, retry_after, is_ambiguous, .. } =
+        error.reason;
     let is_template_error = is_template && class == ErrorClass::ContentRejected;
     let reason = if is_template_error { UndeliveredReason::TemplateRejected } else { delivery_reason(class) };
     let cause = FailureCause { reason, code };
@@ -146,7 +149,7 @@ pub(super) fn error_outcome(error: JobError, is_template: bool) -> Outcome {
     } else if may_be_sent {
         Outcome::Unknown
     } else {
-        Outcome::Retry { cause, after: retry_after }
+        Outcome::Retry { cause, retry_after }
     }
 }
 

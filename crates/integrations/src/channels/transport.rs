@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt as _};
-use holdfast_channel_adapters::{Body, ErrorClass, FileBody, FileCipher, Reason, Request, Response};
+use holdfast_channel_adapters::{Body, ErrorClass, FailureReason, FileBody, FileCipher, Request, Response};
 use http_body::{Frame, SizeHint};
 use parking_lot::Mutex;
 use reqwest::header::{CONTENT_LENGTH, HeaderMap, HeaderName, HeaderValue};
@@ -60,17 +60,17 @@ impl Channels {
             client.map_err(|error| JobError::permanent(ErrorClass::ConfigError, error.to_string()))?;
         let builder = client.request(request.method.clone(), url).headers(headers(request)?);
         let is_complete = Arc::new(AtomicBool::new(!matches!(request.body, Body::File(_))));
-        let (builder, limit) = match &request.body {
+        let (builder, timeout) = match &request.body {
             Body::Empty if request.method == reqwest::Method::GET => (builder, RESPONSE_TIMEOUT),
             Body::Empty => (builder.header(CONTENT_LENGTH, 0), RESPONSE_TIMEOUT),
             Body::Bytes(bytes) => (builder.body(bytes.clone()), RESPONSE_TIMEOUT),
             Body::File(file) => {
-                let body = reqwest::Body::wrap(self.upload(file, is_complete.clone())?);
+                let body = reqwest::Body::wrap(self.upload_body(file, is_complete.clone())?);
                 let transfer = Duration::from_secs(file.length() / UPLOAD_BYTES_PER_SECOND);
                 (builder.header(CONTENT_LENGTH, file.length()).body(body), RESPONSE_TIMEOUT + transfer)
             }
         };
-        let sent = self.timeout(limit, builder.send()).await;
+        let sent = self.timeout(timeout, builder.send()).await;
         let may_be_delivered = request.is_delivery && is_complete.load(Ordering::Relaxed);
         match sent {
             Some(Ok(response)) => Ok(response),
@@ -100,7 +100,7 @@ impl Channels {
         Ok(Response { status, headers, body: body.into() })
     }
 
-    fn upload(&self, body: &FileBody, is_complete: Arc<AtomicBool>) -> Result<TrackedBody, JobError> {
+    fn upload_body(&self, body: &FileBody, is_complete: Arc<AtomicBool>) -> Result<TrackedBody, JobError> {
         let missing =
             || JobError::permanent(ErrorClass::ContentRejected, "The file is not in the file store.");
         let (files, copy) =
@@ -160,7 +160,7 @@ fn is_forbidden(error: &reqwest::Error) -> bool {
 
 pub(super) fn interrupted_error(may_be_delivered: bool, cause: String) -> JobError {
     let class = if may_be_delivered { ErrorClass::UnknownOutcome } else { ErrorClass::Transient };
-    let reason = Reason::new(class, format!("No response from the provider: {cause}.")).with_fix(
+    let reason = FailureReason::new(class, format!("No response from the provider: {cause}.")).with_fix(
         "Check `api_url`, and that the node can reach the provider through your firewall or proxy.",
     );
     JobError { reason, is_temporary: true }

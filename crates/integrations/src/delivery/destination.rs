@@ -24,7 +24,7 @@ pub(super) struct Destination {
     pub(super) bucket: TokenBucket,
     breaker: CircuitBreaker,
     permits: Semaphore,
-    waiting: Semaphore,
+    wait_slots: Semaphore,
     health: Mutex<Health>,
 }
 
@@ -45,7 +45,7 @@ impl Destination {
             bucket: TokenBucket::default(),
             breaker: CircuitBreaker::default(),
             permits: Semaphore::new(concurrency),
-            waiting: Semaphore::new(WAITING_ATTEMPTS_MAX),
+            wait_slots: Semaphore::new(WAITING_ATTEMPTS_MAX),
             health: Mutex::default(),
         }
     }
@@ -58,7 +58,7 @@ impl Destination {
 
     /// `None` if too many attempts are waiting already.
     pub(super) async fn acquire_permit(&self) -> Option<SemaphorePermit<'_>> {
-        let _waiting = self.waiting.try_acquire().ok()?;
+        let _waiting = self.wait_slots.try_acquire().ok()?;
         self.permits.acquire().await.ok()
     }
 

@@ -74,7 +74,7 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
     if let (Outcome::Retry { cause, .. }, Some(interval)) = (&outcome, interval)
         && cause.reason == UndeliveredReason::RateLimited
     {
-        destination.bucket.empty(shared.monotonic_now(), interval);
+        destination.bucket.drain(shared.monotonic_now(), interval);
     }
     destination.observe(&outcome, shared.monotonic_now(), &shared.health);
     outcome

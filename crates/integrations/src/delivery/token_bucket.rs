@@ -41,7 +41,7 @@ impl TokenBucket {
         is_spare
     }
 
-    pub(super) fn empty(&self, now: Duration, interval: Duration) {
+    pub(super) fn drain(&self, now: Duration, interval: Duration) {
         let mut full_at = self.0.lock();
         *full_at = (now + CAPACITY.max(interval)).max(*full_at);
     }
@@ -68,7 +68,7 @@ mod tests {
         let bucket = TokenBucket::default();
         let interval = Duration::from_secs(3);
         assert_eq!(bucket.take(NOW, interval, Duration::ZERO), Ok(Duration::ZERO));
-        bucket.empty(NOW + interval, interval);
+        bucket.drain(NOW + interval, interval);
         assert_eq!(bucket.take(NOW + interval, interval, Duration::ZERO), Err(interval));
     }
 }

@@ -43,7 +43,7 @@ pub(super) async fn post(shared: &Shared, attempt: &Attempt, event: &WebhookEven
         Some(_) | None => UndeliveredReason::Unavailable,
     };
     let code = failure.status().map(|status| status.to_string());
-    Outcome::Retry { cause: FailureCause { reason, code }, after: failure.retry_after() }
+    Outcome::Retry { cause: FailureCause { reason, code }, retry_after: failure.retry_after() }
 }
 
 async fn send(
@@ -56,7 +56,7 @@ async fn send(
     let session = attempt.session.to_string();
     let id = shared.unique_id(&format!("{session}.{}", event.seq), event.at);
     let envelope = Envelope {
-        r#type: format!("session.{}", event.what.type_name().unwrap_or_default()),
+        r#type: format!("session.{}", event.kind.type_name().unwrap_or_default()),
         timestamp: Moment(event.at),
         data: Data {
             session,

@@ -22,7 +22,7 @@ const ENGLISH_TEXTS: [&str; 4] = [
     "A colleague mentioned you",
     "A customer is still waiting for you",
 ];
-const GERMAN: [&str; 4] = [
+const GERMAN_TEXTS: [&str; 4] = [
     "Mehrere Gespräche brauchen Sie",
     "Neues in einem Ihrer Gespräche",
     "Sie wurden erwähnt",
@@ -35,8 +35,14 @@ pub(super) fn current_devices(
     agent: &AgentId,
     settings: &NotificationSettings,
 ) -> Vec<PushDevice> {
-    let mark = center.agents.get(agent).map(|known| password_fingerprint(known.effective_password_hash()));
-    settings.devices.iter().filter(|device| Some(device.password_fingerprint) == mark).cloned().collect()
+    let fingerprint =
+        center.agents.get(agent).map(|known| password_fingerprint(known.effective_password_hash()));
+    settings
+        .devices
+        .iter()
+        .filter(|device| Some(device.password_fingerprint) == fingerprint)
+        .cloned()
+        .collect()
 }
 
 /// Fails if a retry may help.
@@ -53,7 +59,7 @@ pub(super) async fn notify(
         preferences::update_notifications(&*rows, agent, |row| current_devices(&center, agent, row)).await;
     let devices = devices.map_err(|_| Failure::NoResponse)?;
     let language = account_security::read(&*rows, agent).await.ok().and_then(|it| it.language);
-    let notices = notices(work, if language.as_deref() == Some("de") { GERMAN } else { ENGLISH_TEXTS });
+    let notices = notices(work, if language.as_deref() == Some("de") { GERMAN_TEXTS } else { ENGLISH_TEXTS });
     let mut result = Ok(());
     for device in &devices {
         for (session, body) in &notices {
@@ -61,7 +67,7 @@ pub(super) async fn notify(
                 session,
                 service: "",
                 last_unread_seq: 0,
-                unread: work.len(),
+                unread_count: work.len(),
                 title: "Holdfast",
                 body,
             };

@@ -27,7 +27,7 @@ use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Table};
 
 use self::pending::WORK_AGE_MS_MAX;
 pub use self::pending::{AttentionReason, Digest, PendingWork, Recipient, Topic};
-use self::text::Text;
+use self::text::DigestText;
 use crate::health::Kind;
 use crate::http::{self, Post};
 use crate::push::staff;
@@ -39,7 +39,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 const ROUND_TIMEOUT: Duration = Duration::from_secs(30);
 /// The heads that are read at once, and the most such batches between two rounds of digests.
 const HEADS_PER_BATCH: usize = 64;
-const BATCHES: usize = 256;
+const BATCHES_PER_ROUND_MAX: usize = 256;
 const READ_RETRY_WINDOW_MS: u64 = 24 * 3_600_000;
 const CURSOR_STORE_INTERVAL_MS: u64 = 60_000;
 
@@ -53,7 +53,7 @@ pub struct DigestJob {
 struct Follower {
     feed: FeedReader,
     pending: PendingWork,
-    stored: Time,
+    stored_cursor_time: Time,
 }
 
 /// The agents' quiet hours and devices.
@@ -87,7 +87,7 @@ impl AgentSettings {
 
     fn is_quiet(&self, to: &Recipient, now: Time) -> bool {
         let settings = to.agent().and_then(|agent| self.agents.get(agent));
-        settings.and_then(|it| it.quiet.as_ref()).is_some_and(|quiet| quiet.includes(now))
+        settings.and_then(|it| it.quiet_times.as_ref()).is_some_and(|quiet| quiet.includes(now))
     }
 }
 
@@ -100,7 +100,7 @@ impl MaintenanceJob for DigestJob {
             loop {
                 job.outbound.0.runtime.sleep(POLL_INTERVAL).await;
                 let Some(router) = job.router.upgrade() else { return };
-                if let Err(error) = job.round(&*router, &*lease, &mut follower, &mut settings).await {
+                if let Err(error) = job.run_round(&*router, &*lease, &mut follower, &mut settings).await {
                     tracing::debug!(%error, "cannot read the new work for digests; retrying");
                 }
             }
@@ -123,7 +123,11 @@ impl Follower {
         let earliest = cursor_at(Time(now.0.saturating_sub(WORK_AGE_MS_MAX)));
         let latest = FeedCursor::starting_at(now);
         let cursor = stored.unwrap_or(latest).clamp(earliest, latest);
-        Ok(Self { feed: FeedReader::new(cursor), pending: PendingWork::new(cursor.time()), stored: Time(0) })
+        Ok(Self {
+            feed: FeedReader::new(cursor),
+            pending: PendingWork::new(cursor.time()),
+            stored_cursor_time: Time(0),
+        })
     }
 
     /// Reads the heads of one batch of changes, and returns whether more are ready.
@@ -155,7 +159,7 @@ impl Follower {
     /// A failed write is repeated in the next round.
     async fn store_cursor(&mut self, rows: &dyn Rows, lease: &dyn Lease) {
         let time = self.pending.oldest_unreported_at().into_iter().fold(self.feed.cursor().time(), Time::min);
-        if time >= self.stored && time.since(self.stored) < CURSOR_STORE_INTERVAL_MS {
+        if time >= self.stored_cursor_time && time.since(self.stored_cursor_time) < CURSOR_STORE_INTERVAL_MS {
             return;
         }
         let put = Mutation::Put {
@@ -166,7 +170,7 @@ impl Follower {
             timestamp: lease.stamp().await,
         };
         if rows.write(Batch { mutations: vec![put] }).await.is_ok() {
-            self.stored = time;
+            self.stored_cursor_time = time;
         }
     }
 }
@@ -198,7 +202,7 @@ async fn is_signed_out(router: &dyn StaffRouter, agent: &AgentId) -> bool {
 }
 
 impl DigestJob {
-    async fn round(
+    async fn run_round(
         &self,
         router: &dyn StaffRouter,
         lease: &dyn Lease,
@@ -222,7 +226,7 @@ impl DigestJob {
             Some(follower) => follower,
             None => slot.insert(Follower::resume(&*rows, runtime.now()).await?),
         };
-        for _ in 0..BATCHES {
+        for _ in 0..BATCHES_PER_ROUND_MAX {
             if !follower.read_batch(router, runtime.now()).await? {
                 break;
             }
@@ -265,20 +269,21 @@ impl DigestJob {
         }
         lease.confirm().await;
         let (name, body) = match &digest.to {
-            Recipient::Slack => ("accounts.slack_url", Text::new(digest, center, None).to_slack()),
-            Recipient::Teams => ("accounts.teams_url", Text::new(digest, center, None).to_teams()),
+            Recipient::Slack => ("accounts.slack_url", DigestText::new(digest, center, None).to_slack()),
+            Recipient::Teams => ("accounts.teams_url", DigestText::new(digest, center, None).to_teams()),
             Recipient::Devices(agent) => {
                 let work = pending.pushed_sessions_of(agent);
                 return Some(devices::notify(&self.outbound.0, router, agent, work).await);
             }
             Recipient::Agent(agent) => {
                 let account = account_security::read(&*router.journals().rows(), agent).await;
-                let text = Text::new(digest, center, account.ok().and_then(|it| it.language).as_deref());
+                let text =
+                    DigestText::new(digest, center, account.ok().and_then(|it| it.language).as_deref());
                 let email = TranscriptEmail {
                     smtp: center.mail.clone()?,
                     to: center.agents.get(agent)?.email_address(agent)?.to_owned(),
                     subject: text.subject.to_owned(),
-                    intro: text.plain(),
+                    intro: text.to_plain(),
                     transcript: Vec::new(),
                 };
                 return Some(self.outbound.email_staff(email, ROUND_TIMEOUT).await);
@@ -286,7 +291,7 @@ impl DigestJob {
         };
         let url = digest.to.url(center)?;
         let destination = Destination::new(Kind::Webhook, name, 1);
-        let call = Call { shared: &self.outbound.0, destination: &destination, within: ROUND_TIMEOUT };
+        let call = Call { shared: &self.outbound.0, destination: &destination, timeout: ROUND_TIMEOUT };
         let attempt = || async { http::send(call.shared, Post::json(http::parse_url(url)?, &body)).await };
         Some(call.retry(ROUND_TIMEOUT, attempt).await.map(drop).inspect_err(|failure| {
             tracing::warn!(outside = name, error = %failure, "cannot post a digest");

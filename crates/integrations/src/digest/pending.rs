@@ -6,15 +6,15 @@ use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_config::center::{Agent, Center, StaffRole};
 use holdfast_domain::session::{Head, RecordState};
 
-const MINUTE: u64 = 60_000;
+const MINUTE_MS: u64 = 60_000;
 /// How long staff who are signed in have to notice work by themselves.
-const NOTICE_GRACE_MS: u64 = 5 * MINUTE;
-const DIGEST_INTERVAL_MS: u64 = 15 * MINUTE;
+const NOTICE_GRACE_MS: u64 = 5 * MINUTE_MS;
+const DIGEST_INTERVAL_MS: u64 = 15 * MINUTE_MS;
 /// Both of these for push notifications.
 const PUSH_DELAY_MS: u64 = 30_000;
-const RETRY_DELAY_MS: u64 = 2 * MINUTE;
+const RETRY_DELAY_MS: u64 = 2 * MINUTE_MS;
 /// Older work is not new, even if no digest has reported it. Quiet hours last less than a week.
-pub(super) const WORK_AGE_MS_MAX: u64 = 8 * 24 * 60 * MINUTE;
+pub(super) const WORK_AGE_MS_MAX: u64 = 8 * 24 * 60 * MINUTE_MS;
 /// The most conversations that are tracked. Beyond that, the older half of the period is forgotten.
 const TRACKED_SESSIONS_MAX: usize = 100_000;
 
@@ -67,7 +67,10 @@ impl Digest {
     /// Whether it tells an agent of unattended work.
     pub(super) fn has_team_work(&self) -> bool {
         self.to.agent().is_some()
-            && self.session_counts.keys().any(|(_, why)| matches!(why, AttentionReason::Unattended { .. }))
+            && self
+                .session_counts
+                .keys()
+                .any(|(_, reason)| matches!(reason, AttentionReason::Unattended { .. }))
     }
 
     /// Omits the unattended work of queues in which only others are Available, and returns whether anything
@@ -94,7 +97,7 @@ pub struct PendingWork {
     /// Earlier work is ignored.
     since: Time,
     items: BTreeMap<SessionId, Vec<Item>>,
-    noticed: u64,
+    last_item_number: u64,
     recipients: BTreeMap<Recipient, Progress>,
     push_subscribers: Vec<AgentId>,
     /// The conversations in the latest digests for devices.
@@ -143,7 +146,7 @@ impl Recipient {
     }
 
     /// This time, or the shorter one of push notifications.
-    const fn delay(&self, of_digests: u64) -> u64 {
+    const fn delay_ms(&self, of_digests: u64) -> u64 {
         if matches!(self, Self::Devices(_)) { PUSH_DELAY_MS } else { of_digests }
     }
 
@@ -230,8 +233,9 @@ impl PendingWork {
             let is_lasting = matches!(reason, AttentionReason::Unattended { .. });
             let topic = (unit.to_owned(), reason);
             let same = known.iter().find(|item| item.topic == topic && (is_lasting || item.at == at));
-            self.noticed += u64::from(same.is_none());
-            let (at, number) = same.map_or((at, self.noticed), |item| (item.at, item.sequence_number));
+            self.last_item_number += u64::from(same.is_none());
+            let (at, number) =
+                same.map_or((at, self.last_item_number), |item| (item.at, item.sequence_number));
             items.push(Item { session, topic, at, sequence_number: number });
         }
         if !items.is_empty() {
@@ -258,7 +262,7 @@ impl PendingWork {
         let devices = self.push_subscribers.iter().cloned().map(Recipient::Devices);
         let present = Recipient::all(center).into_iter().chain(devices).filter(|to| !to.is_away(center, now));
         self.recipients = present.map(resume).collect();
-        let covered = self.covered();
+        let covered = self.min_covered();
         let mut topics = BTreeMap::<&Topic, Vec<&Item>>::new();
         for item in self.items.values().flatten().filter(|item| item.sequence_number > covered) {
             topics.entry(&item.topic).or_default().push(item);
@@ -277,7 +281,7 @@ impl PendingWork {
                 if !new.is_empty() {
                     digest.session_counts.insert((*topic).clone(), new.len());
                     digest.is_overdue |=
-                        new.iter().any(|item| now.since(item.at) >= to.delay(NOTICE_GRACE_MS));
+                        new.iter().any(|item| now.since(item.at) >= to.delay_ms(NOTICE_GRACE_MS));
                 }
                 if let Recipient::Devices(agent) = to {
                     let work = self.pushed_sessions.entry(agent.clone()).or_default();
@@ -287,7 +291,7 @@ impl PendingWork {
                 }
             }
             if digest.session_counts.is_empty() {
-                progress.covered_up_to = self.noticed;
+                progress.covered_up_to = self.last_item_number;
             } else {
                 digests.push(digest);
             }
@@ -301,26 +305,28 @@ impl PendingWork {
         if needs_retry {
             progress.not_before = now.plus(RETRY_DELAY_MS);
         } else {
-            *progress =
-                Progress { covered_up_to: self.noticed, not_before: now.plus(to.delay(DIGEST_INTERVAL_MS)) };
+            *progress = Progress {
+                covered_up_to: self.last_item_number,
+                not_before: now.plus(to.delay_ms(DIGEST_INTERVAL_MS)),
+            };
         }
     }
 
     /// The time of the oldest work that a digest may still have to report.
     #[must_use]
     pub fn oldest_unreported_at(&self) -> Option<Time> {
-        let covered = self.covered();
+        let covered = self.min_covered();
         self.items.values().flatten().filter(|item| item.sequence_number > covered).map(|item| item.at).min()
     }
 
-    fn covered(&self) -> u64 {
+    fn min_covered(&self) -> u64 {
         self.recipients.values().map(|progress| progress.covered_up_to).min().unwrap_or(0)
     }
 
     fn expire(&mut self, now: Time) {
-        let kept =
+        let keep_ms =
             if self.items.len() > TRACKED_SESSIONS_MAX { now.since(self.since) / 2 } else { WORK_AGE_MS_MAX };
-        self.since = self.since.max(Time(now.0.saturating_sub(kept)));
+        self.since = self.since.max(Time(now.0.saturating_sub(keep_ms)));
         self.items.retain(|_, items| items.iter().any(|item| item.at >= self.since));
     }
 }

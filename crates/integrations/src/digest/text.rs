@@ -19,7 +19,7 @@ const ENGLISH_TEXTS: [&str; 5] = [
     "Mentions",
     "Open the inbox",
 ];
-const GERMAN: [&str; 5] = [
+const GERMAN_TEXTS: [&str; 5] = [
     "Neue Arbeit in Ihrem Holdfast-Posteingang",
     "Warten auf das Team",
     "Ungelesene Gespräche",
@@ -27,17 +27,17 @@ const GERMAN: [&str; 5] = [
     "Posteingang öffnen",
 ];
 
-pub(super) struct Text {
+pub(super) struct DigestText {
     pub(super) subject: &'static str,
     lines: Vec<String>,
     /// The label and the URL.
     link: Option<(&'static str, String)>,
 }
 
-impl Text {
+impl DigestText {
     pub(super) fn new(digest: &Digest, center: &Center, language: Option<&str>) -> Self {
         let [subject, team, unread, mentions, open] =
-            if language == Some("de") { GERMAN } else { ENGLISH_TEXTS };
+            if language == Some("de") { GERMAN_TEXTS } else { ENGLISH_TEXTS };
         let is_email = matches!(digest.to, Recipient::Agent(_));
         let nick =
             |agent: &AgentId| center.agents.get(agent).filter(|_| !is_email).map(|it| it.nick.as_str());
@@ -69,14 +69,14 @@ impl Text {
         Self { subject, lines, link: center.staff_url().map(|url| (open, format!("{url}/?view={view}"))) }
     }
 
-    pub(super) fn plain(&self) -> String {
+    pub(super) fn to_plain(&self) -> String {
         let link = self.link.as_ref().map(|(label, url)| format!("\n\n{label}: {url}"));
         format!("{}{}", self.lines.join("\n"), link.unwrap_or_default())
     }
 
     /// The escapes keep a name such as `<!channel>` from being a command.
     pub(super) fn to_slack(&self) -> Value {
-        let text = format!("{}\n{}", self.subject, self.plain());
+        let text = format!("{}\n{}", self.subject, self.to_plain());
         json!({ "text": text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;") })
     }
 
@@ -112,6 +112,6 @@ mod tests {
         };
         let counts = BTreeMap::from([(topic(None), 1), (topic(Some("support")), 2)]);
         let digest = Digest { to: Recipient::Slack, session_counts: counts, is_overdue: false };
-        assert_eq!(Text::new(&digest, &Center::default(), None).plain(), "Waiting for the team: 3");
+        assert_eq!(DigestText::new(&digest, &Center::default(), None).to_plain(), "Waiting for the team: 3");
     }
 }

@@ -1,7 +1,7 @@
 //! The SMTP side of an email channel: its login, and one attempt to send a reply.
 
 use holdfast_base::types::{Seq, SessionId, Time};
-use holdfast_channel_adapters::{ErrorClass, OutgoingFile, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason, OutgoingFile};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
 use holdfast_domain::session::content::RichPart;
@@ -113,7 +113,7 @@ pub(crate) fn rating_sentence(text: &str, rich: Option<&RichPart>) -> Option<Str
     numbers.into_iter().eq(first..=last).then(|| question + &scale)
 }
 
-pub(super) fn server(mailbox: &Mailbox) -> Result<Server, Failure> {
+pub(super) fn smtp_server(mailbox: &Mailbox) -> Result<Server, Failure> {
     let mut server = Server::new(&mailbox.mail, &sender(&mailbox.mail)?.email)?;
     if let Auth::Bearer { grant, .. } = &mut server.auth {
         grant.refresh_token.clone_from(&mailbox.oauth_refresh_token);
@@ -124,7 +124,7 @@ pub(super) fn server(mailbox: &Mailbox) -> Result<Server, Failure> {
 /// The login for IMAP, which by default is that for SMTP.
 pub(crate) fn imap_login(mailbox: &Mailbox) -> Result<Auth, Failure> {
     let user = mailbox.imap_user().to_owned();
-    Ok(match (mailbox.imap_password.as_deref(), server(mailbox)?.auth) {
+    Ok(match (mailbox.imap_password.as_deref(), smtp_server(mailbox)?.auth) {
         (Some(password), _) => Auth::Password { user, password: password.to_owned() },
         (None, Auth::Password { password, .. }) => Auth::Password { user, password },
         (None, Auth::Bearer { grant, .. }) => Auth::Bearer { user, grant },
@@ -134,7 +134,7 @@ pub(crate) fn imap_login(mailbox: &Mailbox) -> Result<Auth, Failure> {
 
 /// Whether the server may accept the login and still reject its email, as Exchange does after the data.
 pub(crate) fn needs_test_email(mailbox: &Mailbox) -> bool {
-    let Ok(Server { host, auth, .. }) = server(mailbox) else { return false };
+    let Ok(Server { host, auth, .. }) = smtp_server(mailbox) else { return false };
     let has_other_login = match auth {
         Auth::Password { user, .. } | Auth::Bearer { user, .. } => {
             !user.eq_ignore_ascii_case(mailbox.address())
@@ -152,7 +152,7 @@ pub(crate) async fn send(
     mailbox: &Mailbox,
     mut reply: ReplyEmail,
     progress: &mut AttemptProgress,
-) -> Result<(), Reason> {
+) -> Result<(), FailureReason> {
     progress.skipped_cc.extend(reply.cc.extract_if(.., |it| it.parse::<lettre::Address>().is_err()));
     if reply.to.is_ascii() && reply.cc.iter().any(|it| !it.is_ascii()) {
         let result = attempt(shared, mailbox, Some(reply.clone()), progress).await;
@@ -165,7 +165,7 @@ pub(crate) async fn send(
 }
 
 /// Only connects and signs in.
-pub(crate) async fn check(shared: &Shared, mailbox: &Mailbox) -> Result<(), Reason> {
+pub(crate) async fn check(shared: &Shared, mailbox: &Mailbox) -> Result<(), FailureReason> {
     attempt(shared, mailbox, None, &mut AttemptProgress::default()).await
 }
 
@@ -174,17 +174,20 @@ async fn attempt(
     mailbox: &Mailbox,
     reply: Option<ReplyEmail>,
     progress: &mut AttemptProgress,
-) -> Result<(), Reason> {
-    let server = server(mailbox).map_err(classify_failure)?;
+) -> Result<(), FailureReason> {
+    let server = smtp_server(mailbox).map_err(classify_failure)?;
     let needs_utf8 = reply.as_ref().is_some_and(|reply| !reply.to.is_ascii());
-    let unsendable =
-        |failure| Reason { class: ErrorClass::ContentRejected, fix: None, ..classify_failure(failure) };
-    let message = reply.map(|reply| build(mailbox, reply)).transpose().map_err(unsendable)?;
+    let unsendable = |failure| FailureReason {
+        class: ErrorClass::ContentRejected,
+        fix: None,
+        ..classify_failure(failure)
+    };
+    let message = reply.map(|reply| build_message(mailbox, reply)).transpose().map_err(unsendable)?;
     let result =
         shared.timeout(SMTP_EXCHANGE_TIMEOUT, exchange(shared, &server, message.as_ref(), progress)).await;
     result.unwrap_or(Err(Failure::NoResponse)).map_err(|failure| {
         if progress.may_be_sent && failure.status().is_none() {
-            Reason::new(ErrorClass::UnknownOutcome, "The SMTP server did not confirm the email.")
+            FailureReason::new(ErrorClass::UnknownOutcome, "The SMTP server did not confirm the email.")
         } else if needs_utf8 && matches!(failure, Failure::InvalidRequest(_)) {
             unsendable(failure)
         } else {
@@ -193,8 +196,8 @@ async fn attempt(
     })
 }
 
-pub(crate) fn classify_failure(failure: Failure) -> Reason {
-    let of = |class| Reason::new(class, format!("{failure}."));
+pub(crate) fn classify_failure(failure: Failure) -> FailureReason {
+    let of = |class| FailureReason::new(class, format!("{failure}."));
     let reason = match &failure {
         Failure::NoOAuthToken(_) if failure.is_transient() => {
             of(ErrorClass::Transient).with_fix("Check `oauth_token_url`.")
@@ -204,7 +207,7 @@ pub(crate) fn classify_failure(failure: Failure) -> Reason {
             .with_fix("Wait until the sending quota resets or have it raised, and delete sent copies if the mailbox is full."),
         Failure::Smtp { stage: smtp::STAGE_DENIED_SENDER, .. } => of(ErrorClass::AuthExpired)
             .with_fix("Allow the login to send as `from`. At Microsoft 365, grant it SendAs with Add-RecipientPermission."),
-        Failure::Smtp { stage: smtp::RESTRICTED, .. } => of(ErrorClass::AuthExpired)
+        Failure::Smtp { stage: smtp::STAGE_RESTRICTED, .. } => of(ErrorClass::AuthExpired)
             .with_fix("Have the provider unblock the account. Microsoft 365 lists it under Restricted entities."),
         _ if failure.is_transient() => {
             of(ErrorClass::Transient).with_fix("Check `smtp`, the firewall and the server's certificate.")
@@ -218,10 +221,10 @@ pub(crate) fn classify_failure(failure: Failure) -> Reason {
         Failure::Smtp { .. } => of(ErrorClass::ContentRejected),
         _ => of(ErrorClass::ConfigError).with_fix("Check `smtp` and `from`."),
     };
-    Reason { code: failure.status().map(|status| status.to_string()), ..reason }
+    FailureReason { code: failure.status().map(|status| status.to_string()), ..reason }
 }
 
-fn build(mailbox: &Mailbox, reply: ReplyEmail) -> Result<Message, Failure> {
+fn build_message(mailbox: &Mailbox, reply: ReplyEmail) -> Result<Message, Failure> {
     let from = sender(&mailbox.mail)?;
     let parent = &reply.parent;
     let ids = |list: &str| -> Vec<String> {

@@ -73,11 +73,11 @@ async fn exchange(
             .await
         }
         Auth::Bearer { user, grant } => {
-            let token = shared.smtp_token.get(shared, grant).await?;
+            let token = shared.smtp_tokens.get(shared, grant).await?;
             let login = login(&[Mechanism::Xoauth2], user, &token.value);
             let outcome = smtp::deliver(shared, server, login, message, progress).await;
             if let Err(failure @ Failure::Smtp { stage: smtp::STAGE_AUTH, .. }) = &outcome {
-                shared.smtp_token.clear(grant);
+                shared.smtp_tokens.clear(grant);
                 if token.was_cached {
                     // It may have been revoked, and a new one may work.
                     return Err(Failure::Unavailable(failure.to_string()));

@@ -26,9 +26,9 @@ pub(crate) struct Grant {
 #[derive(Default)]
 pub(crate) struct TokenCache(Mutex<Vec<(Grant, Slot)>>);
 
-type Slot = Arc<tokio::sync::Mutex<Option<Cached>>>;
+type Slot = Arc<tokio::sync::Mutex<Option<CachedToken>>>;
 
-struct Cached {
+struct CachedToken {
     value: String,
     renew_at: Duration,
 }
@@ -48,7 +48,7 @@ impl TokenCache {
         let (value, lifetime) =
             fetch_token(shared, grant).await.map_err(|cause| Failure::NoOAuthToken(Box::new(cause)))?;
         let renew_at = now.saturating_add(lifetime.saturating_sub(RENEWAL_MARGIN));
-        *cache = Some(Cached { value: value.clone(), renew_at });
+        *cache = Some(CachedToken { value: value.clone(), renew_at });
         Ok(Token { value, was_cached: false })
     }
 
@@ -67,7 +67,7 @@ impl TokenCache {
     }
 }
 
-fn form(client: &OAuthClient, refresh_token: Option<&str>) -> String {
+fn token_form(client: &OAuthClient, refresh_token: Option<&str>) -> String {
     let (kind, key, value): (&str, &str, &str) = match refresh_token {
         Some(token) => ("refresh_token", "refresh_token", token),
         None => ("client_credentials", "scope", client.scope.as_str()),
@@ -84,7 +84,7 @@ fn form(client: &OAuthClient, refresh_token: Option<&str>) -> String {
 async fn fetch_token(shared: &Shared, grant: &Grant) -> Result<(String, Duration), Failure> {
     let json = match grant.refresh_token.as_deref() {
         Some(configured) => refresh(shared, &grant.client, configured).await?,
-        None => request(shared, &grant.client, None).await?,
+        None => request_token(shared, &grant.client, None).await?,
     };
     let token = json["access_token"]
         .as_str()
@@ -98,9 +98,9 @@ async fn fetch_token(shared: &Shared, grant: &Grant) -> Result<(String, Duration
 async fn refresh(shared: &Shared, client: &OAuthClient, configured: &str) -> Result<Value, Failure> {
     let channels = shared.channels.get().await.ok_or(Failure::NoResponse)?;
     let latest = channels.latest_refresh_token(configured).await;
-    let json = match request(shared, client, latest.as_deref().or(Some(configured))).await {
+    let json = match request_token(shared, client, latest.as_deref().or(Some(configured))).await {
         Err(failure) if latest.is_some() && !failure.is_transient() => {
-            request(shared, client, Some(configured)).await?
+            request_token(shared, client, Some(configured)).await?
         }
         result => result?,
     };
@@ -110,12 +110,12 @@ async fn refresh(shared: &Shared, client: &OAuthClient, configured: &str) -> Res
     Ok(json)
 }
 
-async fn request(
+async fn request_token(
     shared: &Shared,
     client: &OAuthClient,
     refresh_token: Option<&str>,
 ) -> Result<Value, Failure> {
     let url = http::parse_url(&client.token_url)?;
-    let post = Post::new(url, "application/x-www-form-urlencoded", form(client, refresh_token));
+    let post = Post::new(url, "application/x-www-form-urlencoded", token_form(client, refresh_token));
     http::parse_json(http::send(shared, post).await?.body()?)
 }

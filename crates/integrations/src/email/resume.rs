@@ -72,7 +72,7 @@ pub(crate) async fn send(shared: &Shared, attempt: &Attempt, notification: &Noti
     links.iter().for_each(|links| body.push_unsubscribe_link(&links.unsubscribe_page));
     match deliver(shared, &email, reply_to, &id, links.as_ref(), body).await {
         Ok(()) => Outcome::Sent(Sent::default()),
-        Err(failure) => outcome(&failure),
+        Err(failure) => failure_outcome(&failure),
     }
 }
 
@@ -119,7 +119,7 @@ fn push_entries(
             continue;
         };
         let first = notification.events.iter().find(|event| event.seq == author.seq);
-        let personal = first.and_then(|event| Some(event.what.envelope()?.signature.clone()));
+        let personal = first.and_then(|event| Some(event.kind.envelope()?.signature.clone()));
         let shared_signature =
             || mailbox.filter(|_| author.role != Role::Customer)?.signature_for(&author.nick);
         let signature = personal.or_else(shared_signature).unwrap_or_default();
@@ -139,7 +139,7 @@ fn reply_path<'a>(
     center: &'a Center,
     service: &Service,
     notification: &Notification,
-    written: Time,
+    issued_at: Time,
 ) -> Option<(&'a messaging::Mailbox, String)> {
     let name = center.web_mailbox(service)?;
     let configured = center.configured_channel(name)?;
@@ -149,7 +149,7 @@ fn reply_path<'a>(
     let is_other_unit = center.services.get(&configured.service)?.unit != service.unit;
     let own = is_other_unit.then(|| conversation.service());
     let mut token =
-        channel::reply_token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
+        channel::reply_token(Thread::Web, own, conversation.id(), notification.pending_seq, issued_at);
     let recipient = punycode_address(&notification.target.address);
     let key = channels.reply_key(name);
     // All resume emails have the same subject, but late replies to different chats are different requests.
@@ -187,7 +187,7 @@ fn is_live_chat_only(
     entry: &TranscriptEntry,
 ) -> bool {
     use ServiceText::{Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable};
-    let is_alert = |event: &Event| event.at == entry.at && matches!(event.what, EventKind::IdleAlert { .. });
+    let is_alert = |event: &Event| event.at == entry.at && matches!(event.kind, EventKind::IdleAlert { .. });
     let language = notification.session.language();
     let texts = [Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable];
     let steps = center.flow_of(service).into_iter().flat_map(|(_, flow)| &flow.steps);
@@ -211,9 +211,9 @@ fn starts_with_template(text: &str, source: &str) -> bool {
 /// Whether a question of the built-in survey is open at this event.
 fn is_in_survey(notification: &Notification, seq: Seq) -> bool {
     let mut earlier = notification.events.iter().rev().filter(|event| event.seq < seq);
-    let is_open = earlier.find_map(|event| match &event.what {
+    let is_open = earlier.find_map(|event| match &event.kind {
         EventKind::Step { step, state } => {
-            Some(survey::text(step).is_some() && !matches!(state, StepState::Done(_)))
+            Some(survey::step_text(step).is_some() && !matches!(state, StepState::Done(_)))
         }
         _ => None,
     });
@@ -228,8 +228,11 @@ impl Links {
             Some(address) => Link::UnsubscribeAddress(session, party, address),
             None => Link::Unsubscribe(session, party),
         };
-        let token =
-            (shared.sign)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK_TTL_MS));
+        let token = (shared.sign_link)(
+            &notification.secret,
+            link,
+            shared.runtime.now().plus(UNSUBSCRIBE_LINK_TTL_MS),
+        );
         Self {
             resume: format!("{base}/{}", resume_path(shared, attempt, notification)),
             unsubscribe_page: format!("{base}/{}&unsubscribe={token}", page_path(&notification.session)),
@@ -249,7 +252,7 @@ async fn deliver(
 ) -> Result<(), Failure> {
     let from: Mailbox = super::sender(&email.smtp)?;
     let own = reply_to.filter(|mailbox| mailbox.mail == email.smtp);
-    let server = own.map_or_else(|| Server::new(&email.smtp, &from.email), channel::server)?;
+    let server = own.map_or_else(|| Server::new(&email.smtp, &from.email), channel::smtp_server)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
     let mut headers = message::addressed(id, from.clone(), &email.to, &email.subject)?
         .raw_header(message::auto_submitted_header("auto-generated"));
@@ -270,9 +273,9 @@ async fn deliver(
     shared.timeout(SMTP_EXCHANGE_TIMEOUT, sending).await.unwrap_or(Err(Failure::NoResponse))
 }
 
-fn outcome(failure: &Failure) -> Outcome {
+fn failure_outcome(failure: &Failure) -> Outcome {
     let cause = |reason| FailureCause { reason, code: failure.status().map(|status| status.to_string()) };
-    let retry = |reason| Outcome::Retry { cause: cause(reason), after: failure.retry_after() };
+    let retry = |reason| Outcome::Retry { cause: cause(reason), retry_after: failure.retry_after() };
     match failure {
         _ if failure.is_transient() => retry(UndeliveredReason::Unavailable),
         Failure::Smtp { stage: super::smtp::STAGE_AUTH, .. } | Failure::NoOAuthToken(_) => {

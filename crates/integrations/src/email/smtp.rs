@@ -22,7 +22,7 @@ const STAGE_CC: &str = "a Cc recipient";
 /// The stages of rejections that only an administrator can end.
 pub(super) const STAGE_DENIED_SENDER: &str =
     "the message, because the account may not send from this address";
-pub(super) const RESTRICTED: &str = "the message, because the provider has restricted the account";
+pub(super) const STAGE_RESTRICTED: &str = "the message, because the provider has restricted the account";
 /// The stage of a rejection that applies to every email of the account.
 pub(super) const STAGE_QUOTA: &str = "the message, because of a limit of the sending account";
 /// How Exchange, Postfix, Amazon SES and others say that the login may not use `from`.
@@ -222,7 +222,7 @@ fn account_fault_stage(status: u16, code: Option<&str>, text: &str) -> Option<&'
     } else if matches!(code, Some("5.7.501" | "5.7.502" | "5.7.503" | "5.7.708" | "5.7.750"))
         || has_any(&["outboundspamexception", "bad outbound sender", "accountsuspend"])
     {
-        Some(RESTRICTED)
+        Some(STAGE_RESTRICTED)
     } else {
         is_sender_quota(status, code, text).then_some(STAGE_QUOTA)
     }

@@ -17,9 +17,9 @@ impl Outbound {
             session: SessionId([0; 16]),
             service: String::new(),
             timeout: within,
-            what: OutboundRequest::TranscriptEmail(Box::new(email.clone())),
+            payload: OutboundRequest::TranscriptEmail(Box::new(email.clone())),
         };
-        let destination = self.0.destination(&request.what);
+        let destination = self.0.destination(&request.payload);
         let context = RequestContext { shared: &self.0, destination: &destination, request: &request };
         super::send(&context, &email).await.map(drop).inspect_err(|failure| {
             context.record_health(Err(failure));

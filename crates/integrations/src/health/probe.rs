@@ -23,7 +23,7 @@ use crate::{Failure, Outbound, RequestContext, bots, email, push, signature};
 const BOT_TIMEOUT: Duration = Duration::from_secs(15);
 /// The service and the customer's message in a bot's test turn.
 const TEST_SERVICE: &str = "holdfast-test";
-const MESSAGE: &str = "Hello";
+const TEST_MESSAGE: &str = "Hello";
 const SHOWN_REPLY_CHARS: usize = 300;
 
 /// The step at which a test failed.
@@ -105,7 +105,7 @@ impl Outbound {
             party: Some(PartyId(1)),
             role: Role::Customer,
             nick: nick.clone(),
-            text: MESSAGE.to_owned(),
+            text: TEST_MESSAGE.to_owned(),
             kind: EntryKind::Message(None),
         };
         let (data, transcript) = (BTreeMap::new(), vec![message]);
@@ -130,7 +130,7 @@ impl Outbound {
             session: SessionId(runtime.random().to_be_bytes()),
             service: TEST_SERVICE.to_owned(),
             timeout: BOT_TIMEOUT,
-            what: OutboundRequest::BotTurn(turn.clone().into()),
+            payload: OutboundRequest::BotTurn(turn.clone().into()),
         };
         let destination = Destination::for_test(Kind::Bot, name);
         let context = RequestContext { shared: &self.0, destination: &destination, request: &request };

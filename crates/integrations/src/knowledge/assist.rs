@@ -53,14 +53,14 @@ impl Transcript {
         let mut roles = BTreeMap::new();
         let mut entries = VecDeque::<TranscriptEntry>::new();
         let mut chars = 0;
-        let mut is_cut = false;
+        let mut is_truncated = false;
         let reading = scan.for_each(|event| {
-            if let EventKind::Joined(party) = &event.what {
+            if let EventKind::Joined(party) = &event.kind {
                 roles.insert(party.id, party.role);
             }
             let is_public = event.audience == Audience::All && !amendments.is_retracted(event.seq);
             let Some(event) = amendments.apply(event).filter(|_| is_public) else { return };
-            let (EventKind::Message { rich, .. }, Some(text)) = (&event.what, event.what.unfolded_text())
+            let (EventKind::Message { rich, .. }, Some(text)) = (&event.kind, event.kind.unfolded_text())
             else {
                 return;
             };
@@ -82,7 +82,7 @@ impl Transcript {
                 text: text.to_owned(),
                 kind,
             });
-            is_cut |= chars > max_chars;
+            is_truncated |= chars > max_chars;
             while chars > max_chars && entries.len() > 1 {
                 chars -= entries.pop_front().map_or(0, |entry| entry.text.chars().count());
             }
@@ -91,7 +91,7 @@ impl Transcript {
         for entry in &mut entries {
             entry.text = masks.apply(&entry.text).chars().take(max_chars).collect();
         }
-        Ok(Self { entries: entries.into(), is_truncated: is_cut })
+        Ok(Self { entries: entries.into(), is_truncated })
     }
 
     /// An answer to the customer's latest question; `None` if no article reaches the threshold.

@@ -12,7 +12,7 @@ use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use serde::{Deserialize, Serialize};
 
-use super::{Error, Knowledge, blocking, pause_after, store};
+use super::{Error, Knowledge, delay_after, run_blocking, store};
 use crate::model::{Client, Feature};
 use crate::{Failure, Outbound};
 
@@ -69,7 +69,7 @@ fn model_hash(center: &Center) -> Option<Hash> {
     Some(Hash::of(&parts))
 }
 
-pub(super) fn prefixed(prefix: &str, text: &str) -> String {
+pub(super) fn with_prefix(prefix: &str, text: &str) -> String {
     format!("{} {text}", prefix.trim()).trim_start().to_owned()
 }
 
@@ -108,7 +108,7 @@ impl Embedder {
     }
 
     async fn request(&self, inputs: &[EmbeddingInput]) -> Result<Vec<(Hash, Vector)>, Failure> {
-        let texts: Vec<String> = inputs.iter().map(|input| prefixed(&self.prefix, &input.text)).collect();
+        let texts: Vec<String> = inputs.iter().map(|input| with_prefix(&self.prefix, &input.text)).collect();
         let vectors = self.client.embed(&texts).await?;
         Ok(inputs.iter().map(|input| input.hash).zip(vectors).collect())
     }
@@ -122,14 +122,14 @@ impl Knowledge {
     /// The last pass of the configured embedding model, if there is such a model.
     pub fn last_pass(&self) -> Option<EmbeddingPass> {
         let center = self.center();
-        is_configured(&center).then(|| self.state().embedded.pass(&center))
+        is_configured(&center).then(|| self.state().loaded_pass.pass(&center))
     }
 
     /// Loads the vectors of a pass that this node has not seen.
     pub(super) async fn load_vectors(&self) -> Result<Arc<LoadedPass>, Error> {
-        let _turn = self.loading_vectors.lock().await;
+        let _turn = self.vectors_lock.lock().await;
         let rows = self.source.rows();
-        let known = self.state().embedded;
+        let known = self.state().loaded_pass;
         let Some(record) = store::PASSES.newer_than(&*rows, known.record_version).await? else {
             return Ok(known);
         };
@@ -142,7 +142,7 @@ impl Knowledge {
         }
         let embedded =
             Arc::new(LoadedPass { record_version: record.version, pass, vectors: Arc::new(vectors) });
-        self.state.lock().embedded = embedded.clone();
+        self.state.lock().loaded_pass = embedded.clone();
         Ok(embedded)
     }
 
@@ -152,8 +152,8 @@ impl Knowledge {
         model: Hash,
         catalog: Arc<Catalog>,
     ) -> Result<(Vec<EmbeddingInput>, HashMap<Hash, Vector>), Error> {
-        let inputs = blocking(&self.outbound, move || vectors::embedding_inputs(&catalog)).await?;
-        let known = self.state().embedded;
+        let inputs = run_blocking(&self.outbound, move || vectors::embedding_inputs(&catalog)).await?;
+        let known = self.state().loaded_pass;
         let mut found = HashMap::new();
         let mut missing = HashSet::new();
         for input in &inputs {
@@ -174,7 +174,7 @@ impl Knowledge {
             return Ok(());
         };
         let version = catalog.version;
-        if self.state().embedded.pass(&center).version >= version {
+        if self.state().loaded_pass.pass(&center).version >= version {
             return Ok(());
         }
         let known = self.load_vectors().await?;
@@ -214,8 +214,8 @@ impl Knowledge {
             }
             let embedded = embedder.embed_batch(batch).await?;
             if embedded.iter().any(|(_, it)| *size.get_or_insert(it.size_bytes()) != it.size_bytes()) {
-                let why = "the vectors' size has changed; give another model another `model` name";
-                return Err(Failure::invalid_response(why).into());
+                let reason = "the vectors' size has changed; give another model another `model` name";
+                return Err(Failure::invalid_response(reason).into());
             }
             store::put_vectors(&*rows, model, &embedded).await?;
             let missing = batch.iter().filter(|input| embedded.iter().all(|(hash, _)| *hash != input.hash));
@@ -236,7 +236,7 @@ impl MaintenanceJob for EmbeddingJob {
                 let result = knowledge.embed_if_changed(&*lease).await;
                 let runtime = knowledge.source.runtime();
                 drop(knowledge);
-                runtime.sleep(pause_after(result)).await;
+                runtime.sleep(delay_after(result)).await;
             }
         })
     }

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::BotProtocol;
-use holdfast_config_store::documents::Documents;
+use holdfast_config_store::documents::VersionedDocument;
 use holdfast_config_store::off_thread;
 use holdfast_knowledge::catalog::{Catalog, Manifest};
 use holdfast_knowledge::index::{Index, IndexError};
@@ -60,8 +60,8 @@ pub struct Knowledge {
     state: Mutex<State>,
     /// Each makes concurrent callers wait for the first, instead of repeating its work.
     load_lock: tokio::sync::Mutex<()>,
-    indexing: tokio::sync::Mutex<()>,
-    loading_vectors: tokio::sync::Mutex<()>,
+    index_lock: tokio::sync::Mutex<()>,
+    vectors_lock: tokio::sync::Mutex<()>,
 }
 
 #[derive(Clone, Default)]
@@ -69,7 +69,7 @@ struct State {
     catalog: Arc<Catalog>,
     /// It may be of an earlier version than `catalog`.
     index: Option<Arc<Index>>,
-    embedded: Arc<LoadedPass>,
+    loaded_pass: Arc<LoadedPass>,
 }
 
 /// What a background task keeps up to date. Loading vectors must not delay the hiding of an article.
@@ -88,12 +88,12 @@ impl Knowledge {
             source,
             state: Mutex::default(),
             load_lock: tokio::sync::Mutex::default(),
-            indexing: tokio::sync::Mutex::default(),
-            loading_vectors: tokio::sync::Mutex::default(),
+            index_lock: tokio::sync::Mutex::default(),
+            vectors_lock: tokio::sync::Mutex::default(),
         });
         outbound.0.knowledge.send_replace(Arc::downgrade(&knowledge));
-        for part in [RefreshTarget::Articles, RefreshTarget::Vectors] {
-            runtime.spawn(Box::pin(follow(Arc::downgrade(&knowledge), runtime.clone(), part)));
+        for target in [RefreshTarget::Articles, RefreshTarget::Vectors] {
+            runtime.spawn(Box::pin(keep_refreshed(Arc::downgrade(&knowledge), runtime.clone(), target)));
         }
         knowledge
     }
@@ -153,12 +153,12 @@ impl Knowledge {
 
     /// The index of the newest version that this node has loaded.
     async fn index(&self) -> Result<Arc<Index>, Error> {
-        let _turn = self.indexing.lock().await;
+        let _turn = self.index_lock.lock().await;
         let State { catalog, index, .. } = self.state();
         if let Some(index) = index.filter(|index| index.version() == catalog.version) {
             return Ok(index);
         }
-        let index = Arc::new(blocking(&self.outbound, move || Index::build(catalog)).await??);
+        let index = Arc::new(run_blocking(&self.outbound, move || Index::build(catalog)).await??);
         self.state.lock().index = Some(index.clone());
         Ok(index)
     }
@@ -172,7 +172,7 @@ impl Knowledge {
                 self.index().await?
             }
         };
-        let (State { catalog, embedded, .. }, center) = (self.state(), self.center());
+        let (State { catalog, loaded_pass: embedded, .. }, center) = (self.state(), self.center());
         Ok(Library {
             outbound: self.outbound.clone(),
             vectors: embedded.vectors(&center),
@@ -183,10 +183,10 @@ impl Knowledge {
     }
 
     /// An unused part is dropped together with its watch, so that it is loaded again when it is next used.
-    async fn refresh(&self, part: RefreshTarget, watch: &mut Option<Watch>) -> Result<(), Error> {
+    async fn refresh(&self, target: RefreshTarget, watch: &mut Option<Watch>) -> Result<(), Error> {
         let center = self.center();
-        let new_watch = |of: Documents| self.source.watch(Table::Config, &[of.0.as_bytes()]);
-        match part {
+        let new_watch = |of: VersionedDocument| self.source.watch(Table::Config, &[of.0.as_bytes()]);
+        match target {
             RefreshTarget::Articles if is_used(&center) => {
                 watch
                     .get_or_insert_with(|| new_watch(store::VERSIONS))
@@ -198,7 +198,7 @@ impl Knowledge {
                 watch.get_or_insert_with(|| new_watch(store::PASSES)).refresh(self.load_vectors()).await?;
             }
             RefreshTarget::Articles => (self.state.lock().index, *watch) = (None, None),
-            RefreshTarget::Vectors => (self.state.lock().embedded, *watch) = (Arc::default(), None),
+            RefreshTarget::Vectors => (self.state.lock().loaded_pass, *watch) = (Arc::default(), None),
         }
         Ok(())
     }
@@ -213,8 +213,8 @@ pub async fn store_version(
 ) -> Result<(), Error> {
     let rows = source.rows();
     let time = source.runtime().now().0;
-    if let Some(why) = rows.input_rejection() {
-        return Err(WriteError::Rejected(why).into());
+    if let Some(rejection) = rows.input_rejection() {
+        return Err(WriteError::Rejected(rejection).into());
     }
     store::put_articles(&*rows, base, next).await?;
     let manifest = Manifest { time, author, articles: next.entries().map(|entry| entry.hash).collect() };
@@ -232,22 +232,22 @@ fn is_used(center: &Center) -> bool {
             .any(|bot| matches!(&bot.protocol, BotProtocol::Llm(llm) if llm.search_articles))
 }
 
-async fn follow(knowledge: Weak<Knowledge>, runtime: Arc<dyn Runtime>, part: RefreshTarget) {
+async fn keep_refreshed(knowledge: Weak<Knowledge>, runtime: Arc<dyn Runtime>, target: RefreshTarget) {
     let mut watch = None;
     while let Some(knowledge) = knowledge.upgrade() {
-        let result = knowledge.refresh(part, &mut watch).await;
+        let result = knowledge.refresh(target, &mut watch).await;
         drop(knowledge);
-        runtime.sleep(pause_after(result)).await;
+        runtime.sleep(delay_after(result)).await;
     }
 }
 
-fn pause_after(result: Result<(), Error>) -> Duration {
+fn delay_after(result: Result<(), Error>) -> Duration {
     let Err(error) = result else { return CHECK_INTERVAL };
     tracing::warn!(%error, "cannot update the knowledge base; retrying");
     RETRY_DELAY
 }
 
-async fn blocking<T: Send + 'static>(
+async fn run_blocking<T: Send + 'static>(
     outbound: &Outbound,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, Error> {

@@ -11,8 +11,8 @@ use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::{self, Hit, Index, Query, Scope};
 use holdfast_knowledge::vectors::{Vector, Vectors};
 
-use super::embeddings::{is_configured, prefixed};
-use super::{Error, blocking};
+use super::embeddings::{is_configured, with_prefix};
+use super::{Error, run_blocking};
 use crate::model::chat::History;
 use crate::model::{Client, Feature, markers};
 use crate::{Failure, Outbound};
@@ -74,7 +74,7 @@ impl Library {
     pub async fn find(&self, search: &SearchOptions, text: &str) -> Result<SearchResult, Error> {
         let default = KnowledgeSettings::default();
         let settings = self.center.knowledge.as_ref().unwrap_or(&default);
-        let (vector, failure) = match self.embedding(settings, search, text).await {
+        let (vector, failure) = match self.embed_query(settings, search, text).await {
             Ok(vector) => (vector, None),
             Err(failure) => (None, Some(failure)),
         };
@@ -96,7 +96,7 @@ impl Library {
                 limit,
             })
         };
-        let hits = blocking(&self.outbound, rank).await??;
+        let hits = run_blocking(&self.outbound, rank).await??;
         Ok(SearchResult { hits, threshold, embedding_failure: failure })
     }
 
@@ -120,7 +120,7 @@ impl Library {
         Ok(if together.reaches_threshold() { together } else { alone })
     }
 
-    async fn embedding(
+    async fn embed_query(
         &self,
         settings: &KnowledgeSettings,
         search: &SearchOptions,
@@ -129,7 +129,7 @@ impl Library {
         let client = self.outbound.model_client(&self.center, settings.embeddings.as_ref(), search.feature);
         let Some((mut client, vectors)) = client.zip(self.vectors.as_ref()) else { return Ok(None) };
         client.timeout = search.embedding_timeout;
-        let mut input = prefixed(&settings.query_prefix, text);
+        let mut input = with_prefix(&settings.query_prefix, text);
         input.truncate(input.floor_char_boundary(EMBEDDED_BYTES_MAX));
         let vector = client.embed(&[input]).await?.pop().filter(|vector| vectors.match_dimensions(vector));
         vector
@@ -142,7 +142,7 @@ impl Library {
 pub async fn generate(client: &Client, hits: &[Hit], history: History) -> Result<Generated, Failure> {
     let evidence = Evidence::new(hits);
     let reply = match client.complete(evidence.prompt(), history).await {
-        Err(Failure::EmptyResponse(_)) => return Ok(Generated::Rejected(Rejection::Length)),
+        Err(Failure::EmptyResponse(_)) => return Ok(Generated::Rejected(Rejection::InvalidLength)),
         result => result?,
     };
     Ok(match markers::extract(&reply) {

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
-use holdfast_config_store::documents::Documents;
+use holdfast_config_store::documents::VersionedDocument;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::{Catalog, Entry, Manifest};
 use holdfast_knowledge::vectors::Vector;
@@ -17,9 +17,9 @@ use serde::de::DeserializeOwned;
 use super::Error;
 
 /// Each version is a [`Manifest`].
-pub const VERSIONS: Documents = Documents("knowledge");
+pub const VERSIONS: VersionedDocument = VersionedDocument("knowledge");
 /// Each version is the result of an embedding pass.
-pub const PASSES: Documents = Documents("knowledge-vectors");
+pub const PASSES: VersionedDocument = VersionedDocument("knowledge-vectors");
 const CONCURRENT_ROWS: usize = 32;
 /// From this many missing vectors on, a model's partitions are read whole.
 const FULL_SCAN_THRESHOLD: usize = 256;
@@ -36,8 +36,8 @@ fn vector_partition(model: Hash, part: u8) -> Bytes {
     format!("vectors-{model}-{part}").into()
 }
 
-fn vector_key(model: Hash, text: Hash) -> Key {
-    (vector_partition(model, text.0[0] % VECTOR_PARTITIONS), Bytes::copy_from_slice(&text.0))
+fn vector_key(model: Hash, text_hash: Hash) -> Key {
+    (vector_partition(model, text_hash.0[0] % VECTOR_PARTITIONS), Bytes::copy_from_slice(&text_hash.0))
 }
 
 /// Parses a stored value.

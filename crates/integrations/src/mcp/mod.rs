@@ -52,7 +52,7 @@ impl<'a> Connection<'a> {
             session: None,
             last_request_id: 0,
         };
-        match this.ask("server/discover", json!({})).await {
+        match this.query("server/discover", json!({})).await {
             Ok(found)
                 if found["supportedVersions"]
                     .as_array()
@@ -70,7 +70,7 @@ impl<'a> Connection<'a> {
     async fn initialize(&mut self) -> Result<(), Failure> {
         self.revision = None;
         let offer = json!({ "protocolVersion": HANDSHAKE_REVISIONS[0], "capabilities": {}, "clientInfo": client_info() });
-        let chosen = self.ask("initialize", offer).await?;
+        let chosen = self.query("initialize", offer).await?;
         self.revision =
             HANDSHAKE_REVISIONS.into_iter().find(|revision| chosen["protocolVersion"] == *revision);
         if self.revision.is_none() {
@@ -79,13 +79,13 @@ impl<'a> Connection<'a> {
                 "the MCP revision must be {STATELESS_REVISION}, {known}"
             )));
         }
-        let ready = self.post(&json!({ "jsonrpc": "2.0", "method": "notifications/initialized" }))?;
+        let ready = self.build_post(&json!({ "jsonrpc": "2.0", "method": "notifications/initialized" }))?;
         http::send(self.shared, ready).await.map(drop)
     }
 
     /// Sends a request that changes nothing, and returns its result.
-    async fn ask(&mut self, method: &str, params: Value) -> Result<Value, Failure> {
-        let mut post = self.request(method, params)?;
+    async fn query(&mut self, method: &str, params: Value) -> Result<Value, Failure> {
+        let mut post = self.build_request(method, params)?;
         let mut response = http::send_for_head(self.shared, &post).await?;
         for _ in 0..REDIRECTS_MAX {
             let location = response.headers().get(LOCATION).filter(|_| response.status().is_redirection());
@@ -139,14 +139,14 @@ impl<'a> Connection<'a> {
         id: &str,
     ) -> Result<Post, Failure> {
         let params = json!({ "name": tool, "arguments": arguments, "_meta": { ACTION_ID_KEY: id } });
-        let post = self.request("tools/call", params)?;
+        let post = self.build_request("tools/call", params)?;
         if self.revision != Some(STATELESS_REVISION) {
             return Ok(post);
         }
-        add_argument_headers(post.header("mcp-name", &encode_header(tool))?, schema, arguments)
+        add_argument_headers(post.with_header("mcp-name", &encode_header(tool))?, schema, arguments)
     }
 
-    fn request(&mut self, method: &str, mut params: Value) -> Result<Post, Failure> {
+    fn build_request(&mut self, method: &str, mut params: Value) -> Result<Post, Failure> {
         self.last_request_id += 1;
         let is_stateless = self.revision == Some(STATELESS_REVISION);
         if is_stateless {
@@ -155,13 +155,13 @@ impl<'a> Connection<'a> {
             meta["io.modelcontextprotocol/clientCapabilities"] = json!({});
             meta["io.modelcontextprotocol/clientInfo"] = client_info();
         }
-        let post = self.post(
+        let post = self.build_post(
             &json!({ "jsonrpc": "2.0", "id": self.last_request_id, "method": method, "params": params }),
         )?;
-        if is_stateless { post.header("mcp-method", method) } else { Ok(post) }
+        if is_stateless { post.with_header("mcp-method", method) } else { Ok(post) }
     }
 
-    fn post(&self, body: &Value) -> Result<Post, Failure> {
+    fn build_post(&self, body: &Value) -> Result<Post, Failure> {
         let key = self.server.key.trim();
         let bearer = (!key.is_empty()).then(|| format!("Bearer {key}"));
         let headers = [
@@ -172,14 +172,14 @@ impl<'a> Connection<'a> {
         ];
         let mut present = headers.into_iter().filter_map(|(name, value)| Some((name, value?)));
         let post = Post::json(self.url.clone(), body);
-        present.try_fold(post, |post, (name, value)| post.header(name, value))
+        present.try_fold(post, |post, (name, value)| post.with_header(name, value))
     }
 }
 
 impl Drop for Connection<'_> {
     fn drop(&mut self) {
         if self.session.is_some()
-            && let (Ok(post), Ok(client)) = (self.post(&Value::Null), self.shared.client.get())
+            && let (Ok(post), Ok(client)) = (self.build_post(&Value::Null), self.shared.client.get())
         {
             let request = client.delete(post.url).headers(post.headers).timeout(CLOSE_TIMEOUT);
             // A server may refuse, and then lets the session expire.
@@ -199,7 +199,7 @@ impl Outbound {
             let mut connection = Connection::open(&self.0, server).await?;
             let (mut tools, mut params) = (Vec::new(), json!({}));
             for _ in 0..LIST_PAGES_MAX {
-                let page = connection.ask("tools/list", params).await?;
+                let page = connection.query("tools/list", params).await?;
                 tools.extend(page["tools"].as_array().into_iter().flatten().cloned());
                 let Some(cursor) = page["nextCursor"].as_str() else { return Ok(tools) };
                 params = json!({ "cursor": cursor });
@@ -210,15 +210,15 @@ impl Outbound {
     }
 }
 
-const ENCODED: &str = "=?base64?";
+const BASE64_PREFIX: &str = "=?base64?";
 
 /// Text that a header would not preserve is sent in Base64.
 fn encode_header(text: &str) -> String {
     let is_printable = text.bytes().all(|byte| matches!(byte, b' '..=b'~'));
-    if is_printable && text.trim() == text && !text.starts_with(ENCODED) {
+    if is_printable && text.trim() == text && !text.starts_with(BASE64_PREFIX) {
         text.to_owned()
     } else {
-        format!("{ENCODED}{}?=", STANDARD.encode(text))
+        format!("{BASE64_PREFIX}{}?=", STANDARD.encode(text))
     }
 }
 
@@ -227,7 +227,7 @@ fn add_argument_headers(mut post: Post, schema: &Value, value: &Value) -> Result
     if let Some(name) = schema["x-mcp-header"].as_str()
         && matches!(value, Value::String(_) | Value::Number(_) | Value::Bool(_))
     {
-        return post.header(&format!("mcp-param-{name}"), &encode_header(&userdata_value(value)));
+        return post.with_header(&format!("mcp-param-{name}"), &encode_header(&userdata_value(value)));
     }
     for (name, property) in schema["properties"].as_object().into_iter().flatten() {
         post = add_argument_headers(post, property, &value[name])?;

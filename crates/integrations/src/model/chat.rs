@@ -12,7 +12,7 @@ use crate::{Failure, transcript};
 
 /// The endpoint, below a model's `url`.
 pub const COMPLETIONS_PATH: &str = "/chat/completions";
-const REASONING: &str = "reasoning_content";
+const REASONING_FIELD: &str = "reasoning_content";
 
 /// Roles and texts, oldest first.
 pub type History = Vec<(&'static str, String)>;
@@ -45,7 +45,7 @@ pub(crate) struct ToolCall {
 }
 
 impl Part {
-    pub(crate) fn chars(&self) -> usize {
+    pub(crate) fn char_count(&self) -> usize {
         match self {
             Self::Text(_, text) => text.chars().count(),
             Self::Call(call) => call.arguments.chars().count() + call.result.chars().count(),
@@ -114,9 +114,10 @@ pub(crate) fn messages_with_calls(mut system: String, mut parts: Vec<Part>) -> V
         }
     }
     // After a call with reasoning, DeepSeek requires the field in every message of the model.
-    if messages.iter().any(|message| message[REASONING].is_string()) {
-        let lacking = messages.iter_mut().filter(|it| it["role"] == "assistant" && it[REASONING].is_null());
-        lacking.for_each(|message| message[REASONING] = " ".into());
+    if messages.iter().any(|message| message[REASONING_FIELD].is_string()) {
+        let lacking =
+            messages.iter_mut().filter(|it| it["role"] == "assistant" && it[REASONING_FIELD].is_null());
+        lacking.for_each(|message| message[REASONING_FIELD] = " ".into());
     }
     messages
 }

@@ -5,8 +5,8 @@ use holdfast_text::matching::search_key;
 
 /// The names of the markers, which are also the step's results. If a reply has both, the first wins.
 const MARKER_NAMES: [&str; 2] = ["agent", "solved"];
-const OPENING: [char; 4] = ['[', '［', '【', '〔'];
-const CLOSING: [char; 4] = [']', '］', '】', '〕'];
+const OPENING_BRACKETS: [char; 4] = ['[', '［', '【', '〔'];
+const CLOSING_BRACKETS: [char; 4] = [']', '］', '】', '〕'];
 const ENCLOSURES: [(char, char); 9] = [
     ('*', '*'),
     ('_', '_'),
@@ -32,7 +32,7 @@ pub fn extract(reply: &str) -> (String, Option<&'static str>) {
         reply = rest;
     }
     for line in reply.lines().rev() {
-        let (rest, results) = without_trailing(line);
+        let (rest, results) = strip_trailing_markers(line);
         if results.is_empty() || !(lines.is_empty() || rest.is_empty()) {
             lines.extend((!lines.is_empty() || !line.trim().is_empty()).then(|| line.to_owned()));
             continue;
@@ -52,7 +52,7 @@ fn leading_marker(reply: &str) -> Option<(&str, &'static str)> {
     (before.is_empty() && rest.starts_with(char::is_uppercase)).then_some((rest, result))
 }
 
-fn without_trailing(line: &str) -> (String, Vec<&'static str>) {
+fn strip_trailing_markers(line: &str) -> (String, Vec<&'static str>) {
     let mut rest = line.to_owned();
     let mut results = Vec::new();
     while results.len() < MARKERS_PER_LINE_MAX
@@ -66,14 +66,15 @@ fn without_trailing(line: &str) -> (String, Vec<&'static str>) {
 
 /// The text before a marker that only punctuation follows, and the marker's result.
 fn trailing_marker(line: &str) -> Option<(String, &'static str)> {
-    let (marked, tail) = line.rsplit_once(CLOSING)?;
+    let (marked, tail) = line.rsplit_once(CLOSING_BRACKETS)?;
     if tail.starts_with('(') || tail.contains(|c: char| c.is_alphanumeric() || "?？؟".contains(c)) {
         return None;
     }
-    let (before, name) = marked.rsplit_once(OPENING).filter(|(_, name)| name.len() <= NAME_BYTES_MAX)?;
+    let (before, name) =
+        marked.rsplit_once(OPENING_BRACKETS).filter(|(_, name)| name.len() <= NAME_BYTES_MAX)?;
     let name = search_key(name);
     let result = MARKER_NAMES.into_iter().find(|result| *result == name)?;
-    let before = before.trim_end_matches(|c: char| c == '\\' || OPENING.contains(&c));
+    let before = before.trim_end_matches(|c: char| c == '\\' || OPENING_BRACKETS.contains(&c));
     let opening: Vec<char> =
         ENCLOSURES.iter().filter(|(_, close)| tail.contains(*close)).map(|(open, _)| *open).collect();
     let text = before.trim_end_matches(opening.as_slice());

@@ -71,7 +71,8 @@ impl Outbound {
         let (label, concurrency, attempts) = feature.spec();
         let create =
             || Arc::new(Destination::new(Kind::Model, name, concurrency).with_attempts_max(attempts));
-        let destination = self.0.models.lock().entry((feature, name.clone())).or_insert_with(create).clone();
+        let destination =
+            self.0.model_destinations.lock().entry((feature, name.clone())).or_insert_with(create).clone();
         let within = Duration::from_millis(model.answer_within);
         Some(Client { outbound: self.clone(), destination, label, model: model.clone(), timeout: within })
     }
@@ -119,7 +120,7 @@ impl Client {
         parse: impl Fn(&Value) -> Result<T, Failure> + Send + Sync,
     ) -> Result<T, Failure> {
         let body = chat::with_request_fields(body, &self.model.request);
-        let call = Call { shared: &self.outbound.0, destination: &self.destination, within: self.timeout };
+        let call = Call { shared: &self.outbound.0, destination: &self.destination, timeout: self.timeout };
         let attempt = || async {
             let json = self.attempt(path, &body).await?;
             parse(&json)

@@ -14,8 +14,8 @@ pub(super) fn translate_request(chat: &Value) -> Value {
         .map(|(field, object, name)| (object, name, fields.remove(field)));
     for (name, value) in fields {
         match name.as_str() {
-            "messages" => body["input"] = list(&value).flat_map(input_items).collect(),
-            "tools" => body["tools"] = list(&value).map(translate_tool).collect(),
+            "messages" => body["input"] = array_items(&value).flat_map(input_items).collect(),
+            "tools" => body["tools"] = array_items(&value).map(translate_tool).collect(),
             "max_tokens" | "max_completion_tokens" => body["max_output_tokens"] = value,
             name => body[name] = value,
         }
@@ -28,7 +28,7 @@ pub(super) fn translate_request(chat: &Value) -> Value {
     body
 }
 
-fn list(value: &Value) -> impl Iterator<Item = &Value> {
+fn array_items(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().into_iter().flatten()
 }
 
@@ -46,7 +46,7 @@ fn input_items(message: &Value) -> Vec<Value> {
             json!({ "type": "function_call_output", "call_id": message["tool_call_id"], "output": content }),
         ];
     }
-    let mut items: Vec<Value> = list(&message[OUTPUT_ITEMS_FIELD]).cloned().collect();
+    let mut items: Vec<Value> = array_items(&message[OUTPUT_ITEMS_FIELD]).cloned().collect();
     if content.is_string() && !items.iter().any(|item| item["type"] == "message") {
         items.insert(0, json!({ "type": "message", "role": message["role"], "content": content }));
     }
@@ -69,7 +69,7 @@ pub(crate) fn as_chat_completion(response: Value) -> Value {
     let mut items: Vec<Value> =
         output.iter().take_while(|item| item["type"] != "function_call").cloned().collect();
     let text_of = |item: &Value| -> String {
-        let parts = list(&item["content"]).filter(|part| part["type"] == "output_text");
+        let parts = array_items(&item["content"]).filter(|part| part["type"] == "output_text");
         parts.filter_map(|part| part["text"].as_str()).collect()
     };
     let texts: Vec<String> = items.iter().filter(|item| item["type"] == "message").map(text_of).collect();

@@ -25,12 +25,13 @@ impl ModelServer<'_> {
         if http::parse_url(self.url)?.path().trim_end_matches('/').ends_with(responses::RESPONSES_PATH) {
             return respond().await;
         }
-        let mut plain = body.clone();
-        for message in plain["messages"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut)
+        let mut chat_body = body.clone();
+        for message in
+            chat_body["messages"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut)
         {
             message.remove(responses::OUTPUT_ITEMS_FIELD);
         }
-        match self.send(chat::COMPLETIONS_PATH, &plain).await {
+        match self.send(chat::COMPLETIONS_PATH, &chat_body).await {
             Err(failure) if names_responses_api(&failure) => {
                 respond().await.map_err(|second| if second.status() == Some(404) { failure } else { second })
             }
@@ -49,9 +50,9 @@ impl ModelServer<'_> {
         let post = match self.key.trim() {
             "" => post,
             key if header.eq_ignore_ascii_case("authorization") => {
-                post.header(header, &format!("Bearer {key}"))?
+                post.with_header(header, &format!("Bearer {key}"))?
             }
-            key => post.header(header, key)?,
+            key => post.with_header(header, key)?,
         };
         http::parse_json(http::send(self.shared, post).await?.body()?)
     }

@@ -12,19 +12,19 @@ use crate::health::{Stage, TestFailure};
 /// A device token that has the form of Apple's, and that no device has.
 const DUMMY_DEVICE_TOKEN: &str = "0000000000000000000000000000000000000000000000000000000000000000";
 
-const NOTIFICATION: Notification<'static> = Notification {
+const TEST_NOTIFICATION: Notification<'static> = Notification {
     session: "00000000-0000-0000-0000-000000000000",
     service: "holdfast-test",
     last_unread_seq: 1,
-    unread: 1,
+    unread_count: 1,
     title: "Holdfast",
     body: "Test",
 };
 
-type Checked = Result<&'static str, TestFailure>;
+type CheckResult = Result<&'static str, TestFailure>;
 
 /// `id` is the `webhook-id` of a request to a custom gateway.
-pub(crate) async fn check(shared: &Shared, name: &str, settings: &Push, id: &str) -> Checked {
+pub(crate) async fn check(shared: &Shared, name: &str, settings: &Push, id: &str) -> CheckResult {
     let now = shared.runtime.now().0 / 1_000;
     match (name, settings) {
         ("web", Push { web: Some(web), .. }) => {
@@ -38,21 +38,21 @@ pub(crate) async fn check(shared: &Shared, name: &str, settings: &Push, id: &str
     }
 }
 
-async fn check_fcm(shared: &Shared, settings: &Fcm, now: u64) -> Checked {
-    let account = fcm::Account::from_json(&settings.account).map_err(misconfigured)?;
+async fn check_fcm(shared: &Shared, settings: &Fcm, now: u64) -> CheckResult {
+    let account = fcm::ServiceAccount::from_json(&settings.account).map_err(misconfigured)?;
     let response = send(shared, account.token_request(now).map_err(misconfigured)?).await?;
     fcm::parse_credential(response.status, &response.body, now)
         .map_err(|class| rejected(&response, class))?;
     Ok("The service account was given an access token.")
 }
 
-async fn check_apns(shared: &Shared, settings: &Apns, now: u64) -> Checked {
+async fn check_apns(shared: &Shared, settings: &Apns, now: u64) -> CheckResult {
     let app = apns_app(settings);
     // The cached token, because Apple limits how often a sender may change it.
     let source = (app.private_key, app.key_id, app.team_id);
     let fresh = app.credential(now).map_err(misconfigured)?;
     let cached = shared.push_credentials.apns.get(source, now, None, async { Ok(fresh.clone()) }).await;
-    let request = app.request(&cached.unwrap_or(fresh), DUMMY_DEVICE_TOKEN, &NOTIFICATION, now);
+    let request = app.request(&cached.unwrap_or(fresh), DUMMY_DEVICE_TOKEN, &TEST_NOTIFICATION, now);
     let response = send(shared, request.map_err(misconfigured)?).await?;
     let is_unknown_device = push::error_code(&response.body).as_deref() == Some("BadDeviceToken");
     match apns::classify(response.status, &response.body) {
@@ -63,9 +63,9 @@ async fn check_apns(shared: &Shared, settings: &Apns, now: u64) -> Checked {
     Ok("The key was accepted in a request for a device that does not exist.")
 }
 
-async fn check_custom(shared: &Shared, settings: &CustomPush, id: &str, now: u64) -> Checked {
-    let mut request =
-        custom::request(&settings.url, NOTIFICATION.service, &NOTIFICATION).map_err(misconfigured)?;
+async fn check_custom(shared: &Shared, settings: &CustomPush, id: &str, now: u64) -> CheckResult {
+    let mut request = custom::request(&settings.url, TEST_NOTIFICATION.service, &TEST_NOTIFICATION)
+        .map_err(misconfigured)?;
     sign_custom(settings, id, now, &mut request).map_err(misconfigured)?;
     let response = send(shared, request).await?;
     match custom::classify(response.status) {

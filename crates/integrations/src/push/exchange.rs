@@ -31,7 +31,7 @@ impl Response {
     pub(super) fn outcome(&self, class: push::Outcome) -> Outcome {
         let code = push::error_code(&self.body).unwrap_or_else(|| self.status.to_string());
         let cause = |reason| FailureCause { reason, code: Some(code.clone()) };
-        let retry = |reason| Outcome::Retry { cause: cause(reason), after: self.retry_after };
+        let retry = |reason| Outcome::Retry { cause: cause(reason), retry_after: self.retry_after };
         match class {
             push::Outcome::Sent => Outcome::Sent(Sent::default()),
             push::Outcome::DeviceGone => Outcome::Gone,
@@ -51,5 +51,5 @@ pub(super) fn misconfigured(error: InvalidInput) -> Outcome {
         reason: UndeliveredReason::BadCredentials,
         code: Some(format!("invalid_{}", error.field)),
     };
-    Outcome::Retry { cause, after: None }
+    Outcome::Retry { cause, retry_after: None }
 }

@@ -19,10 +19,10 @@ impl Delivery<'_> {
         let Notification { session: conversation, events, target, sent_seq, .. } = self.notification;
         let session = self.attempt.session;
         let party = unread::notified_customer(self.notification);
-        let cast = self.cast();
+        let parties = self.visible_parties();
         let removed = unread::removed_seqs(self.notification);
         let unsent = events.iter().filter(|event| event.seq > *sent_seq && !removed.contains(&event.seq));
-        let mut messages = unsent.filter_map(|event| Some((event.seq, cast.to_message(event)?)));
+        let mut messages = unsent.filter_map(|event| Some((event.seq, parties.to_message(event)?)));
         let (seq, message) = messages.next().ok_or(Outcome::Skipped(UndeliveredReason::Cancelled))?;
         let is_last = messages.next().is_none();
         let body = json!({
@@ -42,14 +42,14 @@ impl Delivery<'_> {
         })
     }
 
-    fn cast(self) -> VisibleParties {
-        let voices = self.notification.authors.iter().map(|(party, author)| PartyInfo {
+    fn visible_parties(self) -> VisibleParties {
+        let authors = self.notification.authors.iter().map(|(party, author)| PartyInfo {
             party: *party,
             role: author.role,
             nick: author.nick.clone(),
-            is_here: true,
+            is_present: true,
             is_typing: false,
         });
-        VisibleParties(voices.collect())
+        VisibleParties(authors.collect())
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Not
         None => Link::Resume(session, party),
     };
     let sign =
-        |link| (shared.sign)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK_TTL_MS));
+        |link| (shared.sign_link)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK_TTL_MS));
     // The email quotes that conversation. Its token works only if the customer gave the same address there.
     let previous = notification.session.replied_session().filter(|_| target.kind == TargetKind::Email);
     let previous = previous
@@ -95,9 +95,9 @@ struct Content<'a> {
 }
 
 impl Content<'_> {
-    fn get(&self) -> push::Notification<'_> {
+    fn as_notification(&self) -> push::Notification<'_> {
         let Self { session, service, title, body, seq, unread } = self;
-        push::Notification { session, service, title, body, last_unread_seq: *seq, unread: *unread }
+        push::Notification { session, service, title, body, last_unread_seq: *seq, unread_count: *unread }
     }
 }
 
@@ -105,11 +105,11 @@ impl<'a> Delivery<'a> {
     async fn send(self, push: &Push) -> Result<Outcome, Outcome> {
         let is_payload = self.notification.target.is_payload_push();
         match (self.attempt.target_name.as_str(), push) {
-            ("web", Push { web: Some(web), .. }) => self.web(web).await,
-            ("fcm", Push { fcm: Some(fcm), .. }) => self.fcm(fcm).await,
-            ("apns", Push { apns: Some(apns), .. }) => self.apns(apns).await,
+            ("web", Push { web: Some(web), .. }) => self.send_web(web).await,
+            ("fcm", Push { fcm: Some(fcm), .. }) => self.send_fcm(fcm).await,
+            ("apns", Push { apns: Some(apns), .. }) => self.send_apns(apns).await,
             ("custom", Push { custom: Some(custom), .. }) if is_payload => self.post_gms_event(custom).await,
-            ("custom", Push { custom: Some(custom), .. }) => self.custom(custom).await,
+            ("custom", Push { custom: Some(custom), .. }) => self.send_custom(custom).await,
             _ => Err(Outcome::failed(UndeliveredReason::Unconfigured)),
         }
     }

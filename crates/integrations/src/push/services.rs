@@ -17,7 +17,7 @@ const APNS_URL: &str = "https://api.push.apple.com";
 const APNS_SANDBOX_URL: &str = "https://api.sandbox.push.apple.com";
 
 impl Delivery<'_> {
-    pub(super) async fn web(self, settings: &WebPush) -> Result<Outcome, Outcome> {
+    pub(super) async fn send_web(self, settings: &WebPush) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
         // The hosts may have changed since the registration, and an edge's check is not trusted.
         let subscription = Subscription::from_address(&self.notification.target.address, &settings.hosts)
@@ -32,7 +32,7 @@ impl Delivery<'_> {
         let source = (key, &origin, &settings.subject);
         let credential = self.shared.push_credentials.web.get(source, now, None, create).await?;
         let url = resume_path(self.shared, self.attempt, self.notification);
-        let request = web::request(&subscription, &credential, &content.get(), &url)
+        let request = web::request(&subscription, &credential, &content.as_notification(), &url)
             .map_err(|_| Outcome::failed(UndeliveredReason::Unreachable))?;
         let response = exchange::send(self.shared, request).await?;
         Ok(response.outcome(match web::classify(response.status) {
@@ -42,11 +42,11 @@ impl Delivery<'_> {
         }))
     }
 
-    pub(super) async fn fcm(self, settings: &Fcm) -> Result<Outcome, Outcome> {
+    pub(super) async fn send_fcm(self, settings: &Fcm) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
         let file: &str = &settings.account;
         let now = self.unix_secs();
-        let account = fcm::Account::from_json(file).map_err(misconfigured)?;
+        let account = fcm::ServiceAccount::from_json(file).map_err(misconfigured)?;
         let url = settings.api_url.as_deref().unwrap_or(FCM_URL);
         let token = &self.notification.target.address;
         let mut rejected = None;
@@ -54,7 +54,9 @@ impl Delivery<'_> {
             let create = self.fcm_credential(&account);
             let credential =
                 self.shared.push_credentials.fcm.get(file, now, rejected.as_ref(), create).await?;
-            let request = account.request(url, &credential, token, &content.get()).map_err(misconfigured)?;
+            let request = account
+                .request(url, &credential, token, &content.as_notification())
+                .map_err(misconfigured)?;
             let response = exchange::send(self.shared, request).await?;
             let class = fcm::classify(response.status, &response.body);
             if class != push::Outcome::CredentialExpired || rejected.replace(credential).is_some() {
@@ -63,14 +65,14 @@ impl Delivery<'_> {
         }
     }
 
-    async fn fcm_credential(self, account: &fcm::Account) -> Result<Credential, Outcome> {
+    async fn fcm_credential(self, account: &fcm::ServiceAccount) -> Result<Credential, Outcome> {
         let request = account.token_request(self.unix_secs()).map_err(misconfigured)?;
         let response = exchange::send(self.shared, request).await?;
         fcm::parse_credential(response.status, &response.body, self.unix_secs())
             .map_err(|class| response.outcome(class))
     }
 
-    pub(super) async fn apns(self, settings: &Apns) -> Result<Outcome, Outcome> {
+    pub(super) async fn send_apns(self, settings: &Apns) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
         let token = &self.notification.target.address;
         let now = self.unix_secs();
@@ -82,7 +84,8 @@ impl Delivery<'_> {
             let create = async { app.credential(now).map_err(misconfigured) };
             let credential =
                 self.shared.push_credentials.apns.get(source, now, rejected.as_ref(), create).await?;
-            let request = app.request(&credential, token, &content.get(), now).map_err(misconfigured)?;
+            let request =
+                app.request(&credential, token, &content.as_notification(), now).map_err(misconfigured)?;
             let response = exchange::send(self.shared, request).await?;
             let class = apns::classify(response.status, &response.body);
             if class != push::Outcome::CredentialExpired || rejected.replace(credential).is_some() {
@@ -91,9 +94,10 @@ impl Delivery<'_> {
         }
     }
 
-    pub(super) async fn custom(self, settings: &CustomPush) -> Result<Outcome, Outcome> {
+    pub(super) async fn send_custom(self, settings: &CustomPush) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
-        let request = custom::request(&settings.url, &self.notification.target.address, &content.get());
+        let request =
+            custom::request(&settings.url, &self.notification.target.address, &content.as_notification());
         self.post_custom(settings, Seq(content.seq), request.map_err(misconfigured)?).await
     }
 
@@ -120,7 +124,7 @@ pub(super) fn apns_app(settings: &Apns) -> apns::App<'_> {
         team_id: &settings.team_id,
         key_id: &settings.key_id,
         private_key: &settings.key,
-        topic: &settings.topic,
+        bundle_id: &settings.topic,
     }
 }
 

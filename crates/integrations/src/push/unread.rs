@@ -28,16 +28,16 @@ pub(crate) fn entries(notification: &Notification) -> Vec<TranscriptEntry> {
 
 /// The messages that were retracted, and the files that were deleted.
 pub(super) fn removed_seqs(notification: &Notification) -> Vec<Seq> {
-    let removes = |event: &Event| match &event.what {
+    let removes = |event: &Event| match &event.kind {
         EventKind::MessageDeleted(deleted) => Some(deleted.seq),
-        EventKind::FileDeleted { file, .. } => Some(*file),
+        EventKind::FileDeleted { file_seq: file, .. } => Some(*file),
         _ => None,
     };
     notification.events.iter().filter_map(|event| removes(event)).collect()
 }
 
 fn entry(notification: &Notification, event: &Event) -> Option<TranscriptEntry> {
-    let (text, kind) = match &event.what {
+    let (text, kind) = match &event.kind {
         EventKind::Message { text, rich, .. } => (text, EntryKind::Message(rich.clone())),
         EventKind::Notice(Notice::Url(url)) => (url, EntryKind::Url),
         EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {

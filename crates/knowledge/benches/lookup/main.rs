@@ -13,7 +13,7 @@ use holdfast_knowledge::vectors::{self, Vector, Vectors};
 
 const LOOKUPS: usize = 400;
 const DIMENSIONS: usize = 384;
-const VOCABULARY: f32 = 50_000.0;
+const VOCABULARY_SIZE: f32 = 50_000.0;
 const P95_MS_MAX: f64 = 30.0;
 const MEGABYTES_MAX: u64 = 200;
 
@@ -29,7 +29,7 @@ impl Generator {
     fn text(&mut self, words: usize) -> String {
         let letters =
             |rank: u32| (0..5).map(move |place| char::from(b'a' + (rank / 26_u32.pow(place) % 26) as u8));
-        (0..words).flat_map(|_| letters(VOCABULARY.powf(self.fraction()) as u32).chain([' '])).collect()
+        (0..words).flat_map(|_| letters(VOCABULARY_SIZE.powf(self.fraction()) as u32).chain([' '])).collect()
     }
 
     fn vector(&mut self) -> Vector {

@@ -8,19 +8,19 @@ use crate::html::is_listed;
 
 const YES: &str = "true yes y 1 x on ja wahr oui vrai si";
 const NO: &str = "false no n 0 off nein falsch non faux";
-const EVERYONE: &str = "public everyone everybody anyone all customer customers enduser endusers external visible \
+const EVERYONE_WORDS: &str = "public everyone everybody anyone all customer customers enduser endusers external visible \
     anonymous offentlich alle kunden extern publico tous todos";
-const PUBLISHED: &str = "published publish live online active approved final current new updated stable \
+const PUBLISHED_WORDS: &str = "published publish live online active approved final current new updated stable \
     veroffentlicht aktiv freigegeben publie publicado";
 
 /// In order of precedence.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Verdict {
     #[default]
-    Silent,
+    Unspecified,
     Public,
     /// A field for the audience has a value that is not understood.
-    Unknown,
+    Unrecognized,
     /// Another field has a value such as "internal".
     Suspect,
     Internal,
@@ -47,7 +47,7 @@ pub(crate) enum Purpose {
     Other,
 }
 
-const NAMES: [(Purpose, &str); 9] = [
+const FIELD_NAMES: [(Purpose, &str); 9] = [
     (
         Purpose::Unrelated,
         "title text body answer question questions description summary id url unit units bereich bereiche author \
@@ -89,7 +89,7 @@ impl Purpose {
     fn of_child(self, name: &str) -> Self {
         let key = header_key(name);
         let parts = ["audienc", "visib", "sichtbar"];
-        match NAMES.iter().find(|(_, names)| is_listed(names, &key)) {
+        match FIELD_NAMES.iter().find(|(_, names)| is_listed(names, &key)) {
             _ if self == Self::Unrelated => self,
             Some((Self::Unrelated, _)) if self == Self::Audience => self,
             Some((purpose, _)) => *purpose,
@@ -102,7 +102,7 @@ impl Purpose {
 
     pub(crate) fn verdict(self, value: &str) -> Verdict {
         if self == Self::Unrelated || matches!(value.trim(), "" | "null" | "~") {
-            return Verdict::Silent;
+            return Verdict::Unspecified;
         }
         let key = if self == Self::Other { String::new() } else { header_key(value) };
         let is = |list| is_listed(list, &key);
@@ -111,20 +111,20 @@ impl Purpose {
             Self::Public | Self::Shown if is(NO) => Verdict::Internal,
             Self::Internal if is(NO) => Verdict::Public,
             Self::Public if is(YES) => Verdict::Public,
-            Self::Audience | Self::Segment if is(EVERYONE) => Verdict::Public,
+            Self::Audience | Self::Segment if is(EVERYONE_WORDS) => Verdict::Public,
             Self::Segment => Verdict::Internal,
             Self::Draft if is(YES) => Verdict::Draft,
             Self::Published if is(NO) => Verdict::Draft,
             Self::Status if is("draft entwurf archived unpublished") => Verdict::Draft,
-            Self::Hidden | Self::Draft if is(NO) => Verdict::Silent,
-            Self::Shown | Self::Published if is(YES) => Verdict::Silent,
+            Self::Hidden | Self::Draft if is(NO) => Verdict::Unspecified,
+            Self::Shown | Self::Published if is(YES) => Verdict::Unspecified,
             // Site generators put a date there.
-            Self::Published if key.matches(char::is_numeric).count() >= 4 => Verdict::Silent,
-            Self::Status if is(PUBLISHED) || is(EVERYONE) => Verdict::Silent,
+            Self::Published if key.matches(char::is_numeric).count() >= 4 => Verdict::Unspecified,
+            Self::Status if is(PUBLISHED_WORDS) || is(EVERYONE_WORDS) => Verdict::Unspecified,
             Self::Audience | Self::Status if is_internal_tag(value) => Verdict::Internal,
             Self::LabelOrText | Self::Other if has_tag(value) => Verdict::Suspect,
-            Self::LabelOrText | Self::Other | Self::Unrelated => Verdict::Silent,
-            _ => Verdict::Unknown,
+            Self::LabelOrText | Self::Other | Self::Unrelated => Verdict::Unspecified,
+            _ => Verdict::Unrecognized,
         }
     }
 }

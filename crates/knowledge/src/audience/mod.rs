@@ -47,21 +47,20 @@ pub(crate) fn decide_audience(
     is_path_internal: bool,
     evidence: AudienceEvidence,
 ) -> Option<Concern> {
-    let AudienceEvidence { fields: AudienceFields { verdict, warning_text: shown }, captions, concern } =
-        evidence;
+    let AudienceEvidence { fields: AudienceFields { verdict, warning_text }, captions, concern } = evidence;
     if verdict >= Verdict::Internal || is_path_internal {
         article.internal = true;
         return None;
     }
-    let doubt = match verdict {
-        Verdict::Unknown => Some(Concern::UnknownValue(shown)),
-        Verdict::Suspect => Some(Concern::Marked(shown)),
-        Verdict::Silent if !words::is_marked_internal(&article.title) => {
+    let restriction = match verdict {
+        Verdict::Unrecognized => Some(Concern::UnknownValue(warning_text)),
+        Verdict::Suspect => Some(Concern::Marked(warning_text)),
+        Verdict::Unspecified if !words::is_marked_internal(&article.title) => {
             suspect_wording(article, &captions).map(Concern::Wording)
         }
-        Verdict::Silent | Verdict::Public | Verdict::Internal | Verdict::Draft => None,
+        Verdict::Unspecified | Verdict::Public | Verdict::Internal | Verdict::Draft => None,
     };
-    let concern = doubt.or(concern);
+    let concern = restriction.or(concern);
     article.internal = concern.as_ref().is_some_and(|it| !matches!(it, Concern::Removed(_)));
     article.enforce_public_rules().or(concern)
 }
@@ -89,9 +88,9 @@ impl Article {
         if self.internal {
             return None;
         }
-        self.try_publish().unwrap_or_else(|doubt| {
+        self.try_publish().unwrap_or_else(|restriction| {
             self.internal = true;
-            Some(doubt)
+            Some(restriction)
         })
     }
 
@@ -99,8 +98,8 @@ impl Article {
         if words::is_marked_internal(&self.title) {
             return Err(Concern::Marked(shorten(&self.title)));
         }
-        let title = markup::plain(&self.title, Dialect::Text)?;
-        let text = markup::plain(&self.text, Dialect::Text)?;
+        let title = markup::strip(&self.title, Dialect::Text)?;
+        let text = markup::strip(&self.text, Dialect::Text)?;
         // A title is not Markdown.
         let plain_title =
             if title.first_removed.is_some() { title.text.replace("**", "") } else { title.text };
@@ -115,8 +114,8 @@ impl Article {
         }
         // Removing markup can join the pieces of other markup.
         for part in [&cleaned.title, &cleaned.text] {
-            if let Some(left) = markup::plain(part, Dialect::Text)?.first_removed {
-                return Err(Concern::UnknownMarkup(left));
+            if let Some(remaining) = markup::strip(part, Dialect::Text)?.first_removed {
+                return Err(Concern::UnknownMarkup(remaining));
             }
         }
         *self = cleaned;

@@ -2,14 +2,14 @@
 
 use crate::html::is_listed;
 
-const INTERNAL: &str = "internal intern interne interno interna interner internes confidential confidentiel \
+const INTERNAL_WORDS: &str = "internal intern interne interno interna interner internes confidential confidentiel \
     confidencial vertraulich riservato vertrouwelijk wewnętrzne внутреннее 内部 社内 社外秘";
-/// These are also subjects of articles, so they need one of [`ONLY`].
+/// These are also subjects of articles, so they need one of [`ONLY_WORDS`].
 const STAFF_WORDS: &str = "staff agent agents employee employees team support mitarbeiter agenten";
-const ONLY: &str = "only nur solo uniquement";
+const ONLY_WORDS: &str = "only nur solo uniquement";
 const FILLERS: &str = "for is use note notes article articles doc docs document kb faq content info information \
     company strictly für zur notiz hinweis gebrauch uso usage nota";
-const PHRASES: [&str; 7] = [
+const INTERNAL_PHRASES: [&str; 7] = [
     "do not share",
     "do not publish",
     "do not share with customers",
@@ -35,18 +35,19 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty())
 }
 
-fn is_internal(word: &str) -> bool {
-    is_listed(INTERNAL, &word.to_lowercase())
+fn is_internal_word(word: &str) -> bool {
+    is_listed(INTERNAL_WORDS, &word.to_lowercase())
 }
 
 /// Whether the whole text says "internal", as `For staff use only` does and `Internal server error` does not.
 pub(crate) fn is_internal_label(text: &str) -> bool {
     let words = if text.len() > LABEL_BYTES_MAX { Vec::new() } else { words(text) };
     let has = |list| words.iter().any(|word| is_listed(list, word));
-    let is_known =
-        |word: &String| [INTERNAL, STAFF_WORDS, ONLY, FILLERS].iter().any(|list| is_listed(list, word));
-    words.iter().all(is_known) && (has(INTERNAL) || has(STAFF_WORDS) && has(ONLY))
-        || PHRASES.contains(&words.join(" ").as_str())
+    let is_known = |word: &String| {
+        [INTERNAL_WORDS, STAFF_WORDS, ONLY_WORDS, FILLERS].iter().any(|list| is_listed(list, word))
+    };
+    words.iter().all(is_known) && (has(INTERNAL_WORDS) || has(STAFF_WORDS) && has(ONLY_WORDS))
+        || INTERNAL_PHRASES.contains(&words.join(" ").as_str())
 }
 
 /// A label, or a word that is one only as a whole name or value, because `private-customers` is a subject.
@@ -75,19 +76,19 @@ pub(crate) fn is_marked_internal(title: &str) -> bool {
 pub(super) fn may_be_marked(name: &str) -> bool {
     let mut capitals = split(name).filter(|word| !word.contains(char::is_lowercase));
     let is_last = || match &words(name)[..] {
-        [.., who, only] if only == "only" => is_internal_label(&format!("{who} {only}")),
-        all => all.last().is_some_and(|word| is_internal(word)),
+        [.., group, only] if only == "only" => is_internal_label(&format!("{group} {only}")),
+        all => all.last().is_some_and(|word| is_internal_word(word)),
     };
     is_marked_internal(name)
         || is_internal_label(name)
-        || capitals.any(is_internal)
+        || capitals.any(is_internal_word)
         || !name.contains('?') && is_last()
 }
 
 pub(crate) fn is_internal_path(path: &str) -> bool {
     let (folders, file) = path.rsplit_once('/').unwrap_or(("", path));
     path.split('/').any(|name| is_internal_tag(name) || is_marked_internal(name))
-        || split(folders).any(is_internal)
+        || split(folders).any(is_internal_word)
         || may_be_marked(file)
 }
 

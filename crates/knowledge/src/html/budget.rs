@@ -29,19 +29,19 @@ pub struct ParseBudget(usize);
 
 impl ParseBudget {
     pub(super) fn charge_document(&mut self, html: &str) -> Result<(), HtmlError> {
-        self.admit(html, parse_document(MeteringSink::default(), ParseOpts::default()))
+        self.parse_metered(html, parse_document(MeteringSink::default(), ParseOpts::default()))
     }
 
     /// Pays for parsing the content of a `div`, as `ammonia` does. The same HTML can cost less as a document.
     pub fn charge_fragment(&mut self, html: &str) -> Result<(), HtmlError> {
         let parent = QualName::new(None, ns!(html), local_name!("div"));
-        self.admit(
+        self.parse_metered(
             html,
             parse_fragment(MeteringSink::default(), ParseOpts::default(), parent, Vec::new(), false),
         )
     }
 
-    fn admit(&mut self, html: &str, mut parser: Parser<MeteringSink>) -> Result<(), HtmlError> {
+    fn parse_metered(&mut self, html: &str, mut parser: Parser<MeteringSink>) -> Result<(), HtmlError> {
         if html.len() > HTML_BYTES_MAX {
             return Err(HtmlError::TooLarge);
         }
@@ -139,14 +139,19 @@ impl TagState {
 struct Element {
     name: QualName,
     is_html_in_mathml: bool,
-    attributes: Cell<usize>,
+    attribute_count: Cell<usize>,
     depth: Cell<usize>,
 }
 
 type Handle = Rc<Element>;
 
 fn element(name: QualName, has_html: bool, attributes: usize) -> Handle {
-    Rc::new(Element { name, is_html_in_mathml: has_html, attributes: attributes.into(), depth: 0.into() })
+    Rc::new(Element {
+        name,
+        is_html_in_mathml: has_html,
+        attribute_count: attributes.into(),
+        depth: 0.into(),
+    })
 }
 
 /// Receives the parser's changes to the tree.
@@ -166,11 +171,11 @@ impl Default for MeteringSink {
 }
 
 impl MeteringSink {
-    fn count(&self, steps: usize) {
+    fn add_steps(&self, steps: usize) {
         self.steps.set(self.steps.get() + steps);
     }
 
-    fn place(&self, child: &NodeOrText<Handle>, depth: usize) {
+    fn record_depth(&self, child: &NodeOrText<Handle>, depth: usize) {
         if let NodeOrText::AppendNode(child) = child {
             child.depth.set(depth);
             self.is_too_deep.set(self.is_too_deep.get() || depth > DEPTH_MAX);
@@ -184,11 +189,11 @@ impl Tracer for MeteringSink {
     fn trace_handle(&self, unclosed: &Handle) {
         let compared = match &*self.last_formatting.borrow() {
             Some(new) if new.name == unclosed.name && !Rc::ptr_eq(new, unclosed) => {
-                1 + new.attributes.get() + unclosed.attributes.get()
+                1 + new.attribute_count.get() + unclosed.attribute_count.get()
             }
             _ => 0,
         };
-        self.count(1 + compared * ATTRIBUTE_STEPS / 2);
+        self.add_steps(1 + compared * ATTRIBUTE_STEPS / 2);
     }
 }
 
@@ -199,7 +204,7 @@ impl TreeSink for MeteringSink {
 
     fn create_element(&self, name: QualName, attributes: Vec<Attribute>, flags: ElementFlags) -> Handle {
         let steps = attributes.iter().map(|it| ATTRIBUTE_STEPS + it.name.local.len() + it.value.len());
-        self.count(NODE_STEPS + name.local.len() + steps.sum::<usize>());
+        self.add_steps(NODE_STEPS + name.local.len() + steps.sum::<usize>());
         let created = element(name, flags.mathml_annotation_xml_integration_point, attributes.len());
         if is_listed(FORMATTING_TAGS, &created.name.local) {
             self.last_formatting.replace(Some(created.clone()));
@@ -208,7 +213,7 @@ impl TreeSink for MeteringSink {
     }
 
     fn create_comment(&self, _: StrTendril) -> Handle {
-        self.count(NODE_STEPS);
+        self.add_steps(NODE_STEPS);
         element(self.document.name.clone(), false, 0)
     }
 
@@ -217,26 +222,26 @@ impl TreeSink for MeteringSink {
     }
 
     fn add_attrs_if_missing(&self, target: &Handle, attributes: Vec<Attribute>) {
-        target.attributes.set(target.attributes.get() + attributes.len());
-        self.count(target.attributes.get() * (ATTRIBUTE_STEPS + attributes.len()));
+        target.attribute_count.set(target.attribute_count.get() + attributes.len());
+        self.add_steps(target.attribute_count.get() * (ATTRIBUTE_STEPS + attributes.len()));
     }
 
     fn elem_name<'a>(&'a self, target: &'a Handle) -> &'a QualName {
-        self.count(1);
+        self.add_steps(1);
         &target.name
     }
 
     fn same_node(&self, one: &Handle, other: &Handle) -> bool {
-        self.count(1);
+        self.add_steps(1);
         Rc::ptr_eq(one, other)
     }
 
     fn append(&self, parent: &Handle, child: NodeOrText<Handle>) {
-        self.place(&child, parent.depth.get() + 1);
+        self.record_depth(&child, parent.depth.get() + 1);
     }
 
     fn append_before_sibling(&self, sibling: &Handle, child: NodeOrText<Handle>) {
-        self.place(&child, sibling.depth.get());
+        self.record_depth(&child, sibling.depth.get());
     }
 
     fn append_based_on_parent_node(&self, table: &Handle, _: &Handle, child: NodeOrText<Handle>) {
@@ -256,7 +261,7 @@ impl TreeSink for MeteringSink {
     }
 
     fn parse_error(&self, _: Cow<'static, str>) {
-        self.count(STEPS_PER_PIECE);
+        self.add_steps(STEPS_PER_PIECE);
     }
 
     fn finish(self) {}

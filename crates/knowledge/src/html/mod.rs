@@ -22,10 +22,10 @@ const MARKDOWN_BYTES_MAX: usize = 8 << 20;
 /// A longer URL is not copied into every relative link.
 const BASE_URL_BYTES_MAX: usize = 2_048;
 
-pub(crate) const VOID: &str = "area base br col embed hr img input link meta param source track wbr";
-const NEVER_TEXT: &str = "head script style noscript template svg img iframe object audio video canvas \
+pub(crate) const VOID_TAGS: &str = "area base br col embed hr img input link meta param source track wbr";
+const NON_TEXT_TAGS: &str = "head script style noscript template svg img iframe object audio video canvas \
     datalist dialog textarea noembed";
-const NAVIGATION: [&str; 5] = ["nav", "aside", "footer", "select", "dialog"];
+const NAVIGATION_TAGS: [&str; 5] = ["nav", "aside", "footer", "select", "dialog"];
 
 /// Why a document is not converted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -88,10 +88,14 @@ pub(crate) fn convert_page(
     let hidden = HiddenElements::of(&root);
     let mut concern = None;
     let markdown = match first("main").or(only_article) {
-        Some(content) => convert_visible(&content, &hidden, &NAVIGATION, base, &mut concern)?,
-        None => {
-            convert_visible(&root, &hidden, &[&NAVIGATION[..], &["header"]].concat(), base, &mut concern)?
-        }
+        Some(content) => convert_visible(&content, &hidden, &NAVIGATION_TAGS, base, &mut concern)?,
+        None => convert_visible(
+            &root,
+            &hidden,
+            &[&NAVIGATION_TAGS[..], &["header"]].concat(),
+            base,
+            &mut concern,
+        )?,
     };
     Ok(Page {
         title: first("title").and_then(|title| Some(title.first_child()?.text()?.to_string())),
@@ -150,7 +154,7 @@ fn convert_visible(
     base: Option<&Url>,
     concern: &mut Option<Concern>,
 ) -> Result<String, HtmlError> {
-    let skipped: Vec<&str> = skip_tags.iter().copied().chain(NEVER_TEXT.split(' ')).collect();
+    let skipped: Vec<&str> = skip_tags.iter().copied().chain(NON_TEXT_TAGS.split(' ')).collect();
     let mut visible = VisibleHtml::default();
     hidden.write_visible(node, &skipped, &mut visible);
     let Some(tag) = visible.first_hidden_tag else { return convert(node, skipped, base) };

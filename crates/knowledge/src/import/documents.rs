@@ -57,7 +57,7 @@ pub(super) fn read_markdown(
 
 /// Markup that is not understood is kept, so that staff see what it encloses.
 fn without_markup(source: &str, dialect: Dialect, evidence: &mut AudienceEvidence) -> String {
-    match markup::plain(source, dialect) {
+    match markup::strip(source, dialect) {
         Ok(plain) => {
             evidence.concern = evidence.concern.take().or(plain.first_lost.map(Concern::Removed));
             plain.text
@@ -69,7 +69,7 @@ fn without_markup(source: &str, dialect: Dialect, evidence: &mut AudienceEvidenc
     }
 }
 
-pub(super) fn html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<Candidate, SkipReason> {
+pub(super) fn read_html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<Candidate, SkipReason> {
     let text = decode(bytes, declared_encoding(bytes))?;
     let (FrontMatter { mut fields, .. }, source) = FrontMatter::read(text.trim_start())?;
     let mut page = html::convert_page(source, location, &mut fields)?;

@@ -8,19 +8,19 @@ use crate::audience::{AudienceEvidence, AudienceFields, Verdict};
 use crate::{Article, html};
 
 /// The article and its translations; `None` if the entry is from neither API.
-pub(super) fn articles(entry: &Value, base: Option<&Url>) -> Option<Vec<Result<Candidate, SkipReason>>> {
+pub(super) fn read_articles(entry: &Value, base: Option<&Url>) -> Option<Vec<Result<Candidate, SkipReason>>> {
     let id = entry["id"].as_str().map_or_else(|| entry["id"].to_string(), str::to_owned);
     let is_zendesk =
         entry["id"].is_number() && entry.get("body").is_some() && entry.get("html_url").is_some();
     if is_zendesk {
         let language = entry["locale"].as_str();
         let id = format!("zendesk{id}-{}", language.unwrap_or_default());
-        return Some(vec![article(id, language, entry, AudienceFields::default(), base)]);
+        return Some(vec![read_article(id, language, entry, AudienceFields::default(), base)]);
     }
     if entry["type"] == "internal_article" {
         // Without a prefix, it replaces the public copy that 0.4.0 made of it.
         let internal = AudienceFields { verdict: Verdict::Internal, ..AudienceFields::default() };
-        return Some(vec![article(id, entry["locale"].as_str(), entry, internal, base)]);
+        return Some(vec![read_article(id, entry["locale"].as_str(), entry, internal, base)]);
     }
     if entry["type"] != "article" || entry.get("body").is_none() {
         return None;
@@ -37,12 +37,12 @@ pub(super) fn articles(entry: &Value, base: Option<&Url>) -> Option<Vec<Result<C
         AudienceFields::default().with_json(&shared.map(|(name, value)| (name, value.clone())).collect());
     let id = |language: Option<&str>| format!("{id}-{}", language.unwrap_or_default());
     Some(
-        all.map(|(language, content)| article(id(language), language, content, shared.clone(), base))
+        all.map(|(language, content)| read_article(id(language), language, content, shared.clone(), base))
             .collect(),
     )
 }
 
-fn article(
+fn read_article(
     id: String,
     language: Option<&str>,
     content: &Value,

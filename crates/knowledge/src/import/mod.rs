@@ -50,8 +50,8 @@ pub enum SkipReason {
     TooLarge,
     #[error("it is not UTF-8 or UTF-16 text; save it as UTF-8")]
     Encoding,
-    #[error("the id `{id}` is already used by {by}")]
-    Duplicate { id: String, by: String },
+    #[error("the id `{id}` is already used by {used_by}")]
+    Duplicate { id: String, used_by: String },
     #[error("the export has {expected} articles, but these files hold {found}; save its other pages too")]
     MissingPages { expected: usize, found: usize },
     #[error("{0}")]
@@ -114,18 +114,18 @@ pub enum ImportError {
     BaseUrl,
     #[error("the files hold more than {ARTICLES_MAX} articles or {} MiB of text", IMPORT_BYTES_MAX >> 20)]
     TooLarge,
-    #[error("no articles were found{}", list(.0))]
+    #[error("no articles were found{}", format_skipped(.0))]
     Empty(Vec<Skipped>),
-    #[error("more than {PROBLEMS_MAX} entries are unreadable{}", list(.0))]
+    #[error("more than {PROBLEMS_MAX} entries are unreadable{}", format_skipped(.0))]
     Unreadable(Vec<Skipped>),
-    #[error("articles are removed only if the whole input is readable{}", list(.0))]
+    #[error("articles are removed only if the whole input is readable{}", format_skipped(.0))]
     Incomplete(Vec<Skipped>),
 }
 
-fn list(skipped: &[Skipped]) -> String {
-    const SHOWN: usize = 20;
-    let more = (skipped.len() > SHOWN).then(|| format!("\nand {} more", skipped.len() - SHOWN));
-    skipped.iter().take(SHOWN).map(|skipped| format!("\n{skipped}")).chain(more).collect()
+fn format_skipped(skipped: &[Skipped]) -> String {
+    const SHOWN_MAX: usize = 20;
+    let more = (skipped.len() > SHOWN_MAX).then(|| format!("\nand {} more", skipped.len() - SHOWN_MAX));
+    skipped.iter().take(SHOWN_MAX).map(|skipped| format!("\n{skipped}")).chain(more).collect()
 }
 
 /// What an import has read.
@@ -139,14 +139,14 @@ pub struct Imported {
 /// Collects the articles of one import.
 #[derive(Default)]
 pub struct Importer {
-    base: Option<Url>,
+    base_url: Option<Url>,
     units: Vec<String>,
     /// The name of the folder whose files are being added.
     folder: String,
     imported: Imported,
     source_by_id: BTreeMap<String, String>,
-    bytes: usize,
-    problems: usize,
+    text_bytes: usize,
+    error_count: usize,
     pages: Pages,
     partial_export_signs: Vec<Skipped>,
     /// The folders that an index page restricts, each with the field that does.
@@ -180,7 +180,7 @@ impl Importer {
         let parse =
             |url| folder(url).filter(|url| url.scheme().starts_with("http")).ok_or(ImportError::BaseUrl);
         let base = base_url.filter(|url| !url.trim().is_empty()).map(parse).transpose()?;
-        Ok(Self { base, units, ..Self::default() })
+        Ok(Self { base_url: base, units, ..Self::default() })
     }
 
     /// Names the folder that the following paths are relative to. It may mark them as internal or as drafts.
@@ -205,7 +205,7 @@ impl Importer {
     /// Notes something that cannot be imported, such as an unreadable folder.
     pub fn skip(&mut self, source_name: String, cause: SkipReason) {
         let skipped = Skipped { source_name, cause };
-        self.problems += usize::from(skipped.is_error());
+        self.error_count += usize::from(skipped.is_error());
         self.imported.skipped.push(skipped);
     }
 
@@ -228,23 +228,23 @@ impl Importer {
         }
         self.apply_cascades();
         self.imported.skipped.sort_by_key(|skipped| !skipped.is_error());
-        if self.problems > PROBLEMS_MAX {
+        if self.error_count > PROBLEMS_MAX {
             Err(ImportError::Unreadable(self.imported.skipped))
         } else if self.is_full() {
             Err(ImportError::TooLarge)
         } else if self.imported.articles.is_empty() {
             Err(ImportError::Empty(self.imported.skipped))
-        } else if prunes && self.problems > 0 {
-            self.imported.skipped.truncate(self.problems);
+        } else if prunes && self.error_count > 0 {
+            self.imported.skipped.truncate(self.error_count);
             Err(ImportError::Incomplete(self.imported.skipped))
         } else {
             Ok((self.imported, self.warnings))
         }
     }
 
-    fn add_gap(&mut self, path: &str, why: &str) {
+    fn add_gap(&mut self, path: &str, reason: &str) {
         self.partial_export_signs
-            .push(Skipped { source_name: path.to_owned(), cause: SkipReason::Malformed(why.to_owned()) });
+            .push(Skipped { source_name: path.to_owned(), cause: SkipReason::Malformed(reason.to_owned()) });
     }
 
     /// An index page may be added after the other files of its folder.
@@ -262,8 +262,8 @@ impl Importer {
 
     const fn is_full(&self) -> bool {
         self.imported.articles.len() > ARTICLES_MAX
-            || self.bytes > IMPORT_BYTES_MAX
-            || self.problems > PROBLEMS_MAX
+            || self.text_bytes > IMPORT_BYTES_MAX
+            || self.error_count > PROBLEMS_MAX
     }
 
     fn add_file(&mut self, path: &str, format: Format, bytes: &[u8]) -> Result<(), SkipReason> {
@@ -274,11 +274,11 @@ impl Importer {
         if words::is_draft_path(&name) {
             return Err(SkipReason::Draft);
         }
-        let location = self.base.as_ref().and_then(|base| base.join(&format!("./{path}")).ok());
+        let location = self.base_url.as_ref().and_then(|base| base.join(&format!("./{path}")).ok());
         let mut cascade = AudienceFields::default();
         let candidate = match format {
             Format::Markdown => documents::read_markdown(path, bytes, location.as_ref(), &mut cascade),
-            Format::Html => documents::html(path, bytes, location.as_ref()),
+            Format::Html => documents::read_html(path, bytes, location.as_ref()),
             Format::Records => return self.add_records(path, &name, bytes),
         };
         if cascade.verdict > Verdict::Public {
@@ -294,8 +294,8 @@ impl Importer {
         if let Some(page) = file.page.take() {
             self.pages.add(path, page);
         }
-        if let Some(why) = file.partial_reason {
-            self.add_gap(path, why);
+        if let Some(reason) = file.partial_reason {
+            self.add_gap(path, reason);
         }
         if let Some(encoding) = file.guessed_encoding.map(Encoding::name) {
             let message =
@@ -303,24 +303,26 @@ impl Importer {
             self.warnings.push(Warning { source_name: path.to_owned(), message });
         }
         let is_path_internal = words::is_internal_path(name);
-        for (place, entry) in std::mem::take(&mut file.entries) {
+        for (location, entry) in std::mem::take(&mut file.entries) {
             if self.is_full() {
                 break;
             }
-            let candidates = match (entry, file.non_data_entries.remove(&place)) {
-                (_, Some((NotData::Divider | NotData::Total, why))) => vec![Err(SkipReason::Malformed(why))],
+            let candidates = match (entry, file.non_data_entries.remove(&location)) {
+                (_, Some((NotData::Divider | NotData::Total, reason))) => {
+                    vec![Err(SkipReason::Malformed(reason))]
+                }
                 (Err(cause), _) => vec![Err(cause)],
-                (Ok(entry), _) => help_centers::articles(&entry, self.base.as_ref())
-                    .unwrap_or_else(|| vec![self.article(&entry, &file)]),
+                (Ok(entry), _) => help_centers::read_articles(&entry, self.base_url.as_ref())
+                    .unwrap_or_else(|| vec![self.read_article(&entry, &file)]),
             };
             candidates
                 .into_iter()
-                .for_each(|it| self.accept(format!("{path}, {place}"), is_path_internal, it));
+                .for_each(|it| self.accept(format!("{path}, {location}"), is_path_internal, it));
         }
         Ok(())
     }
 
-    fn article(&self, entry: &Value, file: &records::ParsedFile) -> Result<Candidate, SkipReason> {
+    fn read_article(&self, entry: &Value, file: &records::ParsedFile) -> Result<Candidate, SkipReason> {
         let mut evidence = AudienceEvidence::unless_draft(AudienceFields::default().with_json(entry))?;
         evidence.captions.clone_from(&file.captions);
         let mut article = article_of(&Record::new(entry, COLUMNS))?;
@@ -329,7 +331,7 @@ impl Importer {
         }
         // Help centers put HTML into their spreadsheets.
         if file.is_table && article.text.starts_with('<') && article.text.contains("</") {
-            article.text = html::convert_fragment(&article.text, self.base.as_ref(), &mut evidence)?;
+            article.text = html::convert_fragment(&article.text, self.base_url.as_ref(), &mut evidence)?;
         }
         Ok((article, evidence))
     }
@@ -341,7 +343,7 @@ impl Importer {
             }
             let article = article.validated()?;
             match self.source_by_id.get(&article.id) {
-                Some(by) => Err(SkipReason::Duplicate { id: article.id, by: by.clone() }),
+                Some(by) => Err(SkipReason::Duplicate { id: article.id, used_by: by.clone() }),
                 None => Ok((article, evidence)),
             }
         });
@@ -351,7 +353,7 @@ impl Importer {
                 self.warnings.extend(
                     concern.map(|it| Warning { source_name: source.clone(), message: it.to_string() }),
                 );
-                self.bytes += article.text.len();
+                self.text_bytes += article.text.len();
                 self.source_by_id.insert(article.id.clone(), source);
                 self.imported.articles.push(article);
             }

@@ -8,16 +8,16 @@ use serde_json::Value;
 use super::{SkipReason, Skipped};
 use crate::html::is_listed;
 
-const MORE: &str = "hasmore hasnext hasnextpage";
-const NEXT: &str =
+const HAS_MORE_KEYS: &str = "hasmore hasnext hasnextpage";
+const NEXT_KEYS: &str =
     "next nextpage nextpageurl nexturl nextlink nextcursor nextpagetoken afterurl odatanextlink";
-const PREVIOUS: &str = "prev previous previouspage prevpage prevpageurl haspreviouspage offset";
+const PREVIOUS_KEYS: &str = "prev previous previouspage prevpage prevpageurl haspreviouspage offset";
 
 /// What a response says about its place in the list.
 pub(crate) struct PageInfo {
-    total: Option<usize>,
+    total_entries: Option<usize>,
     number: Option<usize>,
-    count: Option<usize>,
+    page_count: Option<usize>,
     has_next: bool,
     has_previous: bool,
     /// Some cursor APIs link to a previous page even from the first.
@@ -37,20 +37,20 @@ impl PageInfo {
         let number = |names| all(names).filter_map(|it| usize::try_from(it.as_u64()?).ok()).max();
         let flag =
             |names| all(names).map(|it| !(it.is_null() || *it == false || *it == "" || *it == 0)).max();
-        let has_next = flag(MORE).or(flag("endofstream").map(|is_end| !is_end)).or(flag(NEXT));
+        let has_next = flag(HAS_MORE_KEYS).or(flag("endofstream").map(|is_end| !is_end)).or(flag(NEXT_KEYS));
         let total = number("count total totalcount");
         let count = number("pages pagecount totalpages lastpage");
-        let has_previous = flag(PREVIOUS) == Some(true);
+        let has_previous = flag(PREVIOUS_KEYS) == Some(true);
         let identity = |it: &Value| {
             crate::Hash::of(&[&it.get("id").unwrap_or(it).to_string(), &it["locale"].to_string()])
         };
         (has_next.is_some() || has_previous || total.or(count).is_some()).then(|| Self {
-            total,
+            total_entries: total,
             number: number("page currentpage"),
-            count,
+            page_count: count,
             has_next: has_next == Some(true),
             has_previous,
-            may_be_first: !has_previous || flag(MORE) == Some(true) && flag("first").is_none(),
+            may_be_first: !has_previous || flag(HAS_MORE_KEYS) == Some(true) && flag("first").is_none(),
             entries: entries.iter().map(identity).collect(),
         })
     }
@@ -62,12 +62,12 @@ pub(super) struct Pages(BTreeMap<Option<usize>, Vec<(String, PageInfo)>>);
 
 impl Pages {
     pub(super) fn add(&mut self, path: &str, page: PageInfo) {
-        self.0.entry(page.total).or_default().push((path.to_owned(), page));
+        self.0.entry(page.total_entries).or_default().push((path.to_owned(), page));
     }
 
     pub(super) fn gaps(&self) -> Vec<Skipped> {
         let skipped = |list: &Vec<(String, PageInfo)>| {
-            Some(Skipped { cause: gap(list)?, source_name: list.last()?.0.clone() })
+            Some(Skipped { cause: find_gap(list)?, source_name: list.last()?.0.clone() })
         };
         self.0.values().filter_map(skipped).collect()
     }
@@ -88,20 +88,20 @@ pub struct PruneLimit(usize);
 impl PruneLimit {
     /// Rejects a number of removals that a missing page would explain.
     pub fn check(self, removed: usize) -> Result<(), SkipReason> {
-        let why = "so many articles would be removed that a page seems to be missing; save every page, or delete those articles first";
-        if removed > self.0 { Err(SkipReason::Malformed(why.to_owned())) } else { Ok(()) }
+        let reason = "so many articles would be removed that a page seems to be missing; save every page, or delete those articles first";
+        if removed > self.0 { Err(SkipReason::Malformed(reason.to_owned())) } else { Ok(()) }
     }
 }
 
-fn gap(list: &[(String, PageInfo)]) -> Option<SkipReason> {
+fn find_gap(list: &[(String, PageInfo)]) -> Option<SkipReason> {
     let pages = || list.iter().map(|(_, page)| page);
     let count = |holds: fn(&PageInfo) -> bool| pages().filter(|page| holds(page)).count();
     let found = pages().flat_map(|page| &page.entries).collect::<BTreeSet<_>>().len();
-    if let Some(expected) = pages().next()?.total.filter(|total| found < *total) {
+    if let Some(expected) = pages().next()?.total_entries.filter(|total| found < *total) {
         return Some(SkipReason::MissingPages { expected, found });
     }
     let numbers: BTreeSet<_> = pages().filter_map(|page| page.number).collect();
-    let expected = pages().filter_map(|page| page.count.max(page.number)).max().unwrap_or(0);
+    let expected = pages().filter_map(|page| page.page_count.max(page.number)).max().unwrap_or(0);
     let present = if numbers.is_empty() { list.len() } else { numbers.len() };
     // With links in both directions, each list that starts must end, and the reverse.
     let starts = count(|it| it.has_next && !it.has_previous);

@@ -48,7 +48,8 @@ pub(crate) fn read(
     required: usize,
 ) -> Result<ParsedFile, SkipReason> {
     let is_json = path.rsplit('.').next().is_some_and(|ending| ending.to_ascii_lowercase().contains("json"));
-    let file = if is_json { json(&decode(bytes, None)?)? } else { table(bytes, columns, required)? };
+    let file =
+        if is_json { read_json(&decode(bytes, None)?)? } else { read_table(bytes, columns, required)? };
     match file.entries.len() {
         0 if file.page.is_none() => Err(SkipReason::Empty),
         0..=FILE_ENTRIES_MAX => Ok(file),
@@ -72,7 +73,7 @@ pub(crate) fn decode(bytes: &[u8], declared: Option<Encoding>) -> Result<String,
     }
 }
 
-fn json(text: &str) -> Result<ParsedFile, SkipReason> {
+fn read_json(text: &str) -> Result<ParsedFile, SkipReason> {
     if text.matches(',').count() > JSON_VALUES_MAX || text.matches(['{', '[']).count() > OBJECTS_MAX {
         return Err(SkipReason::Malformed("the file has too many JSON values; split it".to_owned()));
     }
@@ -111,13 +112,13 @@ fn json(text: &str) -> Result<ParsedFile, SkipReason> {
     Ok(file)
 }
 
-fn score(titles: &[String], columns: &Columns) -> usize {
+fn header_score(titles: &[String], columns: &Columns) -> usize {
     titles.iter().filter(|title| field_for_title(title, columns).is_some()).count()
 }
 
-fn workbook(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile, SkipReason> {
-    let sheet = |name: Option<&str>| Worksheet::read(bytes, name, |titles| score(titles, columns));
-    let rows = |csv: String| table(format!("\u{feff}sep=,\n{csv}").as_bytes(), columns, required);
+fn read_workbook(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile, SkipReason> {
+    let sheet = |name: Option<&str>| Worksheet::read(bytes, name, |titles| header_score(titles, columns));
+    let rows = |csv: String| read_table(format!("\u{feff}sep=,\n{csv}").as_bytes(), columns, required);
     let best = sheet(None)?;
     let has_entries =
         |name: &str| sheet(Some(name)).is_ok_and(|it| rows(it.csv).is_ok_and(|it| !it.entries.is_empty()));
@@ -131,18 +132,18 @@ fn workbook(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFi
     Ok(file)
 }
 
-fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile, SkipReason> {
+fn read_table(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile, SkipReason> {
     if is_workbook(bytes) {
-        return workbook(bytes, columns, required);
+        return read_workbook(bytes, columns, required);
     }
     let encoding = Encoding::detect(bytes, None, Encoding::DEFAULT_COUNTRY)?;
-    let mut reader = Reader::new(bytes, encoding, |titles| score(titles, columns))?;
+    let mut reader = Reader::new(bytes, encoding, |titles| header_score(titles, columns))?;
     let header = reader.header().cells.clone();
     if let Some(missing) = columns[..required]
         .iter()
         .find(|it| header.iter().all(|title| field_for_title(title, &[it]).is_none()))
     {
-        return Err(SkipReason::Malformed(format!("the header has no column `{}`", name(missing))));
+        return Err(SkipReason::Malformed(format!("the header has no column `{}`", field_name(missing))));
     }
     let is_known: Vec<bool> = header.iter().map(|title| field_for_title(title, columns).is_some()).collect();
     let purpose = |(title, is_known): (&String, &bool)| {
@@ -158,7 +159,7 @@ fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile,
     while file.entries.len() <= FILE_ENTRIES_MAX
         && let Some(record) = reader.next().transpose()?
     {
-        let place = format!("row {}", record.row);
+        let location = format!("row {}", record.row);
         // Separators after a lone text show that it is a row whose other cells are empty.
         let is_row = |kind, text: &str| {
             reader.last_row_width() > 1
@@ -167,7 +168,7 @@ fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile,
         if let Some((kind, text)) =
             NotData::classify(&record.cells, header.len(), true).filter(|(kind, text)| !is_row(*kind, text))
         {
-            file.non_data_entries.insert(place.clone(), (kind, NotData::message(&shorten(text))));
+            file.non_data_entries.insert(location.clone(), (kind, NotData::message(&shorten(text))));
         }
         let entry = if record.has_stray_quote || record.cells.len() > header.len() {
             Err(SkipReason::Malformed(
@@ -180,23 +181,25 @@ fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile,
             // Of the other cells, only the one that decides the audience is kept, which bounds the memory.
             let verdicts = purposes.iter().zip(&record.cells).map(|(purpose, cell)| purpose.verdict(cell));
             let decisive =
-                verdicts.zip(header.iter().zip(&record.cells)).filter(|it| it.0 > Verdict::Silent).max();
+                verdicts.zip(header.iter().zip(&record.cells)).filter(|it| it.0 > Verdict::Unspecified).max();
             let cells = cells.map(|(pair, _)| pair).chain(decisive.map(|(_, pair)| pair));
             Ok(cells.map(|(title, cell)| (shorten(title), clean(cell))).collect())
         };
-        file.entries.push((place, entry));
+        file.entries.push((location, entry));
     }
     Ok(file)
 }
 
-fn name(column: &'static str) -> &'static str {
+fn field_name(column: &'static str) -> &'static str {
     column.split(' ').next().unwrap_or(column)
 }
 
 /// The field that a title names, and the position of that name among the field's.
 fn field_for_title(title: &str, columns: &Columns) -> Option<(&'static str, usize)> {
     let key = header_key(title.split('(').next().unwrap_or(title));
-    columns.iter().find_map(|column| Some((name(column), column.split(' ').position(|known| known == key)?)))
+    columns
+        .iter()
+        .find_map(|column| Some((field_name(column), column.split(' ').position(|known| known == key)?)))
 }
 
 /// The known fields of an entry.

@@ -7,12 +7,12 @@ use super::tags::{
 use super::{Action, Dialect, Scanner, Token, pattern};
 use crate::audience::words::is_internal_tag;
 use crate::hidden;
-use crate::html::{VOID, is_listed, link_destination};
+use crate::html::{VOID_TAGS, is_listed, link_destination};
 
-const BLOCKS: &str = "address article aside blockquote body caption center dd details div dl dt fieldset \
+const BLOCK_TAGS: &str = "address article aside blockquote body caption center dd details div dl dt fieldset \
     figcaption figure footer form h1 h2 h3 h4 h5 h6 header hgroup hr html legend main menu nav ol p section \
     summary table tbody tfoot thead tr ul";
-const INLINE: &str = "a abbr b bdi bdo big button cite code colgroup data del dfn em font i ins kbd label li \
+const INLINE_TAGS: &str = "a abbr b bdi bdo big button cite code colgroup data del dfn em font i ins kbd label li \
     mark picture pre q rp rt ruby s samp small span strike strong sub sup td th time tt u var";
 /// A browser displays something else in place of their content.
 const REPLACED_TAGS: &str = "audio iframe noscript title video";
@@ -45,7 +45,7 @@ impl Tag<'_> {
     }
 
     fn has_content(&self) -> bool {
-        !self.is_end && !self.is_self_closing() && !self.is_html(VOID)
+        !self.is_end && !self.is_self_closing() && !self.is_html(VOID_TAGS)
     }
 
     /// A link's class `internal` means that it leads to a page of the same site.
@@ -65,7 +65,7 @@ impl Scanner<'_> {
         }
     }
 
-    pub(super) fn element(&mut self, rest: &str) -> Token {
+    pub(super) fn scan_element(&mut self, rest: &str) -> Token {
         let is_end = rest.starts_with("</");
         let start = 1 + usize::from(is_end);
         let name = tags::tag_name(&rest[start..]);
@@ -96,7 +96,7 @@ impl Scanner<'_> {
             is_end,
             length: start + name.len() + end,
         };
-        (is_certain || self.is_lone_tag(rest, &tag)).then(|| self.tag(rest, &tag))
+        (is_certain || self.is_lone_tag(rest, &tag)).then(|| self.scan_tag(rest, &tag))
     }
 
     /// Whether it is no placeholder, although it has neither an end tag nor an attribute with a value.
@@ -107,17 +107,18 @@ impl Scanner<'_> {
         tag.is_self_closing()
             || tag.is_html("br hr wbr")
             || flags.is_empty() && is_in_block && tag.is_html(OFTEN_UNCLOSED_TAGS)
-            || flags.eq_ignore_ascii_case("hidden") && (tag.is_html(BLOCKS) || tag.is_html(INLINE))
+            || flags.eq_ignore_ascii_case("hidden") && (tag.is_html(BLOCK_TAGS) || tag.is_html(INLINE_TAGS))
     }
 
-    fn tag(&mut self, rest: &str, tag: &Tag<'_>) -> (usize, Action) {
-        let is_html = [BLOCKS, INLINE, VOID, REPLACED_TAGS].iter().any(|names| tag.is_html(names));
+    fn scan_tag(&mut self, rest: &str, tag: &Tag<'_>) -> (usize, Action) {
+        let is_html =
+            [BLOCK_TAGS, INLINE_TAGS, VOID_TAGS, REPLACED_TAGS].iter().any(|names| tag.is_html(names));
         let is_decoration =
             attributes(tag.attributes).any(|(name, value)| hidden::is_decoration(name, value));
         let action = if tag.is_restricted() {
             Action::Reject
         } else if tag.has_content() && is_listed(HIDDEN_CONTENT_TAGS, &tag.lowercase_name) {
-            self.detect(Dialect::Site);
+            self.raise_dialect(Dialect::Site);
             let (length, action) = self.skip_element(rest, tag.name, "<", ">");
             // A style sheet may hide any other element.
             let may_hide = matches!(tag.lowercase_name.as_str(), "style" | "head")
@@ -126,22 +127,22 @@ impl Scanner<'_> {
         } else if tag.has_content() && is_html && (is_decoration || tag.is_html(REPLACED_TAGS)) {
             return self.skip_element(rest, tag.name, "<", ">");
         } else if is_html {
-            self.html(&tag.lowercase_name, tag)
+            self.html_action(&tag.lowercase_name, tag)
         } else if tag.is_self_closing() && !is_layout(tag.name) {
-            self.detect(Dialect::Site);
+            self.raise_dialect(Dialect::Site);
             Action::RemoveAsLost
         } else if tag.name == "Link" {
-            self.html("a", tag)
+            self.html_action("a", tag)
         } else {
             self.start_component(tag.name, tag.attributes, "")
         };
         (tag.length, action)
     }
 
-    fn html(&mut self, name: &str, tag: &Tag<'_>) -> Action {
+    fn html_action(&mut self, name: &str, tag: &Tag<'_>) -> Action {
         let is_styled = tag.attributes.contains(" class") || tag.attributes.contains(" style=");
         if self.dialect > Dialect::Text && (is_styled || is_listed("details figure", name)) {
-            self.detect(Dialect::Site);
+            self.raise_dialect(Dialect::Site);
         }
         let text = match (name, tag.is_end) {
             ("a", false) => {
@@ -160,10 +161,10 @@ impl Scanner<'_> {
             ("li", false) => "\n- ",
             // A line break would end the row of a table.
             ("td" | "th", true) | ("br", _) => " ",
-            _ if is_listed(BLOCKS, name) => {
+            _ if is_listed(BLOCK_TAGS, name) => {
                 self.open_blocks = (self.open_blocks + usize::from(tag.has_content()))
                     .saturating_sub(usize::from(tag.is_end));
-                self.margin = (self.open_blocks == 0 && self.dialect < Dialect::Site).then_some(0);
+                self.indent_to_strip = (self.open_blocks == 0 && self.dialect < Dialect::Site).then_some(0);
                 "\n"
             }
             _ => "",

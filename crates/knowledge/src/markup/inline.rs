@@ -32,7 +32,7 @@ pub(super) fn text_length(rest: &str) -> usize {
 }
 
 impl Scanner<'_> {
-    pub(super) fn inline(&mut self, rest: &str) -> Token {
+    pub(super) fn scan_inline(&mut self, rest: &str) -> Token {
         let is_file = self.dialect > Dialect::Text;
         match rest.as_bytes() {
             [b'\\', next, ..] if next.is_ascii_punctuation() => Some((2, Action::Keep)),
@@ -50,15 +50,16 @@ impl Scanner<'_> {
                 let action = if is_file { Action::Remove } else { Action::Keep };
                 Some((list.len(), if tags::restricts_readers(list) { Action::Reject } else { action }))
             }
-            [b'{', ..] => {
-                self.comment(rest).or_else(|| self.shortcode(rest)).or_else(|| self.expression(rest))
-            }
-            [b'<', b'%' | b'?', ..] if is_file => self.comment(rest).or(Some((2, Action::Reject))),
+            [b'{', ..] => self
+                .scan_comment(rest)
+                .or_else(|| self.scan_shortcode(rest))
+                .or_else(|| self.scan_expression(rest)),
+            [b'<', b'%' | b'?', ..] if is_file => self.scan_comment(rest).or(Some((2, Action::Reject))),
             [b'<', b'!' | b'?', next, ..] if next.is_ascii_alphabetic() || *next == b'[' => {
                 Some(self.scan_declaration(rest))
             }
-            [b'<', ..] => self.comment(rest).or_else(|| self.element(rest)),
-            [b'%', b'%', ..] => self.percent_comment(rest),
+            [b'<', ..] => self.scan_comment(rest).or_else(|| self.scan_element(rest)),
+            [b'%', b'%', ..] => self.scan_percent_comment(rest),
             [b'!', b'[', b'[', ..] if is_file => Some((WIKI_LINK.find(rest)?.end(), Action::RemoveAsLost)),
             [b'[', b'[', ..] if is_file => {
                 let (link, [target]) = WIKI_LINK.captures(rest)?.extract();
@@ -82,7 +83,7 @@ impl Scanner<'_> {
             .unwrap_or(ticks.len())
     }
 
-    fn comment(&mut self, rest: &str) -> Token {
+    fn scan_comment(&mut self, rest: &str) -> Token {
         if rest.starts_with("{::comment}") {
             let length = self
                 .span_length(rest, "{::", "{:/")
@@ -94,12 +95,12 @@ impl Scanner<'_> {
         let Some(length) = self.span_length(rest, open, close) else {
             return (self.dialect > Dialect::Text || open == "<!--").then_some((rest.len(), Action::Reject));
         };
-        self.detect(dialect);
+        self.raise_dialect(dialect);
         Some((length, Action::Remove))
     }
 
     /// Obsidian's comment. In other texts, `%%name%%` is a placeholder and `5%%` a typo.
-    fn percent_comment(&mut self, rest: &str) -> Token {
+    fn scan_percent_comment(&mut self, rest: &str) -> Token {
         let follows_digit =
             self.source[..self.source.len() - rest.len()].ends_with(|c: char| c.is_ascii_digit());
         match self.span_length(rest, "%%", "%%") {
@@ -109,7 +110,7 @@ impl Scanner<'_> {
                 Some((length, Action::Keep))
             }
             Some(length) => {
-                self.detect(Dialect::Site);
+                self.raise_dialect(Dialect::Site);
                 Some((length, Action::Remove))
             }
             None => (self.dialect > Dialect::Text && !follows_digit).then_some((rest.len(), Action::Reject)),
@@ -117,14 +118,14 @@ impl Scanner<'_> {
     }
 
     /// `{{ variable }}`, or JavaScript in braces.
-    fn expression(&mut self, rest: &str) -> Token {
+    fn scan_expression(&mut self, rest: &str) -> Token {
         let is_double = rest.starts_with("{{");
         let inner = rest[1 + usize::from(is_double)..].trim_start_matches(['-', ' ', '\t', '\n']);
         let is_comment = inner.starts_with("/*") || inner.starts_with("//");
         if is_comment {
-            self.detect(if is_double { Dialect::Site } else { Dialect::Mdx });
+            self.raise_dialect(if is_double { Dialect::Site } else { Dialect::Mdx });
         } else if is_double && ["site.", ".Site."].iter().any(|start| inner.starts_with(start)) {
-            self.detect(Dialect::Site);
+            self.raise_dialect(Dialect::Site);
         } else if self.dialect < if is_double { Dialect::Markdown } else { Dialect::Mdx } {
             return None;
         }

@@ -36,7 +36,7 @@ impl Scanner<'_> {
                 return Some((length, Action::Keep));
             }
             self.fence_end = Some(rest.len() - length);
-            return self.admonition(line).or(Some((line.len(), Action::Remove)));
+            return self.scan_admonition(line).or(Some((line.len(), Action::Remove)));
         }
         match line.as_bytes().first()? {
             b'i' | b'e' if STATEMENT.is_match(rest) => self.scan_mdx_statement(rest, line),
@@ -49,7 +49,7 @@ impl Scanner<'_> {
                 let label = TAB.captures(line)?.get(1)?.as_str();
                 Some((line.len(), self.start_component("tab", "", label)))
             }
-            b':' | b'!' | b'?' | b'/' | b'>' => self.admonition(line),
+            b':' | b'!' | b'?' | b'/' | b'>' => self.scan_admonition(line),
             _ => None,
         }
     }
@@ -79,7 +79,7 @@ impl Scanner<'_> {
         if self.dialect == Dialect::Text && !is_component {
             return None;
         }
-        self.detect(Dialect::Mdx);
+        self.raise_dialect(Dialect::Mdx);
         let is_import = line.starts_with("import");
         let length = self.code_length(rest, if is_import && rest.contains('\n') { "\n" } else { "\n\n" });
         Some(match length.map(|length| rest[..length].trim_end()) {
@@ -90,7 +90,7 @@ impl Scanner<'_> {
         })
     }
 
-    fn admonition(&mut self, line: &str) -> Token {
+    fn scan_admonition(&mut self, line: &str) -> Token {
         let (_, [name, more]) = ADMONITION.captures(line)?.extract();
         let is_quoted = more.is_empty() || more.ends_with('"');
         // `!!! Important: keep the receipt` is emphasis.

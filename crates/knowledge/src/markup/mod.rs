@@ -61,10 +61,10 @@ struct Scanner<'a> {
     /// The number of HTML blocks that are still open. Within such a block, indentation does not mark code.
     open_blocks: usize,
     indented_code: Vec<Range<usize>>,
-    searched: Cell<usize>,
+    searched_bytes: Cell<usize>,
     /// The indentation to strip from a component's content. Markdown would treat indented content as code.
     /// `None` means that the indentation of the next non-blank line will be used.
-    margin: Option<usize>,
+    indent_to_strip: Option<usize>,
     /// `Some` while the scanner is inside a fenced block whose content is not code. The value is the number
     /// of source bytes that remain after the block.
     fence_end: Option<usize>,
@@ -73,7 +73,7 @@ struct Scanner<'a> {
     link_target: Option<String>,
 }
 
-pub(crate) fn plain(source: &str, dialect: Dialect) -> Result<StrippedText, Concern> {
+pub(crate) fn strip(source: &str, dialect: Dialect) -> Result<StrippedText, Concern> {
     let mut scanner = Scanner {
         source,
         dialect,
@@ -84,14 +84,14 @@ pub(crate) fn plain(source: &str, dialect: Dialect) -> Result<StrippedText, Conc
             .collect(),
         open_blocks: 0,
         indented_code: if dialect < Dialect::Site { indented_code(source) } else { Vec::new() },
-        searched: Cell::new(0),
-        margin: Some(0),
+        searched_bytes: Cell::new(0),
+        indent_to_strip: Some(0),
         fence_end: None,
         in_raw_block: false,
         link_target: None,
     };
     let result = scanner.run()?;
-    if scanner.dialect > dialect { plain(source, scanner.dialect) } else { Ok(result) }
+    if scanner.dialect > dialect { strip(source, scanner.dialect) } else { Ok(result) }
 }
 
 fn indented_code(source: &str) -> Vec<Range<usize>> {
@@ -113,7 +113,9 @@ impl Scanner<'_> {
             let depth = indent(rest);
             let is_blank = rest[depth..].starts_with('\n');
             if !is_blank {
-                let margin = *self.margin.insert(self.margin.map_or(depth, |margin| margin.min(depth)));
+                let margin = *self
+                    .indent_to_strip
+                    .insert(self.indent_to_strip.map_or(depth, |margin| margin.min(depth)));
                 plain.text += &rest[margin..depth];
             }
             rest = &rest[depth..];
@@ -121,7 +123,8 @@ impl Scanner<'_> {
                 rest = self.apply(rest, token, &mut plain)?;
             }
             while !rest.is_empty() && !rest.starts_with('\n') {
-                let token = self.inline(rest).unwrap_or_else(|| (inline::text_length(rest), Action::Keep));
+                let token =
+                    self.scan_inline(rest).unwrap_or_else(|| (inline::text_length(rest), Action::Keep));
                 rest = self.apply(rest, token, &mut plain)?;
             }
             rest = rest.strip_prefix('\n').unwrap_or(rest);
@@ -148,13 +151,13 @@ impl Scanner<'_> {
         let (token, after) = rest.split_at(length);
         let shown = || shorten(token).replace('`', "'");
         match action {
-            _ if self.searched.get() > SEARCH_FACTOR_MAX * self.source.len() => {
+            _ if self.searched_bytes.get() > SEARCH_FACTOR_MAX * self.source.len() => {
                 return Err(Concern::UnknownMarkup(shown()));
             }
             Action::Reject => return Err(Concern::UnknownMarkup(shown())),
             Action::Keep => {
                 for (number, line) in token.split_inclusive('\n').enumerate() {
-                    let margin = self.margin.filter(|_| number > 0).unwrap_or(0);
+                    let margin = self.indent_to_strip.filter(|_| number > 0).unwrap_or(0);
                     plain.text += &line[indent(line).min(margin)..];
                 }
                 return Ok(after);
@@ -167,14 +170,14 @@ impl Scanner<'_> {
         Ok(after)
     }
 
-    fn detect(&mut self, dialect: Dialect) {
+    fn raise_dialect(&mut self, dialect: Dialect) {
         self.dialect = self.dialect.max(dialect);
     }
 
     /// Counts a search of `text` toward the [`SEARCH_FACTOR_MAX`] limit, and returns `found`, the result of that
     /// search.
     fn charge_search(&self, text: &str, found: Option<usize>) -> Option<usize> {
-        self.searched.set(self.searched.get() + found.unwrap_or(text.len()));
+        self.searched_bytes.set(self.searched_bytes.get() + found.unwrap_or(text.len()));
         found
     }
 

@@ -58,8 +58,8 @@ pub(super) fn is_layout(name: &str) -> bool {
 impl Scanner<'_> {
     /// The start of a component, which leaves its label.
     pub(super) fn start_component(&mut self, name: &str, attributes: &str, label: &str) -> Action {
-        self.detect(Dialect::Site);
-        self.margin = None;
+        self.raise_dialect(Dialect::Site);
+        self.indent_to_strip = None;
         let label = attribute(attributes, &["title", "label", "header", "summary", "text", "tabName"])
             .unwrap_or(label);
         if !is_layout(name)
@@ -95,26 +95,26 @@ impl Scanner<'_> {
         length.map_or((rest.len(), Action::Reject), |length| (length, Action::Remove))
     }
 
-    pub(super) fn shortcode(&mut self, rest: &str) -> Token {
+    pub(super) fn scan_shortcode(&mut self, rest: &str) -> Token {
         let pairs = [("{{<", ">}}"), ("{{%", "%}}"), ("{%", "%}")];
         let (open, close) = pairs.into_iter().find(|(open, _)| rest.starts_with(open))?;
         let Some(length) = self.span_length(rest, open, close) else {
             return (self.dialect > Dialect::Text).then_some((rest.len(), Action::Reject));
         };
-        let (name, is_end, more) = split_tag(&rest[open.len()..length - close.len()]);
+        let (name, is_end, arguments) = split_tag(&rest[open.len()..length - close.len()]);
         let is_unshown = is_listed(HIDDEN_CONTENT_TAGS, name);
-        let is_restricted =
-            is_internal_tag(name) || name == "if" && words(more).iter().any(|word| is_internal_tag(word));
+        let is_restricted = is_internal_tag(name)
+            || name == "if" && words(arguments).iter().any(|word| is_internal_tag(word));
         // A typed text may explain a template language.
         let is_certain = open != "{%" || is_unshown || is_restricted || is_layout(name) || name == "include";
         if self.dialect == Dialect::Text && !is_certain {
             return None;
         }
-        self.detect(Dialect::Site);
-        let first = attribute(more, &["", "name"]).unwrap_or_default();
+        self.raise_dialect(Dialect::Site);
+        let first = attribute(arguments, &["", "name"]).unwrap_or_default();
         let action = match name {
             _ if is_restricted => Action::Reject,
-            _ if is_unshown && !is_end && !more.trim_end().ends_with('/') => {
+            _ if is_unshown && !is_end && !arguments.trim_end().ends_with('/') => {
                 return Some(self.skip_element(rest, name, open, close));
             }
             "" if is_end => Action::Reject,
@@ -125,8 +125,8 @@ impl Scanner<'_> {
             }
             "ref" | "relref" | "link" | "post_url" if !is_end => Action::Replace(link_destination(first)),
             "highlight" => Action::Replace("```".to_owned()),
-            "tab" | "details" | "expand" => self.start_component(name, more, first),
-            _ if is_end || is_layout(name) => self.start_component(name, more, ""),
+            "tab" | "details" | "expand" => self.start_component(name, arguments, first),
+            _ if is_end || is_layout(name) => self.start_component(name, arguments, ""),
             "if" | "unless" => Action::Reject,
             _ => Action::RemoveAsLost,
         };

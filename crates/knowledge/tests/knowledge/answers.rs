@@ -28,7 +28,7 @@ fn links_and_numbers_must_be_in_a_cited_passage() {
     for fact in invented.split('|') {
         assert_eq!(
             evidence.check(&format!("It is {fact} [1]")).err(),
-            Some(Rejection::Unsupported),
+            Some(Rejection::UnsupportedFact),
             "{fact}"
         );
     }
@@ -36,7 +36,7 @@ fn links_and_numbers_must_be_in_a_cited_passage() {
         ("Yes.", Rejection::NoCitation),
         ("Yes [1][3].", Rejection::UnknownCitation),
         ("Yes [0].", Rejection::UnknownCitation),
-        ("[1].", Rejection::Length),
+        ("[1].", Rejection::InvalidLength),
     ] {
         assert_eq!(evidence.check(reply).err(), Some(why), "{reply}");
     }

@@ -20,7 +20,7 @@ fn in_every_format(html: &str) -> [Article; 4] {
     ]
 }
 
-fn words(text: &str) -> String {
+fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -43,7 +43,7 @@ fn html_leaves_only_its_visible_text() {
     ] {
         for article in in_every_format(html) {
             assert_eq!(
-                (words(&article.text), article.internal),
+                (collapse_whitespace(&article.text), article.internal),
                 (format!("Start {expected}"), false),
                 "{html}"
             );
@@ -109,7 +109,11 @@ fn a_page_or_an_exported_body_loses_its_hidden_elements_with_a_warning() {
             ("a.json", zendesk.to_string()),
         ] {
             let (article, warning) = import_one(path, &text);
-            assert_eq!((words(&article.text).as_str(), article.internal), ("A \\<b> B", false), "{text}");
+            assert_eq!(
+                (collapse_whitespace(&article.text).as_str(), article.internal),
+                ("A \\<b> B", false),
+                "{text}"
+            );
             assert!(warning.contains("was removed"), "{text}: {warning}");
         }
     }

@@ -93,7 +93,7 @@ fn a_version_is_bounded() {
     let article =
         |id: usize| Article { id: id.to_string(), questions: vec![String::new(); 200], ..Article::default() };
     let error = Catalog::default().next_version((0..101).map(article).collect(), |_| false).unwrap_err();
-    assert_eq!(error, LimitError::Passages(20_200));
+    assert_eq!(error, LimitError::TooManyPassages(20_200));
 }
 
 #[test]

@@ -40,9 +40,9 @@ impl CheckArgs {
     /// The file cannot be read, or is not a valid history.
     pub fn run(&self) -> Result<ExitCode> {
         if !self.search.is_empty() {
-            let searched = SearchResult::search(&self.search)?;
-            searched.print();
-            if !searched.files_with_canaries.is_empty() {
+            let search = SearchResult::search(&self.search)?;
+            search.print();
+            if !search.files_with_canaries.is_empty() {
                 return Ok(ExitCode::FAILURE);
             }
         }

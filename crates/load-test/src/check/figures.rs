@@ -30,19 +30,19 @@ impl Figures {
     pub(super) fn of(run: &Run) -> Self {
         let mut longest: HashMap<u32, Micros> = HashMap::new();
         let mut ack = histogram();
-        let mut screen = histogram();
+        let mut delivery = histogram();
         let mut pause = histogram();
         let (mut first, mut last, mut count) = (Micros::MAX, 0, 0_u64);
         for message in &run.messages {
             let Some((_, at)) = message.first_ack else { continue };
-            let wait = at.saturating_sub(message.intended);
+            let wait = at.saturating_sub(message.intended_at);
             ack.saturating_record(wait);
             if let Some(shown) = message.delivered_at {
-                screen.saturating_record(shown.saturating_sub(message.intended));
+                delivery.saturating_record(shown.saturating_sub(message.intended_at));
             }
-            let most = longest.entry(message.session).or_default();
-            *most = wait.max(*most);
-            first = first.min(message.begun);
+            let longest_wait = longest.entry(message.session).or_default();
+            *longest_wait = wait.max(*longest_wait);
+            first = first.min(message.begun_at);
             last = last.max(at);
             count += 1;
         }
@@ -51,15 +51,15 @@ impl Figures {
         let sends_per_second = count as f64 / seconds;
         let sessions = longest.len() as u64;
         let silence = Silence::measure(run);
-        let refusals = run.rejections.clone();
+        let rejections = run.rejections.clone();
         Self {
             ack_latency: ack,
-            delivery_latency: screen,
+            delivery_latency: delivery,
             session_pauses: pause,
             sends_per_second,
             sessions,
             longest_silence: silence,
-            rejections: refusals,
+            rejections,
         }
     }
 
@@ -81,9 +81,9 @@ impl fmt::Display for Figures {
             "sessions {}, acknowledged sends per second {:.0}",
             self.sessions, self.sends_per_second
         )?;
-        line(f, "send to acknowledgement", &self.ack_latency)?;
+        write_percentiles(f, "send to acknowledgement", &self.ack_latency)?;
         writeln!(f)?;
-        line(f, "send to delivery", &self.delivery_latency)?;
+        write_percentiles(f, "send to delivery", &self.delivery_latency)?;
         let ms = self.longest_silence.ms();
         let began = self.longest_silence.began_at as f64 / 1e6;
         write!(f, "\nlongest gap between acknowledgements, ms: {ms}, starting at second {began:.1}")?;
@@ -92,7 +92,7 @@ impl fmt::Display for Figures {
     }
 }
 
-fn line(f: &mut fmt::Formatter<'_>, name: &str, values: &Histogram<u64>) -> fmt::Result {
+fn write_percentiles(f: &mut fmt::Formatter<'_>, name: &str, values: &Histogram<u64>) -> fmt::Result {
     write!(f, "{name}, ms:")?;
     for (label, quantile) in [("p50", 0.5), ("p99", 0.99), ("p99.9", 0.999), ("max", 1.0)] {
         write!(f, " {label} {:.2}", values.value_at_quantile(quantile) as f64 / 1e3)?;

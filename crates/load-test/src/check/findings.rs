@@ -58,16 +58,16 @@ impl fmt::Display for Finding {
 #[derive(Debug, Default)]
 pub struct Findings {
     counts: [u64; KINDS.len()],
-    shown: Vec<Finding>,
+    examples: Vec<Finding>,
 }
 
 impl Findings {
-    /// Counts a violation. `what` is called only if it is kept as an example.
-    pub fn add(&mut self, kind: Kind, what: impl FnOnce() -> String) {
+    /// Counts a violation. `describe` is called only if it is kept as an example.
+    pub fn add(&mut self, kind: Kind, describe: impl FnOnce() -> String) {
         let count = &mut self.counts[kind as usize];
         *count += 1;
         if *count <= CHECK_FINDINGS_SHOWN_MAX as u64 {
-            self.shown.push(Finding { kind, description: what() });
+            self.examples.push(Finding { kind, description: describe() });
         }
     }
 
@@ -83,10 +83,10 @@ impl Findings {
         for (kind, _) in KINDS {
             let more = self.counts[kind as usize].saturating_sub(CHECK_FINDINGS_SHOWN_MAX as u64);
             if more > 0 {
-                self.shown.push(Finding { kind, description: format!("and {more} more") });
+                self.examples.push(Finding { kind, description: format!("and {more} more") });
             }
         }
-        self.shown.sort_by_key(|finding| finding.kind);
-        self.shown
+        self.examples.sort_by_key(|finding| finding.kind);
+        self.examples
     }
 }

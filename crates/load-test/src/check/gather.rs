@@ -16,11 +16,11 @@ struct Interner {
 }
 
 impl Interner {
-    fn number(&mut self, text: &str) -> u32 {
+    fn intern(&mut self, text: &str) -> u32 {
         if let Some(&number) = self.numbers.get(text) {
             return number;
         }
-        let number = index(self.texts.len());
+        let number = to_u32(self.texts.len());
         self.numbers.insert(text.into(), number);
         self.texts.push(text.into());
         number
@@ -46,7 +46,7 @@ pub(super) struct RunBuilder {
 impl Default for RunBuilder {
     fn default() -> Self {
         let mut kinds = Interner::default();
-        let message = kinds.number("message");
+        let message = kinds.intern("message");
         debug_assert_eq!(message, MESSAGE_EVENT_TYPE, "the type `message` must be interned first");
         let (run, ids, open, unknown) = Default::default();
         Self {
@@ -72,33 +72,33 @@ impl RunBuilder {
             Line::Session(session) => {
                 self.run.sessions.entry(session.s).or_default().id = session.id.as_ref().into();
             }
-            Line::Send(send) => self.send(send)?,
-            Line::Answer(answer) => self.answer(answer)?,
+            Line::Send(send) => self.add_send(send)?,
+            Line::Answer(answer) => self.add_response(answer)?,
             Line::Listen(listen) => {
                 self.presence(listen.a, listen.s).connections.push((listen.c, listen.from));
             }
             Line::Event(event) => {
-                let seen = self.seen(event)?;
+                let seen = self.received_event(event)?;
                 self.run.ended_at = self.run.ended_at.max(event.t);
-                self.presence(event.a, event.s).live.push(seen);
+                self.presence(event.a, event.s).live_events.push(seen);
             }
             Line::Kept(event) => {
-                let seen = self.seen(event)?;
-                let view = &mut self.presence(event.a, event.s).view;
-                view.timer_deadlines.extend(event.d.map(|due| (index(view.events.len()), due)));
+                let seen = self.received_event(event)?;
+                let view = &mut self.presence(event.a, event.s).transcript;
+                view.timer_deadlines.extend(event.d.map(|due| (to_u32(view.events.len()), due)));
                 view.events.push(seen);
             }
             Line::Transcript(transcript) => {
-                self.presence(transcript.a, transcript.s).view.reported_count = Some(transcript.count);
+                self.presence(transcript.a, transcript.s).transcript.reported_count = Some(transcript.count);
             }
-            Line::Assignment(held) => {
+            Line::Assignment(assignment) => {
                 let assigned_periods = AssignedPeriod {
-                    session: held.s,
-                    from: held.from,
-                    until: held.until,
-                    agent_capacity: held.k,
+                    session: assignment.s,
+                    from: assignment.from,
+                    until: assignment.until,
+                    agent_capacity: assignment.k,
                 };
-                self.run.assigned_periods.entry(held.a).or_default().push(assigned_periods);
+                self.run.assigned_periods.entry(assignment.a).or_default().push(assigned_periods);
             }
             Line::Owner(owner) => {
                 let known = self.run.owners.entry((owner.g, owner.e)).or_default();
@@ -112,14 +112,14 @@ impl RunBuilder {
 
     fn presence(&mut self, actor: u32, session: u32) -> &mut Presence {
         let session_entry = self.run.sessions.entry(session).or_default();
-        let place = *self.presence_indexes.entry((session, actor)).or_insert_with(|| {
-            session_entry.present.push((actor, Presence::default()));
-            session_entry.present.len() - 1
+        let position = *self.presence_indexes.entry((session, actor)).or_insert_with(|| {
+            session_entry.presences.push((actor, Presence::default()));
+            session_entry.presences.len() - 1
         });
-        &mut session_entry.present[place].1
+        &mut session_entry.presences[position].1
     }
 
-    fn send(&mut self, send: &Send<'_>) -> Result<(), String> {
+    fn add_send(&mut self, send: &Send<'_>) -> Result<(), String> {
         if send.x.as_ref().is_some_and(|text| digest(text) != send.h) {
             return Err(format!("the digest of message {} does not match its text", send.m));
         }
@@ -131,7 +131,7 @@ impl RunBuilder {
         }
         entry.was_retried |= send.n > 1 && self.unknown_outcomes.remove(&message);
         entry.was_retried |= self.open_attempts.contains_key(&(message, send.n.wrapping_sub(1)));
-        let attempt = index(self.run.attempts.len());
+        let attempt = to_u32(self.run.attempts.len());
         self.run.attempts.push(Attempt {
             message,
             number: send.n,
@@ -145,7 +145,7 @@ impl RunBuilder {
     }
 
     fn new_message(&mut self, send: &Send<'_>) -> MessageIndex {
-        let message = index(self.run.messages.len());
+        let message = to_u32(self.run.messages.len());
         self.message_by_id.entry(send.s).or_default().insert(send.m.as_ref().into(), message);
         self.run.messages.push(Message {
             actor: send.a,
@@ -153,18 +153,18 @@ impl RunBuilder {
             id: send.m.as_ref().into(),
             digest: send.h,
             masked_digest: send.k,
-            intended: send.i,
-            begun: send.b,
+            intended_at: send.i,
+            begun_at: send.b,
             was_retried: false,
             first_ack: None,
-            refused: false,
+            is_rejected: false,
             staff_only: send.v,
             delivered_at: None,
         });
         message
     }
 
-    fn answer(&mut self, answer: &Response<'_>) -> Result<(), String> {
+    fn add_response(&mut self, answer: &Response<'_>) -> Result<(), String> {
         let message = self.message_by_id.get(&answer.s).and_then(|ids| ids.get(answer.m.as_ref())).copied();
         let open = message.and_then(|m| self.open_attempts.remove(&(m, answer.n)));
         let attempt =
@@ -183,11 +183,11 @@ impl RunBuilder {
         if let Outcome::Refused(code) | Outcome::Again(code) = &answer.r {
             *self.run.rejections.entry(code.as_ref().into()).or_default() += 1;
         }
-        self.presence(answer.a, answer.s).steps.push(SenderStep::Answered(attempt));
+        self.presence(answer.a, answer.s).steps.push(SenderStep::Responded(attempt));
         Ok(())
     }
 
-    fn seen(&mut self, event: &Event<'_>) -> Result<ReceivedEvent, String> {
+    fn received_event(&mut self, event: &Event<'_>) -> Result<ReceivedEvent, String> {
         if event.x.as_ref().is_some_and(|text| digest(text) != event.h) {
             return Err(format!("the digest of event {} does not match its text", event.q));
         }
@@ -196,18 +196,18 @@ impl RunBuilder {
         }
         let message = match &event.m {
             None => MessageRef::None,
-            Some(id) => self.named(event.s, id),
+            Some(id) => self.message_ref(event.s, id),
         };
-        let kind = self.event_types.number(&event.y);
+        let kind = self.event_types.intern(&event.y);
         let content = EventContent { kind, by: event.by, message, digest: event.h };
         Ok(ReceivedEvent { seq: event.q, at: event.t, connection: event.c, staff_only: event.v, content })
     }
 
-    fn named(&mut self, session: u32, id: &str) -> MessageRef {
+    fn message_ref(&mut self, session: u32, id: &str) -> MessageRef {
         if let Some(&message) = self.message_by_id.get(&session).and_then(|ids| ids.get(id)) {
             return MessageRef::Own(message);
         }
-        MessageRef::Foreign(self.early_ids.number(id))
+        MessageRef::Foreign(self.early_ids.intern(id))
     }
 
     /// Resolves the remaining message ids, and returns the model.
@@ -223,17 +223,17 @@ impl RunBuilder {
     }
 }
 
-fn resolve(session: &mut Session, typed: impl Fn(u32) -> Option<MessageIndex>) {
-    for (_, presence) in &mut session.present {
-        for seen in presence.live.iter_mut().chain(&mut presence.view.events) {
+fn resolve(session: &mut Session, find_sent: impl Fn(u32) -> Option<MessageIndex>) {
+    for (_, presence) in &mut session.presences {
+        for seen in presence.live_events.iter_mut().chain(&mut presence.transcript.events) {
             let MessageRef::Foreign(name) = seen.content.message else { continue };
-            if let Some(message) = typed(name) {
+            if let Some(message) = find_sent(name) {
                 seen.content.message = MessageRef::Own(message);
             }
         }
     }
 }
 
-fn index(len: usize) -> u32 {
+fn to_u32(len: usize) -> u32 {
     u32::try_from(len).expect("a history that fits in memory has fewer than 2^32 entries")
 }

@@ -55,27 +55,27 @@ pub struct Report {
     pub findings: Vec<Finding>,
 }
 
-/// Checks the history in a file against the guarantees and `expect`.
+/// Checks the history in a file against the guarantees and `thresholds`.
 ///
 /// # Errors
 /// The file cannot be read, or is not a valid history.
-pub fn check_file(path: &Path, expect: impl Into<RunThresholds>) -> Result<Report, ReadError> {
-    check(std::fs::File::open(path)?, expect)
+pub fn check_file(path: &Path, thresholds: impl Into<RunThresholds>) -> Result<Report, ReadError> {
+    check(std::fs::File::open(path)?, thresholds)
 }
 
 /// Like [`check_file`], for any reader.
 ///
 /// # Errors
 /// As for [`check_file`].
-pub fn check(input: impl Read, expect: impl Into<RunThresholds>) -> Result<Report, ReadError> {
-    let mut gathered = gather::RunBuilder::default();
-    read(input, |line| gathered.add_line(&line))?;
-    let mut run = gathered.finish();
+pub fn check(input: impl Read, thresholds: impl Into<RunThresholds>) -> Result<Report, ReadError> {
+    let mut builder = gather::RunBuilder::default();
+    read(input, |line| builder.add_line(&line))?;
+    let mut run = builder.finish();
     let mut findings = Findings::default();
-    let expect = expect.into();
-    rules::check_all(&mut run, &expect, &mut findings);
+    let thresholds = thresholds.into();
+    rules::check_all(&mut run, &thresholds, &mut findings);
     let figures = Figures::of(&run);
-    let verdict = Verdict::of(&run, &findings, &figures, expect);
+    let verdict = Verdict::of(&run, &findings, &figures, thresholds);
     Ok(Report { verdict, figures, findings: findings.into_examples() })
 }
 

@@ -38,13 +38,13 @@ pub(super) struct Message {
     pub digest: Digest,
     /// The digest of the masked text, if masking changes it.
     pub masked_digest: Option<Digest>,
-    pub intended: Micros,
-    pub begun: Micros,
+    pub intended_at: Micros,
+    pub begun_at: Micros,
     /// Whether it was retried after an unknown outcome.
     pub was_retried: bool,
     /// Seq of the first acknowledgement, and when it came.
     pub first_ack: Option<(u64, Micros)>,
-    pub refused: bool,
+    pub is_rejected: bool,
     pub staff_only: bool,
     /// When the other side first saw it live.
     pub delivered_at: Option<Micros>,
@@ -85,7 +85,7 @@ pub(super) enum SenderStep {
     /// The index of the attempt that was started.
     Sent(u32),
     /// Index of the attempt that was answered.
-    Answered(u32),
+    Responded(u32),
 }
 
 /// A transcript read back by one actor.
@@ -103,17 +103,17 @@ pub(super) struct TranscriptView {
 #[derive(Debug, Default)]
 pub(super) struct Presence {
     pub steps: Vec<SenderStep>,
-    pub live: Vec<ReceivedEvent>,
+    pub live_events: Vec<ReceivedEvent>,
     /// Each connection, with the seq that it resumed from.
     pub connections: Vec<(u32, u64)>,
-    pub view: TranscriptView,
+    pub transcript: TranscriptView,
 }
 
 /// The id that the server gave a session, and its actors in order of appearance.
 #[derive(Debug, Default)]
 pub(super) struct Session {
     pub id: Box<str>,
-    pub present: Vec<(u32, Presence)>,
+    pub presences: Vec<(u32, Presence)>,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -19,21 +19,21 @@ pub(super) struct SearchResult {
 
 impl SearchResult {
     /// Searches these files and directories recursively.
-    pub fn search(places: &[PathBuf]) -> io::Result<Self> {
-        let mut searched = Self::default();
-        places.iter().try_for_each(|place| searched.scan(place))?;
-        Ok(searched)
+    pub fn search(paths: &[PathBuf]) -> io::Result<Self> {
+        let mut result = Self::default();
+        paths.iter().try_for_each(|path| result.scan(path))?;
+        Ok(result)
     }
 
-    fn scan(&mut self, place: &Path) -> io::Result<()> {
-        let kind = std::fs::symlink_metadata(place)?;
+    fn scan(&mut self, path: &Path) -> io::Result<()> {
+        let kind = std::fs::symlink_metadata(path)?;
         if kind.is_dir() {
-            let mut entries = std::fs::read_dir(place)?.collect::<io::Result<Vec<_>>>()?;
+            let mut entries = std::fs::read_dir(path)?.collect::<io::Result<Vec<_>>>()?;
             entries.sort_by_key(std::fs::DirEntry::path);
             return entries.iter().try_for_each(|entry| self.scan(&entry.path()));
         }
-        if kind.is_file() && self.has_canary(std::fs::File::open(place)?)? {
-            self.files_with_canaries.push(place.to_owned());
+        if kind.is_file() && self.has_canary(std::fs::File::open(path)?)? {
+            self.files_with_canaries.push(path.to_owned());
         }
         self.files += u64::from(kind.is_file());
         Ok(())

@@ -5,13 +5,13 @@ use std::path::Path;
 
 use super::{Finding, Kind, RunThresholds, check};
 use crate::history::{Line, ReadError, read_file, to_history_bytes};
-use holdfast_base::limits::CHECK_SHRINK_LIMITS;
+use holdfast_base::limits::CHECK_SHRINK_LINES_AND_ATTEMPTS;
 
 struct EncodedLine {
     bytes: Vec<u8>,
     /// The actor and session, if the line holds a transcript's event or its event count.
     transcript_key: Option<(u32, u32)>,
-    counts: bool,
+    is_count_line: bool,
 }
 
 /// The lines that reproduce `finding`, or `None` if too many are involved to minimize.
@@ -20,24 +20,25 @@ struct EncodedLine {
 /// As for [`check`].
 pub fn shrink(
     path: &Path,
-    expect: RunThresholds,
+    thresholds: RunThresholds,
     finding: &Finding,
 ) -> Result<Option<Vec<String>>, ReadError> {
     let session = session_in_finding(path, finding)?;
     let mut lines = Vec::new();
     read_file(path, |line| {
-        if lines.len() <= CHECK_SHRINK_LIMITS.0 && concerns(&line, finding.kind, session) {
-            lines.push(keep(line));
+        if lines.len() <= CHECK_SHRINK_LINES_AND_ATTEMPTS.0 && concerns(&line, finding.kind, session) {
+            lines.push(encode_without_text(line));
         }
         Ok(())
     })?;
-    if lines.len() > CHECK_SHRINK_LIMITS.0 || !reproduces(&lines.iter().collect::<Vec<_>>(), expect, finding)
+    if lines.len() > CHECK_SHRINK_LINES_AND_ATTEMPTS.0
+        || !reproduces(&lines.iter().collect::<Vec<_>>(), thresholds, finding)
     {
         return Ok(None);
     }
-    let few = minimize(&lines, |rest| reproduces(rest, expect, finding));
+    let minimal = minimize(&lines, |rest| reproduces(rest, thresholds, finding));
     let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).trim_end().to_owned();
-    Ok(Some(few.iter().map(|line| text(adjusted_bytes(line, &few))).collect()))
+    Ok(Some(minimal.iter().map(|line| text(adjusted_bytes(line, &minimal))).collect()))
 }
 
 fn session_in_finding(path: &Path, finding: &Finding) -> Result<Option<u32>, ReadError> {
@@ -76,10 +77,10 @@ fn actor_and_session(line: &Line<'_>) -> Option<(u32, u32)> {
     })
 }
 
-fn keep(line: Line<'_>) -> EncodedLine {
-    let counts = matches!(line, Line::Transcript(_));
+fn encode_without_text(line: Line<'_>) -> EncodedLine {
+    let is_count_line = matches!(line, Line::Transcript(_));
     let counted = matches!(line, Line::Kept(_));
-    let of = actor_and_session(&line).filter(|_| counts || counted);
+    let of = actor_and_session(&line).filter(|_| is_count_line || counted);
     let line = match line {
         Line::Send(send) => Line::Send(crate::history::Send { x: None, ..send }),
         Line::Event(event) => Line::Event(crate::history::Event { x: None, ..event }),
@@ -88,42 +89,43 @@ fn keep(line: Line<'_>) -> EncodedLine {
     };
     let mut bytes = serde_json::to_vec(&line).expect("a parsed line is serializable");
     bytes.push(b'\n');
-    EncodedLine { bytes, transcript_key: of, counts }
+    EncodedLine { bytes, transcript_key: of, is_count_line }
 }
 
 /// A line's bytes, with a transcript's count adjusted to its remaining events.
 fn adjusted_bytes(line: &EncodedLine, all: &[&EncodedLine]) -> Vec<u8> {
-    let Some((a, s)) = line.transcript_key.filter(|_| line.counts) else { return line.bytes.clone() };
-    let count =
-        all.iter().filter(|other| !other.counts && other.transcript_key == line.transcript_key).count()
-            as u64;
+    let Some((a, s)) = line.transcript_key.filter(|_| line.is_count_line) else { return line.bytes.clone() };
+    let count = all
+        .iter()
+        .filter(|other| !other.is_count_line && other.transcript_key == line.transcript_key)
+        .count() as u64;
     let line = Line::Transcript(crate::history::Transcript { a, s, count });
     let mut bytes = serde_json::to_vec(&line).expect("a transcript line is serializable");
     bytes.push(b'\n');
     bytes
 }
 
-fn reproduces(lines: &[&EncodedLine], expect: RunThresholds, finding: &Finding) -> bool {
+fn reproduces(lines: &[&EncodedLine], thresholds: RunThresholds, finding: &Finding) -> bool {
     let mut history = to_history_bytes(&[]);
     lines.iter().for_each(|line| history.extend(adjusted_bytes(line, lines)));
-    check(&history[..], expect).is_ok_and(|report| report.findings.contains(finding))
+    check(&history[..], thresholds).is_ok_and(|report| report.findings.contains(finding))
 }
 
-/// Delta debugging: removes halves, then quarters and so on, as long as `shows` holds.
-fn minimize(lines: &[EncodedLine], shows: impl Fn(&[&EncodedLine]) -> bool) -> Vec<&EncodedLine> {
+/// Delta debugging: removes halves, then quarters and so on, as long as `is_reproduced` holds.
+fn minimize(lines: &[EncodedLine], is_reproduced: impl Fn(&[&EncodedLine]) -> bool) -> Vec<&EncodedLine> {
     let mut left: Vec<&EncodedLine> = lines.iter().collect();
     let mut size = left.len().div_ceil(2);
     let mut tries = 0;
     loop {
         let mut at = 0;
         let before = left.len();
-        while at < left.len() && tries < CHECK_SHRINK_LIMITS.1 {
+        while at < left.len() && tries < CHECK_SHRINK_LINES_AND_ATTEMPTS.1 {
             let end = (at + size).min(left.len());
             let rest: Vec<&EncodedLine> = left[..at].iter().chain(&left[end..]).copied().collect();
             tries += 1;
-            if shows(&rest) { left = rest } else { at = end }
+            if is_reproduced(&rest) { left = rest } else { at = end }
         }
-        if size == 1 && left.len() == before || tries >= CHECK_SHRINK_LIMITS.1 {
+        if size == 1 && left.len() == before || tries >= CHECK_SHRINK_LINES_AND_ATTEMPTS.1 {
             return left;
         }
         size = size.div_ceil(2).max(1);

@@ -20,7 +20,7 @@ impl Silence {
 
     /// Ignores messages that were never acknowledged, which other checks report.
     pub(super) fn measure(run: &Run) -> Self {
-        let acked = run.messages.iter().filter_map(|message| Some((message.begun, message.first_ack?.1)));
+        let acked = run.messages.iter().filter_map(|message| Some((message.begun_at, message.first_ack?.1)));
         let steps = acked.flat_map(|(begun, acked)| [(acked, true), (begun, false)]);
         let mut steps: Vec<(Micros, bool)> = steps.collect();
         steps.sort_unstable();

@@ -40,7 +40,7 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    pub(super) fn of(run: &Run, findings: &Findings, figures: &Figures, expect: RunThresholds) -> Self {
+    pub(super) fn of(run: &Run, findings: &Findings, figures: &Figures, thresholds: RunThresholds) -> Self {
         let mut verdict = Self {
             lost: findings.count(Kind::Lost),
             duplicated: findings.count(Kind::Duplicated),
@@ -55,7 +55,7 @@ impl Verdict {
             pause_p99_ms: figures.pause_p99_ms(),
             longest_silence_ms: figures.longest_silence.ms(),
             rejections: figures.rejections.values().sum(),
-            thresholds: expect,
+            thresholds,
             ..Self::default()
         };
         for message in &run.messages {
@@ -64,7 +64,7 @@ impl Verdict {
             // A staff-only message is not meant to reach the other side.
             let delivered = message.delivered_at.is_some() || message.staff_only;
             verdict.delivered += u64::from(message.first_ack.is_some() && delivered);
-            verdict.rejected_messages += u64::from(message.first_ack.is_none() && message.refused);
+            verdict.rejected_messages += u64::from(message.first_ack.is_none() && message.is_rejected);
             verdict.retried += u64::from(message.was_retried);
         }
         verdict
@@ -90,19 +90,20 @@ impl Verdict {
     #[must_use]
     pub fn missed_thresholds(&self) -> Vec<String> {
         let mut missed = Vec::new();
-        let expect = &self.thresholds;
-        if self.acknowledged < expect.acknowledged {
+        let thresholds = &self.thresholds;
+        if self.acknowledged < thresholds.acknowledged {
             let some = self.acknowledged;
-            let all = expect.acknowledged;
+            let all = thresholds.acknowledged;
             missed.push(format!("only {some} messages were acknowledged, {all} were expected"));
         }
-        if let Some(most) = expect.longest_gap.filter(|most| self.longest_silence_ms > *most) {
+        if let Some(limit_ms) = thresholds.longest_gap.filter(|limit_ms| self.longest_silence_ms > *limit_ms)
+        {
             missed.push(format!(
-                "nothing was acknowledged for {} ms; the limit is {most}",
+                "nothing was acknowledged for {} ms; the limit is {limit_ms}",
                 self.longest_silence_ms
             ));
         }
-        if expect.no_refusals && self.rejections > 0 {
+        if thresholds.no_refusals && self.rejections > 0 {
             missed.push(format!("{} sends were rejected; none are allowed", self.rejections));
         }
         missed

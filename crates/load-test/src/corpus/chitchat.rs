@@ -36,18 +36,18 @@ fn timestamp<'de, D: Deserializer<'de>>(input: D) -> Result<jiff::Timestamp, D::
 /// # Errors
 /// The input is not the `dataset.json` of `chitchat-dataset`.
 pub fn convert(input: impl Read) -> Result<Vec<Conversation>> {
-    let talks: BTreeMap<String, RawConversation> =
+    let raw_conversations: BTreeMap<String, RawConversation> =
         serde_json::from_reader(input).context("this is not the dataset.json of chitchat-dataset")?;
     let mut conversations: Vec<_> =
-        talks.into_iter().map(|(id, talk)| Conversation { id, turns: turns(talk) }).collect();
+        raw_conversations.into_iter().map(|(id, raw)| Conversation { id, turns: turns(raw) }).collect();
     conversations.retain(|conversation| !conversation.turns.is_empty());
     conversations.sort_by_key(|conversation| !conversation.is_two_sided());
     Ok(conversations)
 }
 
-fn turns(talk: RawConversation) -> Vec<Turn> {
+fn turns(raw: RawConversation) -> Vec<Turn> {
     let messages: Vec<Message> =
-        talk.messages.into_iter().flatten().filter(|message| !message.text.trim().is_empty()).collect();
+        raw.messages.into_iter().flatten().filter(|message| !message.text.trim().is_empty()).collect();
     let Some(first) = messages.first() else { return Vec::new() };
     let began = first.timestamp.as_millisecond();
     let customer = first.sender.clone();

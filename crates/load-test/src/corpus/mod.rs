@@ -55,16 +55,16 @@ impl Conversation {
     }
 }
 
-/// Reads conversations from the start of a corpus. `most` limits their number.
+/// Reads conversations from the start of a corpus. `conversations_max` limits their number.
 ///
 /// # Errors
 /// The file cannot be read, has an invalid line, or contains no conversations.
-pub fn read(path: &Path, most: usize) -> Result<Vec<Conversation>> {
+pub fn read(path: &Path, conversations_max: usize) -> Result<Vec<Conversation>> {
     let bytes = std::fs::read(path).with_context(|| {
         format!("cannot open the corpus {}; `cargo xtask corpus` generates the standard one", path.display())
     })?;
     let text = encoding::decode(&bytes).with_context(|| path.display().to_string())?;
-    let conversations = reading::parse_conversations(&text, most.min(CORPUS_CONVERSATIONS_MAX));
+    let conversations = reading::parse_conversations(&text, conversations_max.min(CORPUS_CONVERSATIONS_MAX));
     let conversations = conversations.map_err(|error| anyhow!("{} {error:#}", path.display()))?;
     ensure!(!conversations.is_empty(), "the corpus {} contains no conversations", path.display());
     Ok(conversations)

@@ -10,35 +10,35 @@ use serde::{Deserialize, Deserializer, de};
 use super::{Conversation, Turn};
 use crate::history::Side;
 
-/// Parses the conversations in `text`. `most` limits their number.
+/// Parses the conversations in `text`. `conversations_max` limits their number.
 ///
 /// # Errors
 /// The text is invalid. The error names the line.
-pub(super) fn parse_conversations(text: &str, most: usize) -> Result<Vec<Conversation>> {
+pub(super) fn parse_conversations(text: &str, conversations_max: usize) -> Result<Vec<Conversation>> {
     match text.trim_start().chars().next() {
         Some('[') => {
             let all: Vec<Conversation> =
                 serde_json::from_str(text).context("is not a list of conversations")?;
-            Ok(all.into_iter().take(most).collect())
+            Ok(all.into_iter().take(conversations_max).collect())
         }
-        Some('{' | '#' | '/' | '`') => lines(text, most),
-        _ => table(text, most),
+        Some('{' | '#' | '/' | '`') => parse_json_lines(text, conversations_max),
+        _ => parse_table(text, conversations_max),
     }
 }
 
-fn lines(text: &str, most: usize) -> Result<Vec<Conversation>> {
+fn parse_json_lines(text: &str, conversations_max: usize) -> Result<Vec<Conversation>> {
     let mut conversations = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
         let line = line.trim().trim_end_matches(',');
         let is_comment = ["#", "//", "```"].iter().any(|mark| line.starts_with(mark));
-        if conversations.len() >= most || line.is_empty() || is_comment {
+        if conversations.len() >= conversations_max || line.is_empty() || is_comment {
             continue;
         }
         match serde_json::from_str(line) {
             Ok(conversation) => conversations.push(conversation),
             // The JSON is pretty-printed, so a conversation spans several lines.
             Err(error) if error.is_eof() && conversations.is_empty() => {
-                let all = serde_json::Deserializer::from_str(text).into_iter().take(most);
+                let all = serde_json::Deserializer::from_str(text).into_iter().take(conversations_max);
                 return all.collect::<Result<_, _>>().context("is not a conversation");
             }
             Err(error) => return Err(error).with_context(|| format!("line {number} is not a conversation")),
@@ -55,7 +55,7 @@ const COLUMNS: [(&str, &[&str]); 4] = [
     ("at_ms", &["at_ms"]),
 ];
 
-fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
+fn parse_table(text: &str, conversations_max: usize) -> Result<Vec<Conversation>> {
     // Some spreadsheets declare their separator in a first line such as `sep=;`.
     let text = text.trim_start();
     let text =
@@ -88,7 +88,7 @@ fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
         };
         match conversations.iter().rposition(|known| known.id == cell(id)) {
             Some(known) => conversations[known].turns.push(turn),
-            None if conversations.len() >= most => break,
+            None if conversations.len() >= conversations_max => break,
             None => conversations.push(Conversation { id: cell(id).to_owned(), turns: vec![turn] }),
         }
     }
@@ -123,13 +123,13 @@ pub(super) fn parse_side<'de, D: Deserializer<'de>>(input: D) -> Result<Side, D:
 pub(super) fn parse_millis<'de, D: Deserializer<'de>>(input: D) -> Result<u64, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged)]
-    enum Written {
+    enum NumberOrText {
         Number(f64),
         Text(String),
     }
-    let text = match Written::deserialize(input)? {
-        Written::Number(number) => number.to_string(),
-        Written::Text(text) => text,
+    let text = match NumberOrText::deserialize(input)? {
+        NumberOrText::Number(number) => number.to_string(),
+        NumberOrText::Text(text) => text,
     };
     millis(&text).map_err(de::Error::custom)
 }

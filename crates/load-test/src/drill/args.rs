@@ -119,19 +119,21 @@ pub struct DrillArgs {
     pub mends: Option<String>,
 }
 
-fn secret(file: Option<&Path>, variable: &str, what: &str) -> Result<String> {
+fn read_secret(file: Option<&Path>, variable: &str, description: &str) -> Result<String> {
     let text = match file {
         Some(file) => {
             std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?
         }
-        None => std::env::var(variable).ok().with_context(|| format!("{variable} is not set: {what}"))?,
+        None => {
+            std::env::var(variable).ok().with_context(|| format!("{variable} is not set: {description}"))?
+        }
     };
     Ok(text.trim().to_owned())
 }
 
 impl DrillArgs {
     pub(super) fn key(&self) -> Result<SecretString> {
-        secret(self.key_file.as_deref(), "HOLDFAST_KEY", "an admin's API key or token").map(Into::into)
+        read_secret(self.key_file.as_deref(), "HOLDFAST_KEY", "an admin's API key or token").map(Into::into)
     }
 
     pub(super) fn has_password(&self) -> bool {
@@ -143,11 +145,11 @@ impl DrillArgs {
     /// # Errors
     /// Neither `--password-file` nor the environment variable provides the password.
     pub fn password(&self) -> Result<String> {
-        let what = "the canary agents' password; see holdfast drill --help";
-        secret(self.password_file.as_deref(), PASSWORD_VARIABLE, what)
+        let description = "the canary agents' password; see holdfast drill --help";
+        read_secret(self.password_file.as_deref(), PASSWORD_VARIABLE, description)
     }
 
-    pub(super) fn custom(&self) -> Result<Commands> {
+    pub(super) fn custom_commands(&self) -> Result<Commands> {
         let commands = self.breaks.clone().zip(self.mends.clone());
         let (breaks, mends) = commands.context("custom needs --break and --mend")?;
         Ok(Commands { inject: breaks, repair: mends })
@@ -157,7 +159,7 @@ impl DrillArgs {
         Duration::from_secs(self.window.into())
     }
 
-    pub(super) fn patience(&self) -> Duration {
+    pub(super) fn recovery_timeout(&self) -> Duration {
         Duration::from_secs(self.patience.into())
     }
 }

@@ -38,7 +38,7 @@ fn tables() -> Vec<ConfigTable> {
     ]
 }
 
-fn agent(number: usize) -> Value {
+fn agent_keys(number: usize) -> Value {
     // An ended conversation occupies an agent's capacity until its disposition is set, so each agent gets
     // some spare capacity.
     let capacity = CONCURRENT_SESSIONS / CANARY_AGENTS + 5;
@@ -50,7 +50,7 @@ fn agent(number: usize) -> Value {
 #[must_use]
 pub fn center_config(hash: &str) -> String {
     let agents = (1..=CANARY_AGENTS).map(|number| {
-        let mut keys = agent(number);
+        let mut keys = agent_keys(number);
         keys["password_hash"] = hash.into();
         ConfigTable::new("agent", &format!("{CANARY_NAME}-{number}"), keys)
     });
@@ -73,7 +73,7 @@ pub(super) async fn prepare_agents(args: &DrillArgs, nodes: &Nodes) -> Result<Ve
     let mut tables = tables();
     tables.extend(watch::canary_tables());
     for (own, number) in agents.iter().zip(1..) {
-        tables.push(ConfigTable::new("agent", &own.agent, agent(number)).with_password(&own.password));
+        tables.push(ConfigTable::new("agent", &own.agent, agent_keys(number)).with_password(&own.password));
     }
     set_up::add_missing_tables(args, &tables).await?;
     nodes.refresh_configuration().await;
@@ -86,7 +86,7 @@ pub async fn start(
     (urls, staff_urls): (Vec<String>, Vec<String>),
     history: &Path,
 ) -> Result<RunHandle> {
-    let playing = load::start(Options {
+    let run = load::start(Options {
         urls,
         staff_urls,
         ops_urls: Vec::new(),
@@ -114,18 +114,17 @@ pub async fn start(
         shows_progress: false,
     })?;
     let clock = Clock::start();
-    while playing.acked_messages().is_some_and(|count| count < 2 * CONCURRENT_SESSIONS as u64) {
+    while run.acked_messages().is_some_and(|count| count < 2 * CONCURRENT_SESSIONS as u64) {
         if Duration::from_micros(clock.micros()) > DRILL_WARM_UP_TIMEOUT {
             bail!("no canary messages after {DRILL_WARM_UP_TIMEOUT:?}: do the canary agents receive offers?");
         }
         Clock::sleep(LOAD_POLL_INTERVAL).await;
     }
-    if playing.acked_messages().is_none() {
-        let ended =
-            playing.report().await.and_then(|report| bail!("the canaries stopped: {}", report.verdict));
+    if run.acked_messages().is_none() {
+        let ended = run.report().await.and_then(|report| bail!("the canaries stopped: {}", report.verdict));
         return ended.context(
             "cannot start the canary conversations; without a password, the drill adds its own agents",
         );
     }
-    Ok(playing)
+    Ok(run)
 }

@@ -10,15 +10,15 @@ use tokio::time::timeout;
 use crate::clock::Clock;
 use holdfast_base::limits::{DRILL_FLOOD_CONNECTIONS, DRILL_REQUEST_TIMEOUT};
 
-/// Opens the connections and returns. A background task closes the connections after the duration `lasts`.
-pub async fn open(address: &str, lasts: Duration) -> Result<()> {
+/// Opens the connections and returns. A background task closes the connections after the duration `duration`.
+pub async fn open(address: &str, duration: Duration) -> Result<()> {
     let all =
         (0..DRILL_FLOOD_CONNECTIONS).map(|_| timeout(DRILL_REQUEST_TIMEOUT, TcpStream::connect(address)));
     let open: Vec<TcpStream> = join_all(all).await.into_iter().flatten().flatten().collect();
     ensure!(!open.is_empty(), "cannot connect to {address}");
     eprintln!("    {} connections are open", open.len());
     Clock::spawn(async move {
-        Clock::sleep(lasts).await;
+        Clock::sleep(duration).await;
         drop(open);
     });
     Ok(())

@@ -10,8 +10,8 @@ const FAILED_OUTCOMES: [&str; 3] = ["outcome=\"busy\"", "outcome=\"failed\"", "o
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct SendCounts {
-    all: f64,
-    bad: f64,
+    total: f64,
+    failed: f64,
 }
 
 /// A sliding window of send counts, with one sample per second.
@@ -27,12 +27,12 @@ impl FailureWindow {
     pub fn record(&mut self, metrics: &[(String, String)]) {
         let mut new = SendCounts::default();
         for (node, text) in metrics {
-            let now = count(text);
+            let now = parse_counts(text);
             let before = self.previous_counts.insert(node.clone(), now).unwrap_or(now);
             // A counter that has decreased belongs to a restarted node, which counts from 0 again.
             let since = |now: f64, before: f64| if now < before { now } else { now - before };
-            new.all += since(now.all, before.all);
-            new.bad += since(now.bad, before.bad);
+            new.total += since(now.total, before.total);
+            new.failed += since(now.failed, before.failed);
         }
         self.recent_deltas.push_back(new);
         if self.recent_deltas.len() > DRILL_GUARD_WINDOW_SECS {
@@ -44,20 +44,20 @@ impl FailureWindow {
     #[must_use]
     pub fn failure_rate(&self) -> Option<f64> {
         let sum = |part: fn(&SendCounts) -> f64| self.recent_deltas.iter().map(part).sum::<f64>();
-        let all = sum(|count| count.all);
-        let bad = sum(|count| count.bad);
+        let all = sum(|count| count.total);
+        let bad = sum(|count| count.failed);
         (self.recent_deltas.len() == DRILL_GUARD_WINDOW_SECS && all >= DRILL_GUARD_SENDS_MIN)
             .then(|| bad / all)
     }
 }
 
-fn count(metrics: &str) -> SendCounts {
+fn parse_counts(metrics: &str) -> SendCounts {
     let mut count = SendCounts::default();
     for line in metrics.lines().filter(|line| line.starts_with(SENDS_METRIC)) {
         let value = line.rsplit(' ').next().and_then(|value| value.parse::<f64>().ok()).unwrap_or(0.0);
-        count.all += value;
+        count.total += value;
         if FAILED_OUTCOMES.iter().any(|outcome| line.contains(outcome)) {
-            count.bad += value;
+            count.failed += value;
         }
     }
     count

@@ -34,7 +34,7 @@ use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
 pub use report::is_scenario;
 use report::{Load, MeasuredRound, Report, TestedCluster, files};
-use round::{Round, now};
+use round::{Round, now_micros};
 use scenario::Scenario;
 use tokio::signal::unix::{SignalKind, signal};
 
@@ -88,9 +88,9 @@ impl DrillArgs {
                     .await
                     .map_or_else(failed(EXIT_NOT_STARTED), |()| ExitCode::SUCCESS);
             }
-            match self.begin().await {
+            match self.prepare().await {
                 Ok(Preparation::Ready(prepared)) => {
-                    self.play(*prepared).await.unwrap_or_else(failed(report::EXIT_ABORTED))
+                    self.run_prepared(*prepared).await.unwrap_or_else(failed(report::EXIT_ABORTED))
                 }
                 Ok(Preparation::Exit(code)) => ExitCode::from(code),
                 Err(error) => failed(EXIT_NOT_STARTED)(error),
@@ -110,7 +110,7 @@ impl DrillArgs {
         set_up::add_missing_tables(self, &watch::canary_tables()).await
     }
 
-    async fn begin(&self) -> Result<Preparation> {
+    async fn prepare(&self) -> Result<Preparation> {
         let drill = format!("{:08x}", random() as u32);
         let (nodes, status) = Nodes::discover(&self.ops, self.key()?, drill).await?;
         let drill_statuses = nodes.drill_statuses().await?;
@@ -139,7 +139,10 @@ impl DrillArgs {
         Ok(Preparation::Ready(Box::new(Prepared { nodes, canaries, subject, folder })))
     }
 
-    async fn play(&self, Prepared { nodes, canaries, subject, folder }: Prepared) -> Result<ExitCode> {
+    async fn run_prepared(
+        &self,
+        Prepared { nodes, canaries, subject, folder }: Prepared,
+    ) -> Result<ExitCode> {
         let began = timestamp()?.to_string();
         let scenarios = self.scenarios.clone();
         let mut report =
@@ -153,12 +156,12 @@ impl DrillArgs {
             }
         };
         let mut rounds = Vec::new();
-        let mut patience = self.patience().max(SIGNAL_GRACE);
+        let mut verify_timeout = self.recovery_timeout().max(SIGNAL_GRACE);
         let drill = Drill { args: self, nodes: &nodes, canaries: &canaries };
         report.abort_reason = tokio::select! {
-            done = drill.scenarios(&mut rounds) => done.err().map(|error| format!("{error:#}")),
+            done = drill.run_scenarios(&mut rounds) => done.err().map(|error| format!("{error:#}")),
             why = signalled() => {
-                patience = SIGNAL_GRACE;
+                verify_timeout = SIGNAL_GRACE;
                 Some(why)
             }
             // This future never completes.
@@ -170,7 +173,7 @@ impl DrillArgs {
         let checked = tokio::select! {
             checked = canaries.report() => checked.map_err(|error| format!("{error:#}")),
             why = signalled() => Err(why),
-            () = Clock::sleep(patience), if report.abort_reason.is_some() => Err("timed out".to_owned()),
+            () = Clock::sleep(verify_timeout), if report.abort_reason.is_some() => Err("timed out".to_owned()),
         };
         let file = folder.join(files::HISTORY_FILE);
         let history = match checked {
@@ -180,8 +183,8 @@ impl DrillArgs {
                 report.history_sha256 = Some(files::sha256(&file)?);
                 History::read(&file)?
             }
-            Err(why) => {
-                report.abort_reason.get_or_insert(why);
+            Err(reason) => {
+                report.abort_reason.get_or_insert(reason);
                 // The history is incomplete, so nothing is measured.
                 History::default()
             }
@@ -193,7 +196,7 @@ impl DrillArgs {
         report.rounds =
             rounds.into_iter().map(|round| MeasuredRound::measure(round, &history, &homes)).collect();
         report.load = Load::measure(&history);
-        report.ended = timestamp()?.to_string();
+        report.ended_at = timestamp()?.to_string();
         report.evaluate()?;
         report.print(self.verbose);
         report.write(&folder, &history)?;
@@ -215,16 +218,16 @@ impl DrillArgs {
                 scenario.description(),
                 if victims.is_empty() { String::new() } else { format!(": currently {victims}") }
             );
-            for why in margin::blockers(*scenario, status, drill_statuses) {
+            for reason in margin::blockers(*scenario, status, drill_statuses) {
                 is_clear = false;
-                println!("{:<12} BLOCKED: {why}", "");
+                println!("{:<12} BLOCKED: {reason}", "");
             }
-            let alone = margin::unmanaged_nodes(*scenario, drill_statuses);
-            if !alone.is_empty() {
+            let unmanaged = margin::unmanaged_nodes(*scenario, drill_statuses);
+            if !unmanaged.is_empty() {
                 println!(
                     "{:<12} no supervisor detected; be ready to restart manually: {}",
                     "",
-                    alone.join(", ")
+                    unmanaged.join(", ")
                 );
             }
         }
@@ -245,7 +248,7 @@ impl DrillArgs {
 }
 
 fn timestamp() -> Result<jiff::Timestamp> {
-    Ok(jiff::Timestamp::from_microsecond(i64::try_from(now())?)?)
+    Ok(jiff::Timestamp::from_microsecond(i64::try_from(now_micros())?)?)
 }
 
 /// Renews this drill's lock on the nodes until the future is dropped.
@@ -258,20 +261,20 @@ async fn renew_lock(nodes: &Nodes) {
 }
 
 impl Drill<'_> {
-    async fn scenarios(&self, rounds: &mut Vec<Round>) -> Result<()> {
+    async fn run_scenarios(&self, rounds: &mut Vec<Round>) -> Result<()> {
         for scenario in &self.args.scenarios {
-            self.scenario(*scenario, rounds).await?;
+            self.run_scenario(*scenario, rounds).await?;
         }
         Ok(())
     }
 
-    async fn scenario(&self, scenario: Scenario, rounds: &mut Vec<Round>) -> Result<()> {
+    async fn run_scenario(&self, scenario: Scenario, rounds: &mut Vec<Round>) -> Result<()> {
         eprintln!("--- {}: measuring the baseline", scenario.name());
-        let from = now();
+        let from = now_micros();
         self.sleep_watching_failures(self.args.window()).await?;
-        let quiet = Span { from, to: now() };
+        let baseline = Span { from, to: now_micros() };
         for number in 1..=self.args.rounds {
-            let round = self.run_round(scenario, number, quiet).await;
+            let round = self.run_round(scenario, number, baseline).await;
             rounds.push(round.with_context(|| format!("{}, round {number}", scenario.name()))?);
         }
         Ok(())

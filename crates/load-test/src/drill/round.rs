@@ -35,7 +35,7 @@ pub struct Round {
 const HEALTH_CHECKS_PER_SECOND: u64 = 5;
 
 /// The current time, in Unix microseconds.
-pub fn now() -> UnixMicros {
+pub fn now_micros() -> UnixMicros {
     Clock::unix_millis() * 1_000
 }
 
@@ -59,8 +59,8 @@ impl Drill<'_> {
     /// Returns an error if too many sends fail or the canaries have stopped. Call this method once a second.
     async fn check_failures(&self, guard: &mut FailureWindow) -> Result<()> {
         guard.record(&self.nodes.metrics().await);
-        let most = self.args.abort_above / 100.0;
-        if let Some(share) = guard.failure_rate().filter(|share| *share > most) {
+        let rate_max = self.args.abort_above / 100.0;
+        if let Some(share) = guard.failure_rate().filter(|share| *share > rate_max) {
             bail!(TooManyFailures(share * 100.0));
         }
         ensure!(self.canaries.acked_messages().is_some(), "the canaries stopped");
@@ -68,13 +68,13 @@ impl Drill<'_> {
     }
 
     /// Runs one round.
-    pub async fn run_round(&self, scenario: Scenario, number: u32, quiet: Span) -> Result<Round> {
+    pub async fn run_round(&self, scenario: Scenario, number: u32, baseline: Span) -> Result<Round> {
         let status = self.healthy_status().await.context("the cluster has not fully recovered")?;
         // Lock the nodes again, because a restarted node has lost the drill's lock.
         self.nodes.lock().await?;
         let victims = margin::victims(scenario, &status);
-        let suspected = heartbeat_timeout_ms(&self.nodes.metrics().await);
-        let from = now();
+        let heartbeat_timeout = heartbeat_timeout_ms(&self.nodes.metrics().await);
+        let from = now_micros();
         eprintln!("--- {}, round {number}: {}", scenario.name(), describe_victims(&victims));
         self.inject_fault(scenario, &victims).await?;
         let mut window = scenario.fault_duration().max(self.args.window());
@@ -86,8 +86,8 @@ impl Drill<'_> {
             // Only a change of ownership writes to the Raft log.
             self.inject_fault(Scenario::Drain, &victims).await?;
         }
-        let to = now() + u64::try_from(window.as_micros())?;
-        let settled = self.await_recovery(scenario, window).await?;
+        let to = now_micros() + u64::try_from(window.as_micros())?;
+        let last_unhealthy_at = self.await_recovery(scenario, window).await?;
         let steps = takeover_phases(self.nodes, &victims, from).await;
         self.canaries.rebalance();
         let fault = Span { from, to };
@@ -96,11 +96,11 @@ impl Drill<'_> {
             scenario,
             number,
             victims,
-            baseline_window: quiet,
+            baseline_window: baseline,
             fault_window: fault,
-            last_unhealthy_at: settled,
+            last_unhealthy_at,
             owners,
-            heartbeat_timeout_ms: suspected,
+            heartbeat_timeout_ms: heartbeat_timeout,
             takeover_phases: steps,
         })
     }
@@ -112,8 +112,8 @@ impl Drill<'_> {
         match (scenario, scenario.fault()) {
             (_, Some(fault)) => {
                 // Inject concurrently, so that the nodes fail at the same time.
-                let lasts = scenario.fault_duration();
-                let all = victims.iter().map(|victim| self.nodes.inject(victim, &fault, lasts));
+                let duration = scenario.fault_duration();
+                let all = victims.iter().map(|victim| self.nodes.inject(victim, &fault, duration));
                 join_all(all).await.into_iter().collect()
             }
             (Scenario::Flood, None) => {
@@ -121,7 +121,7 @@ impl Drill<'_> {
                 flood::open(&at.context("no listener to flood")?.public, DRILL_FAULT_DURATION).await
             }
             (Scenario::Custom, None) => {
-                custom::inject_and_schedule_repair(&self.args.custom()?, DRILL_FAULT_DURATION)
+                custom::inject_and_schedule_repair(&self.args.custom_commands()?, DRILL_FAULT_DURATION)
             }
             _ => Ok(()),
         }
@@ -144,8 +144,8 @@ impl Drill<'_> {
     async fn await_stopped(&self, victim: &str) -> Result<()> {
         let clock = Clock::start();
         while Duration::from_micros(clock.micros()) < Duration::from_millis(DRILL_FAULT_MAX_MS) {
-            let answers = self.nodes.statuses().await;
-            if answers.iter().all(|status| status.node != victim) {
+            let statuses = self.nodes.statuses().await;
+            if statuses.iter().all(|status| status.node != victim) {
                 return Ok(());
             }
             Clock::sleep(Duration::from_millis(100)).await;
@@ -166,24 +166,24 @@ impl Drill<'_> {
     async fn await_recovery(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
         let clock = Clock::start();
         let mut guard = FailureWindow::default();
-        let mut missed = now();
+        let mut last_unhealthy_at = now_micros();
         for check in 0_u64.. {
             let healthy_status = self.healthy_status().await;
             let passed = Duration::from_micros(clock.micros());
             match healthy_status {
-                Ok(_) if passed >= window => return Ok(missed),
+                Ok(_) if passed >= window => return Ok(last_unhealthy_at),
                 Ok(_) => {}
-                Err(why) if passed >= window + self.args.patience() => {
-                    return Err(why.context(format!("not recovered after {} s", passed.as_secs())));
+                Err(error) if passed >= window + self.args.recovery_timeout() => {
+                    return Err(error.context(format!("not recovered after {} s", passed.as_secs())));
                 }
-                Err(_) => missed = now(),
+                Err(_) => last_unhealthy_at = now_micros(),
             }
             if check % HEALTH_CHECKS_PER_SECOND == 0 && !scenario.expects_failed_sends() {
                 self.check_failures(&mut guard).await?;
             }
             Clock::sleep(Duration::from_secs(1) / u32::try_from(HEALTH_CHECKS_PER_SECOND)?).await;
         }
-        Ok(missed)
+        Ok(last_unhealthy_at)
     }
 }
 
@@ -221,7 +221,7 @@ async fn takeover_phases(nodes: &Nodes, victims: &[String], from: UnixMicros) ->
     for status in survivors {
         // `ahead` is how many milliseconds the node's clock is ahead of the drill's. Subtracting `ahead`
         // converts the node's timestamps to the drill's clock.
-        let ahead = status.at as f64 - now() as f64 / 1e3;
+        let ahead = status.at as f64 - now_micros() as f64 / 1e3;
         for takeover in status.takeovers.iter().filter(|one| one.what == "takeover") {
             let at = takeover.at as f64 - ahead - from as f64 / 1e3;
             // Skip takeovers that began before the fault. Allow a margin of 50 ms, because `ahead` is only

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::args::DrillArgs;
 use crate::clock::Clock;
 
-const ATTEMPTS: usize = 10;
+const ATTEMPTS_MAX: usize = 10;
 const RETRY_AFTER: Duration = Duration::from_millis(300);
 /// The node hashes passwords and estimates retention before it responds.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -52,7 +52,7 @@ impl ConfigTable {
         text
     }
 
-    fn edit(&self, exists: bool) -> Option<Value> {
+    fn to_edit(&self, exists: bool) -> Option<Value> {
         let mut edit = json!({"section": self.section, "name": self.name, "password": self.password});
         if exists {
             return self.password.is_some().then_some(edit);
@@ -86,7 +86,7 @@ pub(super) async fn add_missing_tables(args: &DrillArgs, tables: &[ConfigTable])
         key: args.key()?,
     };
     let mut added = editor.add(tables).await;
-    for _ in 1..ATTEMPTS {
+    for _ in 1..ATTEMPTS_MAX {
         if !added.as_ref().is_err_and(anyhow::Error::is::<TemporaryFailure>) {
             break;
         }
@@ -109,7 +109,7 @@ impl Editor {
                 stored.as_ref().is_none_or(|stored| stored["values"]["unit"] == keys["unit"]),
                 "{section}.{name} belongs to another unit; the names `{DRILL_NAME}` and `{CANARY_NAME}` are for tests"
             );
-            edits.extend(table.edit(stored.is_some()));
+            edits.extend(table.to_edit(stored.is_some()));
         }
         if edits.is_empty() {
             return Ok(());

@@ -64,8 +64,8 @@ pub(super) async fn run(args: &DrillArgs) -> Result<()> {
 async fn watch(args: &DrillArgs, http: &reqwest::Client, metrics: &Canary) {
     for url in args.urls.iter().cycle() {
         let next = Clock::timer(args.window());
-        let conversation = Conversation { http, clock: Clock::start(), limit: args.window() };
-        let outcome = conversation.hold(url.trim_end_matches('/')).await;
+        let conversation = Conversation { http, clock: Clock::start(), timeout: args.window() };
+        let outcome = conversation.run(url.trim_end_matches('/')).await;
         if let Err(failure) = &outcome {
             eprintln!("holdfast: {url}: {failure}");
         }
@@ -90,13 +90,13 @@ enum Failure {
     #[error("a response is not Holdfast's")]
     Malformed,
     #[error("conversation {0} does not have each acknowledged message once and in order")]
-    Transcript(String),
+    BadTranscript(String),
 }
 
 struct Conversation<'a> {
     http: &'a reqwest::Client,
     clock: Clock,
-    limit: Duration,
+    timeout: Duration,
 }
 
 impl Conversation<'_> {
@@ -104,7 +104,7 @@ impl Conversation<'_> {
         Duration::from_micros(self.clock.micros())
     }
 
-    async fn hold(&self, url: &str) -> Result<(), Failure> {
+    async fn run(&self, url: &str) -> Result<(), Failure> {
         let key = format!("{:032x}", random());
         let customer = json!({"service": CANARY_NAME, "nick": "Canary"});
         let create = || self.http.post(format!("{url}/v1/sessions")).header("idempotency-key", &key);
@@ -127,15 +127,17 @@ impl Conversation<'_> {
         let events = page["events"].as_array().into_iter().flatten();
         let own = events.filter(|event| event["type"] == "message" && event["by"] == created["party"]);
         let is_intact = own.map(|event| json!([event["seq"], event["text"]])).eq(acknowledged);
-        if is_intact { Ok(()) } else { Err(Failure::Transcript(session.to_owned())) }
+        if is_intact { Ok(()) } else { Err(Failure::BadTranscript(session.to_owned())) }
     }
 
     /// Retries as any client does, until the conversation's time is up.
     async fn send(&self, request: impl Fn() -> RequestBuilder) -> Result<Value, Failure> {
-        let left = || self.limit.saturating_sub(self.elapsed());
+        let remaining = || self.timeout.saturating_sub(self.elapsed());
         loop {
-            match attempt(request().timeout(left().min(self.limit / ATTEMPTS_PER_SESSION))).await {
-                Err(Failure::Unavailable(_)) if left() > 2 * RETRY_AFTER => Clock::sleep(RETRY_AFTER).await,
+            match attempt(request().timeout(remaining().min(self.timeout / ATTEMPTS_PER_SESSION))).await {
+                Err(Failure::Unavailable(_)) if remaining() > 2 * RETRY_AFTER => {
+                    Clock::sleep(RETRY_AFTER).await
+                }
                 outcome => return outcome,
             }
         }

@@ -17,28 +17,31 @@ pub enum ReadError {
         "the history has version {0}, this build reads up to {FORMAT_VERSION}: use the release that wrote it"
     )]
     NewerVersion(u32),
-    #[error("line {line}: {why}")]
+    #[error("line {line}: {reason}")]
     MalformedLine {
         /// Number of the line, from 1.
         line: u64,
         /// What is wrong.
-        why: String,
+        reason: String,
     },
 }
 
-/// Passes each line after the header to `each`.
+/// Passes each line after the header to `on_line`.
 ///
 /// # Errors
 /// The file cannot be read, is not a history, or ends within a line.
-pub fn read_file(path: &Path, each: impl FnMut(Line<'_>) -> Result<(), String>) -> Result<(), ReadError> {
-    read(std::fs::File::open(path)?, each)
+pub fn read_file(path: &Path, on_line: impl FnMut(Line<'_>) -> Result<(), String>) -> Result<(), ReadError> {
+    read(std::fs::File::open(path)?, on_line)
 }
 
 /// Like [`read_file`], for any reader.
 ///
 /// # Errors
-/// As for [`read_file`]. An error from `each` is reported with its line number.
-pub fn read(input: impl Read, mut each: impl FnMut(Line<'_>) -> Result<(), String>) -> Result<(), ReadError> {
+/// As for [`read_file`]. An error from `on_line` is reported with its line number.
+pub fn read(
+    input: impl Read,
+    mut on_line: impl FnMut(Line<'_>) -> Result<(), String>,
+) -> Result<(), ReadError> {
     let mut input = BufReader::with_capacity(1 << 20, input);
     let mut buffer = Vec::new();
     let mut number = 0;
@@ -49,8 +52,8 @@ pub fn read(input: impl Read, mut each: impl FnMut(Line<'_>) -> Result<(), Strin
             Ok(Line::Header(header)) if number == 1 && header.version <= FORMAT_VERSION => {}
             Ok(Line::Header(header)) if number == 1 => return Err(ReadError::NewerVersion(header.version)),
             _ if number == 1 => return Err(ReadError::NoHeader),
-            Ok(line) => each(line).map_err(|why| ReadError::MalformedLine { line: number, why })?,
-            Err(error) => return Err(ReadError::MalformedLine { line: number, why: error.to_string() }),
+            Ok(line) => on_line(line).map_err(|reason| ReadError::MalformedLine { line: number, reason })?,
+            Err(error) => return Err(ReadError::MalformedLine { line: number, reason: error.to_string() }),
         }
     }
     if number == 0 { Err(ReadError::NoHeader) } else { Ok(()) }
@@ -63,8 +66,8 @@ fn next_line(input: &mut impl BufRead, buffer: &mut Vec<u8>, number: u64) -> Res
         return Ok(false);
     }
     if buffer.last() != Some(&b'\n') {
-        let why = "incomplete line: the history was truncated while being written".into();
-        return Err(ReadError::MalformedLine { line: number, why });
+        let reason = "incomplete line: the history was truncated while being written".into();
+        return Err(ReadError::MalformedLine { line: number, reason });
     }
     Ok(true)
 }

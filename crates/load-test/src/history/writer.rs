@@ -11,14 +11,14 @@ use std::thread::JoinHandle;
 use anyhow::{Context, Result};
 
 use super::line::{Actor, FORMAT_VERSION, Header, Line, Side};
-use holdfast_base::limits::{HISTORY_ACTOR_BUFFER_BYTES, HISTORY_BUFFERS_IN_FLIGHT};
+use holdfast_base::limits::{HISTORY_BUFFERS_IN_FLIGHT, HISTORY_CLIENT_BUFFER_BYTES};
 
 /// The writer of one history; hands out the logs of actors.
 #[derive(Debug)]
 pub struct HistoryWriter {
     chunks: Option<SyncSender<Vec<u8>>>,
     thread: Option<JoinHandle<std::io::Result<()>>>,
-    actors: Arc<AtomicU32>,
+    next_actor_number: Arc<AtomicU32>,
 }
 
 impl HistoryWriter {
@@ -32,8 +32,12 @@ impl HistoryWriter {
         let (chunks, inbox) = sync_channel(HISTORY_BUFFERS_IN_FLIGHT);
         let thread = std::thread::Builder::new()
             .name("history".into())
-            .spawn(move || drain(&inbox, std::io::BufWriter::with_capacity(1 << 20, file)))?;
-        let writer = Self { chunks: Some(chunks), thread: Some(thread), actors: Arc::new(AtomicU32::new(1)) };
+            .spawn(move || write_chunks(&inbox, std::io::BufWriter::with_capacity(1 << 20, file)))?;
+        let writer = Self {
+            chunks: Some(chunks),
+            thread: Some(thread),
+            next_actor_number: Arc::new(AtomicU32::new(1)),
+        };
         writer.write_header(began_unix_ms);
         Ok(writer)
     }
@@ -41,7 +45,7 @@ impl HistoryWriter {
     fn write_header(&self, began_unix_ms: u64) {
         let tool = concat!("holdfast ", env!("CARGO_PKG_VERSION")).into();
         let mut bytes = Vec::new();
-        push(&mut bytes, &Line::Header(Header { version: FORMAT_VERSION, tool, began_unix_ms }));
+        push_line(&mut bytes, &Line::Header(Header { version: FORMAT_VERSION, tool, began_unix_ms }));
         if let Some(chunks) = &self.chunks {
             // A write that fails ends the thread; `finish` reports it.
             let _ = chunks.send(bytes);
@@ -51,7 +55,7 @@ impl HistoryWriter {
     /// Registers an actor, and returns its log.
     #[must_use]
     pub fn register_actor(&self, name: &str, side: Side) -> ActorLog {
-        let number = self.actors.fetch_add(1, Ordering::Relaxed);
+        let number = self.next_actor_number.fetch_add(1, Ordering::Relaxed);
         let mut log = ActorLog { number, buffer: Vec::new(), chunks: self.chunks.clone() };
         log.write(&Line::Actor(Actor { a: number, name: name.into(), side }));
         log
@@ -71,7 +75,7 @@ impl HistoryWriter {
     }
 }
 
-fn drain(inbox: &Receiver<Vec<u8>>, mut out: impl Write) -> std::io::Result<()> {
+fn write_chunks(inbox: &Receiver<Vec<u8>>, mut out: impl Write) -> std::io::Result<()> {
     while let Ok(chunk) = inbox.recv() {
         out.write_all(&chunk)?;
     }
@@ -95,9 +99,9 @@ impl ActorLog {
 
     /// Adds a line.
     pub fn write(&mut self, line: &Line<'_>) {
-        push(&mut self.buffer, line);
-        if self.buffer.len() >= HISTORY_ACTOR_BUFFER_BYTES {
-            let capacity = self.buffer.capacity().min(2 * HISTORY_ACTOR_BUFFER_BYTES);
+        push_line(&mut self.buffer, line);
+        if self.buffer.len() >= HISTORY_CLIENT_BUFFER_BYTES {
+            let capacity = self.buffer.capacity().min(2 * HISTORY_CLIENT_BUFFER_BYTES);
             self.flush();
             self.buffer.reserve(capacity);
         }
@@ -122,7 +126,7 @@ impl Drop for ActorLog {
     }
 }
 
-fn push(buffer: &mut Vec<u8>, line: &Line<'_>) {
+fn push_line(buffer: &mut Vec<u8>, line: &Line<'_>) {
     serde_json::to_writer(&mut *buffer, line).expect("a line has string keys only and a Vec takes all bytes");
     buffer.push(b'\n');
 }
@@ -132,9 +136,9 @@ fn push(buffer: &mut Vec<u8>, line: &Line<'_>) {
 pub fn to_history_bytes(lines: &[Line<'_>]) -> Vec<u8> {
     let mut bytes = Vec::new();
     let tool = "memory".into();
-    push(&mut bytes, &Line::Header(Header { version: FORMAT_VERSION, tool, began_unix_ms: 0 }));
+    push_line(&mut bytes, &Line::Header(Header { version: FORMAT_VERSION, tool, began_unix_ms: 0 }));
     for line in lines {
-        push(&mut bytes, line);
+        push_line(&mut bytes, line);
     }
     bytes
 }

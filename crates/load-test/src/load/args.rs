@@ -160,9 +160,9 @@ impl LoadArgs {
         );
         let duration = self.duration.map(Duration::try_from_secs_f64).transpose().context("--duration")?;
         Ok(Options {
-            urls: trimmed(&self.urls),
-            staff_urls: trimmed(&self.staff_urls),
-            ops_urls: trimmed(&self.ops_urls),
+            urls: without_trailing_slashes(&self.urls),
+            staff_urls: without_trailing_slashes(&self.staff_urls),
+            ops_urls: without_trailing_slashes(&self.ops_urls),
             ops_key: self.ops_key.clone(),
             agents: self.agents()?,
             service: self.service.clone(),
@@ -218,7 +218,7 @@ impl LoadArgs {
         if let Some(path) = &self.agents {
             let cannot = || format!("cannot read the agents in {}", path.display());
             let text = encoding::decode(&std::fs::read(path).with_context(cannot)?).with_context(cannot)?;
-            let agents: Vec<_> = text.lines().filter_map(credential).collect();
+            let agents: Vec<_> = text.lines().filter_map(parse_credential).collect();
             ensure!(!agents.is_empty(), "{} has no line with a name and a password", path.display());
             return Ok(agents);
         }
@@ -230,11 +230,11 @@ impl LoadArgs {
     }
 }
 
-fn credential(line: &str) -> Option<Credential> {
+fn parse_credential(line: &str) -> Option<Credential> {
     let (agent, password) = line.trim().split_once(char::is_whitespace)?;
     Some(Credential { agent: agent.into(), password: password.trim().into() })
 }
 
-fn trimmed(urls: &[String]) -> Vec<String> {
+fn without_trailing_slashes(urls: &[String]) -> Vec<String> {
     urls.iter().map(|url| url.trim_end_matches('/').to_owned()).collect()
 }

@@ -17,7 +17,7 @@ use super::run::{Counts, Run, ServerSession};
 use crate::clock::Clock;
 use crate::history::{ActorLog, Line, Micros, Session, Side};
 use holdfast_base::limits::{
-    LOAD_END_TIMEOUT, LOAD_PING_AFTER, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_RETRY_DELAY,
+    LOAD_END_TIMEOUT, LOAD_PING_AFTER, LOAD_RECONNECT_BACKOFF, LOAD_RECONNECT_BACKOFF_MAX, LOAD_RETRY_DELAY,
 };
 
 const CLOSE_REQUEST_ID: &str = "close";
@@ -45,12 +45,12 @@ enum DisconnectReason {
 struct Customer {
     run: Arc<Run>,
     number: usize,
-    part: SideProgress,
+    progress: SideProgress,
     log: ActorLog,
     /// When the close request was first sent.
     close_sent_at: Option<Micros>,
     monitor: Monitor<Link>,
-    closed: bool,
+    is_closed: bool,
     /// The node has announced its shutdown, so nothing more is sent on this connection.
     is_node_stopping: bool,
 }
@@ -74,45 +74,45 @@ pub(super) async fn run_customer(run: &Arc<Run>, number: usize) -> Result<()> {
     let mut customer = Customer {
         run: Arc::clone(run),
         number,
-        part,
+        progress: part,
         log,
         close_sent_at: None,
         monitor: Monitor::new(run, run.options.urls.len()),
-        closed: false,
+        is_closed: false,
         is_node_stopping: false,
     };
-    customer.live().await;
+    customer.run_until_closed().await;
     customer.log.flush();
     run.sessions[number].has_customer_left.store(true, Ordering::Release);
     *run.sessions[number].customer_log.lock() = Some(customer.log);
-    Counts::increment(&run.counts.done);
+    Counts::increment(&run.counts.sessions_done);
     Ok(())
 }
 
 impl Customer {
-    async fn live(&mut self) {
-        let mut wait = LOAD_RECONNECT_WAIT;
+    async fn run_until_closed(&mut self) {
+        let mut wait = LOAD_RECONNECT_BACKOFF;
         let mut attempt = 0;
         let mut second = None;
-        while !self.closed && !self.gives_up() {
+        while !self.is_closed && !self.should_give_up() {
             let connected = match second.take() {
                 Some(link) => Ok(link),
                 None => self.reconnect(attempt).await,
             };
             let end = match connected {
-                Ok(link) => self.listen(link, attempt).await,
+                Ok(link) => self.serve_connection(link, attempt).await,
                 Err(ConnectFailure::Temporary) => {
                     attempt += 1;
                     self.run.sleep_with_jitter(wait).await;
-                    wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+                    wait = (wait * 2).min(LOAD_RECONNECT_BACKOFF_MAX);
                     continue;
                 }
                 Err(ConnectFailure::SessionEnded | ConnectFailure::TokenRejected) => {
                     return self.abandon("a connection was refused");
                 }
             };
-            wait = LOAD_RECONNECT_WAIT;
-            self.part.on_disconnected();
+            wait = LOAD_RECONNECT_BACKOFF;
+            self.progress.on_disconnected();
             match end {
                 DisconnectReason::Finished => return,
                 DisconnectReason::Lost => {
@@ -131,20 +131,20 @@ impl Customer {
     async fn wait_after_loss(&mut self) {
         Counts::increment(&self.run.counts.reconnected);
         let backoff =
-            if self.monitor.on_lost() { Duration::ZERO } else { self.run.jitter(LOAD_RECONNECT_WAIT) };
-        let wait = self.part.reconnect_delay().max(backoff);
+            if self.monitor.on_lost() { Duration::ZERO } else { self.run.jitter(LOAD_RECONNECT_BACKOFF) };
+        let wait = self.progress.reconnect_delay().max(backoff);
         if !wait.is_zero() {
             Clock::sleep(wait).await;
         }
     }
 
     /// Abandons an unfinished conversation, so that the agent stops waiting for it.
-    fn abandon(&self, why: &str) {
-        if self.close_sent_at.is_some() || self.part.is_finished() {
+    fn abandon(&self, reason: &str) {
+        if self.close_sent_at.is_some() || self.progress.is_finished() {
             return;
         }
-        self.run.counts.record_rejection("a conversation", why);
-        self.part.session_state().is_abandoned.store(true, Ordering::Relaxed);
+        self.run.counts.record_rejection("a conversation", reason);
+        self.progress.session_state().is_abandoned.store(true, Ordering::Relaxed);
     }
 
     async fn reconnect(&mut self, attempt: usize) -> Result<Link, ConnectFailure> {
@@ -159,7 +159,7 @@ impl Customer {
     fn connect(&self, attempt: usize, is_second: bool) -> Connecting<Link> {
         let run = Arc::clone(&self.run);
         let number = self.number;
-        let from = self.part.last_seq;
+        let from = self.progress.last_seq;
         Box::pin(async move {
             let Some(session) = run.sessions[number].session.get() else {
                 return Err(ConnectFailure::SessionEnded);
@@ -179,39 +179,41 @@ impl Customer {
         })
     }
 
-    async fn listen(&mut self, mut link: Link, attempt: usize) -> DisconnectReason {
-        self.part.log_stream_start(&mut self.log, link.connection_number(), self.part.last_seq);
-        let calls = self.run.rebalances();
+    async fn serve_connection(&mut self, mut link: Link, attempt: usize) -> DisconnectReason {
+        self.progress.log_stream_start(&mut self.log, link.connection_number(), self.progress.last_seq);
+        let rebalances = self.run.rebalances();
         let mut asked_close = false;
         self.is_node_stopping = false;
         loop {
-            if self.is_node_stopping && self.part.in_flight_since().is_none() {
+            if self.is_node_stopping && self.progress.in_flight_since().is_none() {
                 return DisconnectReason::NodeStopping;
             }
             let wait = self.send_due(&mut link);
-            if self.part.is_finished() && !asked_close && !self.is_node_stopping {
+            if self.progress.is_finished() && !asked_close && !self.is_node_stopping {
                 asked_close = true;
                 self.close_sent_at.get_or_insert(self.run.now());
                 link.close_session(CLOSE_REQUEST_ID);
             }
             let idle = self.ping_after_idle(&link);
             match self.monitor.next(&mut link, wait, idle).await {
-                MonitorEvent::Got(ReadOutcome::Frame(text)) => {
+                MonitorEvent::Read(ReadOutcome::Frame(text)) => {
                     if !self.handle_frame(&text, link.connection_number()) {
                         asked_close = false;
                         self.run.sleep_with_jitter(LOAD_RETRY_DELAY).await;
                     }
                 }
-                MonitorEvent::Got(ReadOutcome::Lost) => return DisconnectReason::Lost,
-                MonitorEvent::Got(ReadOutcome::SessionEnded) => {
+                MonitorEvent::Read(ReadOutcome::Lost) => return DisconnectReason::Lost,
+                MonitorEvent::Read(ReadOutcome::SessionEnded) => {
                     self.abandon("it ended before all messages were sent");
                     return DisconnectReason::Finished;
                 }
-                MonitorEvent::Got(ReadOutcome::TokenRejected) => {
+                MonitorEvent::Read(ReadOutcome::TokenRejected) => {
                     self.abandon("the token was not accepted");
                     return DisconnectReason::Finished;
                 }
-                MonitorEvent::Timer if self.part.is_overdue(self.run.now()) => return DisconnectReason::Lost,
+                MonitorEvent::Timer if self.progress.is_overdue(self.run.now()) => {
+                    return DisconnectReason::Lost;
+                }
                 MonitorEvent::Timer => {}
                 MonitorEvent::OpenSecond(offset) => {
                     let connecting = self.connect(attempt + offset, true);
@@ -219,10 +221,11 @@ impl Customer {
                 }
                 MonitorEvent::Moved(second, offset) => return DisconnectReason::Moved(second, offset),
             }
-            if self.closed || self.gives_up() {
+            if self.is_closed || self.should_give_up() {
                 return DisconnectReason::Finished;
             }
-            if attempt > 0 && self.run.rebalances() != calls && self.part.in_flight_since().is_none() {
+            if attempt > 0 && self.run.rebalances() != rebalances && self.progress.in_flight_since().is_none()
+            {
                 return DisconnectReason::ReturnToFirstNode;
             }
         }
@@ -231,7 +234,7 @@ impl Customer {
     /// The idle time after which the customer sends a ping when no request is pending.
     fn ping_after_idle(&self, link: &Link) -> Duration {
         match link {
-            Link::Socket(_) if !self.part.is_stalled(self.run.now()) => PING_AFTER_IDLE,
+            Link::Socket(_) if !self.progress.is_stalled(self.run.now()) => PING_AFTER_IDLE,
             Link::Http(http) if !http.can_ping() => Duration::MAX,
             Link::Socket(_) | Link::Http(_) => LOAD_PING_AFTER,
         }
@@ -239,12 +242,12 @@ impl Customer {
 
     /// Sends what is due, and returns how long to wait for a frame.
     fn send_due(&mut self, link: &mut Link) -> Duration {
-        let carrier = SendChannel { connection: link.send_connection_number(), session: None };
+        let channel = SendChannel { connection: link.send_connection_number(), session: None };
         if self.is_node_stopping {
             return POLL_INTERVAL;
         }
         loop {
-            match self.part.next_action(&mut self.log, carrier) {
+            match self.progress.next_action(&mut self.log, channel) {
                 NextAction::Send(text) => link.send(text),
                 NextAction::WaitUntil(at) => {
                     return Duration::from_micros(at.saturating_sub(self.run.now()).max(500))
@@ -263,34 +266,34 @@ impl Customer {
         };
         self.monitor.on_frame(&frame);
         if let Some(event) = frame.event.as_ref().filter(|event| event.seq > 0) {
-            self.part.record_event(&mut self.log, event, connection);
+            self.progress.record_event(&mut self.log, event, connection);
             if event.joined().is_some_and(|joined| joined.role.0 == "agent") {
-                self.part.allow_sending();
+                self.progress.allow_sending();
             }
-            self.closed |= event.kind.0 == "closed" && self.part.is_finished();
+            self.is_closed |= event.kind.0 == "closed" && self.progress.is_finished();
         }
         self.is_node_stopping |= frame.resume.is_some();
         if let Some(ack) = &frame.ack {
-            self.closed |= ack.id.0 == CLOSE_REQUEST_ID;
-            self.part.handle_ack(&mut self.log, ack);
+            self.is_closed |= ack.id.0 == CLOSE_REQUEST_ID;
+            self.progress.handle_ack(&mut self.log, ack);
         }
-        let Some(refused) = &frame.refused else { return true };
-        if refused.id.as_ref().is_some_and(|id| id.0 == CLOSE_REQUEST_ID) {
+        let Some(rejection) = &frame.refused else { return true };
+        if rejection.id.as_ref().is_some_and(|id| id.0 == CLOSE_REQUEST_ID) {
             // A permanent rejection means that the session is already closed.
-            self.closed |= !refused.is_retryable();
-            return !refused.is_retryable();
+            self.is_closed |= !rejection.is_retryable();
+            return !rejection.is_retryable();
         }
-        self.part.handle_rejection(&mut self.log, refused);
+        self.progress.handle_rejection(&mut self.log, rejection);
         true
     }
 
-    fn gives_up(&mut self) -> bool {
+    fn should_give_up(&mut self) -> bool {
         let now = self.run.now();
         if self.close_sent_at.is_some_and(|since| now > since + micros(LOAD_END_TIMEOUT)) {
             return true;
         }
-        let planned = self.part.session_state().last_planned_at.load(Ordering::Relaxed);
-        let stuck = now > self.part.progressed_at.max(planned) + micros(self.run.options.stall_timeout);
+        let planned = self.progress.session_state().last_planned_at.load(Ordering::Relaxed);
+        let stuck = now > self.progress.progressed_at.max(planned) + micros(self.run.options.stall_timeout);
         if stuck && self.close_sent_at.is_none() {
             self.abandon("timed out without progress");
             self.close_sent_at = Some(now);

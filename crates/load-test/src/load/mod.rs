@@ -57,7 +57,7 @@ pub async fn run(options: Options) -> Result<Report> {
 /// A run in progress. Dropping it aborts the run.
 pub struct RunHandle {
     run: Weak<Run>,
-    played: JoinSet<Result<Report>>,
+    task: JoinSet<Result<Report>>,
 }
 
 /// Starts a run in the background, on the current tokio runtime.
@@ -71,12 +71,12 @@ pub fn start(options: Options) -> Result<RunHandle> {
     played.spawn(async move {
         let history = run.options.history_path.clone();
         let expect = run.options.thresholds;
-        let played = play(&run).await;
+        let played = run_with_helpers(&run).await;
         close_history(run).await?;
         played?;
         Ok(check_file(&history, expect)?)
     });
-    Ok(RunHandle { run: seen, played })
+    Ok(RunHandle { run: seen, task: played })
 }
 
 impl RunHandle {
@@ -101,7 +101,7 @@ impl RunHandle {
     /// # Errors
     /// As for [`run()`].
     pub async fn report(mut self) -> Result<Report> {
-        self.played.join_next().await.context("no conversations were run")?.context("the run panicked")?
+        self.task.join_next().await.context("no conversations were run")?.context("the run panicked")?
     }
 }
 
@@ -118,7 +118,7 @@ async fn close_history(mut run: Arc<Run>) -> Result<()> {
     }
 }
 
-async fn play(run: &Arc<Run>) -> Result<()> {
+async fn run_with_helpers(run: &Arc<Run>) -> Result<()> {
     let mut helpers = JoinSet::new();
     if run.options.shows_progress {
         helpers.spawn(progress::show(Arc::clone(run)));
@@ -182,13 +182,13 @@ async fn run_clients(run: &Arc<Run>) -> Result<()> {
     let mut views = Vec::new();
     for desk in desks {
         let (index, (log, token)) = desk?;
-        views.push(read_desk(run, index, log, token));
+        views.push(finish_agent(run, index, log, token));
     }
     join_all(views).await;
     Ok(())
 }
 
-async fn read_desk(run: &Arc<Run>, index: usize, mut log: ActorLog, token: String) {
+async fn finish_agent(run: &Arc<Run>, index: usize, mut log: ActorLog, token: String) {
     readback::read_agent_transcripts(run, index, &mut log, &token).await;
     if run.options.service == DRILL_NAME {
         tokio::select! {
@@ -217,7 +217,7 @@ async fn run_customers(run: &Arc<Run>) -> Result<()> {
         let run = Arc::clone(run);
         let next = Arc::clone(&next);
         let delay = run.options.ramp_up.mul_f64(seat as f64 / count as f64);
-        seats.spawn(async move { seat_taken(&run, &next, delay).await });
+        seats.spawn(async move { run_customer_slot(&run, &next, delay).await });
     }
     let mut played = Ok(());
     while let (Ok(()), Some(done)) = (&played, seats.join_next().await) {
@@ -227,7 +227,7 @@ async fn run_customers(run: &Arc<Run>) -> Result<()> {
     played
 }
 
-async fn seat_taken(run: &Arc<Run>, next: &AtomicUsize, delay: Duration) -> Result<()> {
+async fn run_customer_slot(run: &Arc<Run>, next: &AtomicUsize, delay: Duration) -> Result<()> {
     if !delay.is_zero() {
         Clock::sleep(delay).await;
     }
@@ -237,14 +237,14 @@ async fn seat_taken(run: &Arc<Run>, next: &AtomicUsize, delay: Duration) -> Resu
             run.pacer.wind_down();
             return Ok(());
         }
-        Counts::increment(&run.counts.begun);
+        Counts::increment(&run.counts.sessions_begun);
         customer::run_customer(run, number).await?;
     }
 }
 
 async fn await_wrap_ups(run: &Arc<Run>) {
     let deadline = run.now() + part::micros(LOAD_END_TIMEOUT);
-    let played = |talk: &run::SessionState| talk.agent.load(Ordering::Relaxed) > 0;
+    let played = |session: &run::SessionState| session.agent.load(Ordering::Relaxed) > 0;
     let done = || run.sessions.iter().filter(|t| played(t)).all(|t| t.is_wrapped_up.load(Ordering::Acquire));
     while !done() && run.now() < deadline {
         Clock::sleep(LOAD_POLL_INTERVAL).await;

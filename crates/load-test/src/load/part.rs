@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use super::link::wire::{Ack, Event, OutgoingMessage, Refused};
+use super::link::wire::{Ack, Event, OutgoingMessage, Rejection};
 use super::options::Content;
 use super::run::{Counts, Run, SessionState};
 use super::strew;
@@ -15,7 +15,7 @@ use crate::history::{
     ActorLog, Digest, Event as Seen, Line, Micros, Outcome, Response, Send, Side, StreamStart, digest,
 };
 use holdfast_base::limits::{
-    LOAD_IDLE_AFTER, LOAD_IDLE_RECONNECT_DELAY_MAX, LOAD_RECONNECT_WAIT, LOAD_RESPONSE_TIMEOUT,
+    LOAD_IDLE_AFTER, LOAD_IDLE_RECONNECT_DELAY_MAX, LOAD_RECONNECT_BACKOFF, LOAD_RESPONSE_TIMEOUT,
     LOAD_RETRY_DELAY,
 };
 use holdfast_base::types::MessageId;
@@ -34,9 +34,9 @@ pub(super) struct SideProgress {
     /// Whether this side may send, which requires an agent to have joined.
     pub may_send: bool,
     began: Micros,
-    /// The number of turns started. `settled` counts those with a final response.
+    /// The number of turns started. `settled_turns` counts those with a final response.
     started_turns: u32,
-    settled: u32,
+    settled_turns: u32,
     received_turns: u32,
     /// The highest seq received, from which a stream resumes.
     pub last_seq: u64,
@@ -47,7 +47,7 @@ pub(super) struct SideProgress {
     /// The intended send time of the next turn, set once the turns that it depends on have arrived.
     next_send_at: Option<Micros>,
     pub progressed_at: Micros,
-    depth: usize,
+    pending_max: usize,
     keeps_texts: bool,
 }
 
@@ -85,7 +85,7 @@ pub(super) struct SendChannel<'a> {
 impl SideProgress {
     /// Starts at the beginning of the script.
     pub fn new(run: &Arc<Run>, number: usize, side: Side, session: u32) -> Self {
-        let (depth, keeps_texts) = match run.options.content {
+        let (pending_max, keeps_texts) = match run.options.content {
             Content::Corpus(_) => (1, true),
             Content::Synthetic { sends_in_flight: outstanding, .. } => (outstanding, false),
         };
@@ -97,14 +97,14 @@ impl SideProgress {
             may_send: false,
             began: 0,
             started_turns: 0,
-            settled: 0,
+            settled_turns: 0,
             received_turns: 0,
             last_seq: 0,
             known_seq: 0,
             pending: VecDeque::new(),
             next_send_at: None,
             progressed_at: run.now(),
-            depth,
+            pending_max,
             keeps_texts,
         }
     }
@@ -116,7 +116,7 @@ impl SideProgress {
 
     /// Resumes the script after `sent` turns have been sent and `seen` turns received.
     pub fn resume_script(&mut self, (sent, seen): (u32, u32)) {
-        (self.started_turns, self.settled, self.received_turns) = (sent, sent, seen);
+        (self.started_turns, self.settled_turns, self.received_turns) = (sent, sent, seen);
     }
 
     /// The numbers of started and received turns.
@@ -126,7 +126,7 @@ impl SideProgress {
 
     /// Whether at least one turn is complete, and none is pending.
     pub fn is_between_turns(&self) -> bool {
-        self.settled > 0 && self.pending.is_empty()
+        self.settled_turns > 0 && self.pending.is_empty()
     }
 
     /// The conversation's shared state.
@@ -144,10 +144,10 @@ impl SideProgress {
 
     /// Whether all turns are sent and received, or the conversation was abandoned.
     pub fn is_finished(&self) -> bool {
-        let talk = self.session_state();
-        let sent = talk.total(self.side).is_some_and(|total| self.settled >= total);
-        let seen = talk.total(other(self.side)).is_some_and(|total| self.received_turns >= total);
-        (sent && seen) || talk.is_abandoned()
+        let state = self.session_state();
+        let sent = state.total(self.side).is_some_and(|total| self.settled_turns >= total);
+        let seen = state.total(other_side(self.side)).is_some_and(|total| self.received_turns >= total);
+        (sent && seen) || state.is_abandoned()
     }
 
     /// Whether a response has timed out, so that the connection counts as lost.
@@ -188,7 +188,7 @@ impl SideProgress {
         let (shortest, longest) = if self.is_stalled(now) {
             (IDLE_RECONNECT_DELAY_MIN, LOAD_IDLE_RECONNECT_DELAY_MAX)
         } else {
-            (Duration::ZERO, LOAD_RECONNECT_WAIT)
+            (Duration::ZERO, LOAD_RECONNECT_BACKOFF)
         };
         let next = self.next_send_at.map_or(longest, |at| Duration::from_micros(at.saturating_sub(now)));
         (shortest + self.run.random_up_to(longest.saturating_sub(shortest))).min(next)
@@ -200,13 +200,13 @@ impl SideProgress {
     }
 
     /// The next action. Retries go first, oldest first, so that messages stay in order.
-    pub fn next_action(&mut self, log: &mut ActorLog, carrier: SendChannel<'_>) -> NextAction {
+    pub fn next_action(&mut self, log: &mut ActorLog, channel: SendChannel<'_>) -> NextAction {
         let now = self.run.now();
         let waiting = self.pending.iter().position(|p| matches!(p.state, State::Waiting(_)));
         if let Some(place) = waiting {
             return match self.pending[place].state {
                 State::Waiting(at) if at > now => NextAction::WaitUntil(at),
-                _ => NextAction::Send(self.say(log, carrier, place)),
+                _ => NextAction::Send(self.build_send(log, channel, place)),
             };
         }
         match self.plan_next_send(now) {
@@ -223,7 +223,7 @@ impl SideProgress {
                     state: State::Waiting(0),
                 });
                 self.started_turns += 1;
-                NextAction::Send(self.say(log, carrier, self.pending.len() - 1))
+                NextAction::Send(self.build_send(log, channel, self.pending.len() - 1))
             }
             // Also wake at the run's deadline.
             None => self
@@ -241,13 +241,13 @@ impl SideProgress {
         if !self.may_send && self.side == Side::Agent {
             return;
         }
-        let talk = &self.run.sessions[self.number];
-        if talk.total(self.side).is_none_or(|total| self.started_turns < total) {
+        let state = &self.run.sessions[self.number];
+        if state.total(self.side).is_none_or(|total| self.started_turns < total) {
             self.next_send_at = None;
-            talk.set_total(self.side, self.started_turns);
+            state.set_total(self.side, self.started_turns);
         }
         if !self.may_send && self.side == Side::Customer {
-            talk.set_total(Side::Agent, 0);
+            state.set_total(Side::Agent, 0);
         }
     }
 
@@ -257,35 +257,35 @@ impl SideProgress {
             self.truncate_script();
             return None;
         }
-        if !self.may_send || self.pending.len() >= self.depth || self.session_state().is_abandoned() {
+        if !self.may_send || self.pending.len() >= self.pending_max || self.session_state().is_abandoned() {
             return None;
         }
         if self.next_send_at.is_some() {
             return self.next_send_at;
         }
         let run = &*self.run;
-        let talk = &run.sessions[self.number];
-        if talk.total(self.side).is_some_and(|total| self.started_turns >= total) {
+        let state = &run.sessions[self.number];
+        if state.total(self.side).is_some_and(|total| self.started_turns >= total) {
             return None;
         }
-        let cue = talk
+        let condition = state
             .script
             .turn_condition(self.side, self.started_turns)
-            .filter(|cue| cue.needed_peer_turns <= self.received_turns)?;
-        let intended = run.pacer.intended_send_time(&cue, self.began, now);
-        talk.last_planned_at.fetch_max(intended, Ordering::Relaxed);
+            .filter(|condition| condition.needed_peer_turns <= self.received_turns)?;
+        let intended = run.pacer.intended_send_time(&condition, self.began, now);
+        state.last_planned_at.fetch_max(intended, Ordering::Relaxed);
         self.next_send_at = Some(intended);
         self.next_send_at
     }
 
-    fn say(&mut self, log: &mut ActorLog, carrier: SendChannel<'_>, place: usize) -> String {
+    fn build_send(&mut self, log: &mut ActorLog, channel: SendChannel<'_>, place: usize) -> String {
         let run = &*self.run;
         let now = run.now();
         let pending = &mut self.pending[place];
         pending.attempts += 1;
         pending.state = State::Sent(now);
         if pending.attempts > 1 {
-            Counts::increment(&run.counts.repeated);
+            Counts::increment(&run.counts.retried);
         }
         let mut text = run.sessions[self.number].script.text(self.side, pending.turn);
         // About every third message of a customer gets a sensitive test value that the server must mask, at
@@ -300,7 +300,7 @@ impl SideProgress {
             s: self.session,
             m: id.as_str().into(),
             n: pending.attempts,
-            c: carrier.connection,
+            c: channel.connection,
             i: pending.intended,
             b: now,
             h: digest(&text),
@@ -308,44 +308,46 @@ impl SideProgress {
             x: (pending.attempts == 1).then(|| text.as_ref().into()),
             v: false,
         }));
-        let op = (carrier.connection != 0).then_some("send");
-        let session = carrier.session;
+        let op = (channel.connection != 0).then_some("send");
+        let session = channel.session;
         let after = pending.after;
         OutgoingMessage { op, session, id: &id, text: &text, after, audience: None }.json()
     }
 
     /// Handles an acknowledgement, and returns whether it was for one of this side's turns.
     pub fn handle_ack(&mut self, log: &mut ActorLog, ack: &Ack<'_>) -> bool {
-        let Some(place) = self.place(&ack.id.0) else { return false };
-        self.answer(log, place, Outcome::Ack(ack.seq));
+        let Some(place) = self.pending_index(&ack.id.0) else { return false };
+        self.log_response(log, place, Outcome::Ack(ack.seq));
         self.pending.remove(place);
-        self.settled += 1;
+        self.settled_turns += 1;
         self.known_seq = self.known_seq.max(ack.seq);
         Counts::increment(&self.run.counts.acked);
         true
     }
 
     /// Handles a rejection, and returns whether it was for one of this side's turns.
-    pub fn handle_rejection(&mut self, log: &mut ActorLog, refused: &Refused<'_>) -> bool {
-        let Some(place) = refused.id.as_ref().and_then(|id| self.place(&id.0)) else { return false };
-        let code = refused.code().to_owned();
+    pub fn handle_rejection(&mut self, log: &mut ActorLog, rejection: &Rejection<'_>) -> bool {
+        let Some(place) = rejection.id.as_ref().and_then(|id| self.pending_index(&id.0)) else {
+            return false;
+        };
+        let code = rejection.code().to_owned();
         self.run.counts.record_rejection("a message", &code);
-        if refused.is_retryable() {
-            self.answer(log, place, Outcome::Again(code.into()));
-            let asked = Duration::from_millis(refused.retry_ms).min(LOAD_RESPONSE_TIMEOUT);
+        if rejection.is_retryable() {
+            self.log_response(log, place, Outcome::Again(code.into()));
+            let asked = Duration::from_millis(rejection.retry_ms).min(LOAD_RESPONSE_TIMEOUT);
             let wait = micros(if asked.is_zero() { self.run.jitter(LOAD_RETRY_DELAY) } else { asked });
             self.pending[place].state = State::Waiting(self.run.now() + wait);
             return true;
         }
-        self.answer(log, place, Outcome::Refused(code.into()));
+        self.log_response(log, place, Outcome::Refused(code.into()));
         self.pending.remove(place);
-        self.settled += 1;
+        self.settled_turns += 1;
         // The rest of the script depends on this message, so abandon the conversation.
         self.session_state().is_abandoned.store(true, Ordering::Relaxed);
         true
     }
 
-    fn answer(&mut self, log: &mut ActorLog, place: usize, outcome: Outcome<'_>) {
+    fn log_response(&mut self, log: &mut ActorLog, place: usize, outcome: Outcome<'_>) {
         self.progressed_at = self.run.now();
         let pending = &self.pending[place];
         log.write(&Line::Answer(Response {
@@ -358,7 +360,7 @@ impl SideProgress {
         }));
     }
 
-    fn place(&self, id: &str) -> Option<usize> {
+    fn pending_index(&self, id: &str) -> Option<usize> {
         let turn = turn_of(self.side, id)?;
         self.pending.iter().position(|pending| pending.turn == turn)
     }
@@ -370,7 +372,7 @@ impl SideProgress {
         log.write(&Line::Event(Seen { c: connection, t: self.progressed_at, ..line }));
         self.last_seq = self.last_seq.max(event.seq);
         self.known_seq = self.known_seq.max(event.seq);
-        let theirs = event.id.as_ref().and_then(|id| turn_of(other(self.side), &id.0));
+        let theirs = event.id.as_ref().and_then(|id| turn_of(other_side(self.side), &id.0));
         // Use the turn's number, so that an event replayed after a reconnect or transfer is not counted
         // twice.
         if let Some(turn) = theirs.filter(|_| event.kind.0 == "message") {
@@ -402,14 +404,14 @@ pub(super) fn history_event<'a>(event: &'a Event<'_>, actor: u32, session: u32, 
     }
 }
 
-fn other(side: Side) -> Side {
+fn other_side(side: Side) -> Side {
     match side {
         Side::Customer => Side::Agent,
         Side::Agent => Side::Customer,
     }
 }
 
-fn prefix(side: Side) -> char {
+fn id_prefix(side: Side) -> char {
     match side {
         Side::Customer => 'c',
         Side::Agent => 'a',
@@ -418,7 +420,7 @@ fn prefix(side: Side) -> char {
 
 fn message_id(run: &Run, side: Side, turn: u32) -> String {
     let mut id = String::with_capacity(11);
-    id.push(prefix(side));
+    id.push(id_prefix(side));
     // Writing to a String does not fail.
     let _ = write!(id, "{turn}");
     if run.options.service == DRILL_NAME {
@@ -428,7 +430,7 @@ fn message_id(run: &Run, side: Side, turn: u32) -> String {
 }
 
 fn turn_of(side: Side, id: &str) -> Option<u32> {
-    id.strip_prefix(prefix(side))?.trim_end_matches(MessageId::CANARY_SUFFIX).parse().ok()
+    id.strip_prefix(id_prefix(side))?.trim_end_matches(MessageId::CANARY_SUFFIX).parse().ok()
 }
 
 pub(super) fn micros(wait: Duration) -> Micros {

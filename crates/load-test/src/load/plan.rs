@@ -15,7 +15,7 @@ pub(super) enum Script {
     /// A recorded conversation, with the indexes of each side's turns.
     Recorded {
         turns: Vec<Turn>,
-        places: [Vec<u32>; 2],
+        turn_indexes: [Vec<u32>; 2],
     },
     /// The customer sends texts of `size` bytes until the run ends.
     Synthetic {
@@ -42,18 +42,18 @@ impl Script {
     }
 
     fn recorded(conversation: &Conversation) -> Self {
-        let mut places = [Vec::new(), Vec::new()];
+        let mut turn_indexes = [Vec::new(), Vec::new()];
         for (place, turn) in (0..).zip(&conversation.turns) {
-            places[turn.side as usize].push(place);
+            turn_indexes[turn.side as usize].push(place);
         }
-        Self::Recorded { turns: conversation.turns.clone(), places }
+        Self::Recorded { turns: conversation.turns.clone(), turn_indexes }
     }
 
     /// The `k`-th turn of a side, from 0; `None` after its last.
     pub fn turn_condition(&self, side: Side, k: u32) -> Option<TurnCondition> {
         match self {
-            Self::Recorded { turns, places } => {
-                let place = *places[side as usize].get(k as usize)?;
+            Self::Recorded { turns, turn_indexes } => {
+                let place = *turn_indexes[side as usize].get(k as usize)?;
                 let turn = &turns[place as usize];
                 // `place` turns precede this one. `k` of them are from this side, and the rest are from the
                 // other.
@@ -69,8 +69,8 @@ impl Script {
     /// The text of a turn that has a [`Self::turn_condition`].
     pub fn text(&self, side: Side, k: u32) -> Cow<'_, str> {
         match self {
-            Self::Recorded { turns, places } => {
-                Cow::Borrowed(&turns[places[side as usize][k as usize] as usize].text)
+            Self::Recorded { turns, turn_indexes } => {
+                Cow::Borrowed(&turns[turn_indexes[side as usize][k as usize] as usize].text)
             }
             Self::Synthetic { size } => {
                 let mut text = "x".repeat(*size);
@@ -85,7 +85,7 @@ impl Script {
     /// The number of a side's turns, or `None` if it continues until the deadline.
     pub fn turn_count(&self, side: Side) -> Option<u32> {
         match self {
-            Self::Recorded { places, .. } => u32::try_from(places[side as usize].len()).ok(),
+            Self::Recorded { turn_indexes, .. } => u32::try_from(turn_indexes[side as usize].len()).ok(),
             Self::Synthetic { .. } | Self::Silent => (side == Side::Agent).then_some(0),
         }
     }
@@ -96,7 +96,7 @@ impl Script {
 pub(super) struct Pacer {
     pace: Pace,
     began: OnceLock<Micros>,
-    slots: AtomicU64,
+    next_slot: AtomicU64,
     is_winding_down: AtomicBool,
 }
 
@@ -106,7 +106,7 @@ impl Pacer {
         Self {
             pace,
             began: OnceLock::new(),
-            slots: AtomicU64::new(0),
+            next_slot: AtomicU64::new(0),
             is_winding_down: AtomicBool::new(false),
         }
     }
@@ -118,11 +118,11 @@ impl Pacer {
     /// counts as latency. Slots older than [`LOAD_SEND_OVERDUE_MAX`] are skipped, because they indicate a shortage
     /// of ready senders rather than a slow server. Such a shortage occurs when senders wait for the other
     /// side's turns, or when few conversations remain.
-    pub fn intended_send_time(&self, cue: &TurnCondition, began: Micros, now: Micros) -> Micros {
+    pub fn intended_send_time(&self, condition: &TurnCondition, began: Micros, now: Micros) -> Micros {
         match self.pace {
             Pace::Fast => now,
-            Pace::Recorded(speed) => now.max(began + (cue.at_ms as f64 * 1e3 / speed) as Micros),
-            Pace::Rate(rate) => self.slot(rate, now),
+            Pace::Recorded(speed) => now.max(began + (condition.at_ms as f64 * 1e3 / speed) as Micros),
+            Pace::Rate(rate) => self.take_slot(rate, now),
         }
     }
 
@@ -131,12 +131,12 @@ impl Pacer {
         self.is_winding_down.store(true, Ordering::Relaxed);
     }
 
-    fn slot(&self, rate: f64, now: Micros) -> Micros {
+    fn take_slot(&self, rate: f64, now: Micros) -> Micros {
         let began = *self.began.get_or_init(|| now);
         let oldest = now.saturating_sub(micros(LOAD_SEND_OVERDUE_MAX));
         let first = (oldest.saturating_sub(began) as f64 * rate / 1e6).ceil() as u64;
-        self.slots.fetch_max(first, Ordering::Relaxed);
-        let slot = self.slots.fetch_add(1, Ordering::Relaxed);
+        self.next_slot.fetch_max(first, Ordering::Relaxed);
+        let slot = self.next_slot.fetch_add(1, Ordering::Relaxed);
         let slot = began + (slot as f64 * 1e6 / rate) as Micros;
         if self.is_winding_down.load(Ordering::Relaxed) { slot.max(now) } else { slot }
     }

@@ -24,8 +24,8 @@ pub(super) async fn show(run: Arc<Run>) {
         let acked = run.counts.acked.load(Ordering::Relaxed);
         let rate = (acked - before) as f64 / every.as_secs_f64();
         before = acked;
-        let done = run.counts.done.load(Ordering::Relaxed);
-        let line = line(&run, acked, rate);
+        let done = run.counts.sessions_done.load(Ordering::Relaxed);
+        let line = status_line(&run, acked, rate);
         if terminal {
             bar.set_position(done);
             bar.set_message(line);
@@ -46,15 +46,15 @@ pub(super) fn second_connections_line(counts: &Counts) -> String {
     )
 }
 
-fn line(run: &Run, acked: u64, rate: f64) -> String {
+fn status_line(run: &Run, acked: u64, rate: f64) -> String {
     let counts = &run.counts;
-    let repeated = counts.repeated.load(Ordering::Relaxed);
-    let again = counts.reconnected.load(Ordering::Relaxed);
+    let repeated = counts.retried.load(Ordering::Relaxed);
+    let reconnects = counts.reconnected.load(Ordering::Relaxed);
     let opened = counts.second_opened.load(Ordering::Relaxed);
-    let refusal =
+    let last_error =
         counts.last_rejection.lock().clone().map(|r| format!(", last error: {r}")).unwrap_or_default();
     format!(
-        "{acked} acknowledged, {rate:.0}/s, {repeated} retried, {again} reconnects, {opened} second \
-         connections{refusal}"
+        "{acked} acknowledged, {rate:.0}/s, {repeated} retried, {reconnects} reconnects, {opened} second \
+         connections{last_error}"
     )
 }

@@ -12,12 +12,12 @@ use holdfast_base::limits::LOAD_CONCURRENT_READ_BACKS;
 
 pub(super) async fn read_customer_transcripts(run: &Arc<Run>) {
     stream::iter(&run.sessions)
-        .for_each_concurrent(LOAD_CONCURRENT_READ_BACKS, |talk| async {
-            let log = talk.customer_log.lock().take();
-            let (Some(mut log), Some(opened)) = (log, talk.session.get()) else { return };
+        .for_each_concurrent(LOAD_CONCURRENT_READ_BACKS, |session| async {
+            let log = session.customer_log.lock().take();
+            let (Some(mut log), Some(opened)) = (log, session.session.get()) else { return };
             let path = [format!("/v1/sessions/{}/transcript", opened.id)];
             let text = run.fetch_transcript(&run.options.urls, &path, &opened.token).await;
-            keep(run, &mut log, opened, text);
+            log_transcript(run, &mut log, opened, text);
         })
         .await;
 }
@@ -31,11 +31,11 @@ pub(super) async fn read_agent_transcripts(run: &Arc<Run>, index: usize, log: &m
             format!("/v1/records/{}/transcript", opened.id),
         ];
         let text = run.fetch_transcript(&run.options.staff_urls, &paths, token).await;
-        keep(run, log, opened, text);
+        log_transcript(run, log, opened, text);
     }
 }
 
-fn keep(run: &Run, log: &mut ActorLog, opened: &ServerSession, text: Option<String>) {
+fn log_transcript(run: &Run, log: &mut ActorLog, opened: &ServerSession, text: Option<String>) {
     let Some(text) = text else { return };
     let Ok(transcript) = serde_json::from_str::<wire::Transcript<'_>>(&text) else {
         return run.counts.record_rejection("a transcript", "cannot be parsed");

@@ -32,7 +32,7 @@ pub(super) struct Run {
     pub stop_agents: CancellationToken,
     clock: Clock,
     began_unix_ms: u64,
-    connections: AtomicU32,
+    connection_count: AtomicU32,
     end_requested_at: OnceLock<Micros>,
     rebalances: AtomicU32,
 }
@@ -40,10 +40,10 @@ pub(super) struct Run {
 /// Counters for the progress display.
 #[derive(Debug, Default)]
 pub(super) struct Counts {
-    pub begun: AtomicU64,
-    pub done: AtomicU64,
+    pub sessions_begun: AtomicU64,
+    pub sessions_done: AtomicU64,
     pub acked: AtomicU64,
-    pub repeated: AtomicU64,
+    pub retried: AtomicU64,
     pub reconnected: AtomicU64,
     /// Second connections that clients began to open because their first was silent.
     pub second_opened: AtomicU64,
@@ -58,8 +58,8 @@ impl Counts {
     }
 
     /// Records the latest rejection.
-    pub fn record_rejection(&self, what: &str, code: &str) {
-        *self.last_rejection.lock() = Some(format!("{what}: {code}"));
+    pub fn record_rejection(&self, subject: &str, code: &str) {
+        *self.last_rejection.lock() = Some(format!("{subject}: {code}"));
     }
 }
 
@@ -92,12 +92,12 @@ pub(super) struct ServerSession {
     pub number: u32,
 }
 
-const OPEN_END: u32 = u32::MAX;
+const UNKNOWN_TOTAL: u32 = u32::MAX;
 
 impl SessionState {
     fn new(content: &Content, number: usize) -> Self {
         let script = Script::new(content, number);
-        let total = |side| AtomicU32::new(script.turn_count(side).unwrap_or(OPEN_END));
+        let total = |side| AtomicU32::new(script.turn_count(side).unwrap_or(UNKNOWN_TOTAL));
         Self {
             message_totals: [total(Side::Customer), total(Side::Agent)],
             script,
@@ -115,7 +115,7 @@ impl SessionState {
     /// A side's total number of messages, or `None` if that is not known yet.
     pub fn total(&self, side: Side) -> Option<u32> {
         let total = self.message_totals[side as usize].load(Ordering::Acquire);
-        (total != OPEN_END).then_some(total)
+        (total != UNKNOWN_TOTAL).then_some(total)
     }
 
     /// Sets a side's final number of messages.
@@ -158,7 +158,7 @@ impl Run {
             sessions: (0..options.total_sessions).map(|n| SessionState::new(&options.content, n)).collect(),
             stop_agents: CancellationToken::new(),
             clock,
-            connections: AtomicU32::new(0),
+            connection_count: AtomicU32::new(0),
             end_requested_at: OnceLock::new(),
             rebalances: AtomicU32::new(0),
             options,
@@ -190,7 +190,7 @@ impl Run {
 
     /// A number for a new connection, from 1.
     pub fn next_connection(&self) -> u32 {
-        self.connections.fetch_add(1, Ordering::Relaxed) + 1
+        self.connection_count.fetch_add(1, Ordering::Relaxed) + 1
     }
 
     /// Sleeps for `base` with jitter, so that the clients of a lost node do not all reconnect at once.
@@ -203,9 +203,9 @@ impl Run {
         base / 2 + self.random_up_to(base / 2)
     }
 
-    /// A random duration up to `most`.
-    pub fn random_up_to(&self, most: Duration) -> Duration {
-        most.mul_f64(f64::from(random() as u32) / f64::from(u32::MAX))
+    /// A random duration up to `max`.
+    pub fn random_up_to(&self, max: Duration) -> Duration {
+        max.mul_f64(f64::from(random() as u32) / f64::from(u32::MAX))
     }
 
     /// The address for an attempt, rotating through `urls` from index `first`.
@@ -243,8 +243,8 @@ impl Run {
     /// The sessions that the agent with this index handled last.
     pub fn sessions_of(&self, index: usize) -> Vec<&ServerSession> {
         let agent = u32::try_from(index).unwrap_or(u32::MAX).saturating_add(1);
-        let talks = self.sessions.iter().filter(|talk| talk.agent.load(Ordering::Relaxed) == agent);
-        talks.filter_map(|talk| talk.session.get()).collect()
+        let talks = self.sessions.iter().filter(|session| session.agent.load(Ordering::Relaxed) == agent);
+        talks.filter_map(|session| session.session.get()).collect()
     }
 
     /// The nickname of the customer of conversation `number`.

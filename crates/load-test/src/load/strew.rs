@@ -86,14 +86,14 @@ impl Run {
             ("typing", json!({"on": true, "preview": say(6)})),
         ];
         for (route, body) in requests {
-            let ask = |base: &str| {
+            let build_request = |base: &str| {
                 let request = self.http.post(format!("{base}/v1/sessions/{session}/{route}"));
                 request.bearer_auth(token).json(&body)
             };
-            match self.retry_until_final(&self.options.urls, number, ask).await {
-                Ok(answer) if answer.status < 300 => {}
-                Ok(answer) => {
-                    self.counts.record_rejection("a canary", &format!("{route}: {}", answer.describe()))
+            match self.retry_until_final(&self.options.urls, number, build_request).await {
+                Ok(response) if response.status < 300 => {}
+                Ok(response) => {
+                    self.counts.record_rejection("a canary", &format!("{route}: {}", response.describe()))
                 }
                 Err(_) => self.counts.record_rejection("a canary", route),
             }

@@ -14,7 +14,7 @@ const UNTRACKED_LINK_BYTES_MAX: usize = 100;
 // How plain versions mark a picture.
 pattern!(PICTURE = r"\[(image|cid:|https?:)|\u{fffc}");
 
-struct Plain<'a> {
+struct PlainIndex<'a> {
     text: &'a str,
     /// Its letters and digits outside of markup, in lower case.
     letters: String,
@@ -25,11 +25,11 @@ struct Plain<'a> {
     has_pictures: bool,
     /// The letters that earlier lines have matched.
     cursor: usize,
-    search_bytes: usize,
+    search_budget: usize,
 }
 
 /// A line of the formatted version.
-struct Line<'a> {
+struct FormattedLine<'a> {
     whole: &'a str,
     content: &'a str,
     /// Where it is among the letters of the plain version, or else belongs.
@@ -38,8 +38,8 @@ struct Line<'a> {
 }
 
 pub(crate) fn complete(plain: &str, formatted: &str) -> String {
-    let mut known = Plain::new(plain, SEARCH_FACTOR * formatted.len());
-    let lines: Vec<Line<'_>> = formatted.lines().map(|line| known.locate(line)).collect();
+    let mut known = PlainIndex::new(plain, SEARCH_FACTOR * formatted.len());
+    let lines: Vec<FormattedLine<'_>> = formatted.lines().map(|line| known.locate(line)).collect();
     // A line may be there in another order, as the cells of a table are.
     let mut unmatched = WordCounts::of(plain);
     for line in lines.iter().filter(|line| line.is_found) {
@@ -71,8 +71,8 @@ pub(crate) fn complete(plain: &str, formatted: &str) -> String {
     text + &plain[copied..]
 }
 
-impl<'a> Plain<'a> {
-    fn new(text: &'a str, search_bytes: usize) -> Self {
+impl<'a> PlainIndex<'a> {
+    fn new(text: &'a str, search_budget: usize) -> Self {
         let mut letters = String::new();
         let mut ends = vec![0];
         for (end, letter) in letters_of(text) {
@@ -87,11 +87,11 @@ impl<'a> Plain<'a> {
             unwrapped,
             has_pictures: PICTURE.is_match(text),
             cursor: 0,
-            search_bytes,
+            search_budget,
         }
     }
 
-    fn locate<'l>(&mut self, whole: &'l str) -> Line<'l> {
+    fn locate<'l>(&mut self, whole: &'l str) -> FormattedLine<'l> {
         let content = without_line_marks(whole);
         let wanted: String = letters_of(content).map(|(_, letter)| letter).collect();
         let rest = &self.letters[self.cursor..];
@@ -100,13 +100,13 @@ impl<'a> Plain<'a> {
             // A short line may be a part of any word.
             found =
                 found.filter(|at| !wanted.is_empty() && self.is_whole_match(self.cursor + at, wanted.len()));
-        } else if found.is_none() && self.search_bytes >= rest.len() {
-            self.search_bytes -= rest.len();
+        } else if found.is_none() && self.search_budget >= rest.len() {
+            self.search_budget -= rest.len();
             found = rest.find(&wanted);
         }
         let at = self.cursor + found.unwrap_or(0);
         self.cursor = at + found.map_or(0, |_| wanted.len());
-        Line { whole, content, letter_offset: at, is_found: found.is_some() }
+        FormattedLine { whole, content, letter_offset: at, is_found: found.is_some() }
     }
 
     /// Whether these letters end a word, and follow the previous line or end a line themselves.
@@ -119,7 +119,7 @@ impl<'a> Plain<'a> {
     }
 
     /// The links and pictures of a line that the text lacks, each with the offset at which it belongs.
-    fn missing_items<'l>(&mut self, line: &Line<'l>) -> Vec<(usize, &'l str)> {
+    fn missing_items<'l>(&mut self, line: &FormattedLine<'l>) -> Vec<(usize, &'l str)> {
         let mut items = Vec::new();
         let mut at = line.letter_offset;
         let mut read = 0;
@@ -157,8 +157,8 @@ impl<'a> Plain<'a> {
 
     /// Beyond the limit of searches, everything counts as missing.
     fn contains(&mut self, text: &str) -> bool {
-        let Some(left) = self.search_bytes.checked_sub(self.unwrapped.len()) else { return false };
-        self.search_bytes = left;
+        let Some(left) = self.search_budget.checked_sub(self.unwrapped.len()) else { return false };
+        self.search_budget = left;
         self.unwrapped.contains(&text.trim_end_matches(']').to_lowercase().replace(' ', ""))
     }
 }

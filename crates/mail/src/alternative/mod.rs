@@ -53,7 +53,7 @@ fn has_lost_accents(plain: &str, formatted: &str) -> bool {
 }
 
 /// Whether `other` is more than another version of a known text.
-pub(crate) fn adds_to(known: &str, other: &str) -> bool {
+pub(crate) fn has_new_words(known: &str, other: &str) -> bool {
     let other = words(other);
     !other.is_empty() && 10 * other.difference(&words(known)).count() > other.len()
 }

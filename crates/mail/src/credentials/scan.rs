@@ -49,8 +49,9 @@ pub(super) fn find_plain(bytes: &[u8], from: usize) -> Option<Range<usize>> {
     bytes.get(from..)?.windows(2).zip(from..).filter(is_possible).find_map(|(_, start)| {
         percent_decoded_at(bytes, start).filter(|(byte, _)| may_start[usize::from(*byte)])?;
         let cursor = || Cursor { bytes, at: start, chars_until_space: 0 };
-        let prefixed =
-            || PREFIXED_CREDENTIALS.iter().find_map(|(prefix, length)| cursor().prefixed(prefix, *length));
+        let prefixed = || {
+            PREFIXED_CREDENTIALS.iter().find_map(|(prefix, length)| cursor().prefixed_end(prefix, *length))
+        };
         let mut end =
             cursor().signed_token_end().filter(|_| !ends_in_blob(&bytes[from..start])).or_else(prefixed)?;
         // A token with further fields continues up to a line break.
@@ -113,7 +114,7 @@ impl Cursor<'_> {
             .then_some(self.at)
     }
 
-    fn prefixed(mut self, prefix: &str, length: usize) -> Option<usize> {
+    fn prefixed_end(mut self, prefix: &str, length: usize) -> Option<usize> {
         for expected in prefix.bytes() {
             self.take(|byte| byte == expected || expected == b'#' && byte.is_ascii_digit())?;
         }

@@ -21,7 +21,7 @@ const HEADER_BLOCK_NAMES: [&str; 4] = [
 ];
 /// The attribution in Gmail, Thunderbird, Roundcube and Yahoo.
 const ATTRIBUTION_NAMES: [&str; 4] = ["gmail_attr", "moz-cite-prefix", "reply-intro", "yahoo-quoted-begin"];
-const ATTRIBUTION_BYTES: usize = 300;
+const ATTRIBUTION_BYTES_MAX: usize = 300;
 
 // The line above the headers in Outlook and Windows Mail.
 pattern!(BORDER = r"(?i)border.*(#e1e1e1|#b5c4df|rgb\((181, ?196, ?223|225, ?225, ?225|229, ?229, ?229)\))");
@@ -81,7 +81,7 @@ fn follows_web_headers(node: &Node<'_>) -> bool {
 }
 
 /// The previous email, given the bytes of `text` that each marker covers.
-pub(super) fn find(text: &str, mut markers: Vec<(Marker, Range<usize>)>) -> Option<HtmlQuote> {
+pub(super) fn find_quote(text: &str, mut markers: Vec<(Marker, Range<usize>)>) -> Option<HtmlQuote> {
     // Joining the cells of a row moves their text.
     markers.retain(|(_, bytes)| text.get(bytes.clone()).is_some());
     markers.sort_by_key(|(_, bytes)| (bytes.start, usize::MAX - bytes.end));
@@ -123,7 +123,7 @@ fn introduces_quote(text: &str, bytes: &Range<usize>, markers: &[(Marker, Range<
     let is_below = |(marker, next): &(Marker, Range<usize>)| {
         *marker == Marker::Container && text.get(bytes.end..next.start).is_some_and(|gap| !has_text(gap))
     };
-    line.len() <= ATTRIBUTION_BYTES
+    line.len() <= ATTRIBUTION_BYTES_MAX
         && line.ends_with([':', '：'])
         && line.contains(char::is_numeric)
         && !line.contains(['\n', '?', '!'])

@@ -15,7 +15,7 @@ use flate2::write::DeflateEncoder;
 use holdfast_knowledge::html::{ParseBudget, parse_within};
 use htmd::node::Tree;
 
-use super::{HIDDEN, Writer, convert};
+use super::{HIDDEN_TAGS, Writer, convert};
 use crate::mime::Part;
 use crate::{Body, alternative, credentials};
 
@@ -23,9 +23,9 @@ use crate::{Body, alternative, credentials};
 const HTML_BYTES_MAX: usize = 256 << 10;
 /// The styles that are filtered. The parser can repeat one in every paragraph.
 const STYLE_BYTES_MAX: usize = 4 * HTML_BYTES_MAX;
-const ATTRIBUTES: &str =
+const ALLOWED_ATTRIBUTES: &str =
     "style dir align valign bgcolor color face size border cellpadding cellspacing colspan rowspan width";
-const PROPERTIES: &str = "color background background-color font font-family font-size font-style font-weight \
+const ALLOWED_CSS_PROPERTIES: &str = "color background background-color font font-family font-size font-style font-weight \
     line-height letter-spacing text-align text-decoration text-decoration-line text-indent text-transform \
     vertical-align white-space direction list-style-type width max-width border border-top border-right \
     border-bottom border-left border-color border-style border-width border-radius border-collapse \
@@ -100,20 +100,20 @@ impl Source {
         let html = Builder::default()
             .add_tags("address big font section tfoot".split(' '))
             .rm_tags("area details map summary".split(' '))
-            .clean_content_tags(HIDDEN.into_iter().chain(["audio", "object", "video"]).collect())
-            .generic_attributes(ATTRIBUTES.split(' ').collect())
+            .clean_content_tags(HIDDEN_TAGS.into_iter().chain(["audio", "object", "video"]).collect())
+            .generic_attributes(ALLOWED_ATTRIBUTES.split(' ').collect())
             .tag_attributes(HashMap::from(
                 own_attributes.map(|(tag, names)| (tag, names.split(' ').collect())),
             ))
             // Outlook's style sheet removes the margins of these paragraphs, and so does the desk.
             .add_allowed_classes("p", "MsoNormal MsoPlainText MsoListParagraph".split(' '))
-            .filter_style_properties(PROPERTIES.split(' ').collect())
+            .filter_style_properties(ALLOWED_CSS_PROPERTIES.split(' ').collect())
             .url_schemes(HashSet::from(["http", "https", "mailto", "tel", "cid"]))
             .url_relative(UrlRelative::Deny)
             .attribute_filter(move |_, name, value| {
                 let before =
                     counted.fetch_add(if name == "style" { value.len() } else { 0 }, Ordering::Relaxed);
-                if before > STYLE_BYTES_MAX { None } else { attribute(name, value, &pictures) }
+                if before > STYLE_BYTES_MAX { None } else { filter_attribute(name, value, &pictures) }
             })
             .clean(&self.markup)
             .to_string();
@@ -121,7 +121,11 @@ impl Source {
     }
 }
 
-fn attribute<'a>(name: &str, value: &'a str, pictures: &BTreeMap<String, String>) -> Option<Cow<'a, str>> {
+fn filter_attribute<'a>(
+    name: &str,
+    value: &'a str,
+    pictures: &BTreeMap<String, String>,
+) -> Option<Cow<'a, str>> {
     let cid = value.trim().split_once(':').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("cid"));
     match (name, cid) {
         _ if credentials::occur_in(value) => None,
@@ -173,7 +177,10 @@ fn sanitize(
     let shown = convert(&tree, Writer { is_email: true, ..Writer::default() }).text;
     let lacks_checkbox = text.contains("[x] ") && !shown.contains("[x] ");
     if lacks_checkbox
-        || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED_MARK), text)
+        || alternative::has_new_words(
+            &format!("{shown} {} [embedded content]", credentials::REMOVED_MARK),
+            text,
+        )
     {
         return Err(WithholdReason::Incomplete);
     }

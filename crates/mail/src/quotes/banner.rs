@@ -4,7 +4,7 @@ use super::signature::PERSONAL;
 use super::{is_bare_rule, is_blank};
 
 const EXAMINED_LINES_MAX: usize = 30;
-const BANNER_BYTES: usize = 600;
+const BANNER_BYTES_MAX: usize = 600;
 const WRAPPED_LINE_CHARS: std::ops::Range<usize> = 55..82;
 /// Proofpoint encloses its banner in this word with `Start` and `End`.
 const PROOFPOINT_MARKER: &str = "ZjQcmQRYFpfptBanner";
@@ -43,7 +43,7 @@ pattern!(
 );
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Line {
+enum LineKind {
     /// Such as "Caution:".
     Heading,
     ExternalWarning,
@@ -61,11 +61,11 @@ pub(super) fn line_count(lines: &[&str]) -> usize {
     while at < head.len() {
         let count = wrapped_line_count(&head[at..]);
         match classify(&head[at..at + count].join(" ")) {
-            Line::ExternalWarning => end = at + count,
-            Line::Advice if end > 0 && at <= end + 1 => end = at + count,
-            Line::Heading => {}
-            Line::Advice | Line::Other if is_gap(head[at]) => {}
-            Line::Advice | Line::Other => break,
+            LineKind::ExternalWarning => end = at + count,
+            LineKind::Advice if end > 0 && at <= end + 1 => end = at + count,
+            LineKind::Heading => {}
+            LineKind::Advice | LineKind::Other if is_gap(head[at]) => {}
+            LineKind::Advice | LineKind::Other => break,
         }
         at += count;
     }
@@ -76,7 +76,7 @@ pub(super) fn starts_banner(lines: &[&str]) -> bool {
     let text = lines.join(" ").to_lowercase();
     FIRST_CONTACT.is_match(&text)
         || sentences(&text).next().is_some_and(|first| SOURCE.is_match(&first))
-        || classify(&lines.join(" ")) == Line::ExternalWarning
+        || classify(&lines.join(" ")) == LineKind::ExternalWarning
 }
 
 /// Above its banner, Proofpoint repeats the start of the text for the previews of mail programs.
@@ -119,28 +119,28 @@ fn sentences(text: &str) -> impl Iterator<Item = String> {
     trimmed.map(|it| LABEL.replace(it, "").into_owned()).filter(|it| !it.is_empty())
 }
 
-fn classify(line: &str) -> Line {
-    if line.len() > BANNER_BYTES || !line.contains(char::is_alphabetic) {
-        return Line::Other;
+fn classify(line: &str) -> LineKind {
+    if line.len() > BANNER_BYTES_MAX || !line.contains(char::is_alphabetic) {
+        return LineKind::Other;
     }
     let text = line.trim().to_lowercase();
     let all: Vec<String> = sentences(&text).collect();
     if FIRST_CONTACT.is_match(&text) && (text.starts_with('[') || all.len() <= 2 && !text.contains("? ")) {
-        return Line::ExternalWarning;
+        return LineKind::ExternalWarning;
     }
     // The single word "External" may be an answer.
     let is_decorated = text.contains([' ', '[', '*', '<']) || line.trim() == "EXTERNAL";
     let warns = |sentence: &String| SOURCE.is_match(sentence) || is_decorated && TAG.is_match(sentence);
     let may_be_own = PERSONAL.is_match(&format!("{text} "));
     match all.first() {
-        None => Line::Heading,
-        Some(_) if may_be_own || !all.iter().all(|it| warns(it) || TOPIC.is_match(it)) => Line::Other,
-        Some(first) if SOURCE.is_match(first) => Line::ExternalWarning,
+        None => LineKind::Heading,
+        Some(_) if may_be_own || !all.iter().all(|it| warns(it) || TOPIC.is_match(it)) => LineKind::Other,
+        Some(first) if SOURCE.is_match(first) => LineKind::ExternalWarning,
         // The sender's own words may follow a tag on its line.
         Some(first) if warns(first) && all.get(1).is_none_or(|it| warns(it) || ADVICE.is_match(it)) => {
-            Line::ExternalWarning
+            LineKind::ExternalWarning
         }
-        Some(first) if ADVICE.is_match(first) => Line::Advice,
-        Some(_) => Line::Other,
+        Some(first) if ADVICE.is_match(first) => LineKind::Advice,
+        Some(_) => LineKind::Other,
     }
 }

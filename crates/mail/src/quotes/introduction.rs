@@ -1,8 +1,8 @@
 //! Recognizes the lines with which a mail program introduces the previous email.
 
 use super::{
-    BLOCK_LINES_MAX, FROM_LABELS, MARK, SUBJECT_LABELS, ends_with_colon, has_label, is_blank,
-    is_direction_mark, is_quoted, is_rule, label,
+    BLOCK_LINES_MAX, FROM_LABELS, MARK, SUBJECT_LABELS, ends_with_colon, has_label, header_label, is_blank,
+    is_direction_mark, is_quoted, is_rule,
 };
 use crate::Headers;
 
@@ -74,7 +74,7 @@ pub(super) fn read(lines: &[&str]) -> Option<(Introduction, usize)> {
     {
         return Some((Introduction::Separator, 1));
     }
-    if let Some(count) = notes_lines(lines) {
+    if let Some(count) = lotus_notes_line_count(lines) {
         return Some((Introduction::Attribution, count));
     }
     header_line_count(lines).map(|count| (Introduction::Headers, count)).or_else(|| {
@@ -96,7 +96,7 @@ pub(super) fn first_line_attribution(lines: &[&str]) -> Option<(Introduction, us
 
 /// The length of an attribution with the empty lines below it, if quote marks follow. Those are evidence too,
 /// so it may be in any language, be wrapped anywhere, and lack a time.
-pub(super) fn lines_above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
+pub(super) fn attribution_len_above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
     let is_own = |line: &&&str| !is_blank(line) && !is_quoted(line);
     let count = lines.iter().take(ATTRIBUTION_SIZE_MAX.1 + 1).take_while(is_own).count();
     if !headers.is_reply() || !(1..=ATTRIBUTION_SIZE_MAX.1).contains(&count) {
@@ -174,17 +174,17 @@ pub(crate) fn header_block_len(lines: &[&str]) -> Option<usize> {
         // Recipients wrap. Below an empty line, only a paragraph for each header continues the block.
         let is_adjacent = block.last().is_some_and(|(last, _)| last + 1 == at);
         let is_spaced = block.len() < 4 && block.windows(2).all(|pair| pair[0].0 + 1 < pair[1].0);
-        if !(is_adjacent || is_spaced && label(line).is_some()) {
+        if !(is_adjacent || is_spaced && header_label(line).is_some()) {
             break;
         }
         block.push((at, line));
     }
-    block.retain(|(_, line)| label(line).is_some());
+    block.retain(|(_, line)| header_label(line).is_some());
     let is_dated = block.iter().any(|(_, line)| ANY_YEAR.is_match(line) || ANY_TIME.is_match(line));
     block.last().filter(|_| block.len() >= 3 && is_dated).map(|(at, _)| at + 1)
 }
 
-fn notes_lines(lines: &[&str]) -> Option<usize> {
+fn lotus_notes_line_count(lines: &[&str]) -> Option<usize> {
     let find = |from: usize, count: usize, names| {
         (from..lines.len()).take(count).find(|at| has_label(lines[*at].trim_start(), names))
     };
@@ -246,7 +246,7 @@ fn header_line_count(lines: &[&str]) -> Option<usize> {
     {
         return None;
     }
-    let step = if matches!(lines, [_, gap, next, ..] if is_blank(gap) && !is_quoted(next) && label(next).is_some())
+    let step = if matches!(lines, [_, gap, next, ..] if is_blank(gap) && !is_quoted(next) && header_label(next).is_some())
     {
         2
     } else {
@@ -254,7 +254,7 @@ fn header_line_count(lines: &[&str]) -> Option<usize> {
     };
     let candidates = lines.iter().step_by(step).take(BLOCK_LINES_MAX);
     let block: Vec<_> = candidates
-        .take_while(|line| !is_blank(line) && !is_quoted(line) && (step == 1 || label(line).is_some()))
+        .take_while(|line| !is_blank(line) && !is_quoted(line) && (step == 1 || header_label(line).is_some()))
         .collect();
     let from = block.iter().find(|line| has_label(line, FROM_LABELS))?;
     let signs = [
@@ -265,13 +265,13 @@ fn header_line_count(lines: &[&str]) -> Option<usize> {
     // Above quote marks, the sender is enough.
     let mut below = lines.iter().skip(block.len()).take(3);
     if signs[0]
-        && block.iter().all(|line| label(line).is_some())
+        && block.iter().all(|line| header_label(line).is_some())
         && step == 1
         && below.find(|line| !is_blank(line)).is_some_and(|line| MARK.is_match(line))
     {
         return Some(block.len());
     }
-    let is_block = block.iter().filter_map(|line| label(line)).count() >= 3
+    let is_block = block.iter().filter_map(|line| header_label(line)).count() >= 3
         && signs.iter().filter(|it| **it).count() >= 2;
-    is_block.then_some(block.iter().rposition(|line| label(line).is_some())? * step + 1)
+    is_block.then_some(block.iter().rposition(|line| header_label(line).is_some())? * step + 1)
 }

@@ -35,7 +35,7 @@ struct NormalizedQuote<'a> {
     text: String,
     /// Where each line starts in `text`, and where the last one ends.
     line_offsets: Vec<usize>,
-    known: Vec<String>,
+    known_texts: Vec<String>,
 }
 
 impl Body {
@@ -94,7 +94,7 @@ impl Body {
         let text = lines.join("\n");
         let quote = NormalizedQuote::new(lines.get(head.end..).unwrap_or_default(), known);
         let matched = quote.known_line_count(|part| quote.is_notice(part, headers));
-        let has_known_start = quote.known.iter().any(|known| quote.text.starts_with(known));
+        let has_known_start = quote.known_texts.iter().any(|known| quote.text.starts_with(known));
         if matched == 0 && !has_known_start && !quote.has_excerpt(&quote.text) {
             return;
         }
@@ -165,10 +165,11 @@ impl<'a> NormalizedQuote<'a> {
             text.push_str(&normalize(line));
             offsets.push(text.len());
         }
-        let mut known: Vec<String> = known.iter().map(|it| it.lines().map(normalize).collect()).collect();
-        known.retain(|it| !it.is_empty());
-        known.dedup();
-        Self { lines, text, line_offsets: offsets, known }
+        let mut known_texts: Vec<String> =
+            known.iter().map(|it| it.lines().map(normalize).collect()).collect();
+        known_texts.retain(|it| !it.is_empty());
+        known_texts.dedup();
+        Self { lines, text, line_offsets: offsets, known_texts }
     }
 
     /// The number of leading lines that consist of at least one known text, and of paragraphs to skip.
@@ -184,7 +185,7 @@ impl<'a> NormalizedQuote<'a> {
         }
         let onward = |from| std::iter::successors(Some(from), |at| skipped.get(at).copied());
         let mut ends = BTreeSet::new();
-        for known in &self.known {
+        for known in &self.known_texts {
             let starts = onward(0).chain(ends.iter().rev().take(PARTIAL_MATCHES_MAX).copied());
             let found: Vec<usize> = starts.filter(|at| self.text[*at..].starts_with(known)).collect();
             ends.extend(found.into_iter().flat_map(|at| onward(at + known.len())));
@@ -194,7 +195,7 @@ impl<'a> NormalizedQuote<'a> {
 
     /// Whether a reduced text has the start or the end of a known one.
     fn has_excerpt(&self, text: &str) -> bool {
-        self.known.iter().filter(|known| known.len() >= EXCERPT_BYTES_RANGE.0).any(|known| {
+        self.known_texts.iter().filter(|known| known.len() >= EXCERPT_BYTES_RANGE.0).any(|known| {
             let end = known.floor_char_boundary(known.len().saturating_sub(EXCERPT_BYTES_RANGE.1));
             text.contains(&known[..known.floor_char_boundary(EXCERPT_BYTES_RANGE.1)])
                 || text.contains(&known[end..])

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::ending::{shows_answer, unmarked_heads};
 use super::introduction::header_block_len;
-use super::{has_answer, introductions, is_blank, is_quoted, new_lines, points_below};
+use super::{has_answer, introductions, is_blank, is_quoted, new_lines, refers_to_quote};
 use crate::Headers;
 use crate::alternative::{WordCounts, has_same_start};
 
@@ -59,7 +59,7 @@ impl MarkedQuote {
         let mark = |(at, line): (usize, &&str)| [if range.contains(&at) { "> " } else { "" }, line].concat();
         let new = new_lines(&lines.iter().enumerate().map(mark).collect::<Vec<_>>().join("\n"), headers)?;
         let is_outside = new.start >= range.end
-            || new.end <= range.start && !points_below(&lines[new.clone()], &vec![false; new.len()], true);
+            || new.end <= range.start && !refers_to_quote(&lines[new.clone()], &vec![false; new.len()], true);
         let quoted = &lines[..self.end];
         let heads = [vec![self.head.clone()], unmarked_heads(quoted, self.head.end)].concat();
         let is_answered = has_answer(&lines[range], self.head.len(), false, headers)

@@ -125,14 +125,14 @@ const fn is_direction_mark(c: char) -> bool {
     matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-pub(crate) fn label(line: &str) -> Option<String> {
+pub(crate) fn header_label(line: &str) -> Option<String> {
     let (name, _) = line[..line.floor_char_boundary(40)].split_once([':', '：'])?;
     Some(name.replace(['*', ' ', '\t', '\u{a0}'], "").to_lowercase())
 }
 
 /// Whether a line starts with one of these labels, which are separated by spaces.
 pub(crate) fn has_label(line: &str, names: &str) -> bool {
-    label(line).is_some_and(|it| names.split(' ').any(|name| name == it))
+    header_label(line).is_some_and(|it| names.split(' ').any(|name| name == it))
 }
 
 pub(crate) fn announces_forward(line: &str) -> bool {
@@ -144,7 +144,7 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
     let (mut is_folded, mut candidates) = (Vec::new(), 0);
     while is_folded.len() < lines.len() {
         let start = is_folded.len();
-        let (kinds, body) = match introduction::lines_above_marks(&lines[start..], headers) {
+        let (kinds, body) = match introduction::attribution_len_above_marks(&lines[start..], headers) {
             Some(length) => (vec![Introduction::NameOnly], start + length),
             None => introductions(lines, start),
         };
@@ -174,7 +174,7 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
         {
             candidates += 1;
             let is_bare = kinds == [Introduction::Headers] && !above().is_some_and(|line| is_rule(line));
-            if !points_below(&lines[..start], &is_folded, is_bare)
+            if !refers_to_quote(&lines[..start], &is_folded, is_bare)
                 && !has_answer(&lines[start..], body - start, is_bare, headers)
             {
                 break;
@@ -242,7 +242,7 @@ fn quote_end(lines: &[&str], start: usize, is_introduced: bool) -> usize {
 }
 
 /// Whether the text above an unmarked quote is no message by itself, or refers to what follows.
-fn points_below(above: &[&str], is_folded: &[bool], is_bare: bool) -> bool {
+fn refers_to_quote(above: &[&str], is_folded: &[bool], is_bare: bool) -> bool {
     let new = above.iter().zip(is_folded).filter(|(line, is_folded)| {
         !**is_folded && !is_blank(line) && !is_rule(line) && !DEVICE.is_match(line)
     });

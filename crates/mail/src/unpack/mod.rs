@@ -86,7 +86,7 @@ impl Container {
             Self::Smime => ("smime", ".p7m"),
             Self::OutlookMsg => ("message", ".msg"),
         };
-        let name = crate::headers::line(given.unwrap_or(stem));
+        let name = crate::headers::clean_line(given.unwrap_or(stem));
         if name.to_ascii_lowercase().ends_with(extension) { name } else { name + extension }
     }
 
@@ -119,7 +119,7 @@ impl Budget {
     }
 }
 
-fn file_head(mime: &str, name: &str, is_inline: bool) -> String {
+fn part_headers(mime: &str, name: &str, is_inline: bool) -> String {
     let name: String =
         name[..name.floor_char_boundary(512)].bytes().map(|byte| format!("%{byte:02X}")).collect();
     let parameter = if name.is_empty() { name } else { format!("; filename*=utf-8''{name}") };

@@ -21,10 +21,10 @@ struct Text {
     units: Vec<u16>,
     undecoded: Vec<u8>,
     encoding: &'static Encoding,
-    skipped: usize,
+    chars_to_skip: usize,
 }
 
-pub(super) fn read(compressed: &[u8], spent: &mut usize) -> Option<String> {
+pub(super) fn read(compressed: &[u8], unpacked_bytes: &mut usize) -> Option<String> {
     let length = compressed.len().checked_sub(HEADER_BYTES).filter(|it| *it <= COMPRESSED_BYTES_MAX)?;
     // The library trusts the declared size.
     let size = u32::from_le_bytes(*compressed[4..].first_chunk()?) as usize;
@@ -32,17 +32,18 @@ pub(super) fn read(compressed: &[u8], spent: &mut usize) -> Option<String> {
         return None;
     }
     let rtf = compressed_rtf::decompress_rtf(compressed).ok()?;
-    *spent += rtf.len();
-    let mut text = Text { units: Vec::new(), undecoded: Vec::new(), encoding: WINDOWS_1252, skipped: 0 };
+    *unpacked_bytes += rtf.len();
+    let mut text =
+        Text { units: Vec::new(), undecoded: Vec::new(), encoding: WINDOWS_1252, chars_to_skip: 0 };
     let mut group = Group { is_hidden: false, fallback_chars: 1 };
     let mut outer = Vec::new();
     for token in TOKEN.find_iter(&rtf).map(|it| it.as_str()) {
         match (token, token.strip_prefix('\\')) {
             ("{", _) if outer.len() == GROUPS_MAX => return None,
             ("{", _) => outer.push(group),
-            ("}", _) => (group, text.skipped) = (outer.pop().unwrap_or(group), 0),
+            ("}", _) => (group, text.chars_to_skip) = (outer.pop().unwrap_or(group), 0),
             _ if group.is_hidden => {}
-            (_, Some(control)) => text.control(control.trim_end_matches(' '), &mut group),
+            (_, Some(control)) => text.apply_control(control.trim_end_matches(' '), &mut group),
             // The library maps each byte to one character.
             (_, None) => token.chars().for_each(|c| text.push(c as u8)),
         }
@@ -52,7 +53,7 @@ pub(super) fn read(compressed: &[u8], spent: &mut usize) -> Option<String> {
 }
 
 impl Text {
-    fn control(&mut self, control: &str, group: &mut Group) {
+    fn apply_control(&mut self, control: &str, group: &mut Group) {
         if let Some(digits) = control.strip_prefix('\'') {
             return self.push(u8::from_str_radix(digits, 16).unwrap_or(b'\''));
         }
@@ -65,7 +66,7 @@ impl Text {
             "u" => {
                 self.write("");
                 self.units.push(number);
-                self.skipped = group.fallback_chars;
+                self.chars_to_skip = group.fallback_chars;
             }
             "par" | "line" | "row" | "\n" | "\r" => self.write("\n"),
             "tab" | "cell" => self.write("\t"),
@@ -79,8 +80,8 @@ impl Text {
     }
 
     fn push(&mut self, byte: u8) {
-        self.undecoded.extend((self.skipped == 0).then_some(byte));
-        self.skipped = self.skipped.saturating_sub(1);
+        self.undecoded.extend((self.chars_to_skip == 0).then_some(byte));
+        self.chars_to_skip = self.chars_to_skip.saturating_sub(1);
     }
 
     fn write(&mut self, text: &str) {

@@ -11,7 +11,7 @@ const ENTRY_BYTES: usize = 128;
 const ENTRIES_MAX: usize = 50_000;
 /// A shorter stream is stored in small sectors, within the stream of the root entry.
 const SMALL_STREAM_CUTOFF_BYTES: usize = 4_096;
-const SMALL_SECTOR: usize = 64;
+const SMALL_SECTOR_BYTES: usize = 64;
 /// This and higher numbers mean that no sector or entry follows.
 const END_MARKER_MIN: usize = 0xffff_fffa;
 const EMBEDDED_EMAIL: usize = 0x3701_000d;
@@ -29,45 +29,45 @@ struct Reader<'a> {
     /// Also erased on use.
     entries: Vec<Option<&'a [u8]>>,
     boundary: String,
-    spent: &'a mut usize,
+    unpacked_bytes: &'a mut usize,
 }
 
-/// Decompressed bytes are added to `spent`.
-pub(super) fn unpack(content: &[u8], spent: &mut usize) -> Option<Unpacked<'static>> {
+/// Decompressed bytes are added to `unpacked_bytes`.
+pub(super) fn unpack(content: &[u8], unpacked_bytes: &mut usize) -> Option<Unpacked<'static>> {
     let size = if *content.get(30)? == 12 { 4_096 } else { 512 };
     let sector = |id: usize| content.chunks_exact(size).nth(id.checked_add(1)?);
-    let count = number(content, 44).filter(|count| *count <= content.len() / size / 64 + 16)?;
-    let mut index = numbers(content.get(76..512)?);
-    let mut further = number(content, 68)?;
+    let count = u32_at(content, 44).filter(|count| *count <= content.len() / size / 64 + 16)?;
+    let mut index = u32_list(content.get(76..512)?);
+    let mut further = u32_at(content, 68)?;
     while index.len() < count {
-        index.extend(numbers(sector(further)?));
+        index.extend(u32_list(sector(further)?));
         further = index.pop()??;
     }
     let table = index.into_iter().take(count).map(|id| sector(id?)).collect::<Option<Vec<_>>>()?;
-    let mut large = Sectors { bytes: content.get(size..)?, size, next: numbers(&table.concat()) };
-    let directory = large.read(number(content, 48)?)?;
-    let bytes = large.read(number(&directory, 116)?)?;
-    let table = large.read(number(content, 60)?)?;
-    let next = numbers(&table[..table.len().min(4 * bytes.len().div_ceil(SMALL_SECTOR))]);
-    let small = Sectors { bytes: &bytes, size: SMALL_SECTOR, next };
+    let mut large = Sectors { bytes: content.get(size..)?, size, next: u32_list(&table.concat()) };
+    let directory = large.read(u32_at(content, 48)?)?;
+    let bytes = large.read(u32_at(&directory, 116)?)?;
+    let table = large.read(u32_at(content, 60)?)?;
+    let next = u32_list(&table[..table.len().min(4 * bytes.len().div_ceil(SMALL_SECTOR_BYTES))]);
+    let small = Sectors { bytes: &bytes, size: SMALL_SECTOR_BYTES, next };
     let entries = directory.chunks(ENTRY_BYTES).take(ENTRIES_MAX).map(Some).collect();
-    let mut reader = Reader { large, small, entries, boundary: digest(&[content]), spent };
-    Some(Unpacked { entity: reader.email(&directory, 0)?.into(), is_complete: false })
+    let mut reader = Reader { large, small, entries, boundary: digest(&[content]), unpacked_bytes };
+    Some(Unpacked { entity: reader.read_email(&directory, 0)?.into(), is_complete: false })
 }
 
 impl<'a> Reader<'a> {
-    fn email(&mut self, entry: &[u8], depth: usize) -> Option<Vec<u8>> {
+    fn read_email(&mut self, entry: &[u8], depth: usize) -> Option<Vec<u8>> {
         let children = self
             .children(entry)
-            .filter(|_| depth < NESTING_MAX && *self.spent <= super::UNPACKED_BYTES_MAX)?;
+            .filter(|_| depth < NESTING_MAX && *self.unpacked_bytes <= super::UNPACKED_BYTES_MAX)?;
         let own = self.properties(&children, depth).filter(|it| !it.is_empty())?;
         let mut files = Vec::new();
         for (_, file) in children.iter().filter(|(name, _)| name.starts_with("__attach")) {
             let children = self.children(file)?;
             files.push(self.properties(&children, depth)?);
         }
-        let unpacked =
-            Message::from_properties(&own, &files)?.write(&format!("{depth}{}", self.boundary), self.spent);
+        let unpacked = Message::from_properties(&own, &files)?
+            .write(&format!("{depth}{}", self.boundary), self.unpacked_bytes);
         unpacked.is_complete.then(|| unpacked.entity.into_owned())
     }
 
@@ -76,14 +76,14 @@ impl<'a> Reader<'a> {
         let mut properties = Vec::new();
         for (name, entry) in entries {
             let tag = name.strip_prefix("__substg1.0_").and_then(|tag| usize::from_str_radix(tag, 16).ok());
-            let length = number(entry, 120)?;
+            let length = u32_at(entry, 120)?;
             if tag == Some(EMBEDDED_EMAIL) {
-                properties.push((0x3701_0102, self.email(entry, depth + 1)?));
+                properties.push((0x3701_0102, self.read_email(entry, depth + 1)?));
                 properties.push((0x370e_001e, b"message/rfc822".to_vec()));
             } else if let Some(tag) = tag.filter(|_| length > 0) {
                 let sectors =
                     if length < SMALL_STREAM_CUTOFF_BYTES { &mut self.small } else { &mut self.large };
-                let mut value = sectors.read(number(entry, 116)?).filter(|it| it.len() >= length)?;
+                let mut value = sectors.read(u32_at(entry, 116)?).filter(|it| it.len() >= length)?;
                 value.truncate(length);
                 properties.push((tag, value));
             }
@@ -93,11 +93,11 @@ impl<'a> Reader<'a> {
 
     /// The entries of a folder, by name. They are stored as a binary tree.
     fn children(&mut self, parent: &[u8]) -> Option<Vec<(String, &'a [u8])>> {
-        let (mut pending, mut found) = (vec![number(parent, 76)?], Vec::new());
+        let (mut pending, mut found) = (vec![u32_at(parent, 76)?], Vec::new());
         while let Some(id) = pending.pop() {
             if id < END_MARKER_MIN {
                 let entry = self.entries.get_mut(id)?.take()?;
-                pending.extend([number(entry, 68)?, number(entry, 72)?]);
+                pending.extend([u32_at(entry, 68)?, u32_at(entry, 72)?]);
                 found.push((UTF_16LE.decode(&entry[..64]).0.split('\0').next()?.to_owned(), entry));
             }
         }
@@ -117,10 +117,10 @@ impl Sectors<'_> {
     }
 }
 
-fn number(bytes: &[u8], at: usize) -> Option<usize> {
+fn u32_at(bytes: &[u8], at: usize) -> Option<usize> {
     usize::try_from(u32::from_le_bytes(*bytes.get(at..)?.first_chunk()?)).ok()
 }
 
-fn numbers(bytes: &[u8]) -> Vec<Option<usize>> {
-    bytes.chunks(4).map(|it| number(it, 0)).collect()
+fn u32_list(bytes: &[u8]) -> Vec<Option<usize>> {
+    bytes.chunks(4).map(|it| u32_at(it, 0)).collect()
 }

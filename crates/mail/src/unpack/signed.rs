@@ -2,7 +2,7 @@
 
 use asn1_rs::{Any, FromBer as _, Tag};
 
-use super::{Unpacked, file_head};
+use super::{Unpacked, part_headers};
 use crate::mime;
 
 /// The encoded object identifier 1.2.840.113549.1, below which all content types are, and that of signed data.
@@ -35,7 +35,7 @@ pub(super) fn unpack(content: &[u8], name: Option<&str>) -> Option<Unpacked<'sta
             name.and_then(|name| name.rsplit_once('.')).map(|(stem, _)| stem).filter(|it| it.contains('.'));
         let is_text = name.is_none() && str::from_utf8(&inner).is_ok();
         let mime = if is_text { "text/plain" } else { "application/octet-stream" };
-        inner.splice(..0, file_head(mime, name.unwrap_or_default(), is_text).into_bytes());
+        inner.splice(..0, part_headers(mime, name.unwrap_or_default(), is_text).into_bytes());
     }
     Some(Unpacked { entity: inner.into(), is_complete })
 }

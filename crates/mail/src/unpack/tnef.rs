@@ -2,7 +2,7 @@
 
 use encoding_rs::{Encoding, UTF_16LE, WINDOWS_1252};
 
-use super::{Unpacked, file_head, rtf};
+use super::{Unpacked, part_headers, rtf};
 use crate::{charset, digest};
 
 pub(super) const SIGNATURE: &[u8] = b"\x78\x9f\x3e\x22";
@@ -48,16 +48,16 @@ pub(super) struct Message<'a> {
 struct File<'a> {
     name: String,
     mime: String,
-    has_id: bool,
+    has_content_id: bool,
     content: &'a [u8],
 }
 
-/// Of a damaged container, it returns what precedes the damage. Decompressed bytes are added to `spent`.
-pub(super) fn unpack(content: &[u8], spent: &mut usize) -> Option<Unpacked<'static>> {
+/// Of a damaged container, it returns what precedes the damage. Decompressed bytes are added to `unpacked_bytes`.
+pub(super) fn unpack(content: &[u8], unpacked_bytes: &mut usize) -> Option<Unpacked<'static>> {
     let mut message = Message::default();
     let is_intact = message.read(Cursor(content.get(SIGNATURE.len() + 2..)?)).is_some();
     // No content can contain its own hash.
-    let unpacked = message.write(&digest(&[content]), spent);
+    let unpacked = message.write(&digest(&[content]), unpacked_bytes);
     Some(Unpacked { is_complete: is_intact && unpacked.is_complete, ..unpacked })
 }
 
@@ -70,24 +70,24 @@ impl<'a> Message<'a> {
         let mut message = Self::default();
         for (name, ids) in HEADERS {
             if let Some((tag, value)) = own.iter().rfind(|(tag, _)| ids.contains(&(tag >> 16))) {
-                let value = crate::headers::line(&message.string(tag & 0xffff, value));
+                let value = crate::headers::clean_line(&message.decode_string(tag & 0xffff, value));
                 message.head.extend([name, ": ", &value, "\r\n"]);
             }
         }
-        own.iter().try_for_each(|(tag, value)| message.set(tag >> 16, tag & 0xffff, value))?;
+        own.iter().try_for_each(|(tag, value)| message.set_property(tag >> 16, tag & 0xffff, value))?;
         for file in files {
             message.files.push(File::default());
-            file.iter().try_for_each(|(tag, value)| message.set(tag >> 16, tag & 0xffff, value))?;
+            file.iter().try_for_each(|(tag, value)| message.set_property(tag >> 16, tag & 0xffff, value))?;
         }
         (files.len() <= FILES_MAX).then_some(message)
     }
 
-    pub(super) fn write(self, boundary: &str, spent: &mut usize) -> Unpacked<'static> {
+    pub(super) fn write(self, boundary: &str, unpacked_bytes: &mut usize) -> Unpacked<'static> {
         let mut is_complete = true;
         let (subtype, text) = if !self.html.is_empty() {
             ("html", charset::decode(self.html, self.html_encoding.or(self.encoding).map(Encoding::name)))
         } else if self.plain.is_empty() && !self.rtf.is_empty() {
-            let text = rtf::read(self.rtf, spent);
+            let text = rtf::read(self.rtf, unpacked_bytes);
             is_complete &= text.is_some();
             ("plain", text.unwrap_or_default())
         } else {
@@ -99,7 +99,7 @@ impl<'a> Message<'a> {
             self.head
         )
         .into_bytes();
-        for File { name, mime, has_id, content } in self.files {
+        for File { name, mime, has_content_id: has_id, content } in self.files {
             let head = if mime == "multipart/signed" {
                 // Outlook keeps a signed email as one file with its own headers.
                 String::new()
@@ -108,9 +108,9 @@ impl<'a> Message<'a> {
                 && mime.len() < 128
                 && mime.bytes().all(|it| it.is_ascii_graphic())
             {
-                file_head(&mime, &name, has_id && mime.starts_with("image/"))
+                part_headers(&mime, &name, has_id && mime.starts_with("image/"))
             } else {
-                file_head("application/octet-stream", &name, false)
+                part_headers("application/octet-stream", &name, false)
             };
             for piece in [b"\r\n", head.as_bytes(), content, b"\r\n--", boundary.as_bytes()] {
                 entity.extend_from_slice(piece);
@@ -125,34 +125,36 @@ impl<'a> Message<'a> {
         // Some servers append a line break.
         while cursor.0.len() > 2 {
             let _level = cursor.take(1)?;
-            let id = cursor.number(2)?;
+            let id = cursor.take_number(2)?;
             let _type = cursor.take(2)?;
-            let length = cursor.number(4)?;
+            let length = cursor.take_number(4)?;
             let value = cursor.take(length)?;
             let _checksum = cursor.take(2)?;
             match id {
                 CODE_PAGE => self.encoding = code_page(value),
-                BODY => self.plain = self.string(0, value),
+                BODY => self.plain = self.decode_string(0, value),
                 FILE_START if self.files.len() == FILES_MAX => return None,
                 FILE_START => self.files.push(File::default()),
-                FILE_TITLE if self.files.last()?.name.is_empty() => self.set(LONG_NAME, 0, value)?,
-                FILE_DATA => self.set(CONTENT, 0, value)?,
-                MESSAGE_PROPERTIES | FILE_PROPERTIES => is_intact &= self.properties(Cursor(value)).is_some(),
+                FILE_TITLE if self.files.last()?.name.is_empty() => self.set_property(LONG_NAME, 0, value)?,
+                FILE_DATA => self.set_property(CONTENT, 0, value)?,
+                MESSAGE_PROPERTIES | FILE_PROPERTIES => {
+                    is_intact &= self.read_properties(Cursor(value)).is_some()
+                }
                 _ => {}
             }
         }
         is_intact.then_some(())
     }
 
-    fn properties(&mut self, mut cursor: Cursor<'a>) -> Option<()> {
-        for _ in 0..cursor.number(4)? {
-            let kind = cursor.number(2)?;
-            let id = cursor.number(2)?;
+    fn read_properties(&mut self, mut cursor: Cursor<'a>) -> Option<()> {
+        for _ in 0..cursor.take_number(4)? {
+            let kind = cursor.take_number(2)?;
+            let id = cursor.take_number(2)?;
             if id >= 0x8000 {
                 let _namespace = cursor.take(16)?;
-                let has_name = cursor.number(4)? == 1;
-                let length = cursor.number(4)?;
-                cursor.padded(if has_name { length } else { 0 })?;
+                let has_name = cursor.take_number(4)? == 1;
+                let length = cursor.take_number(4)?;
+                cursor.take_padded(if has_name { length } else { 0 })?;
             }
             let width = match kind & !MULTIPLE {
                 0x01..=0x04 | 0x0a | 0x0b => Some(4),
@@ -161,32 +163,32 @@ impl<'a> Message<'a> {
                 OBJECT | 0x1e | UNICODE | 0x102 => None,
                 _ => return None,
             };
-            let count = if width.is_none() || kind & MULTIPLE != 0 { cursor.number(4)? } else { 1 };
+            let count = if width.is_none() || kind & MULTIPLE != 0 { cursor.take_number(4)? } else { 1 };
             for _ in 0..count {
-                let length = width.or_else(|| cursor.number(4))?;
-                self.set(id, kind, cursor.padded(length)?)?;
+                let length = width.or_else(|| cursor.take_number(4))?;
+                self.set_property(id, kind, cursor.take_padded(length)?)?;
             }
         }
         Some(())
     }
 
-    fn set(&mut self, id: usize, kind: usize, value: &'a [u8]) -> Option<()> {
+    fn set_property(&mut self, id: usize, kind: usize, value: &'a [u8]) -> Option<()> {
         match id {
-            PLAIN => self.plain = self.string(kind, value),
+            PLAIN => self.plain = self.decode_string(kind, value),
             RTF => self.rtf = value,
             HTML => self.html = value,
             HTML_CODE_PAGE => self.html_encoding = code_page(value),
             // An object, such as an attached email, starts with the id of its interface.
             CONTENT => self.files.last_mut()?.content = value.get(if kind == OBJECT { 16 } else { 0 }..)?,
-            LONG_NAME => self.files.last_mut()?.name = self.string(kind, value),
-            MEDIA_TYPE => self.files.last_mut()?.mime = self.string(kind, value).to_ascii_lowercase(),
-            CONTENT_ID => self.files.last_mut()?.has_id = true,
+            LONG_NAME => self.files.last_mut()?.name = self.decode_string(kind, value),
+            MEDIA_TYPE => self.files.last_mut()?.mime = self.decode_string(kind, value).to_ascii_lowercase(),
+            CONTENT_ID => self.files.last_mut()?.has_content_id = true,
             _ => {}
         }
         Some(())
     }
 
-    fn string(&self, kind: usize, value: &[u8]) -> String {
+    fn decode_string(&self, kind: usize, value: &[u8]) -> String {
         let encoding = if kind == UNICODE { UTF_16LE } else { self.encoding.unwrap_or(WINDOWS_1252) };
         encoding.decode(value).0.trim_end_matches('\0').to_owned()
     }
@@ -201,11 +203,11 @@ impl<'a> Cursor<'a> {
         self.0.split_off(..length)
     }
 
-    fn padded(&mut self, length: usize) -> Option<&'a [u8]> {
+    fn take_padded(&mut self, length: usize) -> Option<&'a [u8]> {
         self.take(length.checked_next_multiple_of(4)?)?.get(..length)
     }
 
-    fn number(&mut self, width: usize) -> Option<usize> {
+    fn take_number(&mut self, width: usize) -> Option<usize> {
         Some(self.take(width)?.iter().rfold(0, |number, byte| (number << 8) | usize::from(*byte)))
     }
 }

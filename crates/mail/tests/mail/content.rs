@@ -9,7 +9,7 @@ use crate::{body, email};
 
 const REPLY: &str = "Subject: Re: Order\n";
 const MIXED: &str = "Content-Type: multipart/mixed; boundary=b\n";
-const WROTE: &str = "On Mon, 4 Jan 2027 at 10:15, Shop <help@shop.example> wrote:";
+const ATTRIBUTION: &str = "On Mon, 4 Jan 2027 at 10:15, Shop <help@shop.example> wrote:";
 const OUTLOOK: &str =
     "________\nVon: Shop\nGesendet: Montag, 4. Januar 2027 10:15\nAn: Ann\nBetreff: Order\n\nOld";
 
@@ -45,10 +45,10 @@ fn html_replaces_an_empty_plain_part_and_keeps_only_text_and_link_targets() {
 #[test]
 fn quotes_and_signatures_are_folded_and_kept() {
     for text in [
-        format!("New\n\n{WROTE}\n> Old"),
-        format!("New\n{}\n\n> Old", WROTE.replace('<', "<\n")),
-        format!("{WROTE}\n> Old\n\nNew"),
-        format!("New\n-- \nAnn\n\n{WROTE}\nOld"),
+        format!("New\n\n{ATTRIBUTION}\n> Old"),
+        format!("New\n{}\n\n> Old", ATTRIBUTION.replace('<', "<\n")),
+        format!("{ATTRIBUTION}\n> Old\n\nNew"),
+        format!("New\n-- \nAnn\n\n{ATTRIBUTION}\nOld"),
         format!("New\n\n{OUTLOOK}"),
         "New\n\nSent from my iPhone".to_owned(),
         "New\n-------- Original message --------From: <a@b> Date: 4/1/27 10:15 Subject: Order Old".to_owned(),
@@ -61,7 +61,7 @@ fn quotes_and_signatures_are_folded_and_kept() {
 #[test]
 fn inline_answers_forwards_and_lookalikes_stay_visible() {
     for (headers, text) in [
-        (REPLY, format!("{WROTE}\n> Size?\nLarge\n> Color?\nRed")),
+        (REPLY, format!("{ATTRIBUTION}\n> Size?\nLarge\n> Color?\nRed")),
         (REPLY, format!("My answers are below.\n{OUTLOOK}")),
         (REPLY, format!("Look\n---------- Forwarded message ---------\n{OUTLOOK}")),
         ("Subject: WG: Order\nReferences: <a@b>\n", format!("Look\n{OUTLOOK}")),
@@ -69,7 +69,7 @@ fn inline_answers_forwards_and_lookalikes_stay_visible() {
         (REPLY, "It prints:\n> error 5\n> stopped".into()),
         (REPLY, "First\n--\nSecond".into()),
         (REPLY, "Thanks\n-- \nAnn\nPS: cancel the other one".into()),
-        (REPLY, format!("{WROTE}\n> Only a quote")),
+        (REPLY, format!("{ATTRIBUTION}\n> Only a quote")),
     ] {
         assert_eq!(body(headers, &text).new_lines, None, "{text}");
     }
@@ -140,7 +140,7 @@ fn an_email_beyond_the_limits_is_unreadable_but_keeps_its_sender() {
 proptest! {
     #[test]
     fn folding_never_hides_everything(
-        lines in prop::collection::vec(prop::sample::select(vec!["", "é", "> q", ">:", "-- ", "--", "a:", WROTE, OUTLOOK]), 0..10),
+        lines in prop::collection::vec(prop::sample::select(vec!["", "é", "> q", ">:", "-- ", "--", "a:", ATTRIBUTION, OUTLOOK]), 0..10),
     ) {
         let read = body(REPLY, lines.join("\n"));
         prop_assert_eq!(read.new_text().trim().is_empty(), read.text.is_empty());

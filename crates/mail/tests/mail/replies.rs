@@ -5,7 +5,7 @@ use holdfast_mail::{Body, Kind};
 use crate::{body, email};
 
 const REPLY: &str = "To: help@shop.example\nSubject: Re: Order\n";
-const WROTE: &str = "On Mon, 4 Jan 2027 at 10:15, Shop <help@shop.example> wrote:";
+const ATTRIBUTION: &str = "On Mon, 4 Jan 2027 at 10:15, Shop <help@shop.example> wrote:";
 const HEADERS: &str = "From: Shop <help@shop.example>\nSent: 4 January 2027\nTo: Ann\nSubject: Order";
 const NOTICE: &str = "This email is confidential. If you have received it in error, please delete it.";
 
@@ -23,16 +23,19 @@ fn irregular_quotes_are_folded() {
         "-----Original Message-----\nOld".into(),
         "Original Message\n\nOld".into(),
         format!("{}\n\nOld", HEADERS.replace('\n', "\n\n")),
-        format!("{WROTE}\n> Old\n\n{NOTICE}"),
-        format!("{WROTE}\n> Old\n_____\nusers mailing list\nhttps://lists.example/listinfo/users"),
-        format!("{WROTE}\n> Old\n\nAnn Lee\nPhone 020 7946 0000"),
+        format!("{ATTRIBUTION}\n> Old\n\n{NOTICE}"),
+        format!("{ATTRIBUTION}\n> Old\n_____\nusers mailing list\nhttps://lists.example/listinfo/users"),
+        format!("{ATTRIBUTION}\n> Old\n\nAnn Lee\nPhone 020 7946 0000"),
         format!(
-            "{WROTE}\n> We have sent the lamp that you ordered, and it should reach you by\ntomorrow.\n> Old"
+            "{ATTRIBUTION}\n> We have sent the lamp that you ordered, and it should reach you by\ntomorrow.\n> Old"
         ),
         "Bob Ray\n01/04/2027 10:15 AM\nTo: Ann\ncc:\nSubject: Order\n\nIt is red.\n\nIt is sent.\nBR".into(),
         ">>> Shop <help@shop.example> 01/04/27 10:15AM >>>\nOld".into(),
         format!("{HEADERS}\n\nEstimada Ana,\n\nYa ha salido.\n\nUn saludo\nLuis"),
-        format!("{WROTE}\n> Old\n\n{}\nOur sponsor sells lamps.\nhttps://lamps.example", "-".repeat(40)),
+        format!(
+            "{ATTRIBUTION}\n> Old\n\n{}\nOur sponsor sells lamps.\nhttps://lamps.example",
+            "-".repeat(40)
+        ),
         "--\nAnn Lee\nwww.firm.example".into(),
     ] {
         assert_eq!(body(REPLY, format!("New\n\n{quote}")).new_text(), "New");
@@ -65,7 +68,8 @@ fn an_answer_within_an_unmarked_quote_is_shown() {
         let text = format!("Thanks\n\n{HEADERS}\n\nHi Ann,\n\n{inner}\n\nRegards\nShop");
         assert_eq!(body(REPLY, text).new_lines, None, "{inner}");
     }
-    let nested = format!("Thanks\n\n{HEADERS}\n\nIt has shipped.\n\n{WROTE}\n> Old\nthe lid is cracked");
+    let nested =
+        format!("Thanks\n\n{HEADERS}\n\nIt has shipped.\n\n{ATTRIBUTION}\n> Old\nthe lid is cracked");
     assert_eq!(body(REPLY, nested).new_lines, None);
 }
 
@@ -75,19 +79,19 @@ fn text_within_or_below_a_quote_is_shown() {
     for text in [
         format!("The carrier says:\n\n{pasted}\n\nNEW"),
         format!("Bad news.\n\n{pasted}\n\nCan you send a NEW one?"),
-        format!("Hello,\n\n{WROTE}\nWhich one?\n\nNEW"),
+        format!("Hello,\n\n{ATTRIBUTION}\nWhich one?\n\nNEW"),
         format!("Thanks.\n\n{HEADERS}\n\nWhich one?\n\nNEW\n\nAnn"),
-        format!("Thanks.\n\n{WROTE}\nWhich one?\n\nThe NEW one."),
-        format!("Thanks.\n\n{WROTE}\nIt has shipped.\n\nPlease cancel the NEW one."),
-        format!("Thanks.\n\n{WROTE}\nIt has shipped.\n\n-- \nShop\n\nThe NEW one is red."),
+        format!("Thanks.\n\n{ATTRIBUTION}\nWhich one?\n\nThe NEW one."),
+        format!("Thanks.\n\n{ATTRIBUTION}\nIt has shipped.\n\nPlease cancel the NEW one."),
+        format!("Thanks.\n\n{ATTRIBUTION}\nIt has shipped.\n\n-- \nShop\n\nThe NEW one is red."),
         format!("Thanks.\n-----Original Message-----\n{HEADERS}\n\n> Which one?\n\nNEW"),
-        format!("Thanks.\n{WROTE}\n> Which one?\nNEW\n> Old"),
-        format!("Thanks.\n{WROTE}\n> Old\n\nsend the NEW one\n{NOTICE}"),
-        format!("Thanks.\n{WROTE}\n> Old\n\nThe NEW link to unsubscribe fails."),
-        format!("Thanks.\nOn 3 Jan 2027 the NEW lamp broke\n{WROTE}\n> Old"),
-        format!("Thanks.\n{WROTE}\n> Old\n\n{NOTICE}\nsend the NEW one"),
-        format!("Thanks.\n{WROTE}\n> Old\n-- \nAnn\n\nsend the NEW one"),
-        format!("Thanks.\nNEW {WROTE}\n> Old"),
+        format!("Thanks.\n{ATTRIBUTION}\n> Which one?\nNEW\n> Old"),
+        format!("Thanks.\n{ATTRIBUTION}\n> Old\n\nsend the NEW one\n{NOTICE}"),
+        format!("Thanks.\n{ATTRIBUTION}\n> Old\n\nThe NEW link to unsubscribe fails."),
+        format!("Thanks.\nOn 3 Jan 2027 the NEW lamp broke\n{ATTRIBUTION}\n> Old"),
+        format!("Thanks.\n{ATTRIBUTION}\n> Old\n\n{NOTICE}\nsend the NEW one"),
+        format!("Thanks.\n{ATTRIBUTION}\n> Old\n-- \nAnn\n\nsend the NEW one"),
+        format!("Thanks.\nNEW {ATTRIBUTION}\n> Old"),
         "Thanks.\nOn 4.1.2027 at 10:15 I got an error:\n> NEW\n> stopped".into(),
     ] {
         assert!(body(REPLY, &text).new_text().contains("NEW"), "{text}");
@@ -97,7 +101,7 @@ fn text_within_or_below_a_quote_is_shown() {
 #[test]
 fn an_unmarked_quote_is_folded_only_if_the_email_visibly_ends_with_it() {
     let older = format!("It has shipped.\n\n{HEADERS}\n\nIt is packed.");
-    for head in [WROTE, HEADERS, "-----Original Message-----"] {
+    for head in [ATTRIBUTION, HEADERS, "-----Original Message-----"] {
         for quote in ["It has shipped.", "Hi Ann,\n\nIt has shipped.\n\nIt is red.\n\nRegards\nBob", &older] {
             let text = format!("5\n\n{head}\n\n{quote}");
             assert_eq!(body(REPLY, &text).new_text(), "5");
@@ -117,7 +121,7 @@ fn an_unmarked_quote_is_folded_only_if_the_email_visibly_ends_with_it() {
 #[test]
 fn an_answer_below_a_minimal_quote_or_a_signature_is_shown() {
     let unmarked = ["Hi", "It has shipped", NOTICE].map(|quote| format!("{HEADERS}\n\n{quote}"));
-    for quote in unmarked.into_iter().chain([format!("{WROTE}\n> Old\n-- \nAnn Lee\nFirm Ltd")]) {
+    for quote in unmarked.into_iter().chain([format!("{ATTRIBUTION}\n> Old\n-- \nAnn Lee\nFirm Ltd")]) {
         assert_eq!(body(REPLY, format!("New\n\n{quote}")).new_text(), "New");
         for answer in ["\nder Deckel fehlt", "\n\nThe lid is cracked.", "\n\n4711"] {
             let text = format!("New\n\n{quote}{answer}");
@@ -129,7 +133,7 @@ fn an_answer_below_a_minimal_quote_or_a_signature_is_shown() {
 const SENT: &str =
     "Hi Ann,\n\nWhich color? See the list (https://shop.example/a).\n\n1. Red\n2. Blue\n\nBoth ship today";
 
-fn compared(text: &str) -> Body {
+fn with_known_quote_folded(text: &str) -> Body {
     let email = email(REPLY, text);
     let mut body = email.body.expect("a valid email");
     body.fold_known_quote(&["Yes", SENT, "Bob", SENT, NOTICE].map(String::from), &email.headers);
@@ -143,11 +147,11 @@ fn a_known_quote_is_folded_in_any_format_and_any_addition_is_shown() {
         "Hi Ann, Which\n*color*? See the\u{a0}list<https://scan.example/?u=1>.\n  * Red\n  * Blue\nBoth ship\ntoday".into(),
         format!("[EXTERNAL]\n\n{SENT}\n\nSent from my iPhone"),
     ] {
-        assert_eq!(compared(&format!("5\n\n_____\n{HEADERS}\n\n{quote}")).new_text(), "5", "{quote}");
+        assert_eq!(with_known_quote_folded(&format!("5\n\n_____\n{HEADERS}\n\n{quote}")).new_text(), "5", "{quote}");
         for at in quote.match_indices('\n').map(|(at, _)| at).chain([quote.len()]).skip(2) {
             for answer in [" too late", "\nBlue", "\n\nYes\n", "\n2", " 👍", "\nhttps://photos.example/1"] {
                 let text = format!("5\n\n{HEADERS}\n\n{}{answer}{}", &quote[..at], &quote[at..]);
-                let read = compared(&text);
+                let read = with_known_quote_folded(&text);
                 assert_eq!((read.new_lines, read.main_lines), (None, None), "{text}");
             }
         }
@@ -156,10 +160,10 @@ fn a_known_quote_is_folded_in_any_format_and_any_addition_is_shown() {
 
 #[test]
 fn a_choice_is_read_below_a_known_quote_and_beside_an_unknown_notice() {
-    assert_eq!(compared(&format!("{HEADERS}\n\n{SENT}\n\n2")).new_text(), "2");
-    let read = compared(&format!("2\n\n{HEADERS}\n\nUlkoinen viesti\n\n{SENT}"));
+    assert_eq!(with_known_quote_folded(&format!("{HEADERS}\n\n{SENT}\n\n2")).new_text(), "2");
+    let read = with_known_quote_folded(&format!("2\n\n{HEADERS}\n\nUlkoinen viesti\n\n{SENT}"));
     assert_eq!((read.new_lines, read.main_lines), (None, Some(0..1)));
-    assert_eq!(compared(&format!("2\n\n{HEADERS}\n\nAnother email.")).new_text(), "2");
+    assert_eq!(with_known_quote_folded(&format!("2\n\n{HEADERS}\n\nAnother email.")).new_text(), "2");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_domain::contact::ContactErasure;
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::RequestError;
-use holdfast_shard_api::background::supplied::supplied_by;
+use holdfast_shard_api::background::supplied::read_supplied_facts;
 use holdfast_store::erasure::ERASURE_TIMESTAMP;
 use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, Table, WriteError};
@@ -31,7 +31,7 @@ const COMMIT_ATTEMPTS_MAX: usize = 8;
 /// The right to erase. Requests and retention take turns.
 pub(super) struct ErasePermit<'a> {
     job: &'a Job,
-    next_batch: MutexGuard<'a, Duration>,
+    next_batch_at: MutexGuard<'a, Duration>,
     /// Set while a restore repeats what a certificate lists as erased. Any hold on it was placed later.
     pub ignores_holds: bool,
     /// The time of the running request.
@@ -42,15 +42,16 @@ impl Job {
     /// Waits for the turn and for the pace, so that the caller can decide just before it commits.
     pub(super) async fn erase_permit(&self) -> ErasePermit<'_> {
         let next_batch = self.next_batch_at.lock().await;
-        let turn = ErasePermit { job: self, next_batch, ignores_holds: false, requested_at: None };
-        turn.keep_pace().await;
-        turn
+        let permit =
+            ErasePermit { job: self, next_batch_at: next_batch, ignores_holds: false, requested_at: None };
+        permit.keep_pace().await;
+        permit
     }
 }
 
 impl ErasePermit<'_> {
     async fn keep_pace(&self) {
-        self.job.sleep(self.next_batch.saturating_sub(self.job.uptime())).await;
+        self.job.sleep(self.next_batch_at.saturating_sub(self.job.uptime())).await;
     }
 
     /// The holds that apply, for a caller that has just read the `state` row.
@@ -136,14 +137,14 @@ impl ErasePermit<'_> {
             return Ok(());
         }
         let job = self.job;
-        *self.next_batch = job.uptime() + DELAY_PER_SUBJECT * entries.len() as u32;
+        *self.next_batch_at = job.uptime() + DELAY_PER_SUBJECT * entries.len() as u32;
         let stops = concurrently(entries.iter().map(|entry| job.prepare_erasure(entry)).collect()).await;
         let stopped = entries.iter().zip(&stops).filter(|(_, stop)| stop.is_ok());
         let journals: Vec<JournalId> = stopped.filter_map(|(entry, _)| entry.subject.journal()).collect();
         let counted = job.ports.finalize_statistics(journals).await;
         let steps = entries.iter().zip(stops).map(|(entry, stop)| {
             let is_counted = entry.subject.journal().is_none_or(|journal| counted.contains(&journal));
-            let uncounted = || failure("storing the final statistics", "they are not available yet");
+            let uncounted = || step_failed("storing the final statistics", "they are not available yet");
             job.erase(entry, stop.and_then(|()| is_counted.then_some(()).ok_or_else(uncounted)))
         });
         let results = concurrently(steps.collect()).await;
@@ -155,7 +156,7 @@ impl ErasePermit<'_> {
             Ok(())
         };
         job.privacy.update_state(remove).await?;
-        done.iter().filter(|(_, was_erased)| *was_erased).for_each(|(entry, _)| count(entry));
+        done.iter().filter(|(_, was_erased)| *was_erased).for_each(|(entry, _)| count_erased(entry));
         results.iter().find_map(|result| result.clone().err()).map_or(Ok(()), Err)
     }
 }
@@ -179,8 +180,9 @@ impl Job {
             && entry.cause == ErasureCause::Request
             && let (Some(head), Some(_)) = reader.head_and_link(session).await?
         {
-            let withdrawn = self.eraser.withdraw_values(supplied_by(source, &reader, &head).await?).await;
-            withdrawn.map_err(|error| failure(format!("updating the contact of {session}"), error))?;
+            let withdrawn =
+                self.eraser.withdraw_values(read_supplied_facts(source, &reader, &head).await?).await;
+            withdrawn.map_err(|error| step_failed(format!("updating the contact of {session}"), error))?;
         }
         Ok(())
     }
@@ -191,7 +193,9 @@ impl Job {
             Subject::Conversation { session } if self.has_no_events(*session).await? => Ok(()),
             Subject::Conversation { session } => {
                 let stopped = self.eraser.stop(*session).await;
-                stopped.map(drop).map_err(|error| failure(format!("ending conversation {session}"), error))
+                stopped
+                    .map(drop)
+                    .map_err(|error| step_failed(format!("ending conversation {session}"), error))
             }
             Subject::AgentDay { .. } | Subject::Contact { .. } => Ok(()),
         }
@@ -224,7 +228,7 @@ impl Job {
             Subject::Conversation { session } => {
                 match self.eraser.erase_as_of(JournalId::Session(session), entry.requested_at).await {
                     Ok(_) => Ok(true),
-                    Err(error) => Err(failure(
+                    Err(error) => Err(step_failed(
                         format!("erasing conversation {session}"),
                         self.diagnose_error(error).await,
                     )),
@@ -233,15 +237,16 @@ impl Job {
             Subject::AgentDay { agent, run } => match self.eraser.erase(JournalId::Agent(agent, run)).await {
                 Ok(_) => Ok(true),
                 Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(false),
-                Err(error) => Err(failure("erasing an agent's day", error)),
+                Err(error) => Err(step_failed("erasing an agent's day", error)),
             },
             Subject::Contact { contact, keep, unused_since, excluded_before } => {
                 let erasure = ContactErasure { contact, held_sessions: keep, unused_since, excluded_before };
                 match self.eraser.erase_contact(erasure).await {
                     Ok(erased) => Ok(!erased.emptied_profiles.is_empty()),
-                    Err(error) => {
-                        Err(failure(format!("erasing contact {contact}"), self.diagnose_error(error).await))
-                    }
+                    Err(error) => Err(step_failed(
+                        format!("erasing contact {contact}"),
+                        self.diagnose_error(error).await,
+                    )),
                 }
             }
         }
@@ -251,7 +256,7 @@ impl Job {
 impl State {
     /// Adds the entries, unless the holds have changed since `seen` was read.
     fn commit(&mut self, seen: &Self, entries: &[BatchEntry]) -> Result<()> {
-        if self.holds == seen.holds && self.hold_changes == seen.hold_changes {
+        if self.holds == seen.holds && self.hold_change_count == seen.hold_change_count {
             let new: Vec<_> = entries.iter().filter(|entry| !self.batch.contains(entry)).cloned().collect();
             if self.batch.len() + new.len() > COMMITTED_ENTRIES_MAX {
                 return Err(PrivacyError::Unavailable("earlier erasures keep failing; see the log".into()));
@@ -277,8 +282,8 @@ impl State {
     }
 }
 
-fn count(entry: &BatchEntry) {
-    let why = match entry.cause {
+fn count_erased(entry: &BatchEntry) {
+    let reason = match entry.cause {
         ErasureCause::Request => "request",
         ErasureCause::Retention => "retention",
         ErasureCause::Repair => return,
@@ -288,9 +293,9 @@ fn count(entry: &BatchEntry) {
         Subject::Contact { .. } => "contact",
         Subject::AgentDay { .. } => "agent_day",
     };
-    holdfast_metrics::privacy().erased.with_label_values(&[kind, why]).inc();
+    holdfast_metrics::privacy().erased.with_label_values(&[kind, reason]).inc();
 }
 
-fn failure(step: impl Display, error: impl Display) -> PrivacyError {
+fn step_failed(step: impl Display, error: impl Display) -> PrivacyError {
     PrivacyError::Unavailable(format!("{step} failed: {error}"))
 }

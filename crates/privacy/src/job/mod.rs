@@ -52,7 +52,7 @@ pub trait JobPorts: Send + Sync + 'static {
     /// Stores the final statistics of journals. Returns those for which that is done or can never be done.
     fn finalize_statistics(&self, journals: Vec<JournalId>) -> BoxFuture<BTreeSet<JournalId>>;
 
-    fn delete_emails(&self, originals: EmailSelector) -> BoxFuture<Result<(), String>>;
+    fn delete_emails(&self, selector: EmailSelector) -> BoxFuture<Result<(), String>>;
 
     /// Removes erased rows from the files of an embedded store. Its certificates also wait for the index.
     fn overwrite_erased(&self, _is_index_purged: bool) -> BoxFuture<Result<(), String>> {
@@ -136,17 +136,17 @@ impl Job {
 #[derive(Clone, Copy, Default)]
 struct Retry {
     at: Duration,
-    pause: Duration,
+    delay: Duration,
     failures: u32,
 }
 
 impl Retry {
     /// Doubles the pause. Only a failure that has lasted for about a minute is logged.
-    fn after_failure(self, now: Duration, what: &str, error: &PrivacyError) -> Self {
+    fn after_failure(self, now: Duration, work: &str, error: &PrivacyError) -> Self {
         let pause = Backoff::new(POLL_INTERVAL, RETRY_DELAY_MAX).delay(self.failures);
         if pause == RETRY_DELAY_MAX {
-            tracing::warn!(%error, "{what} is delayed; retrying");
+            tracing::warn!(%error, "{work} is delayed; retrying");
         }
-        Self { at: now + pause, pause, failures: self.failures.saturating_add(1) }
+        Self { at: now + pause, delay: pause, failures: self.failures.saturating_add(1) }
     }
 }

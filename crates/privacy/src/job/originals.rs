@@ -15,10 +15,10 @@ use holdfast_store::status::RestorePhase;
 
 use super::Job;
 use crate::rows::EmailTrace;
-use crate::{DAY, PrivacyError, Result, try_concurrently};
+use crate::{DAY_MS, PrivacyError, Result, try_concurrently};
 
 /// How long after a conversation's last event a bounce or a duplicate may arrive.
-const LATE_ARRIVAL_WINDOW_MS: u64 = 8 * DAY;
+const LATE_ARRIVAL_WINDOW_MS: u64 = 8 * DAY_MS;
 
 /// What identifies the emails of some erased conversations.
 pub struct EmailSelector {
@@ -42,8 +42,8 @@ impl EmailSelector {
 
     /// Whether one of their emails had this sender, `Message-ID` or time of arrival in milliseconds.
     #[must_use]
-    pub fn has_identifier(&self, clue: &str) -> bool {
-        self.hashes.contains(&hash(&self.hasher, clue))
+    pub fn has_identifier(&self, identifier: &str) -> bool {
+        self.hashes.contains(&hash(&self.hasher, identifier))
     }
 
     /// Whether an email of this thread address is one of those that [`Self::unlinked_emails_until`] means.
@@ -54,17 +54,17 @@ impl EmailSelector {
     }
 }
 
-fn hash(hasher: &Hasher, clue: &str) -> u128 {
-    hasher.hash("email trace", &[clue.to_ascii_lowercase().as_bytes()])
+fn hash(hasher: &Hasher, identifier: &str) -> u128 {
+    hasher.hash("email trace", &[identifier.to_ascii_lowercase().as_bytes()])
 }
 
 impl EmailTrace {
     /// The recipient of a forward is no customer.
     fn add(&mut self, hasher: &Hasher, event: &Event, is_forward: bool) {
-        let mut add = |clue: &str| self.hashes.push(hash(hasher, clue));
+        let mut add = |identifier: &str| self.hashes.push(hash(hasher, identifier));
         event.request_id.iter().filter(|id| is_channel_id(id)).for_each(|id| add(&id.0));
-        event.what.envelope().iter().for_each(|envelope| add(&envelope.from));
-        if let EventKind::DeliveryTargetAdded(added) = &event.what
+        event.kind.envelope().iter().for_each(|envelope| add(&envelope.from));
+        if let EventKind::DeliveryTargetAdded(added) = &event.kind
             && matches!(added.target.kind, TargetKind::Channel | TargetKind::Email)
         {
             let DeliveryTarget { name, address, .. } = &added.target;
@@ -74,7 +74,7 @@ impl EmailTrace {
                 add(&format!("{name} {}", ChannelAddress::email_thread(address, is_verified)));
             }
         }
-        let Some(meta) = event.what.meta().filter(|meta| meta.is_email()) else { return };
+        let Some(meta) = event.kind.meta().filter(|meta| meta.is_email()) else { return };
         // The ids of imported events have another store's secret.
         if let Some((channel, id)) = self.channel.as_ref().zip(meta.provider_id.as_ref()) {
             add(&message_id(hasher, channel, id).0);
@@ -100,7 +100,7 @@ impl Job {
         let (hasher, is_forward) = (Hasher::new(&privacy.secret), head.forwarded_from().is_some());
         let mut trace = EmailTrace {
             channel: head.channel,
-            from: head.started,
+            from: head.started_at,
             until: head.last_event_at,
             hashes: Vec::new(),
         };
@@ -124,7 +124,7 @@ impl Job {
     pub(super) async fn delete_emails(
         &self,
         sessions: &[SessionId],
-        strays_until: Option<Time>,
+        unlinked_until: Option<Time>,
     ) -> Result<()> {
         let privacy = &self.privacy;
         if privacy.mailboxes_of(None).is_empty() {
@@ -132,31 +132,31 @@ impl Job {
         }
         let reads =
             sessions.iter().map(|session| privacy.read::<EmailTrace>(EmailTrace::key(*session))).collect();
-        let mut originals = EmailSelector {
+        let mut selector = EmailSelector {
             mailboxes: BTreeSet::new(),
             sessions: BTreeSet::new(),
             arrival_period: Time(u64::MAX)..Time(0),
-            unlinked_emails_until: strays_until,
+            unlinked_emails_until: unlinked_until,
             hashes: BTreeSet::new(),
             hasher: Hasher::new(&privacy.secret),
         };
         for (trace, session) in try_concurrently(reads).await?.into_iter().zip(sessions) {
             let Some(trace) = trace.filter(|trace| !trace.hashes.is_empty()) else { continue };
-            let Range { start, end } = originals.arrival_period;
-            originals.arrival_period =
+            let Range { start, end } = selector.arrival_period;
+            selector.arrival_period =
                 start.min(trace.from)..end.max(trace.until.plus(LATE_ARRIVAL_WINDOW_MS));
-            originals.mailboxes.extend(privacy.mailboxes_of(trace.channel.as_deref()));
-            originals.sessions.insert(*session);
-            originals.hashes.extend(trace.hashes);
+            selector.mailboxes.extend(privacy.mailboxes_of(trace.channel.as_deref()));
+            selector.sessions.insert(*session);
+            selector.hashes.extend(trace.hashes);
         }
-        let traced = originals.sessions.clone();
+        let traced = selector.sessions.clone();
         // A restored store may be a rehearsal, whose mailbox belongs to the live one.
         if !traced.is_empty() && privacy.source.status().get().phase != RestorePhase::Normal {
             return Err(PrivacyError::Unavailable(
                 "deleting emails waits for `holdfast store release`".into(),
             ));
         }
-        self.ports.delete_emails(originals).await.map_err(PrivacyError::Unavailable)?;
+        self.ports.delete_emails(selector).await.map_err(PrivacyError::Unavailable)?;
         let empty = |session| privacy.update(EmailTrace::key(session), |_| Ok(Some(EmailTrace::default())));
         try_concurrently(traced.into_iter().map(empty).collect()).await.map(drop)
     }

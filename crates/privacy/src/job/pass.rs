@@ -14,12 +14,12 @@ use crate::hold_list::ActiveHolds;
 use crate::holds::HoldCoverage;
 use crate::retention::lists::{MonthList, month_starts};
 use crate::rows::{ErasureCause, FinishedMonth, Rule, Scope, Subject};
-use crate::{CONCURRENCY, DAY, Privacy, PrivacyError, Result, concurrently};
+use crate::{CONCURRENCY, DAY_MS, Privacy, PrivacyError, Result, concurrently};
 
 const ROWS_PER_PAGE: usize = 500;
 /// How long a month with held conversations is skipped if no hold is released. A split of contacts can also
 /// end a hold's coverage.
-const HELD_MONTH_SKIP_MS: u64 = 30 * DAY;
+const HELD_MONTH_SKIP_MS: u64 = 30 * DAY_MS;
 /// Below this level the upgrade can be rolled back, which would not bring deleted emails back.
 const MAILBOX_RETENTION_LEVEL: u32 = 7;
 const LOGGED_FAILURES_MAX: u64 = 10;
@@ -39,8 +39,8 @@ enum Verdict {
 
 pub(super) struct PassRun<'a> {
     job: &'a Job,
-    pub held: u64,
-    pub failed: u64,
+    pub held_count: u64,
+    pub failed_count: u64,
     /// Counts what was not erased for a reason other than a hold or a failure.
     kept_count: u64,
 }
@@ -48,23 +48,23 @@ pub(super) struct PassRun<'a> {
 impl<'a> PassRun<'a> {
     /// A pass that has found nothing yet.
     pub const fn new(job: &'a Job) -> Self {
-        Self { job, held: 0, failed: 0, kept_count: 0 }
+        Self { job, held_count: 0, failed_count: 0, kept_count: 0 }
     }
 
     /// Applies one rule. A failure is counted and logged, so that it does not keep the other rules from
     /// running.
     pub async fn expire(&mut self, scope: &Scope) {
         if let Err(error) = self.try_expire(scope).await {
-            self.fail(&error);
+            self.record_failure(&error);
         }
     }
 
     async fn try_expire(&mut self, scope: &Scope) -> Result<()> {
         let Some(cutoff) = self.job.current_cutoff(scope).await? else { return Ok(()) };
         match scope {
-            Scope::Service(service) => self.conversations(scope, service, cutoff).await,
-            Scope::Contacts => self.contacts(cutoff).await,
-            Scope::AgentDays => self.agent_days(cutoff).await,
+            Scope::Service(service) => self.expire_conversations(scope, service, cutoff).await,
+            Scope::Contacts => self.expire_contacts(cutoff).await,
+            Scope::AgentDays => self.expire_agent_days(cutoff).await,
             Scope::Audit => {
                 self.job.lease.confirm().await;
                 self.job.ports.expire_audit(cutoff).await.map_err(PrivacyError::Unavailable)
@@ -72,9 +72,9 @@ impl<'a> PassRun<'a> {
         }
     }
 
-    fn fail(&mut self, error: &PrivacyError) {
-        self.failed += 1;
-        if self.failed <= LOGGED_FAILURES_MAX {
+    fn record_failure(&mut self, error: &PrivacyError) {
+        self.failed_count += 1;
+        if self.failed_count <= LOGGED_FAILURES_MAX {
             tracing::warn!(%error, "retention skipped some data; the next pass retries it");
         }
     }
@@ -87,21 +87,21 @@ impl<'a> PassRun<'a> {
             match verdict {
                 Ok(Verdict::Gone) => {}
                 Ok(Verdict::Kept) => self.kept_count += 1,
-                Ok(Verdict::Held) => self.held += 1,
+                Ok(Verdict::Held) => self.held_count += 1,
                 Ok(Verdict::Expired(found)) => expired.push(found),
-                Err(error) => self.fail(&error),
+                Err(error) => self.record_failure(&error),
             }
         }
         for batch in expired.chunks(BATCH_SUBJECTS_MAX) {
-            let mut turn = self.job.erase_permit().await;
+            let mut permit = self.job.erase_permit().await;
             let cutoff = self.job.current_cutoff(scope).await?;
             let still_expired = batch.iter().filter(|(_, last)| cutoff.is_some_and(|cutoff| *last < cutoff));
             let subjects: Vec<Subject> = still_expired.map(|(subject, _)| subject.clone()).collect();
             self.kept_count += (batch.len() - subjects.len()) as u64;
-            match turn.erase(&subjects, ErasureCause::Retention).await {
-                Ok(held) => self.held += held,
+            match permit.erase(&subjects, ErasureCause::Retention).await {
+                Ok(held) => self.held_count += held,
                 Err(error) if *scope == Scope::AgentDays => return Err(error),
-                Err(error) => self.fail(&error),
+                Err(error) => self.record_failure(&error),
             }
         }
         Ok(())
@@ -112,12 +112,12 @@ impl<'a> PassRun<'a> {
         Ok(self.job.current_cutoff(scope).await?.is_some())
     }
 
-    async fn conversations(&mut self, scope: &Scope, service: &str, cutoff: Time) -> Result<()> {
+    async fn expire_conversations(&mut self, scope: &Scope, service: &str, cutoff: Time) -> Result<()> {
         let job = self.job;
         let privacy = &self.job.privacy;
         let rule = privacy.read::<Rule>(scope.key()).await?;
         let releases = privacy.state().await?.release_count;
-        let (Rule { import_count: imports, finished, .. }, read_at) =
+        let (Rule { import_count: imports, finished_months: finished, .. }, read_at) =
             (rule.unwrap_or_default(), privacy.now());
         let is_valid = |month: &FinishedMonth| {
             let is_recent = read_at.0.abs_diff(month.read_at.0) < HELD_MONTH_SKIP_MS;
@@ -128,10 +128,10 @@ impl<'a> PassRun<'a> {
             if finished.iter().any(|month| month.start == start) {
                 continue;
             }
-            let before = (self.held, self.kept_count + self.failed);
+            let before = (self.held_count, self.kept_count + self.failed_count);
             let mut has_rows = false;
             let mut list = MonthList::new(service, start, (None, cutoff), ROWS_PER_PAGE);
-            while let Some(page) = list.next(&*privacy.source.rows()).await? {
+            while let Some(page) = list.next_page(&*privacy.source.rows()).await? {
                 if page.is_empty() {
                     continue;
                 }
@@ -139,19 +139,21 @@ impl<'a> PassRun<'a> {
                     return Ok(());
                 }
                 let coverage = HoldCoverage::new(privacy, privacy.active_holds().await?);
-                let judge =
+                let decide =
                     |session: &SessionId| job.decide_conversation(&coverage, *session, service, cutoff);
-                let verdicts = concurrently(page.iter().map(judge).collect()).await;
+                let verdicts = concurrently(page.iter().map(decide).collect()).await;
                 self.apply_verdicts(scope, verdicts).await?;
                 if privacy.source.center().level >= MAILBOX_RETENTION_LEVEL {
                     // After a failure the month is not finished, so the next pass finds the traces again.
-                    job.delete_emails(&page, None).await.unwrap_or_else(|error| self.fail(&error));
+                    job.delete_emails(&page, None).await.unwrap_or_else(|error| self.record_failure(&error));
                 }
                 has_rows = true;
             }
             // A list row is written a moment after its conversation began.
-            if self.kept_count + self.failed == before.1 && next_record_month(start).plus(DAY) <= cutoff {
-                let held_at_release = (self.held > before.0).then_some(releases);
+            if self.kept_count + self.failed_count == before.1
+                && next_record_month(start).plus(DAY_MS) <= cutoff
+            {
+                let held_at_release = (self.held_count > before.0).then_some(releases);
                 finished.push(FinishedMonth { start, held_at_release, read_at });
             }
             if has_rows {
@@ -161,7 +163,7 @@ impl<'a> PassRun<'a> {
         job.store_finished_months(scope, imports, &finished).await
     }
 
-    async fn contacts(&mut self, cutoff: Time) -> Result<()> {
+    async fn expire_contacts(&mut self, cutoff: Time) -> Result<()> {
         // Until then, a contact can appear to have no conversations.
         self.job.privacy.require_backfill().await?;
         let reader = self.job.privacy.contacts();
@@ -200,19 +202,19 @@ impl<'a> PassRun<'a> {
     async fn expire_contact_page(&mut self, contacts: &[ContactId], cutoff: Time) -> Result<bool> {
         let job = self.job;
         let holds = self.job.privacy.active_holds().await?;
-        let judge = |contact: &ContactId| job.decide_contact(&holds, *contact, cutoff);
-        let verdicts = concurrently(contacts.iter().map(judge).collect()).await;
+        let decide = |contact: &ContactId| job.decide_contact(&holds, *contact, cutoff);
+        let verdicts = concurrently(contacts.iter().map(decide).collect()).await;
         self.apply_verdicts(&Scope::Contacts, verdicts).await?;
         self.may_continue(&Scope::Contacts).await
     }
 
-    async fn agent_days(&mut self, cutoff: Time) -> Result<()> {
+    async fn expire_agent_days(&mut self, cutoff: Time) -> Result<()> {
         let job = self.job;
         let mut verdicts = Vec::new();
         for agent in job.privacy.source.agents().await? {
             match job.privacy.expired_days(&agent, cutoff, usize::MAX).await {
                 Ok(days) => verdicts.extend(days.into_iter().map(|day| Ok(Verdict::Expired(day)))),
-                Err(error) => self.fail(&error),
+                Err(error) => self.record_failure(&error),
             }
             if verdicts.len() >= BATCH_SUBJECTS_MAX {
                 self.apply_verdicts(&Scope::AgentDays, std::mem::take(&mut verdicts)).await?;
@@ -233,7 +235,7 @@ impl Job {
         let store = |rule: Option<Rule>| {
             Ok(rule
                 .filter(|rule| rule.import_count == imports)
-                .map(|rule| Rule { finished: finished.to_vec(), ..rule }))
+                .map(|rule| Rule { finished_months: finished.to_vec(), ..rule }))
         };
         self.privacy.update(scope.key(), store).await.map(drop)
     }

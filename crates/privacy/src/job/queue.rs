@@ -51,9 +51,9 @@ impl TrackedEntry {
 
 #[derive(Default)]
 struct Queue {
-    seen: BTreeMap<EntryId, TrackedEntry>,
+    tracked: BTreeMap<EntryId, TrackedEntry>,
     batch_retry: Retry,
-    next_rechecks: Duration,
+    next_rechecks_at: Duration,
     watch: Watch,
     /// The row as it was last read.
     state: State,
@@ -63,19 +63,20 @@ impl Queue {
     /// Takes over the entries of the row, and returns those to run now.
     fn sync_due_requests(&mut self, now: Duration) -> Vec<OpenRequest> {
         let state = &self.state;
-        let mut known = std::mem::take(&mut self.seen);
-        for entry in &state.requests {
+        let mut known = std::mem::take(&mut self.tracked);
+        for entry in &state.open_requests {
             let same = known.remove(&entry.id).filter(|seen| seen.entry == *entry);
-            self.seen
+            self.tracked
                 .insert(entry.id, same.unwrap_or(TrackedEntry { entry: *entry, since: now, retry: None }));
         }
-        let count =
-            |counts: fn(&TrackedEntry) -> bool| self.seen.values().filter(|seen| counts(seen)).count() as i64;
+        let count = |counts: fn(&TrackedEntry) -> bool| {
+            self.tracked.values().filter(|seen| counts(seen)).count() as i64
+        };
         holdfast_metrics::privacy().erasures_open.set(count(TrackedEntry::is_running));
         holdfast_metrics::privacy().erasures_failing.set(count(|seen| seen.retry.is_some()));
         holdfast_metrics::privacy().erasures_held.set(count(|seen| !seen.is_running()));
         let mut due: Vec<&TrackedEntry> =
-            self.seen.values().filter(|seen| seen.is_due(state.release_count, now)).collect();
+            self.tracked.values().filter(|seen| seen.is_due(state.release_count, now)).collect();
         due.sort_by_key(|seen| seen.retry.map_or(seen.since, |retry| retry.at));
         due.into_iter().take(ROUND_REQUESTS_MAX).map(|seen| seen.entry).collect()
     }
@@ -91,15 +92,15 @@ impl Job {
                 Ok(_) => Retry::default(),
                 Err(error) => retry.after_failure(self.uptime(), "erasure", &error),
             };
-            self.sleep(retry.pause.max(POLL_INTERVAL)).await;
+            self.sleep(retry.delay.max(POLL_INTERVAL)).await;
         }
     }
 
     /// Runs the requests that are due, and returns their number. Retention waits while they erase.
     async fn run_round(&self, queue: &mut Queue) -> Result<usize> {
-        if self.uptime() >= queue.next_rechecks {
+        if self.uptime() >= queue.next_rechecks_at {
             let has_more = self.open_rechecks().await?;
-            queue.next_rechecks =
+            queue.next_rechecks_at =
                 self.uptime() + if has_more { POLL_INTERVAL } else { RECHECK_SCAN_INTERVAL };
         }
         let changed = queue.watch.refresh(self.privacy.state()).await?;
@@ -111,18 +112,18 @@ impl Job {
         if due.is_empty() && !has_leftovers {
             return Ok(0);
         }
-        let mut turn = self.erase_permit().await;
+        let mut permit = self.erase_permit().await;
         let mut results = Vec::new();
         if has_leftovers {
-            queue.batch_retry = match turn.resume().await {
+            queue.batch_retry = match permit.resume().await {
                 Ok(()) => Retry::default(),
                 Err(error) => queue.batch_retry.after_failure(self.uptime(), "erasure", &error),
             };
         }
         for entry in &due {
-            results.push(self.run_request(&mut turn, entry.id).await);
+            results.push(self.run_request(&mut permit, entry.id).await);
         }
-        drop(turn);
+        drop(permit);
         let needs_purge = results.iter().flatten().any(CheckedRequest::needs_certificate);
         if needs_purge {
             self.privacy.source.invalidate_lists().await;
@@ -144,7 +145,7 @@ impl Job {
                     OpenRequest { is_reserved: false, is_recheck: false, stopped_at_release, ..*entry };
                 self.replace_entry(entry, (status != Status::Complete).then_some(stopped)).await?;
             }
-            if let Some(seen) = queue.seen.get_mut(&entry.id) {
+            if let Some(seen) = queue.tracked.get_mut(&entry.id) {
                 self.record_result(seen, result.map(drop)).await;
             }
         }
@@ -154,9 +155,9 @@ impl Job {
     /// An entry that was opened again in the meantime stays.
     async fn replace_entry(&self, entry: &OpenRequest, next: Option<OpenRequest>) -> Result<()> {
         let replace = |state: &mut State| {
-            if let Some(position) = state.requests.iter().position(|open| open == entry) {
-                state.requests.remove(position);
-                state.requests.extend(next);
+            if let Some(position) = state.open_requests.iter().position(|open| open == entry) {
+                state.open_requests.remove(position);
+                state.open_requests.extend(next);
             }
             Ok(())
         };
@@ -170,8 +171,8 @@ impl Job {
             (seen.since, seen.retry) = (now, None);
             return;
         };
-        let what = format!("erasure request {}", seen.entry.id);
-        seen.retry = Some(seen.retry.unwrap_or_default().after_failure(now, &what, &error));
+        let work = format!("erasure request {}", seen.entry.id);
+        seen.retry = Some(seen.retry.unwrap_or_default().after_failure(now, &work, &error));
         self.lease.confirm().await;
         let noted = if error == PrivacyError::NoErasure && now >= seen.since + RESERVATION_TIMEOUT {
             self.replace_entry(&seen.entry, None).await
@@ -203,17 +204,20 @@ impl Job {
                 ROUND_REQUESTS_MAX,
             )
             .await?;
-        let places = page.rows.iter().filter_map(|row| ListPosition::from_bytes(&row.clustering));
-        let due: Vec<ListPosition> = places.take_while(|place| place.order <= privacy.now().0).collect();
+        let positions = page.rows.iter().filter_map(|row| ListPosition::from_bytes(&row.clustering));
+        let due: Vec<ListPosition> =
+            positions.take_while(|position| position.order <= privacy.now().0).collect();
         let open = |state: &mut State| {
             // Half of the entries are left for new requests.
             if state.last_recheck == last
-                && state.requests.len() < OPEN_REQUESTS_MAX / 2 + state.partial_requests()
+                && state.open_requests.len() < OPEN_REQUESTS_MAX / 2 + state.partial_count()
             {
-                for place in &due {
-                    state
-                        .upsert_request(OpenRequest { is_recheck: true, ..privacy.new_open_entry(place.id) });
-                    state.last_recheck = Some(*place);
+                for position in &due {
+                    state.upsert_request(OpenRequest {
+                        is_recheck: true,
+                        ..privacy.new_open_entry(position.id)
+                    });
+                    state.last_recheck = Some(*position);
                 }
             }
             Ok(())
@@ -226,7 +230,7 @@ impl Job {
 }
 
 impl State {
-    fn partial_requests(&self) -> usize {
-        self.requests.iter().filter(|open| open.stopped_at_release.is_some()).count()
+    fn partial_count(&self) -> usize {
+        self.open_requests.iter().filter(|open| open.stopped_at_release.is_some()).count()
     }
 }

@@ -13,10 +13,10 @@ use crate::api::Erasure;
 use crate::certificate::{self, CertificatePayload, MAILBOX_NOT_ERASED_NOTE, NOT_ERASED_NOTES};
 use crate::holds::HoldCoverage;
 use crate::rows::{ErasureCause, ListPosition, RECHECKS_PARTITION, Request, State, Status, Subject};
-use crate::{DAY, PrivacyError, Result, text, try_concurrently};
+use crate::{DAY_MS, PrivacyError, Result, text, try_concurrently};
 
 /// The time from a certificate to the repetition of the final check.
-const RECHECK_DELAY_MS: u64 = DAY;
+const RECHECK_DELAY_MS: u64 = DAY_MS;
 
 enum ErasureState {
     /// Only what erasure leaves.
@@ -39,7 +39,7 @@ struct ErasureCounts {
 /// A request of which nothing remains that no hold covers.
 pub(super) struct CheckedRequest {
     request: Request,
-    tally: ErasureCounts,
+    counts: ErasureCounts,
     is_contact_held: bool,
 }
 
@@ -50,7 +50,7 @@ impl CheckedRequest {
         request.needs_certificate
             || request.certificates.is_empty()
             || (request.held_count, request.is_contact_held)
-                != (self.tally.held.len() as u64, self.is_contact_held)
+                != (self.counts.held.len() as u64, self.is_contact_held)
     }
 }
 
@@ -58,7 +58,7 @@ impl Job {
     /// Erases what remains of a request, and then checks everything again.
     pub(super) async fn run_request(
         &self,
-        turn: &mut ErasePermit<'_>,
+        permit: &mut ErasePermit<'_>,
         id: EntryId,
     ) -> Result<CheckedRequest> {
         let mut request: Request =
@@ -66,47 +66,47 @@ impl Job {
         let were_contacts_erased = !request.certificates.is_empty() && !request.is_contact_held;
         let was_complete = were_contacts_erased && request.held_count == 0;
         let is_replay = self.privacy.source.status().get().phase == RestorePhase::Replaying;
-        turn.ignores_holds = is_replay && was_complete;
-        turn.requested_at = Some(request.requested_at);
+        permit.ignores_holds = is_replay && was_complete;
+        permit.requested_at = Some(request.requested_at);
         let sessions = self.privacy.sessions_of(&request).await?;
-        self.erase_sessions(turn, &mut request, &sessions).await?;
-        let tally = self.inspect(turn, &sessions).await?;
-        if !tally.remaining.is_empty() {
-            let count = tally.remaining.len();
+        self.erase_sessions(permit, &mut request, &sessions).await?;
+        let counts = self.inspect(permit, &sessions).await?;
+        if !counts.remaining.is_empty() {
+            let count = counts.remaining.len();
             return Err(PrivacyError::Unavailable(format!(
                 "the final check found rows of {count} conversations"
             )));
         }
-        turn.ignores_holds = is_replay && were_contacts_erased;
-        let is_contact_held = self.erase_contacts(turn, &mut request, &tally.held).await?;
+        permit.ignores_holds = is_replay && were_contacts_erased;
+        let is_contact_held = self.erase_contacts(permit, &mut request, &counts.held).await?;
         // The customer's address may be shared with the people whose conversations are kept.
-        let is_whole = !request.contacts.is_empty() && request.excluded == 0 && tally.held.is_empty();
+        let is_whole = !request.contacts.is_empty() && request.excluded_count == 0 && counts.held.is_empty();
         // A restore repeats a complete request, whose emails are gone already.
         if !was_complete || self.privacy.source.status().get().phase == RestorePhase::Normal {
             self.delete_emails(&sessions, (is_whole && !is_contact_held).then_some(request.requested_at))
                 .await?;
         }
-        Ok(CheckedRequest { request, tally, is_contact_held })
+        Ok(CheckedRequest { request, counts, is_contact_held })
     }
 
     /// A conversation that fails does not keep the later ones from being erased.
     async fn erase_sessions(
         &self,
-        turn: &mut ErasePermit<'_>,
+        permit: &mut ErasePermit<'_>,
         request: &mut Request,
         all: &[SessionId],
     ) -> Result<()> {
         let mut erased = 0;
         let mut outcome = Ok(());
         for sessions in all.chunks(BATCH_SUBJECTS_MAX) {
-            let tally = self.inspect(turn, sessions).await?;
-            erased += tally.erased;
-            if tally.remaining.is_empty() {
+            let counts = self.inspect(permit, sessions).await?;
+            erased += counts.erased;
+            if counts.remaining.is_empty() {
                 continue;
             }
             *request = self.record_progress(request, erased).await?;
-            match turn.erase(&tally.remaining, ErasureCause::Request).await {
-                Ok(held) => erased += tally.remaining.len() as u64 - held,
+            match permit.erase(&counts.remaining, ErasureCause::Request).await {
+                Ok(held) => erased += counts.remaining.len() as u64 - held,
                 Err(error) => outcome = outcome.and(Err(error)),
             }
         }
@@ -119,7 +119,8 @@ impl Job {
     /// It precedes every erasure, so that a successor knows that the certificate is outdated.
     async fn record_progress(&self, request: &Request, erased: u64) -> Result<Request> {
         let note = |request: &mut Request| {
-            (request.status, request.needs_certificate, request.erased) = (Status::Running, true, erased);
+            (request.status, request.needs_certificate, request.erased_count) =
+                (Status::Running, true, erased);
         };
         self.update_run(request, note).await
     }
@@ -138,27 +139,27 @@ impl Job {
         self.privacy.update(Request::key(seen.id), change).await?.ok_or(PrivacyError::NoErasure)
     }
 
-    async fn inspect(&self, turn: &ErasePermit<'_>, sessions: &[SessionId]) -> Result<ErasureCounts> {
+    async fn inspect(&self, permit: &ErasePermit<'_>, sessions: &[SessionId]) -> Result<ErasureCounts> {
         let state = self.privacy.state().await?;
-        let coverage = turn.coverage(&state).await?;
+        let coverage = permit.coverage(&state).await?;
         let reads =
-            sessions.iter().map(|session| self.find_conversation(&state, &coverage, *session)).collect();
-        let mut tally = ErasureCounts::default();
+            sessions.iter().map(|session| self.conversation_state(&state, &coverage, *session)).collect();
+        let mut counts = ErasureCounts::default();
         for (found, &session) in try_concurrently(reads).await?.into_iter().zip(sessions) {
             match found {
                 ErasureState::Erased(marker) => {
-                    tally.erased += 1;
-                    tally.events += marker.event_count;
-                    tally.files += marker.file_count;
+                    counts.erased += 1;
+                    counts.events += marker.event_count;
+                    counts.files += marker.file_count;
                 }
-                ErasureState::Held => tally.held.push(session),
-                ErasureState::Remaining => tally.remaining.push(Subject::Conversation { session }),
+                ErasureState::Held => counts.held.push(session),
+                ErasureState::Remaining => counts.remaining.push(Subject::Conversation { session }),
             }
         }
-        Ok(tally)
+        Ok(counts)
     }
 
-    async fn find_conversation(
+    async fn conversation_state(
         &self,
         state: &State,
         coverage: &HoldCoverage<'_>,
@@ -179,20 +180,20 @@ impl Job {
     /// Returns whether a hold covers one of the contacts. The held conversations in `keep` stay linked.
     async fn erase_contacts(
         &self,
-        turn: &mut ErasePermit<'_>,
+        permit: &mut ErasePermit<'_>,
         request: &mut Request,
         keep: &[SessionId],
     ) -> Result<bool> {
-        let excluded_before = Some(if request.excluded == 0 { Time(0) } else { request.requested_at });
+        let excluded_before = Some(if request.excluded_count == 0 { Time(0) } else { request.requested_at });
         let mut is_held = false;
         for contact in request.contacts.clone() {
-            let mut found = self.find_contact(turn, request, contact, keep).await?;
+            let mut found = self.contact_state(permit, request, contact, keep).await?;
             if matches!(found, ErasureState::Remaining) {
-                *request = self.record_progress(request, request.erased).await?;
+                *request = self.record_progress(request, request.erased_count).await?;
                 let subject =
                     Subject::Contact { contact, keep: keep.to_vec(), unused_since: None, excluded_before };
-                turn.erase(&[subject], ErasureCause::Request).await?;
-                found = self.find_contact(turn, request, contact, keep).await?;
+                permit.erase(&[subject], ErasureCause::Request).await?;
+                found = self.contact_state(permit, request, contact, keep).await?;
             }
             match found {
                 ErasureState::Erased(_) => {}
@@ -210,9 +211,9 @@ impl Job {
         Ok(is_held)
     }
 
-    async fn find_contact(
+    async fn contact_state(
         &self,
-        turn: &ErasePermit<'_>,
+        permit: &ErasePermit<'_>,
         request: &Request,
         contact: ContactId,
         keep: &[SessionId],
@@ -236,7 +237,7 @@ impl Job {
             Some(_) if !request.are_contacts_erased => {}
             Some(_) | None => return Ok(ErasureState::Erased(Marker::default())),
         }
-        if turn.coverage(&state).await?.covers_contact(contact).await? {
+        if permit.coverage(&state).await?.covers_contact(contact).await? {
             return Ok(ErasureState::Held);
         }
         // The directory erases all members, and the requester has confirmed only some of them.
@@ -261,13 +262,15 @@ impl Job {
     ) -> Result<Status> {
         let now = self.privacy.now();
         let needs_certificate = checked.needs_certificate();
-        let CheckedRequest { request, tally, is_contact_held } = checked;
-        let held = tally.held.len() as u64;
+        let CheckedRequest { request, counts, is_contact_held } = checked;
+        let held = counts.held.len() as u64;
         let status = if held > 0 || is_contact_held { Status::Partial } else { Status::Complete };
-        let result = Request { status, erased: tally.erased, held_count: held, is_contact_held, ..request };
-        let signed = needs_certificate.then(|| self.privacy.sign(&self.statement(&result, &tally, pending)));
+        let result =
+            Request { status, erased_count: counts.erased, held_count: held, is_contact_held, ..request };
+        let signed = needs_certificate
+            .then(|| self.privacy.sign(&self.certificate_payload(&result, &counts, pending)));
         let conclude = |request: &mut Request| {
-            (request.status, request.erased, request.last_error) = (status, tally.erased, None);
+            (request.status, request.erased_count, request.last_error) = (status, counts.erased, None);
             if let Some(signed) = &signed {
                 certificate::append(&mut request.certificates, signed);
                 (request.held_count, request.is_contact_held) = (held, is_contact_held);
@@ -299,10 +302,10 @@ impl Job {
             .await
     }
 
-    fn statement(
+    fn certificate_payload(
         &self,
         request: &Request,
-        tally: &ErasureCounts,
+        counts: &ErasureCounts,
         search_pending: &[String],
     ) -> CertificatePayload {
         let erasure = Erasure::from(request);
@@ -317,9 +320,9 @@ impl Job {
             status: erasure.status,
             contact_id: erasure.contact_id,
             session: erasure.session,
-            conversations: tally.erased,
-            events: tally.events,
-            files: tally.files,
+            conversations: counts.erased,
+            events: counts.events,
+            files: counts.files,
             held_conversations: erasure.held,
             excluded_conversations: erasure.excluded,
             contact_held: erasure.contact_held,

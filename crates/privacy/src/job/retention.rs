@@ -31,7 +31,7 @@ impl Job {
                 Ok(()) => Retry::default(),
                 Err(error) => retry.after_failure(self.uptime(), "retention", &error),
             };
-            self.sleep(retry.pause.max(POLL_INTERVAL)).await;
+            self.sleep(retry.delay.max(POLL_INTERVAL)).await;
         }
     }
 
@@ -147,15 +147,18 @@ impl Job {
         let started = self.privacy.now();
         let start = |state: &mut State| {
             let served = state.pass.map_or(0, |pass| pass.last_served_request);
-            let unfinished = state.pass.filter(|pass| pass.finished.is_none());
-            state.pass =
-                Some(unfinished.unwrap_or(Pass { last_served_request: served, started, ..Pass::default() }));
+            let unfinished = state.pass.filter(|pass| pass.finished_at.is_none());
+            state.pass = Some(unfinished.unwrap_or(Pass {
+                last_served_request: served,
+                started_at: started,
+                ..Pass::default()
+            }));
             Ok(())
         };
         privacy.update_state(start).await?;
-        let mut walk = PassRun::new(self);
+        let mut pass_run = PassRun::new(self);
         for (scope, _) in rules.iter().filter(|(_, rule)| rule.keep_ms.is_some()) {
-            walk.expire(scope).await;
+            pass_run.expire(scope).await;
         }
         let state = privacy.state().await?;
         let now = privacy.now();
@@ -166,10 +169,11 @@ impl Job {
         if pass.conversations > 0 || pass.contacts > 0 {
             self.purge_search().await;
         }
-        let held = walk.held;
-        let failed = walk.failed;
+        let held = pass_run.held_count;
+        let failed = pass_run.failed_count;
         let finished = Some(privacy.now());
-        let conclude = |pass: Pass| Pass { last_served_request: request, finished, held, failed, ..pass };
+        let conclude =
+            |pass: Pass| Pass { last_served_request: request, finished_at: finished, held, failed, ..pass };
         self.lease.confirm().await;
         self.ports
             .audit(JobEvent::PassFinished(conclude(pass).into()))

@@ -47,11 +47,11 @@ impl Request {
             body_hash: 0,
             contacts: Vec::new(),
             session_list_digest: text::list_digest(sessions),
-            conversations: sessions.len() as u64,
-            excluded: 0,
+            session_count: sessions.len() as u64,
+            excluded_count: 0,
             integrations: Vec::new(),
             status: Status::Running,
-            erased: 0,
+            erased_count: 0,
             held_count: 0,
             is_contact_held: false,
             are_contacts_erased: false,
@@ -83,10 +83,10 @@ impl From<&Request> for Erasure {
                 Status::Partial => ErasureStatus::Partial,
                 Status::Complete => ErasureStatus::Complete,
             },
-            conversations: request.conversations,
-            erased: request.erased,
+            conversations: request.session_count,
+            erased: request.erased_count,
             held: request.held_count,
-            excluded: request.excluded,
+            excluded: request.excluded_count,
             contact_held: request.is_contact_held,
             certificates: request.certificates.len() as u64,
             finished_at: request.finished_at.map(text::format_time),
@@ -106,7 +106,7 @@ impl Privacy {
             new.confirmed_count.ok_or_else(|| PrivacyError::invalid("confirmed_count", problem))?;
         let excluded = text::parse_sessions("exclude", &new.exclude)?;
         let id = text::derive_id("erasure", requester);
-        let content = content(target, &reference, &excluded);
+        let content = body_hash(target, &reference, &excluded);
         let stored = match self.read::<Request>(Request::key(id)).await? {
             Some(stored) => stored,
             None => {
@@ -122,7 +122,7 @@ impl Privacy {
                     reference,
                     requested_by: requester.name.to_owned(),
                     body_hash: content,
-                    excluded: selection.excluded_count(),
+                    excluded_count: selection.excluded_count(),
                     integrations: self.integrations(&selection).await?,
                     contacts: selection.contacts,
                     ..Request::new(id, target, &sessions, self.now())
@@ -153,9 +153,11 @@ impl Privacy {
     async fn reserve(&self, id: EntryId) -> Result<()> {
         let entry = OpenRequest { is_reserved: true, ..self.new_open_entry(id) };
         let reserve = |state: &mut State| {
-            if state.requests.len() >= OPEN_REQUESTS_MAX && state.requests.iter().all(|open| open.id != id) {
+            if state.open_requests.len() >= OPEN_REQUESTS_MAX
+                && state.open_requests.iter().all(|open| open.id != id)
+            {
                 return Err(PrivacyError::TooMany {
-                    what: "open erasure requests",
+                    resource: "open erasure requests",
                     limit: OPEN_REQUESTS_MAX,
                 });
             }
@@ -170,7 +172,7 @@ impl Privacy {
     async fn ensure_open(&self, request: &Request) -> Result<()> {
         let entry = self.new_open_entry(request.id);
         let open = |state: &mut State| {
-            let listed = state.requests.iter().find(|open| open.id == entry.id);
+            let listed = state.open_requests.iter().find(|open| open.id == entry.id);
             if listed.map_or(request.status == Status::Running, |open| open.is_reserved) {
                 state.upsert_request(entry);
             }
@@ -181,8 +183,8 @@ impl Privacy {
 
     /// An entry with a new ticket.
     pub(crate) fn new_open_entry(&self, id: EntryId) -> OpenRequest {
-        let ticket = self.source.runtime().random() as u64;
-        OpenRequest { id, nonce: ticket, is_reserved: false, is_recheck: false, stopped_at_release: None }
+        let nonce = self.source.runtime().random() as u64;
+        OpenRequest { id, nonce, is_reserved: false, is_recheck: false, stopped_at_release: None }
     }
 
     pub(crate) async fn update_request(&self, id: EntryId, change: impl Fn(&mut Request)) -> Result<Request> {
@@ -206,14 +208,14 @@ impl Privacy {
         })
     }
 
-    async fn request(&self, id: &str) -> Result<Request> {
+    async fn load_request(&self, id: &str) -> Result<Request> {
         let id = text::parse_id(id).map_err(|_| PrivacyError::NoErasure)?;
         self.read(Request::key(id)).await?.ok_or(PrivacyError::NoErasure)
     }
 
     /// A request and its progress.
     pub async fn erasure(&self, id: &str) -> Result<Erasure> {
-        Ok(self.progress(&self.request(id).await?))
+        Ok(self.progress(&self.load_request(id).await?))
     }
 
     /// A full store is named when the request is read, because the job may be waiting, or unable to store an
@@ -231,18 +233,22 @@ impl Privacy {
 
     /// The certificates of a request.
     pub async fn certificate(&self, id: &str) -> Result<ErasureCertificate> {
-        let mut earlier = self.request(id).await?.certificates;
+        let mut earlier = self.load_request(id).await?.certificates;
         Ok(ErasureCertificate { certificate: earlier.pop().ok_or(PrivacyError::NoCertificate)?, earlier })
     }
 
     /// One page of requests, newest first.
     pub async fn erasures(&self, cursor: Option<&str>) -> Result<ErasurePage> {
-        let (requests, cursor) = self.requests(cursor, REQUESTS_PER_PAGE).await?;
+        let (requests, cursor) = self.request_page(cursor, REQUESTS_PER_PAGE).await?;
         Ok(ErasurePage { erasures: requests.iter().map(|request| self.progress(request)).collect(), cursor })
     }
 
     /// Entries that an interrupted or repeated call left in the list are skipped.
-    async fn requests(&self, cursor: Option<&str>, limit: usize) -> Result<(Vec<Request>, Option<String>)> {
+    async fn request_page(
+        &self,
+        cursor: Option<&str>,
+        limit: usize,
+    ) -> Result<(Vec<Request>, Option<String>)> {
         let invalid = || PrivacyError::invalid("cursor", "must be the `cursor` of the previous page");
         let last = cursor.map(|cursor| ListPosition::from_cursor(cursor).ok_or_else(invalid)).transpose()?;
         let page = self
@@ -252,29 +258,30 @@ impl Privacy {
                 limit,
             )
             .await?;
-        let places: Vec<ListPosition> =
+        let positions: Vec<ListPosition> =
             page.rows.iter().filter_map(|row| ListPosition::from_bytes(&row.clustering)).collect();
-        let reads = places.iter().map(|place| self.read::<Request>(Request::key(place.id))).collect();
-        let found = try_concurrently(reads).await?.into_iter().zip(&places);
-        let requests =
-            found.filter_map(|(request, place)| request.filter(|request| request.list_position() == *place));
-        Ok((requests.collect(), places.last().filter(|_| page.has_more).map(|last| last.to_cursor())))
+        let reads =
+            positions.iter().map(|position| self.read::<Request>(Request::key(position.id))).collect();
+        let found = try_concurrently(reads).await?.into_iter().zip(&positions);
+        let requests = found
+            .filter_map(|(request, position)| request.filter(|request| request.list_position() == *position));
+        Ok((requests.collect(), positions.last().filter(|_| page.has_more).map(|last| last.to_cursor())))
     }
 }
 
 impl State {
     pub(crate) fn upsert_request(&mut self, entry: OpenRequest) {
-        match self.requests.iter_mut().find(|open| open.id == entry.id) {
+        match self.open_requests.iter_mut().find(|open| open.id == entry.id) {
             Some(open) => *open = entry,
-            None => self.requests.push(entry),
+            None => self.open_requests.push(entry),
         }
     }
 }
 
-fn content(target: RequestTarget, reference: &str, excluded: &[SessionId]) -> u128 {
+fn body_hash(target: RequestTarget, reference: &str, excluded: &[SessionId]) -> u128 {
     let (kind, id) = match target {
         RequestTarget::Contact { contact } => (b"c", contact.0),
         RequestTarget::Session { session } => (b"s", session.0),
     };
-    text::hash(&[kind, &id, reference.as_bytes(), text::list_digest(excluded).as_bytes()])
+    text::hash_parts(&[kind, &id, reference.as_bytes(), text::list_digest(excluded).as_bytes()])
 }

@@ -11,7 +11,7 @@ use holdfast_config::center::{Center, Service};
 use holdfast_domain::contact::provenance::SuppliedValues;
 use holdfast_domain::contact::{Contact, limits};
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_history::related::{Relation, Relative};
+use holdfast_history::related::{RelatedSession, Relation};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::{REQUEST_SESSIONS_MAX, RequestTarget};
@@ -93,7 +93,7 @@ impl Privacy {
         let holds = self.active_holds().await?;
         let coverage = HoldCoverage::new(self, holds);
         let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
-        candidates.sort_by_key(|candidate| Reverse(candidate.head.started));
+        candidates.sort_by_key(|candidate| Reverse(candidate.head.started_at));
         let checks = candidates.iter().map(|candidate| coverage.covers_session(candidate.head.id)).collect();
         let held = try_concurrently(checks).await?;
         let supplied =
@@ -108,7 +108,7 @@ impl Privacy {
                 session: head.id.to_string(),
                 service: head.service.clone(),
                 unit: head.unit.clone(),
-                started: text::format_time(head.started),
+                started: text::format_time(head.started_at),
                 verified: *is_verified,
                 open: head.closed_at.is_none() && head.state != RecordState::Closed,
                 held,
@@ -146,7 +146,7 @@ impl Privacy {
                 self.require_backfill().await?;
                 let contact = self.contacts().contact(contact).await?.ok_or(PrivacyError::NoContact)?;
                 let members = contact.profiles().iter().map(|profile| profile.id).collect();
-                (members, self.history(&contact).await?)
+                (members, self.contact_candidates(&contact).await?)
             }
         };
         let in_threads = match target {
@@ -174,7 +174,7 @@ impl Privacy {
         let mut forwards = BTreeSet::new();
         let linked =
             self.related(roots, &[Relation::MergeTarget, Relation::MergeSource, Relation::Forward]).await?;
-        for Relative { head, relation } in linked.into_iter().filter(|it| !it.head.erased) {
+        for RelatedSession { head, relation } in linked.into_iter().filter(|it| !it.head.erased) {
             forwards.extend((relation == Relation::Forward).then_some(head.id));
             found.entry(head.id).or_insert(Candidate { head, is_verified: false, is_excluded: false });
         }
@@ -195,7 +195,7 @@ impl Privacy {
         Ok(())
     }
 
-    async fn history(&self, contact: &Contact) -> Result<Candidates> {
+    async fn contact_candidates(&self, contact: &Contact) -> Result<Candidates> {
         let mut units: Vec<String> = self.source.center().units.keys().cloned().collect();
         units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
         let mut query = HistoryQuery {
@@ -250,7 +250,7 @@ impl Privacy {
         let members = self.related_via_owners(roots, Relation::SAME_THREAD, false).await?;
         let reader = self.contacts();
         let mut others = BTreeSet::new();
-        for Relative { head, .. } in members {
+        for RelatedSession { head, .. } in members {
             if head.erased {
                 if self.links_of(&head).await?.contact == Some(ContactId::from(head.id)) {
                     found.insert(head.id, Candidate { head, is_verified: false, is_excluded: false });

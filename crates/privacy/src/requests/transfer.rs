@@ -6,7 +6,7 @@ use holdfast_domain::contact::{EntryId, limits};
 use super::preview::INTEGRATIONS_MAX;
 use super::{REQUEST_SESSIONS_MAX, Request, RequestTarget, Status};
 use crate::api::{ExportedErasure, LegalHold, PrivacyRecord, PrivacyRecords};
-use crate::certificate::{CERTIFICATE_BYTES, CERTIFICATES_MAX, append};
+use crate::certificate::{CERTIFICATE_BYTES_MAX, CERTIFICATES_MAX, append};
 use crate::rows::{Hold, HoldTarget};
 use crate::{Privacy, PrivacyError, Result, text};
 
@@ -37,7 +37,7 @@ pub enum Restored {
     Repeated,
 }
 
-enum Parsed {
+enum ParsedRecord {
     Hold(Hold),
     Request(Box<Request>, Vec<SessionId>),
 }
@@ -50,7 +50,7 @@ impl Privacy {
             .iter()
             .map(|hold| PrivacyRecord { hold: Some(LegalHold::from(&**hold)), erasure: None })
             .collect();
-        let (requests, cursor) = self.requests(cursor, REQUESTS_PER_PAGE).await?;
+        let (requests, cursor) = self.request_page(cursor, REQUESTS_PER_PAGE).await?;
         for request in requests {
             let erasure = ExportedErasure {
                 request: (&request).into(),
@@ -68,8 +68,8 @@ impl Privacy {
     /// Whether the store has this hold or request.
     pub async fn contains(&self, record: &PrivacyRecord) -> Result<bool> {
         Ok(match parse(record)? {
-            Parsed::Hold(hold) => self.active_holds().await?.iter().any(|known| **known == hold),
-            Parsed::Request(request, _) => {
+            ParsedRecord::Hold(hold) => self.active_holds().await?.iter().any(|known| **known == hold),
+            ParsedRecord::Request(request, _) => {
                 let stored = self.read::<Request>(Request::key(request.id)).await?;
                 stored.is_some_and(|stored| stored.session_list_digest == request.session_list_digest)
             }
@@ -79,8 +79,8 @@ impl Privacy {
     /// Stores an exported hold or request. The caller must restore all holds before the first request.
     pub async fn restore(&self, record: &PrivacyRecord, mode: RestoreMode) -> Result<Restored> {
         match parse(record)? {
-            Parsed::Hold(hold) => self.restore_hold(&hold).await,
-            Parsed::Request(request, sessions) => self.restore_request(*request, sessions, mode).await,
+            ParsedRecord::Hold(hold) => self.restore_hold(&hold).await,
+            ParsedRecord::Request(request, sessions) => self.restore_request(*request, sessions, mode).await,
         }
     }
 
@@ -89,7 +89,7 @@ impl Privacy {
         sessions.sort_unstable();
         sessions.dedup();
         for sessions in sessions.chunks(REQUEST_SESSIONS_MAX) {
-            let id = EntryId(text::hash(&[b"import", text::list_digest(sessions).as_bytes()]));
+            let id = EntryId(text::hash_parts(&[b"import", text::list_digest(sessions).as_bytes()]));
             let request =
                 Request::new(id, RequestTarget::Session { session: sessions[0] }, sessions, self.now());
             let request = Request {
@@ -170,9 +170,9 @@ impl PrivacyRecord {
     }
 }
 
-fn parse(record: &PrivacyRecord) -> Result<Parsed> {
+fn parse(record: &PrivacyRecord) -> Result<ParsedRecord> {
     match (&record.hold, &record.erasure) {
-        (Some(hold), None) => parse_hold(hold).map(Parsed::Hold),
+        (Some(hold), None) => parse_hold(hold).map(ParsedRecord::Hold),
         (None, Some(erasure)) => parse_erasure(erasure),
         _ => Err(PrivacyError::invalid("hold", "or `erasure` is required, but not both")),
     }
@@ -193,7 +193,7 @@ fn parse_hold(hold: &LegalHold) -> Result<Hold> {
     })
 }
 
-fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
+fn parse_erasure(exported: &ExportedErasure) -> Result<ParsedRecord> {
     let ExportedErasure { request, contacts, sessions, sessions_sha256, integrations, certificates } =
         exported;
     for (field, count, limit) in [
@@ -206,10 +206,10 @@ fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
             return Err(PrivacyError::invalid(field, format!("may have at most {limit} entries")));
         }
     }
-    if certificates.iter().any(|certificate| certificate.len() > CERTIFICATE_BYTES) {
+    if certificates.iter().any(|certificate| certificate.len() > CERTIFICATE_BYTES_MAX) {
         return Err(PrivacyError::invalid(
             "certificates",
-            format!("may have {CERTIFICATE_BYTES} bytes each"),
+            format!("may have {CERTIFICATE_BYTES_MAX} bytes each"),
         ));
     }
     let sessions = text::parse_sessions("sessions", sessions)?;
@@ -219,7 +219,7 @@ fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
         reference: text::parse_label("reference", &request.reference)?,
         requested_by: text::parse_label("requested_by", &request.requested_by)?,
         contacts: contacts.iter().map(|id| text::parse_contact("contacts", id)).collect::<Result<_>>()?,
-        excluded: request.excluded,
+        excluded_count: request.excluded,
         integrations: integrations
             .iter()
             .map(|name| text::parse_label("integrations", name))
@@ -247,5 +247,5 @@ fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
     if !is_consistent {
         return Err(PrivacyError::invalid("contacts", "does not match `contact_id`; the export is damaged"));
     }
-    Ok(Parsed::Request(Box::new(parsed), sessions))
+    Ok(ParsedRecord::Request(Box::new(parsed), sessions))
 }

@@ -29,8 +29,8 @@ impl Privacy {
         let mut estimates = Vec::new();
         let scopes: Vec<Scope> = rules::scopes(new).collect();
         for scope in scopes {
-            let previous = rules::period(old, &scope);
-            let Some(keep) = rules::period(new, &scope).filter(|keep| previous != Some(*keep)) else {
+            let previous = rules::period_ms(old, &scope);
+            let Some(keep) = rules::period_ms(new, &scope).filter(|keep| previous != Some(*keep)) else {
                 continue;
             };
             let in_effect = self.read::<Rule>(scope.key()).await?.and_then(|rule| rule.keep_ms);
@@ -62,7 +62,7 @@ impl Privacy {
         // Most months are empty, and each would otherwise cost a round trip.
         for lists in lists.chunks_mut(CONCURRENCY) {
             loop {
-                let reads: Vec<_> = lists.iter_mut().map(|list| list.next(&*rows)).collect();
+                let reads: Vec<_> = lists.iter_mut().map(|list| list.next_page(&*rows)).collect();
                 let found: Vec<_> = try_concurrently(reads).await?.into_iter().flatten().collect();
                 if found.is_empty() {
                     break;
@@ -93,14 +93,15 @@ impl Privacy {
 
     async fn count_agent_days(&self, before: Time) -> Result<CappedCount> {
         let agents = self.source.agents().await?;
-        let share = AGENT_DAYS_MAX / agents.len().clamp(1, SAMPLED_AGENTS_MAX);
+        let days_per_agent = AGENT_DAYS_MAX / agents.len().clamp(1, SAMPLED_AGENTS_MAX);
         let reads: Vec<_> = agents
             .iter()
             .take(SAMPLED_AGENTS_MAX)
-            .map(|agent| self.expired_days(agent, before, share))
+            .map(|agent| self.expired_days(agent, before, days_per_agent))
             .collect();
         let found = try_concurrently(reads).await?;
-        let capped = agents.len() > SAMPLED_AGENTS_MAX || found.iter().any(|days| days.len() >= share);
+        let capped =
+            agents.len() > SAMPLED_AGENTS_MAX || found.iter().any(|days| days.len() >= days_per_agent);
         Ok((found.iter().map(|days| days.len() as u64).sum(), capped))
     }
 

@@ -31,7 +31,7 @@ impl MonthList {
     }
 
     /// The next page, which may be empty; `None` after the last.
-    pub async fn next(&mut self, rows: &dyn Rows) -> Result<Option<Vec<SessionId>>> {
+    pub async fn next_page(&mut self, rows: &dyn Rows) -> Result<Option<Vec<SessionId>>> {
         let Some(slice) = self.0.clone() else { return Ok(None) };
         let page = monthly::read(rows, slice.clone()).await?;
         self.0 = page.next_key.map(|from| Slice { from, ..slice });

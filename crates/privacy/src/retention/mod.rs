@@ -14,19 +14,19 @@ use holdfast_store::rows::Table;
 use self::rules::Rules;
 use crate::api::{PendingRetention, RetentionKind, RetentionPass, RetentionRule, RetentionStatus};
 use crate::rows::{Pass, RULES_PARTITION, Rule, Scope, State, decode};
-use crate::{DAY, Privacy, PrivacyError, Result, text};
+use crate::{DAY_MS, Privacy, PrivacyError, Result, text};
 
 /// The time before which data with this period has expired.
-pub(crate) const fn cutoff(now: Time, keep: u64) -> Time {
-    Time(now.0.saturating_sub(keep))
+pub(crate) const fn cutoff(now: Time, keep_ms: u64) -> Time {
+    Time(now.0.saturating_sub(keep_ms))
 }
 
 impl From<Pass> for RetentionPass {
     fn from(pass: Pass) -> Self {
         let Pass {
             last_served_request: _,
-            started,
-            finished,
+            started_at: started,
+            finished_at: finished,
             conversations,
             contacts,
             agent_days,
@@ -48,11 +48,11 @@ fn kind_and_service(scope: Scope) -> (RetentionKind, Option<String>) {
     }
 }
 
-fn describe(scope: Scope, rule: &Rule, delay: u64) -> RetentionRule {
+fn describe(scope: Scope, rule: &Rule, delay_ms: u64) -> RetentionRule {
     let (kind, service) = kind_and_service(scope);
     let pending = rule.pending.map(|pending| PendingRetention {
-        keep: format_duration_ms(pending.keep),
-        effective_at: text::format_time(pending.first_seen_at.plus(delay)),
+        keep: format_duration_ms(pending.keep_ms),
+        effective_at: text::format_time(pending.first_seen_at.plus(delay_ms)),
     });
     RetentionRule { kind, service, keep: rule.keep_ms.map(format_duration_ms), pending }
 }
@@ -99,7 +99,7 @@ impl Privacy {
         let start = text::parse_time("date", &format!("{}T00:00:00Z", date.trim()))
             .map_err(|_| PrivacyError::invalid("date", "must be a date such as 2027-01-31"))?;
         let now = self.now();
-        if (start.0 / DAY).abs_diff(now.0 / DAY) > 1 {
+        if (start.0 / DAY_MS).abs_diff(now.0 / DAY_MS) > 1 {
             let problem = format!(
                 "does not match the server's clock, which shows {}; if that is wrong, correct the clock",
                 text::format_time(now)
@@ -119,7 +119,7 @@ impl Privacy {
         let reset = |rule: Option<Rule>| {
             Ok(rule.map(|mut rule| {
                 rule.import_count += 1;
-                rule.finished.retain(|month| next_record_month(month.start) <= oldest);
+                rule.finished_months.retain(|month| next_record_month(month.start) <= oldest);
                 rule
             }))
         };

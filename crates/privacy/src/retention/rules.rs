@@ -7,10 +7,10 @@ use holdfast_base::types::Time;
 use holdfast_config::center::{Center, RETENTION_DELAY_DEFAULT_MS};
 
 use crate::rows::{PendingPeriod, Rule, Scope, State};
-use crate::{DAY, HOUR};
+use crate::{DAY_MS, HOUR_MS};
 
 /// How far the clock may be ahead of the last trusted time before retention pauses.
-const CLOCK_JUMP_MS_MAX: u64 = 7 * DAY;
+const CLOCK_JUMP_MS_MAX: u64 = 7 * DAY_MS;
 
 /// A new process runs only requested passes for this long. Its store may be a restored backup, which lacks
 /// newer holds until the operator has replayed them.
@@ -25,7 +25,7 @@ enum ConfiguredPeriod {
     ServiceRemoved,
 }
 
-fn configured(center: &Center, scope: &Scope) -> ConfiguredPeriod {
+fn configured_period(center: &Center, scope: &Scope) -> ConfiguredPeriod {
     let privacy = center.privacy.as_ref();
     let keep = match scope {
         Scope::Service(name) => match center.services.get(name) {
@@ -45,8 +45,8 @@ pub fn retention_delay_ms(center: &Center) -> u64 {
 }
 
 /// The period that the configuration sets for a scope.
-pub fn period(center: &Center, scope: &Scope) -> Option<u64> {
-    match configured(center, scope) {
+pub fn period_ms(center: &Center, scope: &Scope) -> Option<u64> {
+    match configured_period(center, scope) {
         ConfiguredPeriod::Period(keep) => Some(keep),
         ConfiguredPeriod::Forever | ConfiguredPeriod::ServiceRemoved => None,
     }
@@ -54,7 +54,7 @@ pub fn period(center: &Center, scope: &Scope) -> Option<u64> {
 
 /// Whether the configuration sets any period.
 pub fn has_periods(center: &Center) -> bool {
-    scopes(center).any(|scope| period(center, &scope).is_some())
+    scopes(center).any(|scope| period_ms(center, &scope).is_some())
 }
 
 /// Everything for which the configuration can set a period.
@@ -78,7 +78,7 @@ impl Rule {
     /// The rule under this configuration. A longer period applies at once; a new or shorter one waits, and
     /// also while the clock is not trusted. A configuration older than the rule changes nothing.
     pub fn updated_for(&self, scope: &Scope, center: &Center, now: Time, is_paused: bool) -> Self {
-        let (keep, pending) = match configured(center, scope) {
+        let (keep, pending) = match configured_period(center, scope) {
             _ if center.version < self.config_version => return self.clone(),
             ConfiguredPeriod::ServiceRemoved => (self.keep_ms, None),
             ConfiguredPeriod::Forever => (None, None),
@@ -86,12 +86,12 @@ impl Rule {
                 (Some(keep), None)
             }
             ConfiguredPeriod::Period(keep) => {
-                let known = self.pending.filter(|pending| pending.keep == keep);
+                let known = self.pending.filter(|pending| pending.keep_ms == keep);
                 let since = known.map_or(now, |pending| pending.first_seen_at);
                 if !is_paused && now >= since.plus(retention_delay_ms(center)) {
                     (Some(keep), None)
                 } else {
-                    (self.keep_ms, Some(PendingPeriod { keep, first_seen_at: since }))
+                    (self.keep_ms, Some(PendingPeriod { keep_ms: keep, first_seen_at: since }))
                 }
             }
         };
@@ -124,7 +124,7 @@ impl State {
     /// The trusted time that should be stored now. It follows the clock hourly, unless retention is paused.
     pub fn next_trusted_time(&self, now: Time, has_rules: bool) -> Option<Time> {
         let kept =
-            self.trusted_time.filter(|trusted| self.is_paused(now) || trusted.0.abs_diff(now.0) < HOUR);
+            self.trusted_time.filter(|trusted| self.is_paused(now) || trusted.0.abs_diff(now.0) < HOUR_MS);
         has_rules.then_some(kept.unwrap_or(now))
     }
 
@@ -135,11 +135,11 @@ impl State {
 
     /// Whether a pass should start or continue, in a process that has run for `uptime`.
     pub fn is_pass_due(&self, now: Time, uptime: Duration, has_periods: bool) -> bool {
-        let is_unfinished = self.pass.is_some_and(|pass| pass.finished.is_none());
-        let is_time = self
-            .pass
-            .is_none_or(|pass| pass.started.0.abs_diff(now.0) >= if pass.failed > 0 { HOUR } else { DAY });
-        let is_scheduled = uptime >= STARTUP_GRACE && (is_unfinished || (has_periods && is_time));
+        let is_unfinished = self.pass.is_some_and(|pass| pass.finished_at.is_none());
+        let is_interval_over = self.pass.is_none_or(|pass| {
+            pass.started_at.0.abs_diff(now.0) >= if pass.failed > 0 { HOUR_MS } else { DAY_MS }
+        });
+        let is_scheduled = uptime >= STARTUP_GRACE && (is_unfinished || (has_periods && is_interval_over));
         !self.is_paused(now) && (is_scheduled || self.is_pass_requested())
     }
 }

@@ -35,7 +35,7 @@ use crate::{Privacy, PrivacyError, Result};
 
 const VERSION: u8 = 1;
 
-const STATE: Bytes = Bytes::from_static(b"state");
+const STATE_PARTITION: Bytes = Bytes::from_static(b"state");
 /// The placements and releases of holds.
 pub const HOLDS_PARTITION: Bytes = Bytes::from_static(b"holds");
 /// The list of all requests, newest first.
@@ -47,7 +47,7 @@ pub const RULES_PARTITION: Bytes = Bytes::from_static(b"retention");
 
 /// Attempts of one change while other writers win, and the longest pause between them in milliseconds.
 pub const UPDATE_ATTEMPTS_MAX: u64 = 24;
-const PAUSE_MAX: u64 = 200;
+const BACKOFF_MS_MAX: u64 = 200;
 /// The pauses, in milliseconds, before each retry of a compare-and-set whose outcome is unknown.
 const RESEND_BACKOFF_MS: [u64; 3] = [50, 200, 800];
 
@@ -57,7 +57,7 @@ pub type Key = (Bytes, Bytes);
 /// Whether a partition has holds or erasure requests, which a restore must not lose.
 #[must_use]
 pub fn has_decisions(partition: &[u8]) -> bool {
-    HOLDS_PARTITION == partition || REQUESTS_PARTITION == partition || request_of(partition).is_some()
+    HOLDS_PARTITION == partition || REQUESTS_PARTITION == partition || request_id_of(partition).is_some()
 }
 
 /// The erasure request that must run again if a backup lacks this row. A recheck that found nothing does not
@@ -66,10 +66,10 @@ pub fn has_decisions(partition: &[u8]) -> bool {
 pub fn request_to_repeat(partition: &[u8], value: &[u8]) -> Option<EntryId> {
     let is_recheck = decode::<Request>(value)
         .is_ok_and(|request| request.status == Status::Complete && request.rechecked_at.is_some());
-    request_of(partition).filter(|_| !is_recheck)
+    request_id_of(partition).filter(|_| !is_recheck)
 }
 
-fn request_of(partition: &[u8]) -> Option<EntryId> {
+fn request_id_of(partition: &[u8]) -> Option<EntryId> {
     Some(EntryId(u128::from_be_bytes(partition.strip_prefix(b"request")?.try_into().ok()?)))
 }
 
@@ -195,7 +195,7 @@ impl Privacy {
                 SwapOutcome::Won => return Ok(Some(changed)),
                 SwapOutcome::Lost(found) if attempt == 1 => stored = found,
                 SwapOutcome::Lost(_) => {
-                    let pause = runtime.random() % u128::from(PAUSE_MAX * attempt / UPDATE_ATTEMPTS_MAX);
+                    let pause = runtime.random() % u128::from(BACKOFF_MS_MAX * attempt / UPDATE_ATTEMPTS_MAX);
                     runtime.sleep(Duration::from_millis(pause as u64)).await;
                     stored = self.read_bytes(key.clone()).await?;
                 }
@@ -241,11 +241,11 @@ impl Privacy {
 
     /// Watches the `state` row and the retention rules.
     pub(crate) fn watch(&self) -> Watch {
-        self.source.watch(Table::Privacy, &[&STATE[..], &RULES_PARTITION[..]])
+        self.source.watch(Table::Privacy, &[&STATE_PARTITION[..], &RULES_PARTITION[..]])
     }
 
     pub(crate) async fn state(&self) -> Result<State> {
-        Ok(self.read((STATE, Bytes::new())).await?.unwrap_or_default())
+        Ok(self.read((STATE_PARTITION, Bytes::new())).await?.unwrap_or_default())
     }
 
     /// Like [`Self::update`], for the `state` row.
@@ -257,7 +257,7 @@ impl Privacy {
             let mut state = stored.unwrap_or_default();
             change(&mut state).map(|()| Some(state))
         };
-        Ok(self.update((STATE, Bytes::new()), change).await?.unwrap_or_default())
+        Ok(self.update((STATE_PARTITION, Bytes::new()), change).await?.unwrap_or_default())
     }
 }
 

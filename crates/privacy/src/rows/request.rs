@@ -48,16 +48,16 @@ pub struct Request {
     #[store(8)]
     pub session_list_digest: String,
     #[store(9)]
-    pub conversations: u64,
+    pub session_count: u64,
     #[store(10)]
-    pub excluded: u64,
+    pub excluded_count: u64,
     /// The integrations that may have received the conversations.
     #[store(11)]
     pub integrations: Vec<String>,
     #[store(12)]
     pub status: Status,
     #[store(13)]
-    pub erased: u64,
+    pub erased_count: u64,
     /// As the latest certificate states.
     #[store(14)]
     pub held_count: u64,

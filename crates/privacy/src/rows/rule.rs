@@ -54,14 +54,14 @@ pub struct Rule {
     #[store(4)]
     pub import_count: u64,
     #[store(5)]
-    pub finished: Vec<FinishedMonth>,
+    pub finished_months: Vec<FinishedMonth>,
 }
 
 /// A new or shorter period that waits for `retention_delay`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct PendingPeriod {
     #[store(1)]
-    pub keep: u64,
+    pub keep_ms: u64,
     #[store(2)]
     pub first_seen_at: Time,
 }

@@ -20,8 +20,8 @@ pub struct State {
     pub batch: Vec<BatchEntry>,
     /// Oldest first.
     #[store(4)]
-    pub requests: Vec<OpenRequest>,
-    /// The last row of `rechecks` that was moved to `requests`.
+    pub open_requests: Vec<OpenRequest>,
+    /// The last row of `rechecks` that was moved to `open_requests`.
     #[store(5)]
     pub last_recheck: Option<ListPosition>,
     /// A recent time at which the clock was trusted; `None` while there is no retention rule.
@@ -33,7 +33,7 @@ pub struct State {
     #[store(8)]
     pub pass: Option<Pass>,
     #[store(9, default)]
-    pub hold_changes: u64,
+    pub hold_change_count: u64,
 }
 
 /// The placement or release of a hold.
@@ -152,9 +152,9 @@ pub struct Pass {
     #[store(1)]
     pub last_served_request: u64,
     #[store(2)]
-    pub started: Time,
+    pub started_at: Time,
     #[store(3)]
-    pub finished: Option<Time>,
+    pub finished_at: Option<Time>,
     #[store(4)]
     pub conversations: u64,
     #[store(5)]

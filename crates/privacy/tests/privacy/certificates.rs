@@ -6,14 +6,14 @@ use holdfast_privacy::Privacy;
 use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::certificate::{VerifyError, verify};
 
-use super::world::{World, of_session};
+use super::world::{World, session_erasure};
 
 #[tokio::test(start_paused = true)]
 async fn only_an_unaltered_certificate_verifies_and_only_with_its_key() {
     let world = World::new().await;
-    let id = world.request_erasure(of_session(world.archived_chat("support", "ada").await)).await;
+    let id = world.request_erasure(session_erasure(world.archived_chat("support", "ada").await)).await;
     let _job = world.start_job();
-    world.reaches(&id, ErasureStatus::Complete).await;
+    world.wait_for_status(&id, ErasureStatus::Complete).await;
     let response = world.privacy.certificate(&id).await.unwrap();
     let key = world.privacy.public_key();
     let jws = &response.certificate;

@@ -9,10 +9,10 @@ use holdfast_store::contacts::{Backfill, rows};
 use holdfast_store::rows::Table;
 
 use super::world::{
-    World, by, center_toml, contact_hold, of_contact, of_session, service_hold, session_hold,
+    World, by, center_toml, contact_erasure, contact_hold, service_hold, session_erasure, session_hold,
 };
 
-async fn held(world: &World, sessions: [SessionId; 4]) -> Vec<bool> {
+async fn are_held(world: &World, sessions: [SessionId; 4]) -> Vec<bool> {
     let checks = sessions.map(|session| world.privacy.is_held(session));
     futures_util::future::try_join_all(checks).await.unwrap()
 }
@@ -25,17 +25,17 @@ async fn a_hold_covers_a_conversation_a_service_or_all_merged_contacts() {
     let cy = world.open_chat("sales", "cy").await;
     let placed = world.hold(contact_hold(world.contact_of(ada).await)).await;
     let all = [ada, bob, cy, world.archived_chat("sales", "ada").await];
-    assert_eq!(held(&world, all).await, [true, false, false, true]);
+    assert_eq!(are_held(&world, all).await, [true, false, false, true]);
     world.merge(world.contact_of(bob).await, world.contact_of(ada).await).await;
-    assert_eq!(held(&world, all).await, [true, true, false, true]);
+    assert_eq!(are_held(&world, all).await, [true, true, false, true]);
     world.privacy.release_hold(&placed.hold.id).await.unwrap();
     assert_eq!(world.privacy.release_hold(&placed.hold.id).await, Err(PrivacyError::NoHold));
-    assert_eq!(held(&world, all).await, [false; 4]);
+    assert_eq!(are_held(&world, all).await, [false; 4]);
 
     world.hold(session_hold(bob)).await;
-    assert_eq!(held(&world, all).await, [false, true, false, false]);
+    assert_eq!(are_held(&world, all).await, [false, true, false, false]);
     world.hold(service_hold("sales")).await;
-    assert_eq!(held(&world, all).await, [false, true, true, true]);
+    assert_eq!(are_held(&world, all).await, [false, true, true, true]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -70,7 +70,7 @@ async fn a_hold_says_when_it_comes_too_late() {
     let session = world.archived_chat("support", "ada").await;
     let other = world.archived_chat("support", "bob").await;
     world.ports.stuck_journals.lock().insert(JournalId::Session(session));
-    let id = world.request_erasure(of_session(session)).await;
+    let id = world.request_erasure(session_erasure(session)).await;
     let _job = world.start_job();
     world.clock.wait_until("a failure", async || world.erasure(&id).await.last_error.is_some()).await;
     for hold in
@@ -81,7 +81,7 @@ async fn a_hold_says_when_it_comes_too_late() {
     assert!(world.hold(session_hold(other)).await.already_erasing.is_empty());
 
     world.ports.stuck_journals.lock().clear();
-    world.reaches(&id, ErasureStatus::Complete).await;
+    world.wait_for_status(&id, ErasureStatus::Complete).await;
     let late = world.privacy.place_hold(by("late"), &session_hold(session)).await;
     assert_eq!(late, Err(PrivacyError::SessionErased));
     assert_eq!(world.privacy.is_held(session).await, Ok(false));
@@ -91,7 +91,7 @@ async fn a_hold_says_when_it_comes_too_late() {
 async fn nothing_is_erased_while_the_holds_cannot_be_read() {
     let world = World::new().await;
     let sessions = [world.archived_chat("sales", "ada").await, world.archived_chat("support", "bob").await];
-    world.request_erasure(of_session(sessions[0])).await;
+    world.request_erasure(session_erasure(sessions[0])).await;
     world.configure(center_toml("keep = '1s'", "retention_delay = '0s'")).await;
     let key = (Bytes::from_static(b"state"), Bytes::new());
     let intact = world.store.table(Table::Privacy).remove(&key).map(|(_, value)| value);
@@ -117,7 +117,7 @@ async fn an_unlinked_conversation_is_kept_while_it_may_belong_to_a_held_contact(
     let finished = world.router.contacts().backfill().await.unwrap().unwrap();
     let running = Backfill { is_finished: false, stamp: finished.stamp + 1, ..finished.clone() };
     world.store.apply(rows::put_backfill(&running));
-    assert_eq!(world.privacy.preview(&of_contact(contact)).await, Err(PrivacyError::BackfillRunning));
+    assert_eq!(world.privacy.preview(&contact_erasure(contact)).await, Err(PrivacyError::BackfillRunning));
 
     world.configure(center_toml("keep = '1s'", "retention_delay = '0s'")).await;
     world.wait_secs(2).await;

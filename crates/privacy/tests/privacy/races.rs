@@ -23,7 +23,7 @@ use parking_lot::Mutex;
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
-use super::world::{World, by, center_toml, contact_hold, of_contact, service_hold, session_hold};
+use super::world::{World, by, center_toml, contact_erasure, contact_hold, service_hold, session_hold};
 
 const SEEDS: u8 = 50;
 
@@ -53,23 +53,23 @@ fn scripted(world: &World, outcomes: &[u64]) -> Privacy {
 
 impl FlakyStore {
     fn read_outcome(&self) -> u64 {
-        if self.scripted_outcomes.is_some() { SUCCESS } else { self.below(80) }
+        if self.scripted_outcomes.is_some() { SUCCESS } else { self.random_below(80) }
     }
 
     fn swap_outcome(&self) -> u64 {
-        let Some(script) = &self.scripted_outcomes else { return self.below(80) };
+        let Some(script) = &self.scripted_outcomes else { return self.random_below(80) };
         let mut script = script.lock();
         let outcome = script[0];
         script.rotate_left(1);
         outcome
     }
 
-    fn below(&self, limit: u64) -> u64 {
+    fn random_below(&self, limit: u64) -> u64 {
         self.random.lock().next_u64() % limit
     }
 
     fn pause(&self, limit: u64) -> BoxFuture<()> {
-        self.source.runtime().sleep(Duration::from_millis(self.below(limit)))
+        self.source.runtime().sleep(Duration::from_millis(self.random_below(limit)))
     }
 
     fn call<T: Send + 'static, E: Send + 'static>(
@@ -108,12 +108,12 @@ impl Rows for FlakyStore {
         self.call(self.read_outcome(), ReadError("lost".into()), |rows| rows.read(slice))
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.source.rows().check_fence(of)
+    fn check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        self.source.rows().check_fence(key)
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.source.rows().fence(of)
+    fn fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.source.rows().fence(key)
     }
 
     fn compare_and_set(
@@ -216,7 +216,7 @@ async fn run(seed: u8, races: &Mutex<RaceCounts>) {
         (contact_hold(world.contact_of(expired[0]).await), vec![expired[0]]),
         (service_hold("support"), expired.to_vec()),
     ];
-    let new = NewErasure { confirmed_count: Some(2), ..of_contact(ada) };
+    let new = NewErasure { confirmed_count: Some(2), ..contact_erasure(ada) };
     let id = retry(async || privacy.request_erasure(by("key"), &new).await).await.unwrap().id;
     world.configure(center_toml("keep = '1s'", "retention_delay = '0s'")).await;
     world.wait_secs(2).await;
@@ -227,13 +227,13 @@ async fn run(seed: u8, races: &Mutex<RaceCounts>) {
             let job = world.start_job_with(privacy.clone());
             flaky.pause(700).await;
             job.fence();
-            evicted.extend((flaky.below(3) == 0).then_some(job));
+            evicted.extend((flaky.random_below(3) == 0).then_some(job));
         }
         evicted
     };
     let racing = holds
         .into_iter()
-        .filter(|_| flaky.below(2) == 0)
+        .filter(|_| flaky.random_below(2) == 0)
         .map(|hold| place_racing_hold(&world, &flaky, hold, races));
     let (_evicted, protected) = join(failovers, futures_util::future::join_all(racing)).await;
     let _job = world.start_job();
@@ -250,7 +250,7 @@ async fn run(seed: u8, races: &Mutex<RaceCounts>) {
         world.privacy.release_hold(&hold.id).await.unwrap();
     }
     world.run_pass().await;
-    let erasure = world.reaches(&id, ErasureStatus::Complete).await;
+    let erasure = world.wait_for_status(&id, ErasureStatus::Complete).await;
     world.wait_secs(2).await;
     assert_eq!((erasure.erased, world.certificate_payload(&id).await.conversations), (2, 2), "seed {seed}");
     assert_eq!(world.privacy.erasures(None).await.unwrap().erasures.len(), 1, "seed {seed}");

@@ -5,7 +5,7 @@ use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::export_file::{self, FileError};
 use holdfast_privacy::{RestoreMode, Restored};
 
-use super::world::{World, of_contact, of_session, session_hold};
+use super::world::{World, contact_erasure, session_erasure, session_hold};
 
 async fn export(world: &World) -> String {
     let page = world.privacy.export(None).await.unwrap();
@@ -32,9 +32,9 @@ async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
     let backup = world.store.copy();
     let newer = world.archived_chat("support", "ada").await;
     world.hold(session_hold(held)).await;
-    let id = world.request_erasure(of_contact(contact)).await;
+    let id = world.request_erasure(contact_erasure(contact)).await;
     let job = world.start_job();
-    world.reaches(&id, Partial).await;
+    world.wait_for_status(&id, Partial).await;
     let records = export_file::read(&export(&world).await).unwrap();
     let clock = world.clock.clone();
     let original = world.privacy.certificate(&id).await.unwrap().certificate;
@@ -45,7 +45,7 @@ async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
     let _job = world.start_job();
     assert!(world.has_contact(contact).await && !world.privacy.contains(&records[1]).await.unwrap());
     assert_eq!(restore(&world, &records, RestoreMode::Replay).await, [Restored::Added; 2]);
-    let replayed = world.reaches(&id, Partial).await;
+    let replayed = world.wait_for_status(&id, Partial).await;
     assert_eq!(world.are_erased([erased, newer, held, other]).await, [true, true, false, false]);
     assert!(!world.has_contact(contact).await);
     assert_eq!(world.privacy.certificate(&id).await.unwrap().earlier, [original]);
@@ -58,7 +58,7 @@ async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
         restore(&world, &records, RestoreMode::Replay).await,
         [Restored::Unchanged, Restored::Repeated]
     );
-    assert_eq!(world.reaches(&id, Partial).await, replayed);
+    assert_eq!(world.wait_for_status(&id, Partial).await, replayed);
 }
 
 #[tokio::test(start_paused = true)]
@@ -67,20 +67,26 @@ async fn an_export_is_read_only_if_it_is_whole() {
     let session = world.archived_chat("support", "ada").await;
     let held = world.archived_chat("support", "bob").await;
     world.hold(session_hold(held)).await;
-    let id = world.request_erasure(of_session(session)).await;
+    let id = world.request_erasure(session_erasure(session)).await;
     let _job = world.start_job();
-    world.reaches(&id, Complete).await;
+    world.wait_for_status(&id, Complete).await;
     let text = export(&world).await;
     let [header, hold, request] = text.lines().collect::<Vec<_>>()[..] else { panic!("{text}") };
     let read = |lines: &[&str]| export_file::read(&lines.join("\r\n"));
     assert_eq!(read(&[header, "", request, hold, ""]), Ok(export_file::read(&text).unwrap()));
 
-    assert_eq!(read(&[header, request]), Err(FileError::Count { what: "holds", expected: 1, found: 0 }));
+    assert_eq!(read(&[header, request]), Err(FileError::Incomplete { kind: "holds", expected: 1, found: 0 }));
     assert_eq!(read(&[hold, request]), Err(FileError::NotAnExport));
-    assert_eq!(read(&[&header.replace("\"version\":1", "\"version\":2")]), Err(FileError::Version(2)));
+    assert_eq!(
+        read(&[&header.replace("\"version\":1", "\"version\":2")]),
+        Err(FileError::UnsupportedVersion(2))
+    );
     let other_list = request.replace(&format!("[\"{session}\"]"), &format!("[\"{held}\"]"));
     let with_contact = request.replace("\"contacts\":[]", &format!("\"contacts\":[\"{held}\"]"));
     for damaged in [&request[..100], &other_list, &with_contact, "{}"] {
-        assert!(matches!(read(&[header, hold, damaged]), Err(FileError::Line { line: 3, .. })), "{damaged}");
+        assert!(
+            matches!(read(&[header, hold, damaged]), Err(FileError::InvalidLine { line: 3, .. })),
+            "{damaged}"
+        );
     }
 }

@@ -15,7 +15,9 @@ use holdfast_store::journal::keys;
 use holdfast_store::journal::record::part_key;
 use holdfast_store::rows::Table;
 
-use super::world::{DAY, World, by, center_toml, contact_hold, of_contact, of_session, session_hold};
+use super::world::{
+    DAY_MS, World, by, center_toml, contact_erasure, contact_hold, session_erasure, session_hold,
+};
 
 #[tokio::test(start_paused = true)]
 async fn a_request_erases_what_was_confirmed_and_nothing_else() {
@@ -37,7 +39,7 @@ async fn a_request_erases_what_was_confirmed_and_nothing_else() {
         .await;
     world.configure(center_toml(webhook, "residual_period = '45d'")).await;
 
-    let new = NewErasure { exclude: vec![excluded.to_string()], ..of_contact(contact) };
+    let new = NewErasure { exclude: vec![excluded.to_string()], ..contact_erasure(contact) };
     let preview = world.privacy.preview(&new).await.unwrap();
     let listed = preview.conversations.iter().map(|one| (one.session.clone(), one.open, one.excluded));
     let expected = [(merged, true, false), (excluded, false, true), (closed, false, false)];
@@ -51,7 +53,7 @@ async fn a_request_erases_what_was_confirmed_and_nothing_else() {
     assert_eq!(world.privacy.certificate(&id).await, Err(PrivacyError::NoCertificate));
 
     let _job = world.start_job();
-    let erasure = world.reaches(&id, Complete).await;
+    let erasure = world.wait_for_status(&id, Complete).await;
     assert_eq!(
         world.are_erased([closed, merged, excluded, later, other]).await,
         [true, true, false, false, false]
@@ -80,7 +82,7 @@ async fn a_request_needs_the_current_count_and_is_accepted_once() {
     let world = World::new().await;
     let session = world.archived_chat("support", "ada").await;
     let other = world.archived_chat("support", "bob").await;
-    let new = NewErasure { confirmed_count: Some(1), ..of_contact(world.contact_of(session).await) };
+    let new = NewErasure { confirmed_count: Some(1), ..contact_erasure(world.contact_of(session).await) };
     let send = async |key, new: &NewErasure| world.privacy.request_erasure(by(key), new).await;
     for (wrong, expected) in [
         (NewErasure { confirmed_count: None, ..new.clone() }, "confirmed_count"),
@@ -88,7 +90,11 @@ async fn a_request_needs_the_current_count_and_is_accepted_once() {
         (NewErasure { session: Some(session.to_string()), ..new.clone() }, "contact_id"),
         (NewErasure { exclude: vec![other.to_string()], ..new.clone() }, "exclude"),
         (
-            NewErasure { exclude: vec![other.to_string()], confirmed_count: Some(0), ..of_session(other) },
+            NewErasure {
+                exclude: vec![other.to_string()],
+                confirmed_count: Some(0),
+                ..session_erasure(other)
+            },
             "exclude",
         ),
     ] {
@@ -104,11 +110,11 @@ async fn a_request_needs_the_current_count_and_is_accepted_once() {
     world.wait_secs(5).await;
     let id = send("1", &new).await.unwrap().id;
     let accepted = world.clock.now();
-    let finished = world.reaches(&id, Complete).await;
+    let finished = world.wait_for_status(&id, Complete).await;
     assert!(world.clock.now().since(accepted) <= 2_000);
     assert_eq!(send("1", &new).await.as_ref(), Ok(&finished));
     assert_eq!(
-        send("1", &NewErasure { confirmed_count: Some(1), ..of_session(other) }).await,
+        send("1", &NewErasure { confirmed_count: Some(1), ..session_erasure(other) }).await,
         Err(PrivacyError::KeyReused)
     );
     assert_eq!(world.privacy.erasures(None).await.unwrap().erasures, [finished]);
@@ -126,11 +132,19 @@ async fn a_request_for_a_conversation_covers_its_thread_past_erased_ones_and_kee
     let contact = world.contact_of(first).await;
     let _job = world.start_job();
     let exclude = vec![first.to_string(), third.to_string()];
-    world.reaches(&world.request_erasure(NewErasure { exclude, ..of_session(first) }).await, Complete).await;
+    world
+        .wait_for_status(
+            &world.request_erasure(NewErasure { exclude, ..session_erasure(first) }).await,
+            Complete,
+        )
+        .await;
     assert_eq!(world.are_erased([first, second, third]).await, [false, true, false]);
-    assert_eq!(world.privacy.preview(&of_session(second)).await, Err(PrivacyError::SessionErased));
+    assert_eq!(world.privacy.preview(&session_erasure(second)).await, Err(PrivacyError::SessionErased));
 
-    assert_eq!(world.reaches(&world.request_erasure(of_session(first)).await, Complete).await.erased, 2);
+    assert_eq!(
+        world.wait_for_status(&world.request_erasure(session_erasure(first)).await, Complete).await.erased,
+        2
+    );
     assert!(world.has_contact(contact).await);
 }
 
@@ -141,10 +155,10 @@ async fn holds_make_a_request_partial_until_they_are_released() {
     let held = world.open_chat("support", "ada").await;
     let contact = world.contact_of(free).await;
     let holds = [world.hold(contact_hold(contact)).await, world.hold(session_hold(held)).await];
-    assert!(world.privacy.preview(&of_contact(contact)).await.unwrap().contact_held);
-    let id = world.request_erasure(of_contact(contact)).await;
+    assert!(world.privacy.preview(&contact_erasure(contact)).await.unwrap().contact_held);
+    let id = world.request_erasure(contact_erasure(contact)).await;
     let _job = world.start_job();
-    let erasure = world.reaches(&id, Partial).await;
+    let erasure = world.wait_for_status(&id, Partial).await;
     assert_eq!((erasure.erased, erasure.held, erasure.contact_held), (0, 2, true));
     assert!(world.has_contact(contact).await);
 
@@ -159,7 +173,7 @@ async fn holds_make_a_request_partial_until_they_are_released() {
     world.privacy.release_hold(&unrelated.hold.id).await.unwrap();
     world.wait_secs(5).await;
     world.privacy.release_hold(&holds[1].hold.id).await.unwrap();
-    assert_eq!(world.reaches(&id, Complete).await.certificates, 3);
+    assert_eq!(world.wait_for_status(&id, Complete).await.certificates, 3);
     assert!(!world.contains_text("ada@") && !world.contains_text("secret of ada"));
 }
 
@@ -168,10 +182,10 @@ async fn a_request_without_final_statistics_stays_open_and_blocks_no_other() {
     let world = World::new().await;
     let sessions = [world.archived_chat("support", "ada").await, world.archived_chat("support", "bob").await];
     world.ports.stuck_journals.lock().insert(JournalId::Session(sessions[0]));
-    let stuck = world.request_erasure(of_session(sessions[0])).await;
-    let other = world.request_erasure(of_session(sessions[1])).await;
+    let stuck = world.request_erasure(session_erasure(sessions[0])).await;
+    let other = world.request_erasure(session_erasure(sessions[1])).await;
     let _job = world.start_job();
-    world.reaches(&other, Complete).await;
+    world.wait_for_status(&other, Complete).await;
     world.wait_secs(30).await;
     let erasure = world.erasure(&stuck).await;
     assert_eq!(
@@ -181,7 +195,7 @@ async fn a_request_without_final_statistics_stays_open_and_blocks_no_other() {
     assert!(erasure.last_error.unwrap().contains("final statistics"));
 
     world.ports.stuck_journals.lock().clear();
-    assert_eq!(world.reaches(&stuck, Complete).await.last_error, None);
+    assert_eq!(world.wait_for_status(&stuck, Complete).await.last_error, None);
 }
 
 #[tokio::test(start_paused = true)]
@@ -189,14 +203,14 @@ async fn a_contact_that_is_merged_in_after_the_confirmation_is_not_erased() {
     let world = World::new().await;
     let ada = world.contact_of(world.archived_chat("support", "ada").await).await;
     let bob = world.contact_of(world.archived_chat("support", "bob").await).await;
-    let id = world.request_erasure(of_contact(ada)).await;
+    let id = world.request_erasure(contact_erasure(ada)).await;
     world.merge(ada, bob).await;
     let _job = world.start_job();
     world.clock.wait_until("a failure", async || world.erasure(&id).await.last_error.is_some()).await;
     assert!(world.erasure(&id).await.last_error.unwrap().contains(&format!("merged with {bob}")));
 
     world.change_contact(Change::Split { contact: ada, member: bob }).await;
-    world.reaches(&id, Complete).await;
+    world.wait_for_status(&id, Complete).await;
     assert!(!world.has_contact(ada).await && world.has_contact(bob).await);
 }
 
@@ -204,17 +218,17 @@ async fn a_contact_that_is_merged_in_after_the_confirmation_is_not_erased() {
 async fn the_check_is_repeated_after_a_day_and_erases_late_writes() {
     let world = World::new().await;
     let sessions = [world.archived_chat("support", "ada").await, world.archived_chat("support", "bob").await];
-    let clean = world.request_erasure(of_session(sessions[0])).await;
-    let late = world.request_erasure(of_session(sessions[1])).await;
+    let clean = world.request_erasure(session_erasure(sessions[0])).await;
+    let late = world.request_erasure(session_erasure(sessions[1])).await;
     let job = world.start_job();
-    world.reaches(&late, Complete).await;
+    world.wait_for_status(&late, Complete).await;
     let key = (keys::journal(&JournalId::Session(sessions[1])).into(), part_key(7));
     world.store.damage(Table::Records, &key, Some(Bytes::from_static(b"a late write")));
     world.wait_secs(120).await;
     assert!(world.contains_text("a late write") && world.erasure(&clean).await.rechecked_at.is_none());
 
     drop(job);
-    world.clock.skip_ms(DAY);
+    world.clock.skip_ms(DAY_MS);
     let _job = world.start_job();
     world.clock.wait_until("the recheck", async || world.erasure(&late).await.certificates == 2).await;
     let clean = world.erasure(&clean).await;
@@ -237,6 +251,6 @@ async fn a_large_request_erases_fifty_conversations_a_second_and_lists_are_paged
     let id = world.privacy.erasures(None).await.unwrap().erasures.remove(0).id;
     let began = world.clock.now();
     let _job = world.start_job();
-    assert_eq!(world.reaches(&id, Complete).await.erased, 201);
+    assert_eq!(world.wait_for_status(&id, Complete).await.erased, 201);
     assert!((4_000..=5_000).contains(&world.clock.now().since(began)));
 }

@@ -17,9 +17,11 @@ use holdfast_store::reading::EndProof;
 use holdfast_store::rows::doubles::FaultyRows;
 use holdfast_store::rows::{Mutation, Table};
 
-use super::world::{DAY, HOUR, START_TIME, World, center_toml, contact_hold, of_session, session_hold};
+use super::world::{
+    DAY_MS, HOUR_MS, START_TIME, World, center_toml, contact_hold, session_erasure, session_hold,
+};
 
-const AT_ONCE: &str = "retention_delay = '0s'";
+const NO_RETENTION_DELAY: &str = "retention_delay = '0s'";
 
 async fn active_and_pending_periods(world: &World) -> [Option<String>; 2] {
     let rule = world.privacy.retention_status().await.unwrap().rules.pop();
@@ -39,7 +41,7 @@ async fn a_pass_erases_only_archived_conversations_of_the_service_that_ended_lon
     let all = [old, held, open, sales, world.archived_chat("support", "ed").await];
     assert_eq!((world.run_pass().await.conversations, world.are_erased(all).await), (0, [false; 5]));
 
-    world.configure(center_toml("keep = '1m'", AT_ONCE)).await;
+    world.configure(center_toml("keep = '1m'", NO_RETENTION_DELAY)).await;
     let pass = world.finished_pass().await;
     assert_eq!((pass.conversations, pass.held, pass.failed), (1, 1, 0));
     assert_eq!(world.are_erased(all).await, [true, false, false, false, false]);
@@ -63,23 +65,23 @@ async fn a_new_or_shorter_period_waits_and_a_longer_one_applies_at_once() {
         world.run_pass().await;
         active_and_pending_periods(&world).await.map(Option::unwrap_or_default)
     };
-    assert_eq!(step("keep = '1s'", 23 * HOUR).await, ["", "1s"]);
-    assert_eq!(step("keep = '30d'", 23 * HOUR).await, ["", "30d"]);
-    assert_eq!(step("keep = '30d'", HOUR).await, ["30d", ""]);
-    assert_eq!(step("keep = '1s'", 23 * HOUR).await, ["30d", "1s"]);
+    assert_eq!(step("keep = '1s'", 23 * HOUR_MS).await, ["", "1s"]);
+    assert_eq!(step("keep = '30d'", 23 * HOUR_MS).await, ["", "30d"]);
+    assert_eq!(step("keep = '30d'", HOUR_MS).await, ["30d", ""]);
+    assert_eq!(step("keep = '1s'", 23 * HOUR_MS).await, ["30d", "1s"]);
     assert_eq!(step("keep = '60d'", 0).await, ["60d", ""]);
     assert_eq!(step("", 0).await, ["", ""]);
-    assert_eq!(step("keep = '10d'", DAY).await, ["10d", ""]);
+    assert_eq!(step("keep = '10d'", DAY_MS).await, ["10d", ""]);
     assert_eq!(step("keep = '1s'", 0).await, ["10d", "1s"]);
 
     world.configure(center_toml("", "").replace("[service.support]", "[service.renamed]")).await;
-    world.clock.skip_ms(2 * DAY);
+    world.clock.skip_ms(2 * DAY_MS);
     world.run_pass().await;
     assert_eq!(
         (active_and_pending_periods(&world).await, world.are_erased([session]).await),
         ([Some("10d".into()), None], [false])
     );
-    world.clock.skip_ms(5 * DAY);
+    world.clock.skip_ms(5 * DAY_MS);
     assert_eq!(world.run_pass().await.conversations, 1);
 }
 
@@ -87,12 +89,12 @@ async fn a_new_or_shorter_period_waits_and_a_longer_one_applies_at_once() {
 async fn a_clock_jump_pauses_retention_but_not_requests_until_the_date_is_confirmed() {
     let world = World::new().await;
     let sessions = [world.archived_chat("support", "ada").await, world.archived_chat("support", "bob").await];
-    world.configure(center_toml("keep = '5d'", AT_ONCE)).await;
+    world.configure(center_toml("keep = '5d'", NO_RETENTION_DELAY)).await;
     let _job = world.start_job();
     world.finished_pass().await;
-    world.clock.skip_ms(8 * DAY);
+    world.clock.skip_ms(8 * DAY_MS);
     world.privacy.request_pass().await.unwrap();
-    world.request_erasure(of_session(sessions[1])).await;
+    world.request_erasure(session_erasure(sessions[1])).await;
     world.wait_secs(30).await;
     assert!(world.privacy.retention_status().await.unwrap().paused);
     assert_eq!(world.are_erased(sessions).await, [false, true]);
@@ -111,10 +113,10 @@ async fn a_clock_jump_pauses_retention_but_not_requests_until_the_date_is_confir
 async fn the_daily_pass_leaves_a_new_process_an_hour_to_replay_holds() {
     let world = World::new().await;
     let session = world.archived_chat("support", "ada").await;
-    world.configure(center_toml("keep = '1d'", AT_ONCE)).await;
+    world.configure(center_toml("keep = '1d'", NO_RETENTION_DELAY)).await;
     let job = world.start_job();
     world.finished_pass().await;
-    world.clock.skip_ms(2 * DAY);
+    world.clock.skip_ms(2 * DAY_MS);
     world.wait_secs(60).await;
     assert_eq!(world.are_erased([session]).await, [false]);
 
@@ -130,15 +132,15 @@ async fn a_finished_month_is_skipped_until_an_import_or_a_release() {
     let expired = world.archived_chat("support", "ada").await;
     let held = world.archived_chat("support", "bob").await;
     let hold = world.hold(session_hold(held)).await.hold;
-    world.clock.skip_ms(60 * DAY);
-    world.configure(center_toml("keep = '10d'", AT_ONCE)).await;
+    world.clock.skip_ms(60 * DAY_MS);
+    world.configure(center_toml("keep = '10d'", NO_RETENTION_DELAY)).await;
     let _job = world.start_job();
     assert_eq!(
         (world.finished_pass().await.held, world.are_erased([expired, held]).await),
         (1, [true, false])
     );
     assert_eq!(world.run_pass().await.held, 0);
-    world.privacy.record_import("support", START_TIME.plus(31 * DAY)).await.unwrap();
+    world.privacy.record_import("support", START_TIME.plus(31 * DAY_MS)).await.unwrap();
     assert_eq!(world.run_pass().await.held, 0);
     world.privacy.record_import("support", START_TIME).await.unwrap();
     assert_eq!(world.run_pass().await.held, 1);
@@ -153,7 +155,7 @@ async fn a_busy_list_is_estimated_and_erased_with_its_buckets() {
     let mut sessions = Vec::new();
     for name in ["ada", "bob", "cy"] {
         sessions.push(world.archived_chat("support", name).await);
-        world.clock.skip_ms(HOUR);
+        world.clock.skip_ms(HOUR_MS);
     }
     // The two newest entries move to buckets, as if another node had found the list busy.
     let table = Table::RecordIndex;
@@ -170,7 +172,7 @@ async fn a_busy_list_is_estimated_and_erased_with_its_buckets() {
         world.store.table(table).keys().filter(|(partition, _)| partition.starts_with(&list)).count(),
         5
     );
-    let text = center_toml("keep = '1m'", AT_ONCE);
+    let text = center_toml("keep = '1m'", NO_RETENTION_DELAY);
     let new = parse(&[Source { name: "center.toml", text: &text }]).unwrap();
     assert_eq!(world.privacy.estimate(&world.router.center(), &new).await.unwrap()[0].count, 3);
     world.configure(text).await;
@@ -189,12 +191,12 @@ async fn a_contact_expires_only_without_conversations_and_holds() {
     world.wait_secs(70).await;
     contacts.push(world.contact_of(world.archived_chat("support", "di").await).await);
     world.wait_secs(2).await;
-    world.configure(center_toml("keep = '1s'", AT_ONCE)).await;
+    world.configure(center_toml("keep = '1s'", NO_RETENTION_DELAY)).await;
     let _job = world.start_job();
     assert_eq!(world.finished_pass().await.contacts, 0);
 
     world.hold(contact_hold(contacts[2])).await;
-    world.configure(center_toml("keep = '1s'", &format!("{AT_ONCE}\ncontacts_keep = '1m'"))).await;
+    world.configure(center_toml("keep = '1s'", &format!("{NO_RETENTION_DELAY}\ncontacts_keep = '1m'"))).await;
     let pass = world.finished_pass().await;
     assert_eq!((pass.contacts, pass.held, pass.failed), (1, 1, 0));
     for (contact, is_kept) in contacts.into_iter().zip([false, true, true, true]) {
@@ -210,12 +212,12 @@ async fn expired_contacts_share_their_batches() {
         world.contact_of(world.archived_chat("support", &format!("customer{number}")).await).await;
     }
     world.wait_secs(70).await;
-    world.configure(center_toml("keep = '1s'", AT_ONCE)).await;
+    world.configure(center_toml("keep = '1s'", NO_RETENTION_DELAY)).await;
     let _job = world.start_job();
     assert_eq!(world.finished_pass().await.conversations, 60);
 
     world.ports.batch_count.store(0, SeqCst);
-    world.configure(center_toml("keep = '1s'", &format!("{AT_ONCE}\ncontacts_keep = '1m'"))).await;
+    world.configure(center_toml("keep = '1s'", &format!("{NO_RETENTION_DELAY}\ncontacts_keep = '1m'"))).await;
     assert_eq!(world.finished_pass().await.contacts, 60);
     let batches = world.ports.batch_count.load(SeqCst);
     assert!(batches <= 3, "{batches} batches");
@@ -239,13 +241,18 @@ async fn agents_days_expire_except_the_newest_and_so_do_audit_entries() {
     world.wait_secs(2).await;
     let days = estimate_of(&world, "agent_days_keep = '1s'").await;
     assert_eq!((days.kind, days.count, days.capped), (RetentionKind::AgentDays, 2, false));
-    world.configure(center_toml("", &format!("{AT_ONCE}\nagent_days_keep = '1s'\naudit_keep = '30d'"))).await;
+    world
+        .configure(center_toml(
+            "",
+            &format!("{NO_RETENTION_DELAY}\nagent_days_keep = '1s'\naudit_keep = '30d'"),
+        ))
+        .await;
     let _job = world.start_job();
     assert_eq!(world.finished_pass().await.agent_days, 2);
     assert!(matches!((day(2).await, day(3).await), (Some(EndProof::Erased(_)), Some(EndProof::Record(_)))));
     assert!(world.ports.finalized.lock().contains(&JournalId::Agent(ann.clone(), 1)));
     let age = world.clock.now().since(world.ports.audit_cutoff.lock().unwrap());
-    assert!((30 * DAY..30 * DAY + 5_000).contains(&age));
+    assert!((30 * DAY_MS..30 * DAY_MS + 5_000).contains(&age));
 
     work(4).await;
     assert_eq!(world.run_pass().await.agent_days, 1);
@@ -257,9 +264,9 @@ async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
     for service in ["support", "support", "sales"] {
         world.archived_chat(service, "ada").await;
     }
-    world.clock.skip_ms(40 * DAY);
+    world.clock.skip_ms(40 * DAY_MS);
     world.archived_chat("support", "bob").await;
-    world.clock.skip_ms(5 * DAY);
+    world.clock.skip_ms(5 * DAY_MS);
     let estimate = async |keep: &str| {
         let new = parse(&[Source { name: "center.toml", text: &center_toml(keep, "") }]).unwrap();
         let estimates = world.privacy.estimate(&world.router.center(), &new).await.unwrap();
@@ -269,7 +276,7 @@ async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
     assert_eq!(estimate("keep = '30d'").await, [2]);
     assert_eq!(estimate("keep = '3650d'").await, [0]);
 
-    world.configure(center_toml("keep = '30d'", AT_ONCE)).await;
+    world.configure(center_toml("keep = '30d'", NO_RETENTION_DELAY)).await;
     let _job = world.start_job();
     world.finished_pass().await;
     assert_eq!(estimate("keep = '1d'").await, [1]);
@@ -303,7 +310,7 @@ async fn estimate_of(world: &World, privacy: &str) -> RetentionEstimate {
 async fn contacts_and_audit_entries_are_estimated() {
     let world = World::new().await;
     world.archived_chat("support", "ada").await;
-    world.clock.skip_ms(40 * DAY);
+    world.clock.skip_ms(40 * DAY_MS);
     world.archived_chat("support", "bob").await;
     let contacts = estimate_of(&world, "contacts_keep = '30d'").await;
     assert_eq!((contacts.kind, contacts.count, contacts.capped), (RetentionKind::Contacts, 1, false));

@@ -29,8 +29,8 @@ use parking_lot::Mutex;
 
 /// 2026-03-04 at 12:00 UTC.
 pub const START_TIME: Time = Time(1_772_625_600_000);
-pub const HOUR: u64 = 3_600_000;
-pub const DAY: u64 = 24 * HOUR;
+pub const HOUR_MS: u64 = 3_600_000;
+pub const DAY_MS: u64 = 24 * HOUR_MS;
 
 /// A configuration with further keys for the service `support` and for `[privacy]`.
 pub fn center_toml(support: &str, privacy: &str) -> String {
@@ -180,20 +180,20 @@ impl World {
         self.clock.sleep(Duration::from_secs(seconds)).await;
     }
 
-    fn unique(&self) -> String {
+    fn unique_id(&self) -> String {
         self.clock.random().to_string()
     }
 
     async fn act(&self, session: SessionId, act: Act) {
         let by = Actor::Party(PartyId(1));
-        let who = Principal {
+        let principal = Principal {
             by: by.clone(),
             roles: Vec::new(),
             units: vec!["demo".into()],
             is_in_background: false,
         };
         self.router
-            .act(who, session, ActRequest { by, id: MessageId(self.unique()), known_seq: None, act })
+            .act(principal, session, ActRequest { by, id: MessageId(self.unique_id()), known_seq: None, act })
             .await
             .unwrap();
     }
@@ -265,23 +265,23 @@ impl World {
     }
 
     pub async fn change_contact(&self, change: Change) {
-        let request = ChangeRequest { author: "agent:ann".into(), id: MessageId(self.unique()), change };
+        let request = ChangeRequest { author: "agent:ann".into(), id: MessageId(self.unique_id()), change };
         self.router.change_contact(request).await.unwrap();
     }
 
     pub async fn merge(&self, contact: ContactId, from: ContactId) {
-        self.change_contact(Change::Merge { contact, from, values: Default::default() }).await;
+        self.change_contact(Change::Merge { contact, from, chosen_attributes: Default::default() }).await;
     }
 
     pub async fn hold(&self, hold: NewLegalHold) -> PlacedHold {
-        self.privacy.place_hold(by(&self.unique()), &hold).await.unwrap()
+        self.privacy.place_hold(by(&self.unique_id()), &hold).await.unwrap()
     }
 
     /// Confirms the preview's count, and returns the request's id.
     pub async fn request_erasure(&self, new: NewErasure) -> String {
         let confirmed_count = Some(self.privacy.preview(&new).await.unwrap().count);
         self.privacy
-            .request_erasure(by(&self.unique()), &NewErasure { confirmed_count, ..new })
+            .request_erasure(by(&self.unique_id()), &NewErasure { confirmed_count, ..new })
             .await
             .unwrap()
             .id
@@ -291,7 +291,7 @@ impl World {
         self.privacy.erasure(id).await.unwrap()
     }
 
-    pub async fn reaches(&self, id: &str, status: ErasureStatus) -> Erasure {
+    pub async fn wait_for_status(&self, id: &str, status: ErasureStatus) -> Erasure {
         let deadline = self.clock.now().plus(300_000);
         loop {
             let erasure = self.erasure(id).await;
@@ -338,11 +338,11 @@ pub fn service_hold(service: &str) -> NewLegalHold {
     NewLegalHold { service: Some(service.into()), reference: "LIT-3".into(), ..Default::default() }
 }
 
-pub fn of_session(session: SessionId) -> NewErasure {
+pub fn session_erasure(session: SessionId) -> NewErasure {
     NewErasure { session: Some(session.to_string()), reference: Some("DSR-1".into()), ..Default::default() }
 }
 
-pub fn of_contact(contact: ContactId) -> NewErasure {
+pub fn contact_erasure(contact: ContactId) -> NewErasure {
     NewErasure {
         contact_id: Some(contact.to_string()),
         reference: Some("DSR-2".into()),

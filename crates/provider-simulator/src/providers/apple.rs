@@ -7,7 +7,7 @@ use bytes::Bytes;
 use flate2::write::GzEncoder;
 use serde_json::{Value, json};
 
-use super::{ApiReply, Input, InputMeta, Provider, Submission, ok, show_typing, stored};
+use super::{ApiReply, Input, InputMeta, Provider, Submission, ok, show_typing, stored_file};
 use crate::http::{
     Failure, Request, array_at, authorize, optional_text, require, required_text, respond, scalar_text,
 };
@@ -15,10 +15,10 @@ use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World, now_ms};
 use crate::{Choice, File, Kind, Message, Webhook, crypto};
 
-const MSP: &str = "5a000000-0000-4000-8000-000000000001";
-const BUSINESS: &str = "b1000000-0000-4000-8000-000000000001";
+const MSP_ID: &str = "5a000000-0000-4000-8000-000000000001";
+const BUSINESS_ID: &str = "b1000000-0000-4000-8000-000000000001";
 const SECRET: &[u8] = b"simulated-apple-messages-secret!";
-const BID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:\
+const EXTENSION_BUNDLE_ID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:\
                    com.apple.icloud.apps.messages.business.extension";
 const OWNER: &str = "simulated-owner";
 const ATTACHMENT_PLACEHOLDER: char = '\u{fffc}';
@@ -31,7 +31,7 @@ impl Provider for Apple {
     fn settings_toml(&self, api_url: &str) -> String {
         let secret = crypto::base64(SECRET);
         format!(
-            "api_url = \"{api_url}\"\nmsp_id = \"{MSP}\"\nbusiness_id = \"{BUSINESS}\"\nsecret = \"{secret}\"\n"
+            "api_url = \"{api_url}\"\nmsp_id = \"{MSP_ID}\"\nbusiness_id = \"{BUSINESS_ID}\"\nsecret = \"{secret}\"\n"
         )
     }
 
@@ -58,7 +58,7 @@ impl Provider for Apple {
                 json!({"type": "text", "body": format!("Reacted {emoji} to “{}”", message.text)})
             }
             Input::Tap { message, choice } => {
-                json!({"type": "interactive", "interactiveData": {"bid": BID, "data": choice_reply(message, choice)}})
+                json!({"type": "interactive", "interactiveData": {"bid": EXTENSION_BUNDLE_ID, "data": choice_reply(message, choice)}})
             }
             Input::Typing => json!({"type": "typing_start"}),
             Input::Unknown => json!({"type": "hologram"}),
@@ -68,20 +68,20 @@ impl Provider for Apple {
             }
         };
         (message["v"], message["id"], message["locale"]) = (json!(1), json!(event.id), json!("en_US"));
-        (message["sourceId"], message["destinationId"]) = (json!(event.thread.address), json!(BUSINESS));
+        (message["sourceId"], message["destinationId"]) = (json!(event.thread.address), json!(BUSINESS_ID));
         Some(message.to_string())
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
-        let parts = [json!({"alg": "HS256", "typ": "JWT"}), json!({"aud": MSP, "iat": now_ms() / 1_000})];
+        let parts = [json!({"alg": "HS256", "typ": "JWT"}), json!({"aud": MSP_ID, "iat": now_ms() / 1_000})];
         let signed = parts.map(|part| crypto::base64url(part.to_string())).join(".");
-        let signature = crypto::base64url(crypto::hmac_sha256(&webhook.key(SECRET), &signed));
+        let signature = crypto::base64url(crypto::hmac_sha256(&webhook.signing_key(SECRET), &signed));
         let message: Value = serde_json::from_str(&webhook.body).unwrap_or_default();
         let mut request = webhook.json_with_header("authorization", format!("Bearer {signed}.{signature}"));
         request.headers.extend([
             ("id", webhook.message_id.clone()),
             ("source-id", scalar_text(&message["sourceId"])),
-            ("destination-id", BUSINESS.to_owned()),
+            ("destination-id", BUSINESS_ID.to_owned()),
             ("capability-list", "AUTH2,FORM,LIST,QUICK,TIME".to_owned()),
             ("device-agent", "iPhone OS".to_owned()),
             ("content-encoding", "gzip".to_owned()),
@@ -124,7 +124,7 @@ impl Provider for Apple {
                 ok(json!({"download-url": format!("{api_url}/content/{id}")}))
             }
             ("GET", ["content", id]) => {
-                let data = crypto::aes_ctr(&crypto::sha256(id), &stored(world, id)?.data)
+                let data = crypto::aes_ctr(&crypto::sha256(id), &stored_file(world, id)?.data)
                     .ok_or(Failure::Unavailable)?;
                 Ok(ApiReply::Download(File {
                     mime: "application/octet-stream".into(),
@@ -156,13 +156,13 @@ impl Provider for Apple {
 fn authenticate(request: &Request) -> Result<(), Failure> {
     let verify = |signed: &[u8], signature: &[u8]| crypto::hmac_sha256(SECRET, signed) == signature;
     let (_, claims) = crypto::verified_jwt(request.bearer(), "HS256", verify).ok_or(Failure::Unauthorized)?;
-    authorize(claims["iss"] == MSP && crypto::is_recent(claims["iat"].as_i64(), 3_600))?;
-    require(request.header("source-id") == BUSINESS, "source-id must be the business")
+    authorize(claims["iss"] == MSP_ID && crypto::is_recent(claims["iat"].as_i64(), 3_600))?;
+    require(request.header("source-id") == BUSINESS_ID, "source-id must be the business")
 }
 
 /// The file that an attachment's URL, owner and Base64 signature name.
 fn find_attachment(world: &mut World, url: &str, owner: &str, signature: &str) -> Result<File, Failure> {
-    let file = stored(world, url.rsplit('/').next().unwrap_or_default())?;
+    let file = stored_file(world, url.rsplit('/').next().unwrap_or_default())?;
     require(owner == OWNER && signature == crypto::base64(&file.id), "the owner or signature is wrong")?;
     Ok(file)
 }
@@ -189,7 +189,7 @@ fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     let id = required_text(params, "/id", 36)?;
     let destination = required_text(params, "/destinationId", 512)?;
     require(id.split('-').map(str::len).eq([8, 4, 4, 4, 12]), "id must be a UUID")?;
-    require(params["v"] == 1 && params["sourceId"] == BUSINESS, "v must be 1, and sourceId the business")?;
+    require(params["v"] == 1 && params["sourceId"] == BUSINESS_ID, "v must be 1, and sourceId the business")?;
     let agree = request.header("id") == id && request.header("destination-id") == destination;
     require(agree, "the headers id and destination-id must repeat the body")?;
     let thread = world.thread_at(Kind::Apple, destination).filter(|thread| thread.last_inbound_at.is_some());
@@ -211,7 +211,7 @@ fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
             message.add_line(body.replace(ATTACHMENT_PLACEHOLDER, "").trim());
             message.file = attachments.first().map(|attachment| decrypt(world, attachment)).transpose()?;
         }
-        "interactive" => interactive(&params["interactiveData"], message)?,
+        "interactive" => read_interactive(&params["interactiveData"], message)?,
         "richLink" => {
             require(params["richLinkData"]["assets"]["image"].is_object(), "a rich link requires an image")?;
             message.add_line(required_text(params, "/richLinkData/title", TEXT_CHARS_MAX)?);
@@ -235,9 +235,9 @@ fn decrypt(world: &mut World, attachment: &Value) -> Result<File, Failure> {
     Ok(world.store_file(field("/name")?, field("/mimeType")?, data.into()))
 }
 
-fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
+fn read_interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
     let data = &interactive["data"];
-    require(interactive["bid"] == BID, "bid must be that of the business extension")?;
+    require(interactive["bid"] == EXTENSION_BUNDLE_ID, "bid must be that of the business extension")?;
     required_text(data, "/version", 8)?;
     required_text(data, "/requestIdentifier", 256)?;
     let choice = |item: &Value, title: &str| -> Result<Choice, Failure> {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{
     ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, meta, ok, show_typing,
-    stored,
+    stored_file,
 };
 use crate::http::{Failure, Request, array_at, optional_text, require, required_text, respond, scalar_text};
 use crate::webhook::SignedWebhook;
@@ -13,7 +13,7 @@ use crate::world::{Thread, World, now_ms};
 use crate::{Choice, Kind, Message, Status, Webhook, crypto};
 
 const URL_LENGTH_MAX: usize = 2_048;
-const FILE_BYTES: usize = 25 << 20;
+const FILE_BYTES_MAX: usize = 25 << 20;
 const WEBHOOK_FIELDS: [&str; 11] = [
     "messages",
     "messaging_postbacks",
@@ -46,7 +46,7 @@ pub(super) static INSTAGRAM: Messenger = Messenger {
 
 impl Provider for Messenger {
     fn settings_toml(&self, api_url: &str) -> String {
-        format!("{} = \"{}\"\n{}", self.account_key, self.account, meta::settings(api_url))
+        format!("{} = \"{}\"\n{}", self.account_key, self.account, meta::settings_toml(api_url))
     }
 
     fn addresses(&self, number: u32) -> Vec<String> {
@@ -128,7 +128,7 @@ impl Provider for Messenger {
     fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         let path = meta::unversioned_path(request);
         if let ["cdn", id] = path[..] {
-            return stored(world, id).map(ApiReply::Download);
+            return stored_file(world, id).map(ApiReply::Download);
         }
         meta::authenticate(request)?;
         if path == ["refresh_access_token"] && self.is_instagram() {
@@ -230,7 +230,7 @@ impl Messenger {
         submission.message.quoted = params["reply_to"]["mid"].as_str().map(str::to_owned);
         if sent.get("attachment").is_some() {
             require(sent.get("text").is_none(), "a message has either text or an attachment")?;
-            attachment(world, request, &mut submission)?;
+            read_attachment(world, request, &mut submission)?;
         } else {
             submission.message.add_line(required_text(sent, "/text", 2_000)?);
             require(
@@ -240,22 +240,22 @@ impl Messenger {
         }
         for reply in array_at(sent, "/quick_replies", 0..=13)? {
             require(reply["content_type"] == "text", "a quick reply's content_type must be text")?;
-            submission.message.choices.push(choice(reply)?);
+            submission.message.choices.push(read_choice(reply)?);
         }
         Ok(ApiReply::Send(submission))
     }
 }
 
-fn attachment(world: &mut World, request: &Request, submission: &mut Submission) -> Result<(), Failure> {
+fn read_attachment(world: &mut World, request: &Request, submission: &mut Submission) -> Result<(), Failure> {
     let attachment = &request.params["message"]["attachment"];
     let kind = required_text(attachment, "/type", 16)?;
     let payload = &attachment["payload"];
     if kind == "template" {
-        return template(payload, &mut submission.message);
+        return read_template(payload, &mut submission.message);
     }
     require(["image", "audio", "video", "file"].contains(&kind), "the attachment's type is unknown")?;
     let file = if let Some(id) = payload.get("attachment_id") {
-        stored(world, &scalar_text(id))?
+        stored_file(world, &scalar_text(id))?
     } else if let Ok(upload) = request.upload("filedata") {
         world.store_file(&upload.name, &upload.mime, upload.data.clone())
     } else {
@@ -263,26 +263,26 @@ fn attachment(world: &mut World, request: &Request, submission: &mut Submission)
             Some((required_text(payload, "/url", URL_LENGTH_MAX)?.to_owned(), String::new()));
         return Ok(());
     };
-    require(file.data.len() <= FILE_BYTES, "the attachment exceeds 25 MB")?;
+    require(file.data.len() <= FILE_BYTES_MAX, "the attachment exceeds 25 MB")?;
     submission.message.file = Some(file);
     Ok(())
 }
 
-fn template(payload: &Value, message: &mut Message) -> Result<(), Failure> {
+fn read_template(payload: &Value, message: &mut Message) -> Result<(), Failure> {
     if payload["template_type"] == "button" {
         message.add_line(required_text(payload, "/text", 640)?);
-        return buttons(array_at(payload, "/buttons", 1..=3)?, message);
+        return read_buttons(array_at(payload, "/buttons", 1..=3)?, message);
     }
     require(payload["template_type"] == "generic", "template_type must be button or generic")?;
     for element in array_at(payload, "/elements", 1..=10)? {
         message.add_line(required_text(element, "/title", 80)?);
         message.add_line(optional_text(element, "/subtitle", 80)?);
-        buttons(array_at(element, "/buttons", 0..=3)?, message)?;
+        read_buttons(array_at(element, "/buttons", 0..=3)?, message)?;
     }
     Ok(())
 }
 
-fn buttons(buttons: &[Value], message: &mut Message) -> Result<(), Failure> {
+fn read_buttons(buttons: &[Value], message: &mut Message) -> Result<(), Failure> {
     for button in buttons {
         if button["type"] == "web_url" {
             message.add_line(&format!(
@@ -292,12 +292,12 @@ fn buttons(buttons: &[Value], message: &mut Message) -> Result<(), Failure> {
             ));
         } else {
             require(button["type"] == "postback", "a button's type must be postback or web_url")?;
-            message.choices.push(choice(button)?);
+            message.choices.push(read_choice(button)?);
         }
     }
     Ok(())
 }
 
-fn choice(button: &Value) -> Result<Choice, Failure> {
+fn read_choice(button: &Value) -> Result<Choice, Failure> {
     Ok(Choice::new(required_text(button, "/title", 20)?, required_text(button, "/payload", 1_000)?))
 }

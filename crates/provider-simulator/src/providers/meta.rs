@@ -11,7 +11,7 @@ const TOKEN: &str = "simulated-meta-token";
 const APP_SECRET: &str = "simulated-meta-app-secret";
 pub(super) const APP_ID: u64 = 1_010_000_000_000_001;
 
-pub(super) fn settings(api_url: &str) -> String {
+pub(super) fn settings_toml(api_url: &str) -> String {
     format!("api_url = \"{api_url}\"\ntoken = \"{TOKEN}\"\napp_secret = \"{APP_SECRET}\"\n")
 }
 
@@ -30,7 +30,7 @@ pub(super) fn encode(body: &Value) -> String {
 }
 
 pub(super) fn sign(webhook: &Webhook) -> SignedWebhook {
-    let signature = crypto::hex(crypto::hmac_sha256(&webhook.key(APP_SECRET), &webhook.body));
+    let signature = crypto::hex(crypto::hmac_sha256(&webhook.signing_key(APP_SECRET), &webhook.body));
     webhook.json_with_header("x-hub-signature-256", format!("sha256={signature}"))
 }
 

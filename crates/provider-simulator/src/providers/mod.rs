@@ -134,7 +134,7 @@ impl Kind {
         }
     }
 
-    pub(crate) fn receipt(
+    pub(crate) fn receipt_webhook(
         self,
         thread: &Thread,
         message: &Message,
@@ -173,7 +173,7 @@ fn ok(body: Value) -> Result<ApiReply, Failure> {
     Ok(ApiReply::Respond(respond(200, body)))
 }
 
-fn stored(world: &mut World, id: &str) -> Result<File, Failure> {
+fn stored_file(world: &mut World, id: &str) -> Result<File, Failure> {
     world.file(id).cloned().ok_or_else(|| Failure::Invalid("the media id is unknown".into()))
 }
 
@@ -201,7 +201,7 @@ pub(crate) fn customer_at(kind: Kind, address: &str) -> Option<u32> {
     kind.provider().addresses(number).iter().any(|own| own == address).then_some(number)
 }
 
-/// `image`, `audio`, `video`, or else `other`.
-fn media_class<'a>(file: &File, other: &'a str) -> &'a str {
-    ["image", "audio", "video"].into_iter().find(|class| file.mime.starts_with(class)).unwrap_or(other)
+/// `image`, `audio`, `video`, or else `fallback`.
+fn media_class<'a>(file: &File, fallback: &'a str) -> &'a str {
+    ["image", "audio", "video"].into_iter().find(|class| file.mime.starts_with(class)).unwrap_or(fallback)
 }

@@ -4,15 +4,16 @@ use axum::response::Response;
 use serde_json::{Value, json};
 
 use super::{
-    ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored,
+    ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, ok, show_typing,
+    stored_file,
 };
-use crate::consumer::plain_error;
+use crate::consumer::generic_error;
 use crate::http::{Failure, Request, array_at, authorize, optional_text, require, required_text, respond};
 use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World, now_ms};
 use crate::{Choice, Kind, Message, Status, Webhook, crypto};
 
-const TEXT: usize = 4_000;
+const TEXT_CHARS_MAX: usize = 4_000;
 
 pub(super) struct Open;
 
@@ -104,7 +105,7 @@ impl Provider for Open {
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
-        let key = webhook.key(crypto::STANDARD_WEBHOOKS_KEY);
+        let key = webhook.signing_key(crypto::STANDARD_WEBHOOKS_KEY);
         let timestamp = (now_ms() / 1_000).to_string();
         let signature =
             crypto::standard_signature(&key, &webhook.message_id, &timestamp, webhook.body.as_bytes());
@@ -116,7 +117,7 @@ impl Provider for Open {
     fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         match (request.method.as_str(), &request.segments()[..]) {
             ("POST", ["messages"]) => send(world, request),
-            ("GET", ["files", id]) => stored(world, id).map(ApiReply::Download),
+            ("GET", ["files", id]) => stored_file(world, id).map(ApiReply::Download),
             _ => Err(Failure::NotFound),
         }
     }
@@ -126,7 +127,7 @@ impl Provider for Open {
     }
 
     fn error(&self, failure: &Failure) -> Response {
-        plain_error(failure)
+        generic_error(failure)
     }
 
     fn fails_in_receipt(&self, failure: &Failure) -> bool {
@@ -150,7 +151,7 @@ fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         return Ok(ApiReply::Respond(respond(409, json!({"messageId": known.id}))));
     }
     let mut submission = Submission::new(thread, request);
-    submission.message.add_line(optional_text(params, "/text", TEXT)?);
+    submission.message.add_line(optional_text(params, "/text", TEXT_CHARS_MAX)?);
     submission.message.quoted = params["replyTo"].as_str().map(str::to_owned);
     for item in array_at(params, "/content", 0..=100)? {
         read_item(item, &mut submission)?;
@@ -162,11 +163,11 @@ fn read_item(item: &Value, submission: &mut Submission) -> Result<(), Failure> {
     let message = &mut submission.message;
     match required_text(item, "/contentType", 32)? {
         "Attachment" => {
-            let url = required_text(item, "/attachment/url", TEXT)?;
-            let name = optional_text(item, "/attachment/filename", TEXT)?;
+            let url = required_text(item, "/attachment/url", TEXT_CHARS_MAX)?;
+            let name = optional_text(item, "/attachment/filename", TEXT_CHARS_MAX)?;
             submission.linked_file = Some((url.to_owned(), name.to_owned()));
         }
-        "QuickReply" => message.choices.push(choice(&item["quickReply"], "/text")?),
+        "QuickReply" => message.choices.push(read_choice(&item["quickReply"], "/text")?),
         "ListPicker" => {
             for section in array_at(item, "/listPicker/sections", 1..=100)? {
                 add_choices(array_at(section, "/items", 1..=100)?, message)?;
@@ -184,29 +185,32 @@ fn read_item(item: &Value, submission: &mut Submission) -> Result<(), Failure> {
     Ok(())
 }
 
-fn choice(item: &Value, title: &str) -> Result<Choice, Failure> {
-    Ok(Choice::new(required_text(item, title, TEXT)?, required_text(item, "/payload", TEXT)?))
+fn read_choice(item: &Value, title: &str) -> Result<Choice, Failure> {
+    Ok(Choice::new(
+        required_text(item, title, TEXT_CHARS_MAX)?,
+        required_text(item, "/payload", TEXT_CHARS_MAX)?,
+    ))
 }
 
 fn add_choices(items: &[Value], message: &mut Message) -> Result<(), Failure> {
     for item in items {
-        message.choices.push(choice(item, "/title")?);
+        message.choices.push(read_choice(item, "/title")?);
     }
     Ok(())
 }
 
 fn read_card(card: &Value, message: &mut Message) -> Result<(), Failure> {
-    message.add_line(optional_text(card, "/title", TEXT)?);
-    message.add_line(optional_text(card, "/description", TEXT)?);
+    message.add_line(optional_text(card, "/title", TEXT_CHARS_MAX)?);
+    message.add_line(optional_text(card, "/description", TEXT_CHARS_MAX)?);
     for action in array_at(card, "/actions", 0..=100)? {
         if action["type"] == "Link" {
             message.add_line(&format!(
                 "{}: {}",
-                required_text(action, "/text", TEXT)?,
-                required_text(action, "/url", TEXT)?
+                required_text(action, "/text", TEXT_CHARS_MAX)?,
+                required_text(action, "/url", TEXT_CHARS_MAX)?
             ));
         } else {
-            message.choices.push(choice(action, "/text")?);
+            message.choices.push(read_choice(action, "/text")?);
         }
     }
     Ok(())

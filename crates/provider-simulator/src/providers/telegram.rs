@@ -3,7 +3,7 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{ApiReply, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored};
+use super::{ApiReply, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored_file};
 use crate::http::{
     Failure, Request, array_at, authorize, optional_text, require, required_text, respond, scalar_text,
     with_header,
@@ -12,9 +12,9 @@ use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World};
 use crate::{Choice, File, Kind, Message, Webhook, crypto};
 
-const BOT: u64 = 7_000_000_001;
+const BOT_ID: u64 = 7_000_000_001;
 const TOKEN: &str = "7000000001:simulated-bot-token";
-const DOWNLOAD_BYTES: usize = 20 << 20;
+const DOWNLOAD_BYTES_MAX: usize = 20 << 20;
 
 pub(super) struct Telegram;
 
@@ -36,7 +36,7 @@ impl Provider for Telegram {
         let date = event.unix_ms / 1_000;
         let user = user(thread);
         let chat = chat(thread);
-        let mut message = json!({"message_id": number(event.id), "from": user, "chat": chat, "date": date});
+        let mut message = json!({"message_id": parse_id(event.id), "from": user, "chat": chat, "date": date});
         let update = |field: &str, content: Value| {
             Some(json!({"update_id": event.serial % 2_000_000_000, field: content}).to_string())
         };
@@ -44,7 +44,7 @@ impl Provider for Telegram {
             Input::Text { text, quoted } => {
                 message["text"] = json!(text);
                 if let Some(quoted) = quoted {
-                    message["reply_to_message"] = describe(thread, quoted);
+                    message["reply_to_message"] = message_json(thread, quoted);
                 }
             }
             Input::File { file, caption, voice } => attach(&mut message, file, caption, *voice),
@@ -54,7 +54,7 @@ impl Provider for Telegram {
             }
             Input::Unknown => message["hologram"] = json!({"file_id": "1"}),
             Input::Edit { message, text } => {
-                let mut edited = describe(thread, message);
+                let mut edited = message_json(thread, message);
                 (edited["text"], edited["edit_date"]) = (json!(text), json!(date));
                 return update("edited_message", edited);
             }
@@ -66,7 +66,7 @@ impl Provider for Telegram {
                 return update(
                     "message_reaction",
                     json!({
-                        "chat": chat, "message_id": number(&message.id), "user": user, "date": date,
+                        "chat": chat, "message_id": parse_id(&message.id), "user": user, "date": date,
                         "old_reaction": old, "new_reaction": reactions(emoji),
                     }),
                 );
@@ -75,7 +75,7 @@ impl Provider for Telegram {
                 return update(
                     "callback_query",
                     json!({
-                        "id": event.serial.to_string(), "from": user, "message": describe(thread, message),
+                        "id": event.serial.to_string(), "from": user, "message": message_json(thread, message),
                         "chat_instance": thread.address, "data": choice.payload,
                     }),
                 );
@@ -98,7 +98,7 @@ impl Provider for Telegram {
     fn sign(&self, world: &World, webhook: &Webhook) -> SignedWebhook {
         let secret =
             world.telegram_webhook.as_ref().map_or_else(default_secret, |(secret, _)| secret.clone());
-        let secret = String::from_utf8_lossy(&webhook.key(secret)).into_owned();
+        let secret = String::from_utf8_lossy(&webhook.signing_key(secret)).into_owned();
         webhook.json_with_header("x-telegram-bot-api-secret-token", secret)
     }
 
@@ -107,18 +107,18 @@ impl Provider for Telegram {
         match request.segments()[..] {
             ["file", bot, "documents", id] => {
                 authorize(is_bot(bot))?;
-                stored(world, id).map(ApiReply::Download)
+                stored_file(world, id).map(ApiReply::Download)
             }
             [bot, method] => {
                 authorize(is_bot(bot))?;
-                call(world, method, request)
+                call_method(world, method, request)
             }
             _ => Err(Failure::NotFound),
         }
     }
 
     fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
-        respond(200, json!({"ok": true, "result": describe(thread, message)}))
+        respond(200, json!({"ok": true, "result": message_json(thread, message)}))
     }
 
     fn error(&self, failure: &Failure) -> Response {
@@ -149,12 +149,12 @@ fn chat_id(number: u32) -> u64 {
     5_000_000_000 + u64::from(number)
 }
 
-fn number(id: &str) -> u64 {
+fn parse_id(id: &str) -> u64 {
     id.parse().unwrap_or_default()
 }
 
 fn bot() -> Value {
-    json!({"id": BOT, "is_bot": true, "first_name": "Demo shop", "username": "demo_shop_bot"})
+    json!({"id": BOT_ID, "is_bot": true, "first_name": "Demo shop", "username": "demo_shop_bot"})
 }
 
 fn user(thread: &Thread) -> Value {
@@ -165,10 +165,10 @@ fn chat(thread: &Thread) -> Value {
     json!({"id": chat_id(thread.number), "first_name": thread.name(), "type": "private"})
 }
 
-fn describe(thread: &Thread, message: &Message) -> Value {
+fn message_json(thread: &Thread, message: &Message) -> Value {
     let from = if message.from_business { bot() } else { user(thread) };
     let mut described = json!({
-        "message_id": number(&message.id), "from": from, "chat": chat(thread), "date": message.time / 1_000,
+        "message_id": parse_id(&message.id), "from": from, "chat": chat(thread), "date": message.time / 1_000,
         "text": message.text,
     });
     if let Some(markup) = message.request.get("reply_markup") {
@@ -197,7 +197,7 @@ fn attach(message: &mut Value, file: &File, caption: &str, voice: bool) {
     }
 }
 
-fn call(world: &mut World, method: &str, request: &Request) -> Result<ApiReply, Failure> {
+fn call_method(world: &mut World, method: &str, request: &Request) -> Result<ApiReply, Failure> {
     let params = &request.params;
     let result = match method {
         "getMe" => bot(),
@@ -217,8 +217,8 @@ fn call(world: &mut World, method: &str, request: &Request) -> Result<ApiReply, 
             info
         }
         "getFile" => {
-            let file = stored(world, params["file_id"].as_str().unwrap_or(request.query("file_id")))?;
-            require(file.data.len() <= DOWNLOAD_BYTES, "file is too big")?;
+            let file = stored_file(world, params["file_id"].as_str().unwrap_or(request.query("file_id")))?;
+            require(file.data.len() <= DOWNLOAD_BYTES_MAX, "file is too big")?;
             let path = format!("documents/{}", file.id);
             json!({"file_id": file.id, "file_unique_id": file.id, "file_size": file.data.len(), "file_path": path})
         }

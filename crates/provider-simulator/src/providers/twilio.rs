@@ -3,8 +3,8 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, ok, phone_number, stored};
-use crate::http::{Failure, Request, authorize, form, optional_text, require, required_text, respond};
+use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, ok, phone_number, stored_file};
+use crate::http::{Failure, Request, authorize, optional_text, parse_form, require, required_text, respond};
 use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World};
 use crate::{Kind, Message, Status, Webhook, crypto};
@@ -12,7 +12,7 @@ use crate::{Kind, Message, Status, Webhook, crypto};
 const ACCOUNT: &str = "ACsimulated00000000000000000000000";
 const AUTH_TOKEN: &str = "simulated-twilio-auth-token";
 const NUMBER: &str = "+12025550100";
-const VERSION: &str = "2010-04-01";
+const API_VERSION: &str = "2010-04-01";
 
 pub(super) struct Twilio;
 
@@ -42,7 +42,7 @@ impl Provider for Twilio {
         let (text, files) = match input {
             Input::Text { text, .. } => (text.as_str(), "0"),
             Input::File { file, caption, .. } => {
-                let url = format!("{}/{VERSION}/Accounts/{ACCOUNT}/Messages/{}", event.api_url, event.id);
+                let url = format!("{}/{API_VERSION}/Accounts/{ACCOUNT}/Messages/{}", event.api_url, event.id);
                 body.append_pair("MediaUrl0", &format!("{url}/Media/{}", file.id));
                 body.append_pair("MediaContentType0", &file.mime);
                 (*caption, "1")
@@ -55,7 +55,7 @@ impl Provider for Twilio {
         body.extend_pairs([("MessageSid", event.id), ("SmsSid", event.id), ("SmsMessageSid", event.id)]);
         body.extend_pairs([("AccountSid", ACCOUNT), ("From", event.thread.address.as_str()), ("To", NUMBER)]);
         body.extend_pairs([("Body", text), ("NumMedia", files), ("NumSegments", "1"), ("FromCity", "")]);
-        Some(body.extend_pairs([("SmsStatus", "received"), ("ApiVersion", VERSION)]).finish())
+        Some(body.extend_pairs([("SmsStatus", "received"), ("ApiVersion", API_VERSION)]).finish())
     }
 
     fn receipt_webhook(
@@ -81,16 +81,19 @@ impl Provider for Twilio {
         };
         body.extend_pairs([("MessageSid", &message.id), ("SmsSid", &message.id), ("To", &thread.address)]);
         body.extend_pairs([("MessageStatus", status), ("SmsStatus", status), ("From", NUMBER)]);
-        Some(body.extend_pairs([("AccountSid", ACCOUNT), ("ApiVersion", VERSION)]).finish())
+        Some(body.extend_pairs([("AccountSid", ACCOUNT), ("ApiVersion", API_VERSION)]).finish())
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
-        let mut params = form(webhook.body.as_bytes());
+        let mut params = parse_form(webhook.body.as_bytes());
         params.sort();
         let signed = params.iter().fold(webhook.url.clone(), |signed, (name, value)| signed + name + value);
         let headers = vec![
             ("content-type", "application/x-www-form-urlencoded".to_owned()),
-            ("x-twilio-signature", crypto::base64(crypto::hmac_sha1(&webhook.key(AUTH_TOKEN), signed))),
+            (
+                "x-twilio-signature",
+                crypto::base64(crypto::hmac_sha1(&webhook.signing_key(AUTH_TOKEN), signed)),
+            ),
         ];
         SignedWebhook { query: String::new(), headers, body: webhook.body.clone().into_bytes() }
     }
@@ -99,17 +102,17 @@ impl Provider for Twilio {
         let credentials = crypto::base64(format!("{ACCOUNT}:{AUTH_TOKEN}"));
         authorize(request.header("authorization") == format!("Basic {credentials}"))?;
         match (request.method.as_str(), &request.segments()[..]) {
-            ("POST", [VERSION, "Accounts", ACCOUNT, "Messages.json"]) => send(world, request),
-            ("GET", [VERSION, "Accounts", ACCOUNT, "Messages.json"]) => ok(json!({"messages": []})),
-            ("GET", [VERSION, "Accounts", ACCOUNT, "Messages", _, "Media", id]) => {
-                stored(world, id).map(ApiReply::Download)
+            ("POST", [API_VERSION, "Accounts", ACCOUNT, "Messages.json"]) => send(world, request),
+            ("GET", [API_VERSION, "Accounts", ACCOUNT, "Messages.json"]) => ok(json!({"messages": []})),
+            ("GET", [API_VERSION, "Accounts", ACCOUNT, "Messages", _, "Media", id]) => {
+                stored_file(world, id).map(ApiReply::Download)
             }
-            ("GET", [VERSION, "Accounts", ACCOUNT, "IncomingPhoneNumbers.json"]) => {
+            ("GET", [API_VERSION, "Accounts", ACCOUNT, "IncomingPhoneNumbers.json"]) => {
                 let url = format!("{}#rc=5&rp=all", world.webhook_url(Kind::Twilio));
                 let number = json!({"phone_number": NUMBER, "sms_url": url, "capabilities": {"sms": true, "mms": true}});
                 ok(json!({"incoming_phone_numbers": [number]}))
             }
-            ("GET", [VERSION, "Accounts", file]) if file.strip_suffix(".json") == Some(ACCOUNT) => {
+            ("GET", [API_VERSION, "Accounts", file]) if file.strip_suffix(".json") == Some(ACCOUNT) => {
                 ok(json!({"sid": ACCOUNT, "friendly_name": "Demo shop", "status": "active", "type": "Full"}))
             }
             _ => Err(Failure::NotFound),

@@ -3,7 +3,7 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{ApiReply, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored};
+use super::{ApiReply, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored_file};
 use crate::http::{
     Failure, Request, array_at, authorize, optional_text, require, required_text, respond, scalar_text,
 };
@@ -16,8 +16,8 @@ const ACCOUNT: &str = "gh_000000000001";
 const APP_SECRET: &str = "simulated-wechat-app-secret";
 const TOKEN: &str = "simulatedWechatToken";
 const AES_KEY: &[u8; 32] = b"simulated-wechat-encoding-key-32";
-const QUOTA: u32 = 5;
-const TEXT_BYTES: usize = 2_048;
+const REPLY_QUOTA: u32 = 5;
+const TEXT_BYTES_MAX: usize = 2_048;
 
 pub(super) struct WeChat;
 
@@ -73,7 +73,7 @@ impl Provider for WeChat {
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
-        let token = String::from_utf8_lossy(&webhook.key(TOKEN)).into_owned();
+        let token = String::from_utf8_lossy(&webhook.signing_key(TOKEN)).into_owned();
         let timestamp = (now_ms() / 1_000).to_string();
         let nonce = (now_ms() % 1_000_000_007).to_string();
         let encrypted = crypto::base64(encrypt(&webhook.body));
@@ -121,7 +121,9 @@ impl Provider for WeChat {
                 let id = world.store_file(&upload.name, &upload.mime, upload.data.clone()).id;
                 ok(json!({"type": kind, "media_id": id, "created_at": now_ms() / 1_000}))
             }
-            ("GET", "cgi-bin/media/get") => stored(world, request.query("media_id")).map(ApiReply::Download),
+            ("GET", "cgi-bin/media/get") => {
+                stored_file(world, request.query("media_id")).map(ApiReply::Download)
+            }
             _ => Err(Failure::NotFound),
         }
     }
@@ -170,21 +172,21 @@ fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     let mut submission = Submission::new(thread, request);
     if !thread.wrote_within(48) {
         submission.failure = Some(Failure::WindowClosed);
-    } else if thread.replies_since_inbound >= QUOTA {
+    } else if thread.replies_since_inbound >= REPLY_QUOTA {
         submission.failure = Some(Failure::QuotaExceeded);
     }
     let message = &mut submission.message;
     match required_text(params, "/msgtype", 32)? {
-        "text" => message.add_line(required_text(params, "/text/content", TEXT_BYTES)?),
+        "text" => message.add_line(required_text(params, "/text/content", TEXT_BYTES_MAX)?),
         kind @ ("image" | "voice" | "video") => {
-            message.file = Some(stored(world, required_text(&params[kind], "/media_id", 128)?)?);
+            message.file = Some(stored_file(world, required_text(&params[kind], "/media_id", 128)?)?);
         }
         "msgmenu" => {
-            message.add_line(optional_text(params, "/msgmenu/head_content", TEXT_BYTES)?);
-            message.add_line(optional_text(params, "/msgmenu/tail_content", TEXT_BYTES)?);
+            message.add_line(optional_text(params, "/msgmenu/head_content", TEXT_BYTES_MAX)?);
+            message.add_line(optional_text(params, "/msgmenu/tail_content", TEXT_BYTES_MAX)?);
             for item in array_at(params, "/msgmenu/list", 1..=50)? {
                 message.choices.push(Choice::new(
-                    required_text(item, "/content", TEXT_BYTES)?,
+                    required_text(item, "/content", TEXT_BYTES_MAX)?,
                     required_text(item, "/id", 200)?,
                 ));
             }
@@ -192,11 +194,11 @@ fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         "news" => {
             let article = &array_at(params, "/news/articles", 1..=1)?[0];
             for field in ["/title", "/description", "/url"] {
-                message.add_line(optional_text(article, field, TEXT_BYTES)?);
+                message.add_line(optional_text(article, field, TEXT_BYTES_MAX)?);
             }
         }
         _ => return Err(Failure::Invalid("invalid message type".into())),
     }
-    require(message.text.len() <= TEXT_BYTES, "content size out of limit")?;
+    require(message.text.len() <= TEXT_BYTES_MAX, "content size out of limit")?;
     Ok(ApiReply::Send(submission))
 }

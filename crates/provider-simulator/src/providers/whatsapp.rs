@@ -4,7 +4,7 @@ use axum::response::Response;
 use serde_json::{Value, json};
 
 use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission};
-use super::{media_class, meta, ok, phone_number, show_typing, stored, whatsapp_content};
+use super::{media_class, meta, ok, phone_number, show_typing, stored_file, whatsapp_content};
 use crate::http::{Failure, Request, optional_text, require, required_text, respond, scalar_text};
 use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World, now_ms};
@@ -19,7 +19,7 @@ pub(super) struct WhatsApp;
 impl Provider for WhatsApp {
     fn settings_toml(&self, api_url: &str) -> String {
         let ids = format!("business_account_id = \"{ACCOUNT}\"\nphone_number_id = \"{NUMBER_ID}\"\n");
-        ids + &meta::settings(api_url)
+        ids + &meta::settings_toml(api_url)
     }
 
     fn addresses(&self, number: u32) -> Vec<String> {
@@ -43,7 +43,7 @@ impl Provider for WhatsApp {
             (message["from"], message["to"]) = (json!(DISPLAY_NUMBER), json!(thread.address));
             return Some(envelope("smb_message_echoes", json!({"message_echoes": [message]})));
         }
-        identify(&mut message, thread, "from", "from_user_id");
+        set_customer_ids(&mut message, thread, "from", "from_user_id");
         Some(envelope("messages", json!({"contacts": [contact(thread)], "messages": [message]})))
     }
 
@@ -56,14 +56,14 @@ impl Provider for WhatsApp {
         let timestamp = (now_ms() / 1_000).to_string();
         let mut status =
             json!({"id": message.id, "status": stage.unwrap_or(Status::Failed), "timestamp": timestamp});
-        identify(&mut status, thread, "recipient_id", "recipient_user_id");
+        set_customer_ids(&mut status, thread, "recipient_id", "recipient_user_id");
         if let Some(data) = message.request.get("biz_opaque_callback_data") {
             status["biz_opaque_callback_data"] = data.clone();
         }
         if let Err(failure) = stage {
             let detail = failure.detail();
             // A token is checked at once, but the payment method only later.
-            let code = if *failure == Failure::Unauthorized { 131_042 } else { code(failure) };
+            let code = if *failure == Failure::Unauthorized { 131_042 } else { error_code(failure) };
             status["errors"] = json!([{"code": code, "title": detail, "error_data": {"details": detail}}]);
         }
         Some(envelope("messages", json!({"contacts": [contact(thread)], "statuses": [status]})))
@@ -92,9 +92,9 @@ impl Provider for WhatsApp {
                 json!({"data": [{"whatsapp_business_api_data": {"id": meta::APP_ID.to_string(), "name": "Simulator"}}]}),
             ),
             ("POST", [ACCOUNT, "subscribed_apps"]) => ok(json!({"success": true})),
-            ("GET", ["attachments", id]) => stored(world, id).map(ApiReply::Download),
+            ("GET", ["attachments", id]) => stored_file(world, id).map(ApiReply::Download),
             ("GET", [id] | [id, ""]) => {
-                let file = stored(world, id)?;
+                let file = stored_file(world, id)?;
                 ok(json!({
                     "messaging_product": "whatsapp", "id": id, "mime_type": file.mime, "file_size": file.data.len(),
                     "url": format!("{}/attachments/{id}", world.api_url(Kind::WhatsApp)),
@@ -106,11 +106,11 @@ impl Provider for WhatsApp {
     }
 
     fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
-        accepted(&thread.address, &message.id)
+        acceptance(&thread.address, &message.id)
     }
 
     fn error(&self, failure: &Failure) -> Response {
-        meta::error(failure, code(failure), None)
+        meta::error(failure, error_code(failure), None)
     }
 
     fn fails_in_receipt(&self, failure: &Failure) -> bool {
@@ -122,7 +122,7 @@ fn scoped_id(number: u32) -> String {
     format!("US.1349120865{number:010}")
 }
 
-fn identify(object: &mut Value, thread: &Thread, number_field: &str, id_field: &str) {
+fn set_customer_ids(object: &mut Value, thread: &Thread, number_field: &str, id_field: &str) {
     object[id_field] = json!(scoped_id(thread.number));
     if !thread.hides_number {
         object[number_field] = json!(thread.address);
@@ -131,7 +131,7 @@ fn identify(object: &mut Value, thread: &Thread, number_field: &str, id_field: &
 
 fn contact(thread: &Thread) -> Value {
     let mut contact = json!({"profile": {"name": thread.name()}});
-    identify(&mut contact, thread, "wa_id", "user_id");
+    set_customer_ids(&mut contact, thread, "wa_id", "user_id");
     contact
 }
 
@@ -184,7 +184,7 @@ fn media(file: &File, caption: &str, voice: bool) -> (&'static str, Value) {
     (kind, media)
 }
 
-fn code(failure: &Failure) -> u32 {
+fn error_code(failure: &Failure) -> u32 {
     match failure {
         Failure::Unauthorized => 190,
         Failure::NotFound | Failure::Invalid(_) => 100,
@@ -197,7 +197,7 @@ fn code(failure: &Failure) -> u32 {
     }
 }
 
-fn accepted(address: &str, id: &str) -> Response {
+fn acceptance(address: &str, id: &str) -> Response {
     let contacts = json!([{"input": address, "wa_id": address}]);
     respond(200, json!({"messaging_product": "whatsapp", "contacts": contacts, "messages": [{"id": id}]}))
 }
@@ -232,7 +232,7 @@ fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     let to = scalar_text(&params["to"]);
     if to.contains('.') {
         world.note_rejection("whatsapp", "a business-scoped id in `to` is accepted and lost");
-        return Ok(ApiReply::Respond(accepted(&to, &WhatsApp.message_id(world.next_serial(), 0))));
+        return Ok(ApiReply::Respond(acceptance(&to, &WhatsApp.message_id(world.next_serial(), 0))));
     }
     let address =
         if to.is_empty() { required_text(params, "/recipient", 140)? } else { to.trim_start_matches('+') };

@@ -4,38 +4,44 @@ use std::collections::HashSet;
 
 use serde_json::Value;
 
-use super::{Submission, stored};
+use super::{Submission, stored_file};
 use crate::http::{Failure, array_at, optional_text, require, required_text, scalar_text};
 use crate::world::World;
 use crate::{Choice, Message};
 
-const URL: usize = 2_048;
+const URL_CHARS_MAX: usize = 2_048;
 
 pub(super) fn read(world: &mut World, params: &Value, submission: &mut Submission) -> Result<(), Failure> {
     let message = &mut submission.message;
     match params["type"].as_str().unwrap_or("text") {
         "text" => message.add_line(required_text(params, "/text/body", 4_096)?),
-        "interactive" => interactive(&params["interactive"], message)?,
-        "template" => template(&params["template"], message)?,
+        "interactive" => read_interactive(&params["interactive"], message)?,
+        "template" => read_template(&params["template"], message)?,
         kind @ ("image" | "audio" | "video" | "document" | "sticker") => {
-            media(world, kind, &params[kind], submission)?;
+            read_media(world, kind, &params[kind], submission)?;
         }
         _ => return Err(Failure::Invalid("type is unknown".into())),
     }
     Ok(())
 }
 
-fn media(world: &mut World, kind: &str, media: &Value, submission: &mut Submission) -> Result<(), Failure> {
+fn read_media(
+    world: &mut World,
+    kind: &str,
+    media: &Value,
+    submission: &mut Submission,
+) -> Result<(), Failure> {
     let caption = optional_text(media, "/caption", 1_024)?;
     let name = optional_text(media, "/filename", 240)?;
     require(caption.is_empty() || !matches!(kind, "audio" | "sticker"), "this type has no caption")?;
     require(name.is_empty() || kind == "document", "only a document has a filename")?;
     submission.message.add_line(caption);
     if media.get("id").is_none() {
-        submission.linked_file = Some((required_text(media, "/link", URL)?.to_owned(), name.to_owned()));
+        submission.linked_file =
+            Some((required_text(media, "/link", URL_CHARS_MAX)?.to_owned(), name.to_owned()));
         return Ok(());
     }
-    let mut file = stored(world, &scalar_text(&media["id"]))?;
+    let mut file = stored_file(world, &scalar_text(&media["id"]))?;
     let (megabytes, types): (usize, &[&str]) = match kind {
         "image" => (5, &["image/jpeg", "image/png"]),
         "audio" => (16, &["audio/aac", "audio/amr", "audio/mpeg", "audio/mp4", "audio/ogg"]),
@@ -52,7 +58,7 @@ fn media(world: &mut World, kind: &str, media: &Value, submission: &mut Submissi
     Ok(())
 }
 
-fn template(template: &Value, message: &mut Message) -> Result<(), Failure> {
+fn read_template(template: &Value, message: &mut Message) -> Result<(), Failure> {
     message.template = Some(required_text(template, "/name", 512)?.to_owned());
     required_text(template, "/language/code", 16)?;
     for component in array_at(template, "/components", 0..=12)? {
@@ -66,7 +72,7 @@ fn template(template: &Value, message: &mut Message) -> Result<(), Failure> {
     Ok(())
 }
 
-fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
+fn read_interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
     let kind = required_text(interactive, "/type", 32)?;
     let action = &interactive["action"];
     message.add_line(optional_text(interactive, "/header/text", 60)?);
@@ -79,11 +85,11 @@ fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure
             }
             require(are_unique(message, |choice| &choice.title), "button titles must be unique")?;
         }
-        "list" => rows(action, message)?,
-        "cta_url" => link(action, message)?,
+        "list" => read_list_rows(action, message)?,
+        "cta_url" => read_link(action, message)?,
         "carousel" => {
             for item in array_at(action, "/cards", 2..=10)? {
-                card(item, message)?;
+                read_card(item, message)?;
             }
         }
         _ => return Err(Failure::Invalid("the interactive type is unknown".into())),
@@ -99,7 +105,7 @@ fn reply_button(reply: &Value) -> Result<Choice, Failure> {
     Ok(Choice::new(required_text(reply, "/title", 20)?, required_text(reply, "/id", 256)?))
 }
 
-fn rows(action: &Value, message: &mut Message) -> Result<(), Failure> {
+fn read_list_rows(action: &Value, message: &mut Message) -> Result<(), Failure> {
     required_text(action, "/button", 20)?;
     let sections = array_at(action, "/sections", 1..=10)?;
     for section in sections {
@@ -115,20 +121,20 @@ fn rows(action: &Value, message: &mut Message) -> Result<(), Failure> {
     require(message.choices.len() <= 10, "a list may have 10 rows in total")
 }
 
-fn link(action: &Value, message: &mut Message) -> Result<(), Failure> {
+fn read_link(action: &Value, message: &mut Message) -> Result<(), Failure> {
     require(action["name"] == "cta_url", "the action's name must be cta_url")?;
     let label = required_text(action, "/parameters/display_text", 20)?;
-    let url = required_text(action, "/parameters/url", URL)?;
+    let url = required_text(action, "/parameters/url", URL_CHARS_MAX)?;
     message.add_line(&format!("{label}: {url}"));
     Ok(())
 }
 
-fn card(card: &Value, message: &mut Message) -> Result<(), Failure> {
-    required_text(card, "/header/image/link", URL)
-        .or_else(|_| required_text(card, "/header/video/link", URL))?;
+fn read_card(card: &Value, message: &mut Message) -> Result<(), Failure> {
+    required_text(card, "/header/image/link", URL_CHARS_MAX)
+        .or_else(|_| required_text(card, "/header/video/link", URL_CHARS_MAX))?;
     message.add_line(optional_text(card, "/body/text", 160)?);
     if card["action"].get("buttons").is_none() {
-        return link(&card["action"], message);
+        return read_link(&card["action"], message);
     }
     for button in array_at(card, "/action/buttons", 1..=2)? {
         message.choices.push(reply_button(&button["quick_reply"])?);

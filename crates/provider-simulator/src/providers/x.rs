@@ -5,15 +5,16 @@ use bytes::Bytes;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::{Value, json};
 
-use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, ok, stored};
+use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, ok, stored_file};
 use crate::http::{
-    Failure, Request, array_at, authorize, form, optional_text, require, required_text, respond, with_header,
+    Failure, Request, array_at, authorize, optional_text, parse_form, require, required_text, respond,
+    with_header,
 };
 use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World, now_ms};
 use crate::{File, Kind, Message, Status, Webhook, crypto};
 
-const USER: &str = "1700000000000000000";
+const USER_ID: &str = "1700000000000000000";
 const CONSUMER_KEY: &str = "simulated-consumer-key";
 const CONSUMER_SECRET: &str = "simulated-consumer-secret";
 const TOKEN: &str = "1700000000000000000-simulated";
@@ -28,7 +29,7 @@ impl Provider for X {
     /// The default rate of one message a second would make the demo sluggish.
     fn settings_toml(&self, api_url: &str) -> String {
         format!(
-            "api_url = \"{api_url}\"\nuser_id = \"{USER}\"\nconsumer_key = \"{CONSUMER_KEY}\"\n\
+            "api_url = \"{api_url}\"\nuser_id = \"{USER_ID}\"\nconsumer_key = \"{CONSUMER_KEY}\"\n\
              consumer_secret = \"{CONSUMER_SECRET}\"\ntoken = \"{TOKEN}\"\ntoken_secret = \"{TOKEN_SECRET}\"\n\
              rate = 100\n"
         )
@@ -56,7 +57,7 @@ impl Provider for X {
             Input::Unknown => {
                 let payload = json!({
                     "id": event.id, "sender_id": event.thread.address, "encoded_event": "c2ltdWxhdGVk",
-                    "conversation_id": format!("{USER}:{}", event.thread.address),
+                    "conversation_id": format!("{USER_ID}:{}", event.thread.address),
                     "created_at_msec": event.unix_ms.to_string(),
                 });
                 return Some(envelope("chat.received", event.id, payload));
@@ -81,7 +82,8 @@ impl Provider for X {
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
-        let signature = crypto::base64(crypto::hmac_sha256(&webhook.key(CONSUMER_SECRET), &webhook.body));
+        let signature =
+            crypto::base64(crypto::hmac_sha256(&webhook.signing_key(CONSUMER_SECRET), &webhook.body));
         webhook.json_with_header("x-twitter-webhooks-signature", format!("sha256={signature}"))
     }
 
@@ -108,18 +110,18 @@ impl Provider for X {
                 ok(json!({"data": {}}))
             }
             ("POST", ["2", "media", "upload", id, "finalize"]) => {
-                ok(json!({"data": {"id": stored(world, id)?.id}}))
+                ok(json!({"data": {"id": stored_file(world, id)?.id}}))
             }
             ("GET", ["2", "users", "me"]) => {
-                ok(json!({"data": {"id": USER, "name": "Demo shop", "username": "demo"}}))
+                ok(json!({"data": {"id": USER_ID, "name": "Demo shop", "username": "demo"}}))
             }
-            ("GET", ["ton", id]) => stored(world, id).map(ApiReply::Download),
+            ("GET", ["ton", id]) => stored_file(world, id).map(ApiReply::Download),
             _ => Err(Failure::NotFound),
         }
     }
 
     fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
-        let conversation = format!("{USER}-{}", thread.address);
+        let conversation = format!("{USER_ID}-{}", thread.address);
         respond(201, json!({"data": {"dm_conversation_id": conversation, "dm_event_id": message.id}}))
     }
 
@@ -145,7 +147,7 @@ fn with_photo(caption: &str, file: &File, url: &str) -> Value {
 
 fn direct_message(kind: &str, thread: &Thread, id: &str, time: i64, mut data: Value) -> String {
     let customer = thread.address.as_str();
-    let (sender, recipient) = if kind == "dm.sent" { (USER, customer) } else { (customer, USER) };
+    let (sender, recipient) = if kind == "dm.sent" { (USER_ID, customer) } else { (customer, USER_ID) };
     // X escapes these three characters as HTML does.
     let escaped = data["text"].as_str().unwrap_or_default().replace('&', "&amp;");
     data["text"] = json!(escaped.replace('<', "&lt;").replace('>', "&gt;"));
@@ -159,7 +161,7 @@ fn direct_message(kind: &str, thread: &Thread, id: &str, time: i64, mut data: Va
 }
 
 fn envelope(kind: &str, id: &str, payload: Value) -> String {
-    let data = json!({"event_uuid": format!("-{id}"), "filter": {"user_id": USER}, "event_type": kind, "payload": payload});
+    let data = json!({"event_uuid": format!("-{id}"), "filter": {"user_id": USER_ID}, "event_type": kind, "payload": payload});
     json!({"data": data}).to_string()
 }
 
@@ -179,7 +181,7 @@ fn has_oauth_signature(request: &Request) -> Option<bool> {
         && crypto::is_recent(field("oauth_timestamp")?.parse().ok(), crypto::CLOCK_TOLERANCE_SECS);
     params.extend(request.query.iter().cloned());
     if request.header("content-type").starts_with("application/x-www-form-urlencoded") {
-        params.extend(form(&request.body));
+        params.extend(parse_form(&request.body));
     }
     let mut pairs: Vec<_> = params.iter().map(|(name, value)| [encode(name), encode(value)]).collect();
     pairs.sort();
@@ -201,7 +203,7 @@ fn send(world: &mut World, user: &str, request: &Request) -> Result<ApiReply, Fa
     let message = &mut submission.message;
     message.add_line(optional_text(params, "/text", 10_000)?);
     if let [attachment] = array_at(params, "/attachments", 0..=1)? {
-        message.file = Some(stored(world, required_text(attachment, "/media_id", 19)?)?);
+        message.file = Some(stored_file(world, required_text(attachment, "/media_id", 19)?)?);
     }
     require(message.file.is_some() || !message.text.is_empty(), "text or attachments is required")?;
     Ok(ApiReply::Send(submission))

@@ -9,7 +9,7 @@ use holdfast_provider_simulator::{Action, Fault, Kind, Simulator, Status};
 use serde_json::{Value, json};
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 
-const WHATSAPP: &str = "/whatsapp/104000000000000/messages?access_token=simulated-meta-token";
+const WHATSAPP_SEND_PATH: &str = "/whatsapp/104000000000000/messages?access_token=simulated-meta-token";
 
 struct Fixture {
     simulator: Simulator,
@@ -53,8 +53,11 @@ impl Fixture {
     }
 
     async fn send_whatsapp(&self, field: &str, address: &str) -> Option<(u16, Value)> {
-        self.post(WHATSAPP, json!({"messaging_product": "whatsapp", field: address, "text": {"body": "Hi"}}))
-            .await
+        self.post(
+            WHATSAPP_SEND_PATH,
+            json!({"messaging_product": "whatsapp", field: address, "text": {"body": "Hi"}}),
+        )
+        .await
     }
 }
 
@@ -63,7 +66,7 @@ async fn a_webhook_is_redelivered_until_it_is_acknowledged_and_can_be_duplicated
     let mut fixture = Fixture::start(1).await;
     fixture.simulator.inject(Kind::Telegram, Fault::DuplicateWebhook, 1);
     let phone = fixture.simulator.phone(Kind::Telegram, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let first = fixture.webhook().await;
     assert_eq!([fixture.webhook().await, fixture.webhook().await], [first.clone(), first]);
     assert_eq!(phone.messages()[0].status, Status::Delivered);
@@ -73,8 +76,8 @@ async fn a_webhook_is_redelivered_until_it_is_acknowledged_and_can_be_duplicated
 async fn whatsapp_checks_credentials_and_loses_a_scoped_id_in_to() {
     let fixture = Fixture::start(0).await;
     let phone = fixture.simulator.phone(Kind::WhatsApp, 1);
-    phone.text("Hello").await;
-    let (status, body) = fixture.post(&format!("{WHATSAPP}x"), json!({})).await.unwrap();
+    phone.send_text("Hello").await;
+    let (status, body) = fixture.post(&format!("{WHATSAPP_SEND_PATH}x"), json!({})).await.unwrap();
     assert_eq!((status, &body["error"]["code"]), (401, &json!(190)));
     let scoped_id = "US.13491208650000000001";
     assert_eq!(fixture.send_whatsapp("to", scoped_id).await.unwrap().0, 200);
@@ -88,7 +91,7 @@ async fn whatsapp_checks_credentials_and_loses_a_scoped_id_in_to() {
 async fn whatsapp_reports_a_closed_window_in_a_receipt() {
     let mut fixture = Fixture::start(0).await;
     let phone = fixture.simulator.phone(Kind::WhatsApp, 1);
-    phone.backdated(Duration::from_secs(25 * 3_600)).text("Hello").await;
+    phone.backdated(Duration::from_secs(25 * 3_600)).send_text("Hello").await;
     fixture.webhook().await;
     assert_eq!(fixture.send_whatsapp("to", &phone.address()).await.unwrap().0, 200);
     assert_eq!(fixture.whatsapp_status().await["errors"][0]["code"], 131_047);
@@ -102,7 +105,7 @@ async fn a_template_reaches_a_phone_that_was_never_used() {
     let send = async |to: &str| {
         let body =
             json!({"messaging_product": "whatsapp", "to": to, "type": "template", "template": template});
-        fixture.post(WHATSAPP, body).await.unwrap().0
+        fixture.post(WHATSAPP_SEND_PATH, body).await.unwrap().0
     };
     assert_eq!(send("12025550107").await, 200);
     assert_eq!(fixture.simulator.phone(Kind::WhatsApp, 7).received()[0].template.as_deref(), Some("news"));
@@ -113,7 +116,7 @@ async fn a_template_reaches_a_phone_that_was_never_used() {
 async fn scripted_faults_apply_once_each() {
     let mut fixture = Fixture::start(0).await;
     let phone = fixture.simulator.phone(Kind::WhatsApp, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     fixture.webhook().await;
     for fault in [Fault::Throttle, Fault::Disconnect, Fault::ReorderReceipts] {
         fixture.simulator.inject(Kind::WhatsApp, fault, 1);
@@ -153,11 +156,11 @@ async fn wechat_allows_five_replies_and_its_tokens_expire() {
         fixture.post(&path, body).await.unwrap().1["errcode"].as_i64().unwrap()
     };
     assert_eq!(send(0).await, 45_015);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     for expected in [0, 0, 0, 0, 0, 45_047] {
         assert_eq!(send(0).await, expected);
     }
-    phone.text("More").await;
+    phone.send_text("More").await;
     fixture.simulator.inject(Kind::WeChat, Fault::ExpiredToken, 1);
     assert_eq!([send(0).await, send(0).await, send(1).await], [42_001, 42_001, 0]);
 }

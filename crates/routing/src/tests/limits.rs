@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Time};
 
-use super::{Run, agent, availability, matches, request, session};
+use super::{Run, agent, availability, make_matches, request, session};
 
 #[test]
 fn a_large_backlog_is_matched_in_order_over_several_calls() {
@@ -23,7 +23,7 @@ fn a_large_backlog_is_matched_in_order_over_several_calls() {
     let mut order = Vec::new();
     let mut load = BTreeMap::<AgentId, u32>::new();
     loop {
-        let proposals = matches(&mut matchmaker, &mut generated, now);
+        let proposals = make_matches(&mut matchmaker, &mut generated, now);
         assert!(proposals.len() <= limits::PROPOSALS_PER_ROUND);
         for proposal in proposals {
             *load.entry(proposal.agent).or_default() += 1;
@@ -51,7 +51,7 @@ fn the_night_during_which_messages_waited_is_not_part_of_the_estimate() {
     for now in [Time(20_000), morning, morning.plus(60_000)] {
         let name = agent(&format!("agent{}", now.0));
         matchmaker.announce(&name, availability("q", 1, now));
-        let proposal = matches(&mut matchmaker, &mut generated, now).remove(0);
+        let proposal = make_matches(&mut matchmaker, &mut generated, now).remove(0);
         matchmaker.withdraw(proposal.session.into(), now);
         matchmaker.on_signed_out(&name);
     }
@@ -79,7 +79,7 @@ fn reasons_name_only_the_longest_idle_of_the_skipped_agents() {
         matchmaker.announce(&agent(&number.to_string()), announced);
     }
     matchmaker.register(session(1), request("q", &[], now), now);
-    let skipped = matches(&mut matchmaker, &mut 0, now).remove(0).reasons.skipped;
+    let skipped = make_matches(&mut matchmaker, &mut 0, now).remove(0).reasons.skipped;
     let names: Vec<&str> = skipped.iter().map(|skipped| skipped.agent.0.as_str()).collect();
     assert_eq!(names, ["0", "1", "2", "3", "4", "5", "6", "7"]);
 }

@@ -60,14 +60,14 @@ fn check_script(script: &str) {
 struct Run {
     center: Center,
     matchmaker: Matchmaker,
-    generated: u128,
+    reservation_count: u128,
     last_proposals: BTreeMap<String, Proposal>,
 }
 
 impl Run {
     fn new() -> Self {
         let matchmaker = Matchmaker::new(Arc::new(CENTER.clone()));
-        Self { center: CENTER.clone(), matchmaker, generated: 0, last_proposals: BTreeMap::new() }
+        Self { center: CENTER.clone(), matchmaker, reservation_count: 0, last_proposals: BTreeMap::new() }
     }
 
     fn command(&mut self, command: &str) -> String {
@@ -75,31 +75,33 @@ impl Run {
         let now = at(words[0]);
         let matchmaker = &mut self.matchmaker;
         match words[1..] {
-            ["match"] => return self.matches(now),
+            ["match"] => return self.make_matches(now),
             ["set", ref setting @ ..] => self.set(setting, now),
-            [who, "seeks", queue, ref options @ ..] => {
+            [subject, "seeks", queue, ref options @ ..] => {
                 let request = RoutingRequest {
-                    consult_seq: parse_request_id(who).consult_seq,
+                    consult_seq: parse_request_id(subject).consult_seq,
                     ..request(queue, options, now)
                 };
-                assert!(matchmaker.register(parse_request_id(who).session, request, now));
+                assert!(matchmaker.register(parse_request_id(subject).session, request, now));
             }
-            [who, "leaves"] => matchmaker.withdraw(parse_request_id(who), now),
-            [who, "has", queues, "free", free, "idle", idle, ref rest @ ..] => {
+            [subject, "leaves"] => matchmaker.withdraw(parse_request_id(subject), now),
+            [subject, "has", queues, "free", free, "idle", idle, ref rest @ ..] => {
                 let ready = rest != ["away"];
                 let announced = availability(queues, free.parse().unwrap(), at(idle));
                 let free_consults = u32::from(ready);
-                matchmaker.announce(&agent(who), Availability { ready, free_consults, ..announced });
+                matchmaker
+                    .announce(&agent(subject), Availability { is_ready: ready, free_consults, ..announced });
             }
-            [who, "uses", load, "of", capacity, "idle", idle] => {
+            [subject, "uses", load, "of", capacity, "idle", idle] => {
                 let load: u32 = load.parse().unwrap();
                 let capacity: u32 = capacity.parse().unwrap();
                 let announced = availability("q", capacity - load, at(idle));
-                matchmaker.announce(&agent(who), Availability { load, capacity, ..announced });
+                matchmaker
+                    .announce(&agent(subject), Availability { used_capacity: load, capacity, ..announced });
             }
-            [who, "gone"] => matchmaker.on_signed_out(&agent(who)),
-            [who, "stored"] => matchmaker.on_reserved(self.last_proposals[who].reservation),
-            [who, "rejected"] => matchmaker.on_denied(self.last_proposals[who].reservation, now),
+            [subject, "gone"] => matchmaker.on_signed_out(&agent(subject)),
+            [subject, "stored"] => matchmaker.on_reserved(self.last_proposals[subject].reservation),
+            [subject, "rejected"] => matchmaker.on_denied(self.last_proposals[subject].reservation, now),
             ref query => return self.query(query, now),
         }
         String::new()
@@ -110,10 +112,16 @@ impl Run {
         match *query {
             ["unanswered"] => list(matchmaker.unanswered_proposals().map(describe)),
             ["wake"] => matchmaker.next_wake().map_or("never".into(), |wake| (wake.0 / 1_000).to_string()),
-            ["place", who] => list(matchmaker.estimate(parse_request_id(who).session, now).map(place)),
+            ["place", subject] => {
+                list(matchmaker.estimate(parse_request_id(subject).session, now).map(format_estimate))
+            }
             ["changed"] => {
                 let changed = matchmaker.changed_estimates(false, now).into_iter();
-                list(changed.map(|(session, estimate)| format!("s{} {}", session.0[15], place(estimate))))
+                list(
+                    changed.map(|(session, estimate)| {
+                        format!("s{} {}", session.0[15], format_estimate(estimate))
+                    }),
+                )
             }
             ["queue", queue] => {
                 format!(
@@ -130,9 +138,9 @@ impl Run {
                 )
             }
             ["ignored"] => format!("{:?}", matchmaker.take_ignored()),
-            ["chose", who] => reasons(&self.last_proposals[who]),
-            ["why", who] => {
-                let report = matchmaker.wait_report(parse_request_id(who).session, now).unwrap();
+            ["chose", subject] => format_reasons(&self.last_proposals[subject]),
+            ["why", subject] => {
+                let report = matchmaker.wait_report(parse_request_id(subject).session, now).unwrap();
                 let prefer =
                     report.preference.map(|it| format!("{} for {}", it.agent.0, it.duration_ms / 1_000));
                 let next = report.next_tier.map(|(tier, wait)| format!("{} in {}", tier.queue, wait / 1_000));
@@ -154,16 +162,16 @@ impl Run {
                 center.skills.remove(name);
                 center.queues.remove(name);
             }
-            [who, "skills", levels] => profile(center, who).skills = parse_skills(levels),
-            [who, "unit", unit] => profile(center, who).units = vec![unit.to_owned()],
-            [who, "bot"] => profile(center, who).is_bot = true,
+            [subject, "skills", levels] => profile(center, subject).skills = parse_skills(levels),
+            [subject, "unit", unit] => profile(center, subject).units = vec![unit.to_owned()],
+            [subject, "bot"] => profile(center, subject).is_bot = true,
             _ => panic!("unknown setting: {setting:?}"),
         }
         self.matchmaker.configure(Arc::new(center.clone()), now);
     }
 
-    fn matches(&mut self, now: Time) -> String {
-        let proposals = matches(&mut self.matchmaker, &mut self.generated, now);
+    fn make_matches(&mut self, now: Time) -> String {
+        let proposals = make_matches(&mut self.matchmaker, &mut self.reservation_count, now);
         for proposal in &proposals {
             assert_eq!(proposal.deadline, now.plus(30_000));
             self.last_proposals.insert(proposal.agent.0.clone(), proposal.clone());
@@ -172,7 +180,7 @@ impl Run {
     }
 }
 
-fn matches(matchmaker: &mut Matchmaker, generated: &mut u128, now: Time) -> Vec<Proposal> {
+fn make_matches(matchmaker: &mut Matchmaker, generated: &mut u128, now: Time) -> Vec<Proposal> {
     matchmaker.make_matches(now, &mut || {
         *generated += 1;
         ReservationId(*generated)
@@ -189,11 +197,11 @@ fn describe(proposal: &Proposal) -> String {
     format!("s{}{consult} {}", proposal.session.0[15], proposal.agent.0)
 }
 
-fn place(WaitEstimate { position, wait_s }: WaitEstimate) -> String {
+fn format_estimate(WaitEstimate { position, wait_secs: wait_s }: WaitEstimate) -> String {
     wait_s.map_or_else(|| position.to_string(), |seconds| format!("{position} in {seconds}"))
 }
 
-fn reasons(Proposal { queue, reasons, .. }: &Proposal) -> String {
+fn format_reasons(Proposal { queue, reasons, .. }: &Proposal) -> String {
     let tier = reasons.tier;
     let ahead = reasons.sessions_ahead;
     let eligible = reasons.eligible_agents;
@@ -236,16 +244,16 @@ fn availability(queues: &str, free: u32, idle_since: Time) -> Availability {
     let queues = queues.split(',').map(str::to_owned).collect();
     Availability {
         queues,
-        ready: true,
+        is_ready: true,
         free_capacity: free,
         free_consults: 1,
         idle_since,
-        load: 0,
+        used_capacity: 0,
         capacity: free,
     }
 }
 
-/// A tier is written `AFTER:QUEUE:SKILLS`, and a `prefer_for` preference `last AGENT:SECONDS`.
+/// A tier is written `SEND_AFTER:QUEUE:SKILLS`, and a `prefer_for` preference `last AGENT:SECONDS`.
 fn request(queue: &str, options: &[&str], now: Time) -> RoutingRequest {
     let unit = Some("shop".to_owned());
     let mut request =
@@ -262,7 +270,7 @@ fn request(queue: &str, options: &[&str], now: Time) -> RoutingRequest {
             "exclude" => request.excluded_agents = value.split(',').map(agent).collect(),
             "weight" => request.requirements.weight = value.parse().unwrap(),
             "last" => {
-                request.requirements.prefer =
+                request.requirements.preference =
                     Some(AgentPreference { agent: agent(parts[0]), duration_ms: at(parts[1]).0 });
             }
             "tier" => {

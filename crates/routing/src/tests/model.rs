@@ -15,7 +15,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-use super::{CENTER, agent, matches, parse_skills, profile, session};
+use super::{CENTER, agent, make_matches, parse_skills, profile, session};
 use crate::{Matchmaker, Proposal};
 
 #[derive(Clone, Debug)]
@@ -23,7 +23,7 @@ enum Call {
     Register(u32, Box<RoutingRequest>),
     Withdraw(RoutingRequestId),
     Announce(AgentId, Availability),
-    Gone(AgentId),
+    SignedOut(AgentId),
     Reserved(usize),
     Denied(usize),
     Profile(AgentId, Skills, &'static str),
@@ -61,7 +61,7 @@ fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
             let requirements = Requirements {
                 tag_priority: None,
                 weight: if consult.is_some() { weight } else { weight.max(1) },
-                prefer: last.map(|(agent, duration)| AgentPreference { agent, duration_ms: duration }),
+                preference: last.map(|(agent, duration)| AgentPreference { agent, duration_ms: duration }),
                 tiers: tiers
                     .map(|((queue, skills), n)| Tier {
                         opens_after_ms: n * 10_000,
@@ -97,11 +97,11 @@ fn any_call() -> impl Strategy<Value = Call> {
     let availability =
         availability.prop_map(|((queues, ready, free, free_consults, idle), load)| Availability {
             queues,
-            ready,
+            is_ready: ready,
             free_capacity: if ready { free } else { 0 },
             free_consults,
             idle_since: Time(idle),
-            load,
+            used_capacity: load,
             capacity: load + free,
         });
     let unit = select(vec!["shop", "shop", "shop", "bank"]);
@@ -110,7 +110,7 @@ fn any_call() -> impl Strategy<Value = Call> {
         1 => (0..8_u32, any_consult())
             .prop_map(|(number, consult)| Call::Withdraw(RoutingRequestId { session: session(number), consult_seq: consult })),
         5 => (any_agent(), availability).prop_map(|(agent, announced)| Call::Announce(agent, announced)),
-        1 => any_agent().prop_map(Call::Gone),
+        1 => any_agent().prop_map(Call::SignedOut),
         2 => (0..8_usize).prop_map(Call::Reserved),
         1 => (0..8_usize).prop_map(Call::Denied),
         2 => (any_agent(), any_skills(), unit).prop_map(|(agent, skills, unit)| Call::Profile(agent, skills, unit)),
@@ -123,8 +123,8 @@ fn any_call() -> impl Strategy<Value = Call> {
 
 struct Registered {
     request: RoutingRequest,
-    first: Time,
-    renewed: Time,
+    first_registered_at: Time,
+    renewed_at: Time,
     proposal: Option<ReservationId>,
 }
 
@@ -140,7 +140,7 @@ struct Model {
     matchmaker: Matchmaker,
     center: Center,
     now: Time,
-    generated: u128,
+    last_reservation_id: u128,
     requests: BTreeMap<RoutingRequestId, Registered>,
     /// The signed-in agents, and until when they are paused.
     agents: BTreeMap<AgentId, (Availability, Time)>,
@@ -159,7 +159,7 @@ impl Model {
             matchmaker: Matchmaker::new(Arc::new(center.clone())),
             center,
             now: Time(9_000),
-            generated: 0,
+            last_reservation_id: 0,
             requests: BTreeMap::new(),
             agents: BTreeMap::new(),
             in_flight: Vec::new(),
@@ -182,7 +182,7 @@ impl Model {
                 included.for_each(|it| it.is_counted = false);
                 self.agents.insert(agent, (announced, Time(0)));
             }
-            Call::Gone(agent) => {
+            Call::SignedOut(agent) => {
                 self.matchmaker.on_signed_out(&agent);
                 self.agents.remove(&agent);
             }
@@ -219,18 +219,20 @@ impl Model {
         let now = self.now;
         assert!(self.matchmaker.register(id.session, request.clone(), now));
         let known = self.requests.get(&id);
-        let first = known.filter(|known| known.request == request).map_or(now, |known| known.first);
+        let first =
+            known.filter(|known| known.request == request).map_or(now, |known| known.first_registered_at);
         let proposal =
             known.filter(|it| it.request.avoided_agents == request.avoided_agents).and_then(|it| it.proposal);
-        self.requests.insert(id, Registered { request, first, renewed: now, proposal });
+        self.requests
+            .insert(id, Registered { request, first_registered_at: first, renewed_at: now, proposal });
     }
 
     fn compare(&mut self) {
         let now = self.now;
         self.in_flight.retain(|it| now < it.at.plus(limits::PROPOSAL_TIMEOUT_MS));
         let expiry = 3 * limits::ANNOUNCE_INTERVAL_MS;
-        self.requests.retain(|id, known| id.consult_seq.is_none() || now < known.renewed.plus(expiry));
-        for proposal in matches(&mut self.matchmaker, &mut self.generated, now) {
+        self.requests.retain(|id, known| id.consult_seq.is_none() || now < known.renewed_at.plus(expiry));
+        for proposal in make_matches(&mut self.matchmaker, &mut self.last_reservation_id, now) {
             assert!(self.has_capacity(&proposal.agent, proposal.weight), "above capacity: {proposal:?}");
             let (id, ranking) = self.next_match().expect("the reference has no match");
             let reasons = &proposal.reasons;
@@ -257,7 +259,7 @@ impl Model {
             0 => weights.filter(|weight| *weight == 0).count() < announced.free_consults as usize,
             _ => weights.sum::<u32>() + weight <= announced.free_capacity,
         };
-        has_room && announced.ready && *paused <= self.now
+        has_room && announced.is_ready && *paused <= self.now
     }
 
     /// The first request that has eligible agents, and those agents with their tiers, best first.
@@ -277,9 +279,10 @@ impl Model {
 
     fn ranking(&self, known: &Registered) -> Vec<(AgentId, u32)> {
         let request = &known.request;
-        let exclusive = self.exclusive(known);
+        let exclusive = self.exclusive_agent(known);
         let is_paused = |agent| {
-            request.avoided_agents.contains(agent) && self.now < known.first.plus(limits::REOFFER_DELAY_MS)
+            request.avoided_agents.contains(agent)
+                && self.now < known.first_registered_at.plus(limits::REOFFER_DELAY_MS)
         };
         let agents = self.agents.keys().filter(|agent| {
             self.is_in_unit(agent)
@@ -309,7 +312,10 @@ impl Model {
         let counted = self.in_flight.iter().filter(|it| it.is_counted && it.proposal.agent == *agent);
         let proposed = counted.map(|it| it.proposal.weight).sum::<u32>();
         let announced = &self.agents[agent].0;
-        (announced.load + proposed, if proposed > 0 { self.proposed_at[agent] } else { announced.idle_since })
+        (
+            announced.used_capacity + proposed,
+            if proposed > 0 { self.proposed_at[agent] } else { announced.idle_since },
+        )
     }
 
     fn score(&self, request: &RoutingRequest, agent: &AgentId, since: Option<Time>) -> (bool, u32, i64, u32) {
@@ -327,8 +333,11 @@ impl Model {
         )
     }
 
-    fn exclusive<'a>(&self, Registered { request, first, .. }: &'a Registered) -> Option<&'a AgentId> {
-        let agent = match &request.requirements.prefer {
+    fn exclusive_agent<'a>(
+        &self,
+        Registered { request, first_registered_at: first, .. }: &'a Registered,
+    ) -> Option<&'a AgentId> {
+        let agent = match &request.requirements.preference {
             Some(AgentPreference { agent, duration_ms: duration }) => {
                 (self.now < request.waiting_since.plus(*duration)).then_some(agent)
             }

@@ -38,7 +38,7 @@ pub(super) struct Agent<'a> {
     pub(super) habits: Habits,
     pub(super) day: AgentDay,
     presence: DevicePresence,
-    record: OpenJournal,
+    journal: OpenJournal,
     /// The start and end of the latest shift.
     shift: (Time, Time),
     is_leaving: bool,
@@ -56,7 +56,7 @@ pub(super) fn roster<'a>(center: &'a Center, random: &mut Random) -> Vec<Agent<'
         },
         day: AgentDay::new(id.clone(), 1),
         presence: DevicePresence::default(),
-        record: OpenJournal::new(JournalId::Agent(id.clone(), 1)),
+        journal: OpenJournal::new(JournalId::Agent(id.clone(), 1)),
         shift: (Time(0), Time(0)),
         is_leaving: false,
     };
@@ -73,12 +73,12 @@ impl Agent<'_> {
         at.since(self.shift.0) > SHIFT_SPACING_MS_MIN && !self.day.is_open()
     }
 
-    fn append(&mut self, id: Option<MessageId>, what: AgentEventKind, at: Time) {
-        let event = AgentEvent { seq: self.day.seq().next(), at, request_id: id, what };
+    fn append(&mut self, id: Option<MessageId>, kind: AgentEventKind, at: Time) {
+        let event = AgentEvent { seq: self.day.seq().next(), at, request_id: id, kind };
         self.day.apply(&event);
         let mut body = Vec::new();
         encode_agent_event(&event, &mut body);
-        self.record.push(event.seq, body);
+        self.journal.push(event.seq, body);
     }
 }
 
@@ -107,14 +107,15 @@ impl Simulation<'_> {
             }
             let fits =
                 |agent: &Agent| agent.is_rested(slot.start) && (is_covered || agent.demand_share() >= 1.0);
-            let free: Vec<_> = (0..self.agents.len()).filter(|agent| fits(&self.agents[*agent])).collect();
-            if free.is_empty() {
+            let rested: Vec<_> = (0..self.agents.len()).filter(|agent| fits(&self.agents[*agent])).collect();
+            if rested.is_empty() {
                 return;
             }
             // Visitors sign in as the demo's own agents, so those are preferred.
-            let weight =
-                |agent: &usize| if self.agents[*agent].demand_share() < 1.0 { free.len() as u64 } else { 1 };
-            let agent = *self.random.weighted(&free, weight);
+            let weight = |agent: &usize| {
+                if self.agents[*agent].demand_share() < 1.0 { rested.len() as u64 } else { 1 }
+            };
+            let agent = *self.random.weighted(&rested, weight);
             let hours = *self.random.pick(&[4, 5, 6, 8, 8]);
             self.start_shift(agent, slot.start, hours.min(open_hours));
         }
@@ -198,7 +199,7 @@ impl Simulation<'_> {
     }
 
     fn agent_act(&mut self, index: usize, act: AgentAct) {
-        let id = self.message_id();
+        let id = self.new_message_id();
         self.apply_agent_input(index, &AgentInput::Request { id, act });
     }
 
@@ -206,17 +207,17 @@ impl Simulation<'_> {
     pub(super) fn apply_agent_input(&mut self, index: usize, input: &AgentInput) -> Option<AgentReceipt> {
         let agent = &mut self.agents[index];
         let Ok(decision) = agent.day.decide(&mut agent.presence, input, self.center, self.now) else {
-            self.rejected += 1;
+            self.rejected_count += 1;
             return None;
         };
         for draft in decision.drafts {
-            agent.append(draft.request_id, draft.what, self.now);
+            agent.append(draft.request_id, draft.kind, self.now);
         }
         if agent.day.carried_reservations().is_some() {
-            agent.record.archive_day(&agent.day, &mut self.out);
+            agent.journal.archive_day(&agent.day, &mut self.pending_rows);
             let run = agent.day.day_number() + 1;
             agent.day = AgentDay::new(agent.id.clone(), run);
-            agent.record = OpenJournal::new(JournalId::Agent(agent.id.clone(), run));
+            agent.journal = OpenJournal::new(JournalId::Agent(agent.id.clone(), run));
             agent.presence = DevicePresence::default();
         }
         Some(decision.receipt)

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{AgentId, Audience, JournalId, PartyId, ReservationId, SessionId};
 use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Pull, SessionInit,
-    TagChange, Target,
+    TagChange, TransferTarget,
 };
 use holdfast_domain::session::input::{Act, BotAct, Input};
 use holdfast_domain::session::{Effect, OutboundId, Phase, Presence, Session};
@@ -38,7 +38,7 @@ impl<'a> Simulation<'a> {
     pub(super) fn arrive(&mut self) {
         let (mut chat, service) = self.new_chat();
         let nick =
-            chat.customer.attributes.get("name").map_or(chat.customer.first, String::as_str).to_owned();
+            chat.customer.attributes.get("name").map_or(chat.customer.first_name, String::as_str).to_owned();
         let mut init = Box::new(SessionInit {
             service: service.to_owned(),
             unit: chat.service.unit.clone(),
@@ -46,13 +46,13 @@ impl<'a> Simulation<'a> {
             contact_attributes: chat.customer.attributes.clone(),
             signed_subject: None,
             creator: Actor::System,
-            data: BTreeMap::from([("customer.language".to_owned(), chat.story.language.code.to_owned())]),
+            data: BTreeMap::from([("customer.language".to_owned(), chat.facts.language.code.to_owned())]),
             reopened: None,
             channel: None,
             has_excerpt: false,
         });
         let label = BTreeMap::from([(SAMPLE_KEY.to_owned(), "yes".to_owned())]);
-        let question = chat.story.first_message(&mut self.random);
+        let question = chat.facts.first_message(&mut self.random);
         if let Some(event) = self.channel_event(&chat, &question) {
             let name = event.channel.clone();
             let address = event.reply_address.clone();
@@ -67,7 +67,7 @@ impl<'a> Simulation<'a> {
             }
         } else {
             init.data.extend(label);
-            let team = chat.story.topic.queue;
+            let team = chat.facts.topic.queue;
             let has_topic = team != service && !self.random.chance(NO_TOPIC_PROBABILITY);
             init.data.extend(has_topic.then(|| ("customer.topic".to_owned(), team.to_owned())));
             let has_bot = service == "support" && !has_topic;
@@ -79,7 +79,7 @@ impl<'a> Simulation<'a> {
             );
             chat.presence.on_connected(CUSTOMER_PARTY, self.now);
             if has_bot {
-                let script = chat.story.with_bot(&mut self.random);
+                let script = chat.facts.with_bot(&mut self.random);
                 self.start_script(&mut chat, script);
             }
         }
@@ -97,7 +97,7 @@ impl<'a> Simulation<'a> {
         let is_on_channel = is_answerable && random.chance(MESSAGING_SHARE);
         let channel = is_on_channel.then(|| random.weighted(&CHANNEL_WEIGHTS, |channel| channel.1).0);
         let name = if is_on_channel { "care" } else { topic.service };
-        let values = PhraseValues::new(language, customer.first, random);
+        let values = PhraseValues::new(language, customer.first_name, random);
         let mut entropy = [0; 10];
         entropy.copy_from_slice(&random.bits().to_be_bytes()[..10]);
         let id = SessionId(
@@ -105,13 +105,13 @@ impl<'a> Simulation<'a> {
         );
         let service = &self.center.services[name];
         let chat = Chat {
-            number: self.finished + self.chats.len() as u64,
+            number: self.finished_count + self.chats.len() as u64,
             session: Session::new(id),
             presence: Presence::starting_at(self.now),
             service,
             masks: self.center.masks_of(service),
-            record: OpenJournal::new(JournalId::Session(id)),
-            story: ScriptFacts {
+            journal: OpenJournal::new(JournalId::Session(id)),
+            facts: ScriptFacts {
                 language,
                 english: &languages[0],
                 topic,
@@ -136,7 +136,7 @@ impl<'a> Simulation<'a> {
         let (channel, address) = chat.channel.as_ref()?;
         let kind =
             ChannelEventKind::Message(ChannelMessage { text: text.to_owned(), ..ChannelMessage::default() });
-        let provider_id = self.message_id().0;
+        let provider_id = self.new_message_id().0;
         Some(ChannelEvent { reply_address: address.clone(), provider_id, ..ChannelEvent::new(channel, kind) })
     }
 
@@ -210,9 +210,9 @@ impl<'a> Simulation<'a> {
         if let Some(party) = chat.session.party_of(agent.id) {
             chat.presence.on_connected(party, self.now);
         }
-        chat.story.values.set_agent(&agent.settings.nick);
+        chat.facts.values.set_agent(&agent.settings.nick);
         let waited = chat.waiting_since.take().map_or(0, |since| self.now.since(since));
-        let story = &chat.story;
+        let story = &chat.facts;
         let random = &mut self.random;
         let script = if chat.has_vanished {
             story.without_customer(agent.habits, random)
@@ -251,20 +251,24 @@ impl<'a> Simulation<'a> {
             Action::Customer(text) => return self.send_as_customer(chat, &text),
             Action::Agent(text) => (agent, Act::message(text, Audience::All)),
             Action::Tag(add) => (agent, Act::ChangeTags(TagChange { add, ..TagChange::default() })),
-            Action::Transfer(queue) => (agent, Act::Transfer { target: Target::Queue(queue.to_owned()) }),
+            Action::Transfer(queue) => {
+                (agent, Act::Transfer { target: TransferTarget::Queue(queue.to_owned()) })
+            }
             Action::AgentCloses if chat.session.inbox().is_some() => (
                 agent,
-                Act::Conclude { disposition: Some(chat.story.topic.disposition.to_owned()), note: None },
+                Act::Conclude { disposition: Some(chat.facts.topic.disposition.to_owned()), note: None },
             ),
             Action::AgentCloses => (agent, Act::Close),
             Action::CustomerLeaves => {
                 (Some(Actor::Party(CUSTOMER_PARTY)), Act::Leave { then: AfterLeave::Close })
             }
             Action::Bot(text, result) => {
-                let Some((party, seq)) = chat.session.effects().iter().find_map(|effect| match effect.what {
-                    Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
-                    _ => None,
-                }) else {
+                let Some((party, seq)) =
+                    chat.session.effects().iter().find_map(|effect| match effect.effect {
+                        Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+                        _ => None,
+                    })
+                else {
                     return;
                 };
                 let acts = text.into_iter().map(BotAct::SendText).collect();

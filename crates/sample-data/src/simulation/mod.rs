@@ -59,16 +59,16 @@ pub(crate) struct Simulation<'a> {
     end: Time,
     /// By time, and then in the order in which they were scheduled.
     tasks: BTreeMap<(Time, u64), Task>,
-    scheduled: u64,
+    scheduled_count: u64,
     /// Open conversations by their number.
     chats: BTreeMap<u64, Box<Chat<'a>>>,
     /// The conversations that need an offer, in the order in which they get one.
     waiting: BTreeSet<offers::QueuePosition>,
     agents: Vec<Agent<'a>>,
     customers: Customers,
-    out: Vec<Mutation>,
-    finished: u64,
-    rejected: u64,
+    pending_rows: Vec<Mutation>,
+    finished_count: u64,
+    rejected_count: u64,
 }
 
 impl<'a> Simulation<'a> {
@@ -92,12 +92,12 @@ impl<'a> Simulation<'a> {
             now: Time(0),
             end: plan.end,
             tasks: BTreeMap::new(),
-            scheduled: 0,
+            scheduled_count: 0,
             chats: BTreeMap::new(),
             waiting: BTreeSet::new(),
-            out: Vec::new(),
-            finished: 0,
-            rejected: 0,
+            pending_rows: Vec::new(),
+            finished_count: 0,
+            rejected_count: 0,
         };
         simulation.schedule_hour(0);
         simulation.schedule(simulation.wind_down_at(), Task::WindDown);
@@ -106,7 +106,7 @@ impl<'a> Simulation<'a> {
 
     /// Runs until at least `count` rows are ready or the history ends. Returns no rows after its end.
     pub(crate) fn next_rows(&mut self, count: usize) -> Result<Vec<Mutation>, SampleError> {
-        while self.out.len() < count {
+        while self.pending_rows.len() < count {
             let Some(((at, _), task)) = self.tasks.pop_first() else {
                 if self.chats.is_empty() {
                     break;
@@ -117,21 +117,21 @@ impl<'a> Simulation<'a> {
             self.run(task);
             self.make_offers();
         }
-        Ok(std::mem::take(&mut self.out))
+        Ok(std::mem::take(&mut self.pending_rows))
     }
 
-    pub(crate) const fn finished(&self) -> u64 {
-        self.finished
+    pub(crate) const fn finished_count(&self) -> u64 {
+        self.finished_count
     }
 
-    pub(crate) const fn rejected(&self) -> u64 {
-        self.rejected
+    pub(crate) const fn rejected_count(&self) -> u64 {
+        self.rejected_count
     }
 
     fn run(&mut self, task: Task) {
         match task {
             Task::PlanHour(index) => {
-                let Slot { start, length, arrivals, .. } = self.slots[index];
+                let Slot { start, length_ms: length, arrivals, .. } = self.slots[index];
                 for _ in 0..arrivals {
                     let at = start.plus(self.random.number(0..length));
                     self.schedule(at, Task::Arrive);
@@ -159,9 +159,9 @@ impl<'a> Simulation<'a> {
 
     /// A task after the end never runs.
     fn schedule(&mut self, at: Time, task: Task) {
-        self.scheduled += 1;
+        self.scheduled_count += 1;
         if at <= self.end {
-            self.tasks.insert((at, self.scheduled), task);
+            self.tasks.insert((at, self.scheduled_count), task);
         }
     }
 
@@ -179,7 +179,7 @@ impl<'a> Simulation<'a> {
         self.slots[index.min(self.slots.len() - 1)].is_open
     }
 
-    fn message_id(&mut self) -> MessageId {
+    fn new_message_id(&mut self) -> MessageId {
         MessageId(format!("{:016x}", self.random.number(0..u64::MAX)))
     }
 }

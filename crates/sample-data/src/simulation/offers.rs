@@ -7,8 +7,8 @@ use holdfast_domain::session::input::{FromAgent, Input};
 use super::sessions::Chat;
 use super::{ChatTask, Simulation, Task};
 
-const DECLINED: f64 = 0.02;
-const MISSED: f64 = 0.025;
+const DECLINE_PROBABILITY: f64 = 0.02;
+const MISS_PROBABILITY: f64 = 0.025;
 
 /// A conversation that needs an offer. Live chats go before messaging, and then the longest wait.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,9 +21,9 @@ pub(super) struct QueuePosition {
 
 impl<'a> Simulation<'a> {
     pub(super) fn make_offers(&mut self) {
-        while let Some((place, agent)) = self.next_match() {
-            self.waiting.remove(&place);
-            self.with_chat(place.chat, |this, chat| this.offer(chat, place, agent));
+        while let Some((position, agent)) = self.next_match() {
+            self.waiting.remove(&position);
+            self.with_chat(position.chat, |this, chat| this.offer(chat, position, agent));
         }
     }
 
@@ -36,19 +36,21 @@ impl<'a> Simulation<'a> {
         free.sort_by_key(|(_, agent)| {
             (agent.day.reservations().len(), agent.settings.queues.len(), agent.day.last_event_at())
         });
-        self.waiting.iter().find_map(|place| {
-            let serves = |queues: &[String]| queues.iter().any(|queue| queue == place.queue);
-            free.iter().find(|(_, agent)| serves(&agent.settings.queues)).map(|(index, _)| (*place, *index))
+        self.waiting.iter().find_map(|position| {
+            let serves = |queues: &[String]| queues.iter().any(|queue| queue == position.queue);
+            free.iter()
+                .find(|(_, agent)| serves(&agent.settings.queues))
+                .map(|(index, _)| (*position, *index))
         })
     }
 
     /// The agent's journal reserves capacity, the session makes the offer, and the journal learns of it.
-    fn offer(&mut self, chat: &mut Chat<'a>, place: QueuePosition, agent: usize) {
-        let settings = &self.center.queues[place.queue];
+    fn offer(&mut self, chat: &mut Chat<'a>, position: QueuePosition, agent: usize) {
+        let settings = &self.center.queues[position.queue];
         let reservation = ReservationId(self.random.bits());
         let deadline = self.now.plus(settings.offer_timeout);
         let session = chat.session.id();
-        let queue = place.queue.to_owned();
+        let queue = position.queue.to_owned();
         let terms = ReservationTerms::default();
         let reserve = AgentInput::Reserve {
             reservation,
@@ -58,21 +60,22 @@ impl<'a> Simulation<'a> {
             terms: terms.clone(),
         };
         if self.apply_agent_input(agent, &reserve).is_none() {
-            // The chat keeps its `place`, so it is not matched again in an endless loop.
+            // The chat keeps its `position`, so it is not matched again in an endless loop.
             return;
         }
         let id = self.agents[agent].id.clone();
         let reserved = FromAgent::Reserved { reservation, agent: id, queue, deadline, terms };
         if let Some(answer) = self.apply_session_input(chat, &Input::Agent(reserved)) {
-            self.apply_agent_input(agent, &AgentInput::SessionReply { reservation, answer });
+            self.apply_agent_input(agent, &AgentInput::SessionReply { reservation, reply: answer });
         }
         // Consecutive missed offers would make the agent not ready.
         let may_miss = settings.missed_max == 0 && self.agents[agent].day.as_checkpoint().missed_offers == 0;
-        if self.random.chance(MISSED) && may_miss {
+        if self.random.chance(MISS_PROBABILITY) && may_miss {
             return;
         }
         let reaction = self.random.delay_ms(6.5 * self.agents[agent].habits.time_factor, 0.55);
-        let response = if self.random.chance(DECLINED) { ChatTask::Decline } else { ChatTask::Accept };
+        let response =
+            if self.random.chance(DECLINE_PROBABILITY) { ChatTask::Decline } else { ChatTask::Accept };
         self.schedule_after(
             reaction.min(settings.offer_timeout - 1),
             Task::Chat(chat.number, response(reservation)),

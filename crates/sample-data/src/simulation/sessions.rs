@@ -31,9 +31,9 @@ pub(super) struct Chat<'a> {
     pub(super) presence: Presence,
     pub(super) service: &'a Service,
     pub(super) masks: Masks,
-    pub(super) record: OpenJournal,
+    pub(super) journal: OpenJournal,
     pub(super) customer: Customer,
-    pub(super) story: ScriptFacts<'a>,
+    pub(super) facts: ScriptFacts<'a>,
     /// The messaging channel and the customer's address on it.
     pub(super) channel: Option<(&'static str, String)>,
     pub(super) script: Script,
@@ -64,7 +64,7 @@ impl<'a> Simulation<'a> {
     pub(super) fn run_effects(&mut self, mut chat: Box<Chat<'a>>) {
         let mut effects = Vec::new();
         for _ in 0..EFFECT_ROUNDS_MAX {
-            effects = chat.session.effects().into_iter().map(|effect| effect.what).collect();
+            effects = chat.session.effects().into_iter().map(|effect| effect.effect).collect();
             if !self.answer_request(&mut chat, &effects) {
                 break;
             }
@@ -73,11 +73,11 @@ impl<'a> Simulation<'a> {
             Effect::FindAgent(request) => Some(&**request),
             _ => None,
         });
-        self.update_place(&mut chat, request);
+        self.update_queue_position(&mut chat, request);
         if effects.contains(&Effect::Archive) {
             return self.archive(*chat);
         }
-        let due = chat.session.next_wake(&chat.presence, &self.rules(chat.service, &chat.masks));
+        let due = chat.session.next_wake(&chat.presence, &self.decision_context(chat.service, &chat.masks));
         let due = due.map(|due| if due > self.now { due } else { self.now.plus(SECOND) });
         if let Some(due) = due.filter(|due| chat.wake_at.is_none_or(|wake| *due < wake)) {
             chat.wake_at = Some(due);
@@ -90,23 +90,32 @@ impl<'a> Simulation<'a> {
     fn answer_request(&mut self, chat: &mut Chat<'a>, effects: &[Effect]) -> bool {
         if let Some(covers) = chat.session.pending_identification() {
             let conversation = chat.session.identify_request(self.center).conversation;
-            let identified = match self.customers.identify(&mut chat.customer, &conversation, &mut self.out) {
-                Some(result) => ContactIdentified::new(result, covers),
-                None => ContactIdentified::unlinked(conversation.session, covers),
-            };
+            let identified =
+                match self.customers.identify(&mut chat.customer, &conversation, &mut self.pending_rows) {
+                    Some(result) => ContactIdentified::new(result, covers),
+                    None => ContactIdentified::unlinked(conversation.session, covers),
+                };
             self.act(chat, Actor::System, Act::Identified(identified.into()));
             return true;
         }
         if let Some(next) = chat.session.next_send() {
-            let act =
-                Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent));
+            let act = Act::RecordDelivery(DeliveryRecorded::new(
+                next.target,
+                next.message_seq,
+                DeliveryOutcome::Sent,
+            ));
             let request =
                 ActRequest { by: Actor::System, id: MessageId(String::new()), known_seq: None, act };
             self.apply_session_input(chat, &Input::Request(request));
             return true;
         }
         let command = effects.iter().find_map(|effect| match *effect {
-            Effect::Reservation { ref agent, reservation, command: reservation_command, missed } => Some((
+            Effect::ReservationCommand {
+                ref agent,
+                reservation,
+                command: reservation_command,
+                is_offer_missed: missed,
+            } => Some((
                 self.agent_index(agent)?,
                 AgentInput::SessionCommand { reservation, command: reservation_command, missed },
             )),
@@ -119,8 +128,8 @@ impl<'a> Simulation<'a> {
         true
     }
 
-    fn update_place(&mut self, chat: &mut Chat<'a>, request: Option<&RoutingRequest>) {
-        let place = request.and_then(|request| {
+    fn update_queue_position(&mut self, chat: &mut Chat<'a>, request: Option<&RoutingRequest>) {
+        let position = request.and_then(|request| {
             let queue = AGENT_QUEUES.into_iter().find(|queue| *queue == request.queue)?;
             Some(QueuePosition {
                 is_on_channel: chat.channel.is_some(),
@@ -129,35 +138,35 @@ impl<'a> Simulation<'a> {
                 queue,
             })
         });
-        if place == chat.queue_position {
+        if position == chat.queue_position {
             return;
         }
-        if let Some(former) = std::mem::replace(&mut chat.queue_position, place) {
+        if let Some(former) = std::mem::replace(&mut chat.queue_position, position) {
             self.waiting.remove(&former);
         }
-        self.waiting.extend(place);
-        if place.is_some() && chat.waiting_since.is_none() {
+        self.waiting.extend(position);
+        if position.is_some() && chat.waiting_since.is_none() {
             self.start_waiting(chat);
         }
     }
 
     fn archive(&mut self, chat: Chat<'a>) {
-        let Chat { session, mut record, mut customer, story, .. } = chat;
-        record.archive_session(&session, &self.hasher, &mut self.out);
-        self.finished += 1;
+        let Chat { session, journal: mut record, mut customer, facts: story, .. } = chat;
+        record.archive_session(&session, &self.hasher, &mut self.pending_rows);
+        self.finished_count += 1;
         if let Some(agent) = session.head().last_agent {
             customer.previous =
                 Some(PreviousSession { session: session.id(), agent, at: session.created_at() });
         }
         if self.random.chance(ITEM_PROBABILITY) {
-            let (random, out) = (&mut self.random, &mut self.out);
+            let (random, out) = (&mut self.random, &mut self.pending_rows);
             self.customers.add_item(&mut customer, story.english, &story.values, self.now, random, out);
         }
         self.customers.remember(customer, &mut self.random);
     }
 
     pub(super) fn act(&mut self, chat: &mut Chat<'a>, by: Actor, act: Act) {
-        let id = self.message_id();
+        let id = self.new_message_id();
         self.apply_session_input(chat, &Input::Request(ActRequest { by, id, known_seq: None, act }));
     }
 
@@ -167,9 +176,9 @@ impl<'a> Simulation<'a> {
         chat: &mut Chat<'a>,
         input: &Input,
     ) -> Option<ReservationReply> {
-        let rules = self.rules(chat.service, &chat.masks);
-        let Ok(decision) = chat.session.decide(&mut chat.presence, input, &rules, self.now) else {
-            self.rejected += 1;
+        let context = self.decision_context(chat.service, &chat.masks);
+        let Ok(decision) = chat.session.decide(&mut chat.presence, input, &context, self.now) else {
+            self.rejected_count += 1;
             return None;
         };
         for draft in decision.drafts {
@@ -177,12 +186,12 @@ impl<'a> Simulation<'a> {
             chat.session.apply(&event);
             let mut body = Vec::with_capacity(192);
             encode_event(&event, &mut body);
-            chat.record.push(event.seq, body);
+            chat.journal.push(event.seq, body);
         }
         decision.reservation_reply
     }
 
-    fn rules<'c>(&self, service: &'c Service, masks: &'c Masks) -> DecisionContext<'c>
+    fn decision_context<'c>(&self, service: &'c Service, masks: &'c Masks) -> DecisionContext<'c>
     where
         'a: 'c,
     {

@@ -9,7 +9,7 @@ use holdfast_domain::session::event::{CloseReason, Event, EventKind, OfferEnd};
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_history::records::month_key as record_month;
 use holdfast_runtime::SystemRuntime;
-use holdfast_sample_data::{Plan, SAMPLE_KEY, SampleError, StoredHistory, fill, has_sample_data};
+use holdfast_sample_data::{Plan, SAMPLE_KEY, SampleError, StoredHistory, fill_history, has_sample_data};
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::reading;
@@ -18,7 +18,7 @@ use holdfast_store::rows::{Rows, Table};
 
 /// Wednesday, 17 June 2026, 15:30 in Berlin.
 const HISTORY_END: Time = Time(1_781_703_000_000);
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 struct Store {
     rows: Arc<dyn Rows>,
@@ -36,7 +36,7 @@ impl Store {
 
     async fn fill(&self, conversations: u64, days: u64, end: Time) -> StoredHistory {
         let plan = Plan::new(conversations, days, end).expect("a valid plan");
-        fill(&*self.rows, &*SystemRuntime::start(), &self.router.secret(), plan, |_| {})
+        fill_history(&*self.rows, &*SystemRuntime::start(), &self.router.secret(), plan, |_| {})
             .await
             .expect("a history")
     }
@@ -65,7 +65,7 @@ fn answered_waits(all: &[(Head, Vec<Event>)]) -> Vec<u64> {
     let mut waits = Vec::new();
     let mut queued = None;
     for event in all.iter().filter(|(head, _)| head.channel.is_none()).flat_map(|(_, events)| events) {
-        match event.what {
+        match event.kind {
             EventKind::Created(_) => queued = None,
             EventKind::Queued { .. } => queued = queued.or(Some(event.at)),
             EventKind::Assigned { .. } => waits.extend(queued.take().map(|since| event.at.since(since))),
@@ -78,17 +78,17 @@ fn answered_waits(all: &[(Head, Vec<Event>)]) -> Vec<u64> {
 fn count_features(all: &[(Head, Vec<Event>)]) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for (head, events) in all {
-        let of_events = events.iter().filter_map(|event| match &event.what {
+        let of_events = events.iter().filter_map(|event| match &event.kind {
             EventKind::Created(init) => Some(format!("language {}", init.data["customer.language"])),
-            EventKind::InboxChanged(changed) => Some(format!("inbox {:?}", changed.why)),
+            EventKind::InboxChanged(changed) => Some(format!("inbox {:?}", changed.reason)),
             EventKind::Transferred(_) => Some("transfer".to_owned()),
             EventKind::ReplyDeadlineMissed(_) => Some("missed deadline".to_owned()),
-            EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => Some("missed offer".to_owned()),
+            EventKind::OfferEnded { reason: OfferEnd::TimedOut, .. } => Some("missed offer".to_owned()),
             EventKind::Identified(link) if link.previous.is_some() => Some("returning".to_owned()),
             EventKind::UserdataChanged { set, .. } => {
                 set.get("customer.stars").map(|stars| format!("stars {stars}"))
             }
-            EventKind::Closed { why: CloseReason::AfterLeave, .. } if head.agents.is_empty() => {
+            EventKind::Closed { reason: CloseReason::AfterLeave, .. } if head.agents.is_empty() => {
                 Some("abandon".to_owned())
             }
             _ => None,
@@ -130,7 +130,7 @@ async fn check_agent_days(store: &Store) {
     let mut run = 1;
     while let Some(day) = journals.agent_day(ann.clone(), run).await.expect("a read") {
         assert!(
-            matches!(&day.events.last().expect("events").what, AgentEventKind::Ended { held } if held.is_empty())
+            matches!(&day.events.last().expect("events").kind, AgentEventKind::Ended { held } if held.is_empty())
         );
         run += 1;
     }
@@ -152,19 +152,19 @@ async fn the_history_is_that_of_a_plausible_contact_center() {
     let all = store.last_month_sessions().await;
     assert!(center.units["demo"].reasons.iter().any(|reason| reason == "lunch"));
     assert_eq!(all.len(), 600);
-    assert!(HISTORY_END.since(all[0].0.started) < DAY / 24, "the history reaches its end");
+    assert!(HISTORY_END.since(all[0].0.started_at) < DAY_MS / 24, "the history reaches its end");
     for (head, events) in &all {
         assert!(head.state == RecordState::Closed && head.last_event_at <= HISTORY_END);
         assert!(
             head.disposition.iter().all(|code| center.services[&head.service].dispositions.contains(code))
         );
-        assert!(events.iter().any(|event| match &event.what {
+        assert!(events.iter().any(|event| match &event.kind {
             EventKind::Created(init) => init.data.contains_key(SAMPLE_KEY),
             EventKind::UserdataChanged { set, .. } => set.contains_key(SAMPLE_KEY),
             _ => false,
         }));
         let is_unfilled =
-            |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text.contains('{'));
+            |event: &Event| matches!(&event.kind, EventKind::Message { text, .. } if text.contains('{'));
         assert!(!events.iter().any(is_unfilled));
     }
     let counts = count_features(&all);
@@ -187,7 +187,7 @@ async fn a_repeated_run_keeps_the_first_plan_and_adds_nothing() {
     let store = Store::new().await;
     store.fill(20, 1, HISTORY_END).await;
     let first = store.last_month_sessions().await;
-    assert_eq!(store.fill(50, 2, HISTORY_END.plus(DAY)).await.conversations, 20);
+    assert_eq!(store.fill(50, 2, HISTORY_END.plus(DAY_MS)).await.conversations, 20);
     assert_eq!(store.last_month_sessions().await, first);
 }
 

@@ -15,7 +15,7 @@ type Outcome<T> = Result<T, Box<dyn Error>>;
 
 const KINDS: [&str; 5] = ["word", "two words", "prefix", "phrase", "word and queue"];
 const QUERIES_PER_KIND: u64 = 100;
-const VOCABULARY: f64 = 20_000.0;
+const VOCABULARY_SIZE: f64 = 20_000.0;
 
 fn no_phones(_: &str) -> Vec<String> {
     Vec::new()
@@ -28,7 +28,8 @@ fn random(seed: u64) -> u64 {
 /// Word frequencies follow Zipf's law.
 fn words(number: u64) -> [String; 6] {
     std::array::from_fn(|position| {
-        let rank = VOCABULARY.powf(random(number * 6 + position as u64) as f64 / u64::MAX as f64) as usize;
+        let rank =
+            VOCABULARY_SIZE.powf(random(number * 6 + position as u64) as f64 / u64::MAX as f64) as usize;
         [1, 20, 400, 8_000].iter().map(|unit| char::from(b"bcdfghjklmnpqrstvwxz"[rank / unit % 20])).collect()
     })
 }
@@ -38,7 +39,7 @@ fn keys(number: u64) -> Vec<(String, String)> {
     keys.map(|(name, value)| (name.to_owned(), value.to_string())).into()
 }
 
-fn index(directory: &Path, size: u64) -> Outcome<Index> {
+fn build_index(directory: &Path, size: u64) -> Outcome<Index> {
     let key = Key::from_bytes(&[1; 32]).filter(|_| std::env::args().any(|arg| arg == "--encrypt"));
     let cipher = key.map(|key| Cipher::from(key.index_cipher()));
     let directory = directory.join(format!("{size}{}", if cipher.is_some() { "-encrypted" } else { "" }));
@@ -75,7 +76,7 @@ fn request(kind: &str, number: u64) -> Outcome<Request> {
 }
 
 #[expect(clippy::disallowed_methods, reason = "a benchmark measures real time")]
-fn timed(index: &Index, request: &Request, millis: &mut Vec<f64>) -> Outcome<Page> {
+fn timed_search(index: &Index, request: &Request, millis: &mut Vec<f64>) -> Outcome<Page> {
     let began = Instant::now();
     let page = index.search(request)?;
     millis.push(began.elapsed().as_secs_f64() * 1_000.0);
@@ -89,7 +90,7 @@ fn p95(millis: &mut [f64]) -> f64 {
 
 /// Returns the bounded p95 of all queries.
 fn measure_p95(directory: &Path, size: u64) -> Outcome<f64> {
-    let index = index(directory, size)?;
+    let index = build_index(directory, size)?;
     let mut bounded = Vec::new();
     let mut full = Vec::new();
     println!("{size} documents: p95 in ms, bounded and full scan");
@@ -97,8 +98,8 @@ fn measure_p95(directory: &Path, size: u64) -> Outcome<f64> {
         let first = full.len();
         for number in 0..QUERIES_PER_KIND {
             let request = request(kind, number)?;
-            let expected = timed(&index, &request, &mut full)?;
-            let page = timed(&index, &Request { bounded: true, ..request }, &mut bounded)?;
+            let expected = timed_search(&index, &request, &mut full)?;
+            let page = timed_search(&index, &Request { bounded: true, ..request }, &mut bounded)?;
             assert_eq!((page.hits, page.more), (expected.hits, expected.more), "{kind} {number}");
         }
         println!("  {kind:16}{:8.2}{:8.2}", p95(&mut bounded[first..]), p95(&mut full[first..]));

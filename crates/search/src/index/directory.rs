@@ -67,7 +67,7 @@ pub fn open_existing(
         other => DiscardReason::Damaged(other.to_string()),
     };
     let (index, label) = catch_panic(|| {
-        let index = tantivy::Index::open(files(directory, cipher)?)?;
+        let index = tantivy::Index::open(open_directory(directory, cipher)?)?;
         let label = index.load_metas()?.payload;
         Ok((index, label))
     })
@@ -110,10 +110,10 @@ pub(crate) fn retain_files(directory: &Path, keep: impl Fn(&str) -> bool) -> std
 pub fn create(directory: &Path, cipher: Option<&Cipher>) -> Result<tantivy::Index, IndexError> {
     retain_files(directory, |_| false)?;
     let settings = IndexSettings { docstore_compress_dedicated_thread: false, ..IndexSettings::default() };
-    Ok(tantivy::Index::create(files(directory, cipher)?, schema(), settings)?)
+    Ok(tantivy::Index::create(open_directory(directory, cipher)?, schema(), settings)?)
 }
 
-fn files(directory: &Path, cipher: Option<&Cipher>) -> tantivy::Result<Box<dyn Directory>> {
+fn open_directory(directory: &Path, cipher: Option<&Cipher>) -> tantivy::Result<Box<dyn Directory>> {
     let files = MmapDirectory::open(directory)?;
     Ok(match cipher {
         Some(cipher) => Box::new(EncryptedDirectory::new(files, cipher.clone())),

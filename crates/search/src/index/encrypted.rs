@@ -59,14 +59,14 @@ impl Directory for EncryptedDirectory {
         if !RESIDENT_EXTENSIONS.iter().any(|extension| path.extension() == Some(extension.as_ref())) {
             return Ok(Arc::new(file));
         }
-        let plain: Arc<dyn FileHandle> = Arc::new(file.read_bytes(0..file.len()).map_err(failed)?);
-        resident.insert(path.to_owned(), plain.clone());
-        Ok(plain)
+        let plaintext: Arc<dyn FileHandle> = Arc::new(file.read_bytes(0..file.len()).map_err(failed)?);
+        resident.insert(path.to_owned(), plaintext.clone());
+        Ok(plaintext)
     }
 
     fn open_write(&self, path: &Path) -> Result<WritePtr, OpenWriteError> {
         let (file, name, cipher) = (self.files.open_write(path)?, path.to_owned(), self.cipher.clone());
-        Ok(WritePtr::new(Box::new(Writer { file, name, cipher, number: 0, pending: Vec::new() })))
+        Ok(WritePtr::new(Box::new(Writer { file, name, cipher, chunk_number: 0, pending: Vec::new() })))
     }
 
     fn delete(&self, path: &Path) -> Result<(), DeleteError> {
@@ -111,15 +111,16 @@ struct Reader {
 
 impl Reader {
     fn chunk(&self, number: usize) -> io::Result<OwnedBytes> {
-        if let Some((_, plain)) = self.last_chunk.lock().as_ref().filter(|(last, _)| *last == number) {
-            return Ok(plain.clone());
+        if let Some((_, plaintext)) = self.last_chunk.lock().as_ref().filter(|(last, _)| *last == number) {
+            return Ok(plaintext.clone());
         }
         let stored = self.stored.chunks(STORED_CHUNK_BYTES).nth(number);
-        let plain =
+        let plaintext =
             stored.and_then(|stored| self.cipher.decrypt(&associated_data(&self.name, number), stored));
-        let plain = OwnedBytes::new(plain.ok_or_else(|| io::Error::other("a chunk failed authentication"))?);
-        *self.last_chunk.lock() = Some((number, plain.clone()));
-        Ok(plain)
+        let plaintext =
+            OwnedBytes::new(plaintext.ok_or_else(|| io::Error::other("a chunk failed authentication"))?);
+        *self.last_chunk.lock() = Some((number, plaintext.clone()));
+        Ok(plaintext)
     }
 }
 
@@ -131,15 +132,15 @@ impl HasLen for Reader {
 
 impl FileHandle for Reader {
     fn read_bytes(&self, range: Range<usize>) -> io::Result<OwnedBytes> {
-        let mut plain = Vec::with_capacity(range.len());
-        while plain.len() < range.len() {
-            let at = range.start + plain.len();
+        let mut plaintext = Vec::with_capacity(range.len());
+        while plaintext.len() < range.len() {
+            let at = range.start + plaintext.len();
             let chunk = self.chunk(at / CHUNK_BYTES)?;
             let rest = chunk.get(at % CHUNK_BYTES..).filter(|rest| !rest.is_empty());
             let rest = rest.ok_or(io::ErrorKind::UnexpectedEof)?;
-            plain.extend_from_slice(&rest[..rest.len().min(range.end - at)]);
+            plaintext.extend_from_slice(&rest[..rest.len().min(range.end - at)]);
         }
-        Ok(OwnedBytes::new(plain))
+        Ok(OwnedBytes::new(plaintext))
     }
 }
 
@@ -147,29 +148,29 @@ struct Writer {
     file: WritePtr,
     name: PathBuf,
     cipher: Cipher,
-    number: usize,
+    chunk_number: usize,
     pending: Vec<u8>,
 }
 
 impl Writer {
     fn end_chunk(&mut self) -> io::Result<()> {
         self.file.write_all(&self.cipher.encrypt(
-            &associated_data(&self.name, self.number),
+            &associated_data(&self.name, self.chunk_number),
             &[],
             &self.pending,
         ))?;
-        self.number += 1;
+        self.chunk_number += 1;
         self.pending.clear();
         Ok(())
     }
 }
 
 impl Write for Writer {
-    fn write(&mut self, plain: &[u8]) -> io::Result<usize> {
+    fn write(&mut self, plaintext: &[u8]) -> io::Result<usize> {
         if self.pending.len() == CHUNK_BYTES {
             self.end_chunk()?;
         }
-        self.pending.write(&plain[..plain.len().min(CHUNK_BYTES - self.pending.len())])
+        self.pending.write(&plaintext[..plaintext.len().min(CHUNK_BYTES - self.pending.len())])
     }
 
     /// Only the last chunk may be short, and tantivy reads a file only after it has terminated it.

@@ -10,7 +10,7 @@ use tantivy::postings::{Postings as _, SegmentPostings, TermInfo};
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocId, DocSet as _, InvertedIndexReader, SegmentReader, TERMINATED};
 
-use super::schema::{EXACT_FIELD, OPEN, RESTRICTED, TextFields, id_term, key_term};
+use super::schema::{EXACT_FIELD, OPEN_FIELDS, RESTRICTED_FIELDS, TextFields, id_term, key_term};
 use crate::Request;
 use crate::query::{Clause, Phrase, Term};
 use crate::reference::Reference;
@@ -21,7 +21,7 @@ const SEEK_RATIO: u32 = 32;
 /// The matching documents, including deleted ones.
 pub(crate) fn matching_docs(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
     let exact = segment.inverted_index(EXACT_FIELD)?;
-    let text = segment.inverted_index(OPEN.field)?;
+    let text = segment.inverted_index(OPEN_FIELDS.field)?;
     // The rarest conditions narrow the set first, so that long posting lists are searched instead of read.
     let (phrases, mut words): (Vec<&Clause>, Vec<&Clause>) =
         clauses(request).partition(|clause| reads_positions(clause));
@@ -32,11 +32,11 @@ pub(crate) fn matching_docs(segment: &SegmentReader, request: &Request) -> tanti
     let mut broad = Vec::new();
     for filter in &request.filters {
         let keys = filter.any_of.iter().map(|value| key_term(&filter.name, value));
-        let most = keys.clone().map(|key| doc_frequency(&exact, &key)).max().unwrap_or(0);
+        let max_frequency = keys.clone().map(|key| doc_frequency(&exact, &key)).max().unwrap_or(0);
         let terms = keys.chain(filter.granted.iter().map(id_term));
-        if most <= segment.max_doc() / 4 {
+        if max_frequency <= segment.max_doc() / 4 {
             docs = with_any_term(&exact, terms, &docs)?;
-        } else if most < segment.max_doc() {
+        } else if max_frequency < segment.max_doc() {
             broad.push(terms);
         }
     }
@@ -75,7 +75,8 @@ fn with_clauses(
     mut docs: Docs,
 ) -> tantivy::Result<Docs> {
     let exact = segment.inverted_index(EXACT_FIELD)?;
-    let scopes: &[TextFields] = if request.restricted { &[OPEN, RESTRICTED] } else { &[OPEN] };
+    let scopes: &[TextFields] =
+        if request.restricted { &[OPEN_FIELDS, RESTRICTED_FIELDS] } else { &[OPEN_FIELDS] };
     for clause in clauses {
         let phones = scopes.iter().flat_map(|scope| clause.phones.iter().map(|term| scope.phone_term(term)));
         let mut by_alternative =
@@ -161,7 +162,7 @@ fn with_reference_pieces(
     // The documents that spell the reference up to each byte.
     let mut reached = BTreeMap::from([(0, candidates.clone())]);
     while let Some((start, before)) = reached.pop_first() {
-        if start == reference.bytes() {
+        if start == reference.byte_len() {
             return Ok(before);
         }
         for (end, term) in reference.terms_from(start) {
@@ -193,7 +194,7 @@ fn with_adjacent_pieces(
                 positions.retain(|at| start == 0 || expected.binary_search(&(doc, *at)).is_ok());
                 match &positions[..] {
                     [] => {}
-                    _ if end == reference.bytes() => docs.insert(doc),
+                    _ if end == reference.byte_len() => docs.insert(doc),
                     found => reached.entry(end).or_default().extend(found.iter().map(|at| (doc, at + 1))),
                 }
             };
@@ -259,19 +260,19 @@ fn followed_by_prefix(
     Ok(docs)
 }
 
-/// Calls `each` with every indexed term that a query term stands for.
+/// Calls `visit` with every indexed term that a query term stands for.
 fn expand_term(
     field: &InvertedIndexReader,
     term: &Term,
-    mut each: impl FnMut(&TermInfo) -> io::Result<()>,
+    mut visit: impl FnMut(&TermInfo) -> io::Result<()>,
 ) -> io::Result<()> {
     if !term.is_prefix {
-        return field.terms().get(&term.text)?.map_or(Ok(()), |info| each(&info));
+        return field.terms().get(&term.text)?.map_or(Ok(()), |info| visit(&info));
     }
     let end = [term.text.as_bytes(), b"\xff"].concat();
     let mut terms = field.terms().range().ge(&term.text).lt(end).into_stream()?;
     while terms.advance() {
-        each(terms.value())?;
+        visit(terms.value())?;
     }
     Ok(())
 }
@@ -281,13 +282,13 @@ fn insert_candidates(
     field: &InvertedIndexReader,
     info: &TermInfo,
     candidates: &Docs,
-    count: u32,
+    candidate_count: u32,
     docs: &mut Docs,
 ) -> io::Result<()> {
-    if count == 0 {
+    if candidate_count == 0 {
         return Ok(());
     }
-    if info.doc_freq / SEEK_RATIO < count {
+    if info.doc_freq / SEEK_RATIO < candidate_count {
         return insert_postings(field, info, docs);
     }
     let mut postings = field.read_postings_from_terminfo(info, IndexRecordOption::Basic)?;
@@ -310,7 +311,7 @@ struct PhraseMatcher {
     /// The postings of each term, rarest first, with its distance from the end of the phrase.
     terms: Vec<(SegmentPostings, u32)>,
     ends: Vec<u32>,
-    other: Vec<u32>,
+    scratch: Vec<u32>,
 }
 
 impl PhraseMatcher {
@@ -325,7 +326,7 @@ impl PhraseMatcher {
             })?;
         }
         opened.sort_by_key(|(postings, _)| postings.doc_freq());
-        Ok(Self { terms: opened, ends: Vec::new(), other: Vec::new() })
+        Ok(Self { terms: opened, ends: Vec::new(), scratch: Vec::new() })
     }
 
     /// The positions at which the phrase would end. Documents must be passed in ascending order.
@@ -336,8 +337,8 @@ impl PhraseMatcher {
                 postings.positions_with_offset(*distance, &mut self.ends);
                 continue;
             }
-            postings.positions_with_offset(*distance, &mut self.other);
-            self.ends.retain(|end| self.other.binary_search(end).is_ok());
+            postings.positions_with_offset(*distance, &mut self.scratch);
+            self.ends.retain(|end| self.scratch.binary_search(end).is_ok());
             if self.ends.is_empty() {
                 break;
             }

@@ -53,7 +53,7 @@ impl Index {
     /// # Errors
     /// If the index cannot be read.
     pub fn search(&self, request: &Request) -> Result<Page, IndexError> {
-        catch_panic(|| page(&self.reader.searcher(), request))
+        catch_panic(|| search_page(&self.reader.searcher(), request))
     }
 
     /// Those of a request's hits that fail one of the further filters, as of one commit.
@@ -65,8 +65,8 @@ impl Index {
             let searcher = self.reader.searcher();
             let mut narrowed = request.clone();
             narrowed.filters.extend(filters);
-            let mut hits = page(&searcher, request)?.hits;
-            let passing = page(&searcher, &narrowed)?.hits;
+            let mut hits = search_page(&searcher, request)?.hits;
+            let passing = search_page(&searcher, &narrowed)?.hits;
             hits.retain(|hit| passing.binary_search(hit).is_err());
             Ok(hits)
         })
@@ -90,7 +90,7 @@ impl Index {
     }
 }
 
-fn page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
+fn search_page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
     let period = request.from.unwrap_or(0)..request.to.unwrap_or(u64::MAX);
     let mut segments = Vec::new();
     for segment in searcher.segment_readers() {
@@ -99,16 +99,16 @@ fn page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
     segments.retain(|(_, times)| times.max_value() >= period.start && times.min_value() < period.end);
     segments.sort_by_key(|(_, times)| std::cmp::Reverse(times.max_value()));
     let mut collector = Collector::new(request);
-    let mut searched = 0;
+    let mut searched_docs = 0;
     let mut total_is_minimum = false;
     for (segment, times) in segments {
-        let has_counted = collector.total >= COUNTED_MATCHES_MAX
-            || (searched >= COUNTED_PHRASE_DOCS_MAX && matching::has_phrase(request));
-        if request.bounded && has_counted && collector.is_off_page(&*times) {
+        let has_counted_enough = collector.total >= COUNTED_MATCHES_MAX
+            || (searched_docs >= COUNTED_PHRASE_DOCS_MAX && matching::has_phrase(request));
+        if request.bounded && has_counted_enough && collector.is_off_page(&*times) {
             total_is_minimum = true;
         } else {
             collector.collect(segment, &*times, &period)?;
-            searched += u64::from(segment.num_docs());
+            searched_docs += u64::from(segment.num_docs());
         }
     }
     let Collector { mut hits, total, first_off_page: overflow, .. } = collector;

@@ -24,8 +24,8 @@ pub(crate) const VERSION: Column = Column { name: "version", field: Field::from_
 pub(crate) const ID_HIGH: Column = Column { name: "id_high", field: Field::from_field_id(5) };
 pub(crate) const ID_LOW: Column = Column { name: "id_low", field: Field::from_field_id(6) };
 
-pub(crate) const OPEN: TextFields = TextFields { field: TEXT, phone_tag: b'p' };
-pub(crate) const RESTRICTED: TextFields = TextFields { field: RESTRICTED_TEXT, phone_tag: b'r' };
+pub(crate) const OPEN_FIELDS: TextFields = TextFields { field: TEXT, phone_tag: b'p' };
+pub(crate) const RESTRICTED_FIELDS: TextFields = TextFields { field: RESTRICTED_TEXT, phone_tag: b'r' };
 
 const UNHASHED_VALUE_BYTES_MAX: usize = 64;
 
@@ -103,7 +103,7 @@ impl Document {
 
     pub(super) fn encode(&self, phones: PhoneTerms<'_>) -> TantivyDocument {
         let mut encoded = TantivyDocument::new();
-        for (scope, passages) in [(OPEN, &self.text), (RESTRICTED, &self.restricted_text)] {
+        for (scope, passages) in [(OPEN_FIELDS, &self.text), (RESTRICTED_FIELDS, &self.restricted_text)] {
             // Tantivy leaves one position empty between the values of a field, which ends a phrase.
             for passage in passages {
                 encoded.add_text(scope.field, passage);

@@ -21,7 +21,7 @@ use crate::{Id, PhoneTerms, Request};
 const BUFFER_BYTES: usize = 64 << 20;
 /// Tantivy limits its input queue only by count, so a commit is due after this much content.
 const UNCOMMITTED_BYTES_MAX: usize = 24 << 20;
-const UNCOMMITTED_DOCUMENTS: usize = 50_000;
+const UNCOMMITTED_DOCS_MAX: usize = 50_000;
 /// Larger segments are not merged again, because a merge needs memory for each document.
 const MERGED_DOCS_MAX: usize = 200_000;
 /// Segments up to this size count as equally small. A low value keeps frequent commits cheap.
@@ -48,7 +48,7 @@ pub struct Writer {
     /// The new version of each changed document; `None` if it is deleted.
     uncommitted: HashMap<Id, Option<u64>>,
     uncommitted_bytes: usize,
-    purging: Vec<FutureResult<Option<SegmentMeta>>>,
+    purge_merges: Vec<FutureResult<Option<SegmentMeta>>>,
     _lock: File,
 }
 
@@ -73,7 +73,7 @@ impl Writer {
             owner: owner.to_owned(),
             uncommitted: HashMap::new(),
             uncommitted_bytes: 0,
-            purging: Vec::new(),
+            purge_merges: Vec::new(),
             _lock: lock,
         };
         Ok(OpenedIndex { writer, payload, discarded })
@@ -107,7 +107,7 @@ impl Writer {
     /// If the index cannot be written.
     pub fn put(&mut self, document: &Document, phones: PhoneTerms<'_>) -> Result<(), IndexError> {
         self.delete(&document.id)?;
-        self.running()?.add_document(document.encode(phones))?;
+        self.ensure_writer()?.add_document(document.encode(phones))?;
         self.uncommitted.insert(document.id, Some(document.version));
         self.uncommitted_bytes += document.approx_bytes();
         Ok(())
@@ -120,7 +120,7 @@ impl Writer {
     pub fn delete(&mut self, id: &Id) -> Result<bool, IndexError> {
         let exists = self.version(id)?.is_some();
         if exists {
-            self.running()?.delete_term(Term::from_field_bytes(EXACT_FIELD, &id_term(id)));
+            self.ensure_writer()?.delete_term(Term::from_field_bytes(EXACT_FIELD, &id_term(id)));
             self.uncommitted.insert(*id, None);
         }
         Ok(exists)
@@ -135,7 +135,7 @@ impl Writer {
         let exist = self.index.search(&Request { to: Some(time), ..Request::default() })?.total > 0;
         if exist {
             let end = Bound::Excluded(Term::from_field_u64(TIME.field, time));
-            self.running()?.delete_query(Box::new(RangeQuery::new(Bound::Unbounded, end)))?;
+            self.ensure_writer()?.delete_query(Box::new(RangeQuery::new(Bound::Unbounded, end)))?;
         }
         Ok(exist)
     }
@@ -143,7 +143,7 @@ impl Writer {
     /// Whether the caller must commit before adding more, to bound memory.
     #[must_use]
     pub fn needs_commit(&self) -> bool {
-        self.uncommitted_bytes >= UNCOMMITTED_BYTES_MAX || self.uncommitted.len() >= UNCOMMITTED_DOCUMENTS
+        self.uncommitted_bytes >= UNCOMMITTED_BYTES_MAX || self.uncommitted.len() >= UNCOMMITTED_DOCS_MAX
     }
 
     /// Stores all changes together with `payload`, and makes them searchable.
@@ -153,7 +153,7 @@ impl Writer {
     pub fn commit(&mut self, payload: &str) -> Result<(), IndexError> {
         let label =
             CommitLabel { format: SCHEMA_VERSION, owner: self.owner.clone(), payload: payload.to_owned() };
-        let mut commit = self.running()?.prepare_commit()?;
+        let mut commit = self.ensure_writer()?.prepare_commit()?;
         commit.set_payload(&serde_json::to_string(&label).map_err(std::io::Error::from)?);
         commit.commit()?;
         self.index.reader.reload()?;
@@ -171,10 +171,10 @@ impl Writer {
         if let Some(running) = self.tantivy_writer.take() {
             running.wait_merging_threads()?;
         }
-        self.purging.clear();
+        self.purge_merges.clear();
         for segment in self.engine.searchable_segment_metas()?.iter().filter(|meta| meta.has_deletes()) {
-            let merge = self.running()?.merge(&[segment.id()]);
-            self.purging.push(merge);
+            let merge = self.ensure_writer()?.merge(&[segment.id()]);
+            self.purge_merges.push(merge);
         }
         Ok(())
     }
@@ -184,31 +184,31 @@ impl Writer {
     /// # Errors
     /// If a segment could not be rewritten.
     pub fn poll_purge(&mut self) -> Result<bool, IndexError> {
-        while let Some(merge) = self.purging.last_mut() {
+        while let Some(merge) = self.purge_merges.last_mut() {
             let Poll::Ready(result) = Pin::new(merge).poll(&mut Context::from_waker(Waker::noop())) else {
                 return Ok(false);
             };
-            self.purging.pop();
+            self.purge_merges.pop();
             result?;
         }
         self.index.reader.reload()?;
-        let removal = self.running()?.garbage_collect_files().wait()?;
+        let removal = self.ensure_writer()?.garbage_collect_files().wait()?;
         match removal.failed_to_delete_files.first() {
             Some(file) => Err(std::io::Error::other(format!("cannot delete {}", file.display())).into()),
             None => Ok(true),
         }
     }
 
-    fn running(&mut self) -> Result<&mut IndexWriter, IndexError> {
+    fn ensure_writer(&mut self) -> Result<&mut IndexWriter, IndexError> {
         let running = match self.tantivy_writer.take() {
             Some(running) => running,
-            None => start(&self.engine)?,
+            None => start_writer(&self.engine)?,
         };
         Ok(self.tantivy_writer.insert(running))
     }
 }
 
-fn start(engine: &tantivy::Index) -> tantivy::Result<IndexWriter> {
+fn start_writer(engine: &tantivy::Index) -> tantivy::Result<IndexWriter> {
     let options = IndexWriterOptions::builder()
         .num_worker_threads(1)
         .num_merge_threads(1)

@@ -53,7 +53,7 @@ pub struct BatchOutcome {
 /// What the writer needs besides the content.
 #[derive(Clone)]
 pub struct BatchContext {
-    pub oldest: Time,
+    pub cutoff: Time,
     /// The progress before this batch, for a commit in the middle of it.
     pub payload: String,
 }
@@ -77,7 +77,7 @@ impl Job {
         Self::new(change.subject.clone(), Some(change))
     }
 
-    pub(crate) fn listed(listed: ListEntry) -> Option<Self> {
+    pub(crate) fn from_listed(listed: ListEntry) -> Option<Self> {
         Self::new(listed.subject, None)
     }
 
@@ -90,7 +90,7 @@ impl Job {
         Some(Self { id, subject, change })
     }
 
-    fn is(&self, state: ChangeState) -> bool {
+    fn has_state(&self, state: ChangeState) -> bool {
         self.change.as_ref().is_some_and(|change| change.state == state)
     }
 
@@ -140,7 +140,7 @@ impl Applier {
 
     /// Brings the documents of these subjects up to date.
     pub async fn apply(&self, jobs: Vec<Job>, batch: BatchContext) -> Result<BatchOutcome, IndexError> {
-        let mut jobs = self.with_writer(|writer| needed(jobs, writer)).await?.into_iter().peekable();
+        let mut jobs = self.with_writer(|writer| needed_jobs(jobs, writer)).await?.into_iter().peekable();
         let mut outcome = BatchOutcome::default();
         let mut updates = Vec::new();
         let mut bytes = 0;
@@ -175,11 +175,14 @@ impl Applier {
 
     async fn read(&self, job: &Job) -> Result<Content, SourceError> {
         let content = match &job.subject {
-            Subject::Journal(_) if job.is(ChangeState::Erased) => None,
+            Subject::Journal(_) if job.has_state(ChangeState::Erased) => None,
             Subject::Journal(_) => {
                 let id = SessionId(job.id);
-                let read =
-                    if job.is(ChangeState::Open) { self.source.scan_open(id) } else { self.source.scan(id) };
+                let read = if job.has_state(ChangeState::Open) {
+                    self.source.scan_open(id)
+                } else {
+                    self.source.scan(id)
+                };
                 let Some(scan) = read.await? else { return Ok(Content::Gone) };
                 let document = scan_document(&*self.source, &scan).await?;
                 let service = scan.state.service().to_owned();
@@ -198,7 +201,7 @@ impl Applier {
 
 impl BatchOutcome {
     fn record(&mut self, job: Job, result: Result<Content, SourceError>, now: Time) -> Option<Update> {
-        let is_forced = job.is(ChangeState::Redacted) || job.is(ChangeState::Erased);
+        let is_forced = job.has_state(ChangeState::Redacted) || job.has_state(ChangeState::Erased);
         self.needs_purge |= is_forced;
         let reason = match result {
             Ok(content) if !job.lacks_events(&content, now) => {
@@ -232,7 +235,7 @@ impl Content {
     }
 }
 
-fn needed(jobs: Vec<Job>, writer: &Writer) -> Result<Vec<Job>, IndexError> {
+fn needed_jobs(jobs: Vec<Job>, writer: &Writer) -> Result<Vec<Job>, IndexError> {
     jobs.into_iter().filter_map(|job| job.is_needed(writer).map(|is| is.then_some(job)).transpose()).collect()
 }
 
@@ -245,7 +248,7 @@ fn write_all(
     let mut outcome = BatchOutcome::default();
     for update in updates {
         let is_gone = matches!(update.content, Content::Gone);
-        let has_changed = write(writer, update, batch.oldest, center)?;
+        let has_changed = write(writer, update, batch.cutoff, center)?;
         outcome.has_changed |= has_changed;
         outcome.needs_purge |= has_changed && is_gone;
         if writer.needs_commit() {
@@ -256,7 +259,7 @@ fn write_all(
 }
 
 /// Returns whether the index has changed.
-fn write(writer: &mut Writer, update: Update, oldest: Time, center: &Center) -> Result<bool, IndexError> {
+fn write(writer: &mut Writer, update: Update, cutoff: Time, center: &Center) -> Result<bool, IndexError> {
     let indexed = writer.version(&update.id)?;
     let (document, service, is_current) = match update.content {
         Content::Gone => return writer.delete(&update.id),
@@ -266,7 +269,7 @@ fn write(writer: &mut Writer, update: Update, oldest: Time, center: &Center) -> 
             (document, Some(service), is_current)
         }
     };
-    if document.time < oldest.0 {
+    if document.time < cutoff.0 {
         return writer.delete(&update.id);
     }
     if is_current && !update.is_forced {

@@ -120,13 +120,13 @@ pub fn unanswered_filter() -> Filter {
 /// The document of a conversation, from all its events and the head that they produce.
 #[must_use]
 pub fn session_document(head: &Head, events: &[Event]) -> Document {
-    let mut collected = EventSummary::new(Passages::new(amendments(events), Masks::default()));
-    events.iter().for_each(|event| collected.add(event));
-    collected_document(head, collected)
+    let mut summary = EventSummary::new(Passages::new(amendments(events), Masks::default()));
+    events.iter().for_each(|event| summary.add(event));
+    summary_document(head, summary)
 }
 
-pub(crate) fn collected_document(head: &Head, collected: EventSummary) -> Document {
-    let EventSummary { passages, staff_data, mut missed_deadlines, has_unanswered } = collected;
+pub(crate) fn summary_document(head: &Head, summary: EventSummary) -> Document {
+    let EventSummary { passages, staff_data, mut missed_deadlines, has_unanswered } = summary;
     if missed_deadlines.is_empty() {
         missed_deadlines.insert("none");
     }
@@ -147,7 +147,7 @@ pub(crate) fn collected_document(head: &Head, collected: EventSummary) -> Docume
     keys.extend(staff_data.iter().map(|(key, value)| FilterKey::Userdata(key).entry(&masked(key, value))));
     keys.extend(missed_deadlines.into_iter().map(|kind| FilterKey::MissedDeadline.entry(kind)));
     let mut document =
-        Document { id: head.id.0, time: head.started.0, version: head.seq.0, keys, ..Document::default() };
+        Document { id: head.id.0, time: head.started_at.0, version: head.seq.0, keys, ..Document::default() };
     for passage in passages.finish() {
         let field =
             if passage.is_for_supervisors { &mut document.restricted_text } else { &mut document.text };
@@ -203,7 +203,7 @@ impl EventSummary {
         self.has_unanswered |=
             KnowledgeLookup::from_event(event).is_some_and(|lookup| lookup.outcome.is_unanswered());
         let is_for_staff = matches!(event.audience, Audience::All | Audience::Staff);
-        match &event.what {
+        match &event.kind {
             EventKind::Created(init) if is_for_staff => self.staff_data.extend(init.data.clone()),
             EventKind::UserdataChanged { set, removed } if is_for_staff => {
                 self.staff_data.extend(set.clone());

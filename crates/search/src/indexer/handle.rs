@@ -75,8 +75,8 @@ pub enum SearchError {
 #[derive(Clone)]
 pub(crate) struct PublishedIndex {
     pub index: Index,
-    pub conversations_from: Option<u64>,
-    pub items_from: Option<u64>,
+    pub sessions_complete_from: Option<u64>,
+    pub items_complete_from: Option<u64>,
 }
 
 /// What the task shares with its handles.
@@ -136,7 +136,9 @@ impl Indexer {
     pub fn status(&self) -> Status {
         match &*self.shared.published.lock() {
             None => Status::Unavailable,
-            Some(PublishedIndex { conversations_from: None, items_from: None, .. }) => Status::Complete,
+            Some(PublishedIndex { sessions_complete_from: None, items_complete_from: None, .. }) => {
+                Status::Complete
+            }
             Some(_) => Status::Rebuilding,
         }
     }
@@ -151,8 +153,8 @@ impl Indexer {
         let Search { kind, units, mut request } = search;
         request.filters.extend(kind.filters(units));
         let complete_from = match kind {
-            DocumentKind::Conversation => published.conversations_from,
-            DocumentKind::Item => published.items_from,
+            DocumentKind::Conversation => published.sessions_complete_from,
+            DocumentKind::Item => published.items_complete_from,
         };
         let page = run_blocking(&*self.runtime, move || published.index.search(&request)).await;
         let page = page.inspect_err(|_| self.shared.needs_verification.store(true, Ordering::Relaxed))?;

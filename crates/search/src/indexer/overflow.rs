@@ -16,14 +16,14 @@ const SEEN_WORDS_MAX: usize = 100_000;
 pub(crate) struct Overflow {
     pub fragments: VecDeque<(Seq, String)>,
     bytes: usize,
-    seen: BTreeSet<u64>,
+    seen_hashes: BTreeSet<u64>,
 }
 
 impl Overflow {
     pub(crate) fn add(&mut self, seq: Seq, mut text: &str) {
         while !text.is_empty() {
-            let least = text.floor_char_boundary(FRAGMENT_BYTES);
-            let end = text[least..].find(' ').map_or(text.len(), |at| least + at);
+            let min_end = text.floor_char_boundary(FRAGMENT_BYTES);
+            let end = text[min_end..].find(' ').map_or(text.len(), |at| min_end + at);
             let (fragment, rest) = text.split_at(end);
             if self.has_new_word(fragment) {
                 self.bytes += fragment.len();
@@ -39,17 +39,17 @@ impl Overflow {
     }
 
     fn has_new_word(&mut self, fragment: &str) -> bool {
-        if self.seen.len() > SEEN_WORDS_MAX {
-            self.seen.clear();
+        if self.seen_hashes.len() > SEEN_WORDS_MAX {
+            self.seen_hashes.clear();
         }
         let whole = hash(fragment);
-        let before = self.seen.len();
-        if self.seen.contains(&whole) {
+        let before = self.seen_hashes.len();
+        if self.seen_hashes.contains(&whole) {
             return false;
         }
-        self.seen.extend(fragment.split_whitespace().map(hash));
-        let has_new_word = self.seen.len() > before;
-        self.seen.insert(whole);
+        self.seen_hashes.extend(fragment.split_whitespace().map(hash));
+        let has_new_word = self.seen_hashes.len() > before;
+        self.seen_hashes.insert(whole);
         has_new_word
     }
 }

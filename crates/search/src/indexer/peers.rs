@@ -17,8 +17,8 @@ use crate::indexer::progress::{self, Progress};
 use crate::indexer::task::{Context, IDLE_PAUSE, free_bytes};
 use crate::{Index, IndexError, Manifest, OpenedIndex, Replica, Writer, has_index, read_chunk};
 
-const OFFER_WITHIN: Duration = Duration::from_secs(3);
-const CHUNK_WITHIN: Duration = Duration::from_secs(20);
+const OFFER_TIMEOUT: Duration = Duration::from_secs(3);
+const CHUNK_TIMEOUT: Duration = Duration::from_secs(20);
 /// How often a copy continues after a failed call, which usually means that a merge has replaced a file.
 const RESUMES_MAX: usize = 30;
 /// The peers that are tried before the index is rebuilt.
@@ -31,7 +31,7 @@ pub trait IndexPeers: Send + Sync + 'static {
     fn peer_names(&self) -> Vec<String>;
 
     /// The result of [`crate::indexer::Indexer::serve_copy`] on that node.
-    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> BoxFuture<Option<Vec<u8>>>;
+    fn call(&self, node: &str, request: Vec<u8>, timeout: Duration) -> BoxFuture<Option<Vec<u8>>>;
 }
 
 pub(crate) struct NoPeers;
@@ -128,7 +128,7 @@ impl Context {
 
     /// Whether a peer has a complete index and keeps it.
     pub(crate) async fn has_successor(&self) -> bool {
-        self.offers().await.iter().any(|(_, offer, _)| offer.is_kept)
+        self.fetch_offers().await.iter().any(|(_, offer, _)| offer.is_kept)
     }
 
     /// The peers whose index equals the result of a rebuild and fits on the disk, the most current first.
@@ -137,7 +137,7 @@ impl Context {
             self.on_disk(free_bytes).await?.saturating_sub(self.options.reserve_bytes.saturating_mul(2));
         let oldest = progress::age_cutoff(self.runtime.now(), self.options.max_age);
         let regions = self.phone_regions();
-        let mut offers = self.offers().await;
+        let mut offers = self.fetch_offers().await;
         offers.retain(|(_, offer, progress)| {
             progress.oldest_indexed <= oldest
                 && progress.phone_regions.as_ref().is_none_or(|built| *built == regions)
@@ -156,7 +156,7 @@ impl Context {
         self.applier.source.center().phone_regions().into_iter().flatten().map(str::to_owned).collect()
     }
 
-    fn owner(&self) -> String {
+    fn index_owner(&self) -> String {
         let mut owner =
             format!("{:032x}", self.applier.hasher.hash("search index", &[&DOCUMENT_VERSION.to_be_bytes()]));
         // An index from before a restore lists lost conversations.
@@ -167,7 +167,7 @@ impl Context {
 
     async fn open_local(&self) -> Result<(Index, Option<String>), IndexError> {
         let directory = self.options.directory.clone();
-        let owner = self.owner();
+        let owner = self.index_owner();
         let cipher = self.options.cipher.clone();
         let opening = self.applier.with_writer_slot(move |slot| {
             let OpenedIndex { writer, payload, discarded } =
@@ -181,23 +181,23 @@ impl Context {
         Ok((index, payload))
     }
 
-    async fn offers(&self) -> Vec<(String, IndexOffer, Progress)> {
-        let calls: Vec<_> = self.peers.peer_names().into_iter().map(|peer| self.offer(peer)).collect();
+    async fn fetch_offers(&self) -> Vec<(String, IndexOffer, Progress)> {
+        let calls: Vec<_> = self.peers.peer_names().into_iter().map(|peer| self.fetch_offer(peer)).collect();
         join_all(calls).await.into_iter().flatten().collect()
     }
 
-    async fn offer(&self, peer: String) -> Option<(String, IndexOffer, Progress)> {
+    async fn fetch_offer(&self, peer: String) -> Option<(String, IndexOffer, Progress)> {
         let offer: IndexOffer =
-            serde_json::from_slice(&self.call(&peer, CopyRequest::Offer, OFFER_WITHIN).await?).ok()?;
-        let progress = Progress::decode(&offer.manifest.payload(&self.owner())?)?;
+            serde_json::from_slice(&self.call(&peer, CopyRequest::Offer, OFFER_TIMEOUT).await?).ok()?;
+        let progress = Progress::decode(&offer.manifest.payload(&self.index_owner())?)?;
         (!progress.cursor.is_expired(self.runtime.now())).then_some((peer, offer, progress))
     }
 
     async fn copy(&self, peer: &str) -> Result<(), IndexError> {
         let replica = Arc::new(self.on_disk(Replica::create_empty).await?);
         for _ in 0..RESUMES_MAX {
-            if let Some((_, IndexOffer { manifest, .. }, _)) = self.offer(peer.to_owned()).await
-                && self.fetch(peer, &replica, manifest.clone()).await?
+            if let Some((_, IndexOffer { manifest, .. }, _)) = self.fetch_offer(peer.to_owned()).await
+                && self.fetch_missing(peer, &replica, manifest.clone()).await?
             {
                 return self.on_disk(move |_| Ok(replica.finish(&manifest)?)).await;
             }
@@ -207,7 +207,7 @@ impl Context {
     }
 
     /// Adds what the replica lacks of a commit. Returns false if a call fails.
-    async fn fetch(
+    async fn fetch_missing(
         &self,
         peer: &str,
         replica: &Arc<Replica>,
@@ -217,7 +217,7 @@ impl Context {
         for (name, mut missing) in self.on_disk(move |_| Ok(target.prepare(&manifest)?)).await? {
             while !missing.is_empty() {
                 let request = CopyRequest::Chunk { name: name.clone(), offset: missing.start };
-                let chunk = self.call(peer, request, CHUNK_WITHIN).await;
+                let chunk = self.call(peer, request, CHUNK_TIMEOUT).await;
                 let Some(chunk) = chunk.filter(|chunk| !chunk.is_empty()) else { return Ok(false) };
                 missing.start += chunk.len() as u64;
                 let target = replica.clone();
@@ -230,8 +230,8 @@ impl Context {
         Ok(true)
     }
 
-    async fn call(&self, peer: &str, request: CopyRequest, within: Duration) -> Option<Vec<u8>> {
-        self.peers.call(peer, serde_json::to_vec(&request).ok()?, within).await
+    async fn call(&self, peer: &str, request: CopyRequest, timeout: Duration) -> Option<Vec<u8>> {
+        self.peers.call(peer, serde_json::to_vec(&request).ok()?, timeout).await
     }
 
     fn on_disk<T: Send + 'static>(

@@ -13,8 +13,8 @@ const NIGHTLY_START_MS: u64 = 3 * 3_600_000;
 pub(crate) struct Progress {
     pub cursor: FeedCursor,
     pub oldest_indexed: Time,
-    pub conversations: ListWalk,
-    pub items: ListWalk,
+    pub session_walk: ListWalk,
+    pub item_walk: ListWalk,
     /// The nightly rereading of the feed.
     pub reread: FeedScan,
     /// Set after an erasure or a redaction.
@@ -42,12 +42,12 @@ impl Progress {
     /// The start of a rebuild.
     pub fn new(now: Time, oldest: Time) -> Self {
         let cursor = FeedCursor::starting_at(now);
-        let [conversations, items] = walks(oldest, latest_item_time(now));
+        let [session_walk, item_walk] = list_walks(oldest, latest_item_time(now));
         Self {
             cursor,
             oldest_indexed: oldest,
-            conversations,
-            items,
+            session_walk,
+            item_walk,
             reread: FeedScan::new(cursor.time(), cursor.time()),
             purge_at: None,
             phone_regions: None,
@@ -61,8 +61,8 @@ impl Progress {
         Some(Self {
             cursor: FeedCursor::from_bytes(&stored.cursor).ok()?,
             oldest_indexed: Time(stored.oldest),
-            conversations: ListWalk::from_bytes(&stored.conversations).ok()?,
-            items: ListWalk::from_bytes(&stored.items).ok()?,
+            session_walk: ListWalk::from_bytes(&stored.conversations).ok()?,
+            item_walk: ListWalk::from_bytes(&stored.items).ok()?,
             reread: FeedScan::resume(&stored.reread, Time(0))?,
             purge_at: stored.purge_at.map(Time),
             phone_regions: stored.phone_regions,
@@ -74,9 +74,9 @@ impl Progress {
         serde_json::to_string(&Stored {
             cursor: self.cursor.to_bytes(),
             oldest: self.oldest_indexed.0,
-            conversations: self.conversations.to_bytes(),
-            items: self.items.to_bytes(),
-            recheck: self.conversations.to_bytes(),
+            conversations: self.session_walk.to_bytes(),
+            items: self.item_walk.to_bytes(),
+            recheck: self.session_walk.to_bytes(),
             recheck_at: u64::MAX,
             reread: self.reread.position().to_vec(),
             phone_regions: self.phone_regions.clone(),
@@ -86,14 +86,14 @@ impl Progress {
     }
 
     pub(crate) fn is_rebuilding(&self) -> bool {
-        !(self.conversations.is_finished() && self.items.is_finished())
+        !(self.session_walk.is_finished() && self.item_walk.is_finished())
     }
 
     /// Moves the age limit. If it moves back, the lists are walked for what is missing.
     pub fn set_oldest(&mut self, oldest: Time, now: Time) {
         if oldest < self.oldest_indexed {
             let newest = if self.is_rebuilding() { latest_item_time(now) } else { self.oldest_indexed };
-            [self.conversations, self.items] = walks(oldest, newest);
+            [self.session_walk, self.item_walk] = list_walks(oldest, newest);
         }
         self.oldest_indexed = oldest;
     }
@@ -115,7 +115,7 @@ pub fn age_cutoff(now: Time, max_age: Option<std::time::Duration>) -> Time {
     start_of_day(now.0.saturating_sub(age))
 }
 
-fn walks(oldest: Time, newest: Time) -> [ListWalk; 2] {
+fn list_walks(oldest: Time, newest: Time) -> [ListWalk; 2] {
     [MonthlyList::Records, MonthlyList::Items].map(|list| ListWalk::between(list, oldest, newest))
 }
 

@@ -8,7 +8,7 @@ use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::{JournalSource, Scan, SourceError};
 use holdfast_text::masking::{self, Masks};
 
-use crate::indexer::document::{EventSummary, collected_document};
+use crate::indexer::document::{EventSummary, summary_document};
 use crate::indexer::handle::run_blocking;
 use crate::indexer::text::Passages;
 use crate::{Document, Excerpts, Query};
@@ -24,7 +24,7 @@ pub(crate) async fn scan_document(source: &dyn JournalSource, scan: &Scan) -> Re
     let passages = Passages::new(scan.amendments().await?, missing_masks(source, scan).await?);
     let collected =
         fold_events(&*source.runtime(), scan, EventSummary::new(passages), EventSummary::add).await?;
-    Ok(collected_document(&scan.state.head(), collected))
+    Ok(summary_document(&scan.state.head(), collected))
 }
 
 /// The snippets of the events that `reader` may see, keyed by seq; `None` unless the whole query matches.

@@ -19,8 +19,8 @@ use crate::{Index, IndexError, Writer};
 
 pub(crate) const IDLE_PAUSE: Duration = Duration::from_secs(1);
 const PURGE_POLL_INTERVAL: Duration = Duration::from_millis(50);
-const CONFIG_PAUSE: Duration = Duration::from_millis(250);
-const METRIC_PAUSE: Duration = Duration::from_secs(5);
+const CONFIG_POLL_INTERVAL: Duration = Duration::from_millis(250);
+const METRIC_INTERVAL: Duration = Duration::from_secs(5);
 const REOPEN_BACKOFF_MAX: Duration = Duration::from_secs(60);
 
 const SUBJECTS_PER_BATCH: usize = 512;
@@ -84,14 +84,14 @@ pub async fn run(
         () = context.maintain() => {}
         () = context.report_lag() => {}
     }
-    holdfast_metrics::reports().search_behind.set(0);
+    holdfast_metrics::reports().search_lag.set(0);
     context.close().await;
 }
 
 impl Context {
     async fn maintain(&self) {
         while self.applier.source.center().version == 0 {
-            self.runtime.sleep(CONFIG_PAUSE).await;
+            self.runtime.sleep(CONFIG_POLL_INTERVAL).await;
         }
         self.searchable_until.store(self.runtime.now().0, Ordering::Relaxed);
         let mut backoff = Backoff::new(IDLE_PAUSE, REOPEN_BACKOFF_MAX);
@@ -123,14 +123,14 @@ impl Context {
         loop {
             let seconds =
                 self.runtime.now().since(Time(self.searchable_until.load(Ordering::Relaxed))) / 1_000;
-            holdfast_metrics::reports().search_behind.set(i64::try_from(seconds).unwrap_or(i64::MAX));
-            self.runtime.sleep(METRIC_PAUSE).await;
+            holdfast_metrics::reports().search_lag.set(i64::try_from(seconds).unwrap_or(i64::MAX));
+            self.runtime.sleep(METRIC_INTERVAL).await;
         }
     }
 
     pub(crate) async fn close(&self) {
         holdfast_metrics::reports().search_rebuilding.set(0);
-        holdfast_metrics::reports().search_free.set(0);
+        holdfast_metrics::reports().search_free_bytes.set(0);
         let published = self.shared.published.lock().take();
         let closed = self.applier.with_writer_slot(move |slot| {
             drop((published, slot.take()));
@@ -203,7 +203,7 @@ impl<'a> Task<'a> {
         }
         // This node may have missed a request for it.
         task.progress.purge_at = task.progress.purge_at.map(|_| now);
-        task.limit_age(now).await?;
+        task.apply_age_limit(now).await?;
         task.publish();
         if has_tried_copy && !task.progress.is_rebuilding() {
             tracing::info!("the search index is complete");
@@ -263,10 +263,10 @@ impl<'a> Task<'a> {
     /// Returns whether more work is ready.
     async fn run_pass(&mut self) -> Result<bool, PassFailure> {
         let now = self.context.runtime.now();
-        self.check(now).await?;
-        self.limit_age(now).await?;
+        self.check_health(now).await?;
+        self.apply_age_limit(now).await?;
         let (as_of, has_changes) = self.follow_feed(now).await?;
-        self.purge(now, has_changes).await?;
+        self.advance_purge(now, has_changes).await?;
         let has_backlog = match self.work_on_backlog(now).await {
             Err(failure @ PassFailure::NeedsReopen(_)) => return Err(failure),
             other => other,
@@ -284,7 +284,7 @@ impl<'a> Task<'a> {
         if has_changes { Ok(true) } else { has_backlog }
     }
 
-    async fn check(&mut self, now: Time) -> Result<(), PassFailure> {
+    async fn check_health(&mut self, now: Time) -> Result<(), PassFailure> {
         if self.context.shared.needs_verification.load(Ordering::Relaxed) {
             return Err(IndexError::Damaged.into());
         }
@@ -297,7 +297,9 @@ impl<'a> Task<'a> {
         });
         let free = free.await?;
         let usable = free.checked_sub(self.context.options.reserve_bytes.saturating_mul(2));
-        holdfast_metrics::reports().search_free.set(i64::try_from(usable.unwrap_or(0)).unwrap_or(i64::MAX));
+        holdfast_metrics::reports()
+            .search_free_bytes
+            .set(i64::try_from(usable.unwrap_or(0)).unwrap_or(i64::MAX));
         if usable.is_none() {
             self.purge_in_reserve(now, free).await?;
             return Err(PassFailure::Paused("free disk space is below twice store.reserve".to_owned()));
@@ -310,7 +312,7 @@ impl<'a> Task<'a> {
 
     /// An erasure waits for its purge, so the purge may use the reserve. It can copy the whole index, and starts
     /// only if that leaves half of the free space.
-    async fn purge_in_reserve(&mut self, now: Time, free: u64) -> Result<(), PassFailure> {
+    async fn purge_in_reserve(&mut self, now: Time, free_space: u64) -> Result<(), PassFailure> {
         if !self.progress.is_purging {
             if *self.context.shared.purges_requested.borrow() <= self.covered_purge_request {
                 return Ok(());
@@ -321,14 +323,14 @@ impl<'a> Task<'a> {
                 let files = std::fs::read_dir(&directory)?.filter_map(|file| file.ok()?.metadata().ok());
                 Ok(files.map(|file| file.len()).sum::<u64>())
             });
-            if size.await? + COMMIT_OVERHEAD_BYTES > free / 2 {
+            if size.await? + COMMIT_OVERHEAD_BYTES > free_space / 2 {
                 return Ok(());
             }
         }
-        self.purge(now, false).await
+        self.advance_purge(now, false).await
     }
 
-    async fn limit_age(&mut self, now: Time) -> Result<(), IndexError> {
+    async fn apply_age_limit(&mut self, now: Time) -> Result<(), IndexError> {
         let oldest = progress::age_cutoff(now, self.context.options.max_age);
         if oldest != self.progress.oldest_indexed {
             self.progress.set_oldest(oldest, now);
@@ -361,8 +363,8 @@ impl<'a> Task<'a> {
     /// Does one step of the most urgent background work, and returns whether there was any.
     async fn work_on_backlog(&mut self, now: Time) -> Result<bool, PassFailure> {
         if self.progress.is_rebuilding() {
-            self.progress.conversations = self.index_list_page(self.progress.conversations.clone()).await?;
-            self.progress.items = self.index_list_page(self.progress.items.clone()).await?;
+            self.progress.session_walk = self.index_list_page(self.progress.session_walk.clone()).await?;
+            self.progress.item_walk = self.index_list_page(self.progress.item_walk.clone()).await?;
             if !self.progress.is_rebuilding() {
                 self.commit_if_dirty().await?;
                 tracing::info!("the search index is complete");
@@ -380,13 +382,13 @@ impl<'a> Task<'a> {
     /// Indexes the next entries of a list, and returns the position after them.
     async fn index_list_page(&mut self, mut walk: ListWalk) -> Result<ListWalk, PassFailure> {
         let listed = walk.next(&*self.context.applier.source.rows(), SUBJECTS_PER_BATCH).await?;
-        self.apply_all(listed.into_iter().filter_map(Job::listed).collect()).await?;
+        self.apply_all(listed.into_iter().filter_map(Job::from_listed).collect()).await?;
         Ok(walk)
     }
 
     /// Finishes the running purge, or starts one that is requested or due. One that is only due waits until the
     /// feed is read and reread, so that it covers all erasures that this node has missed.
-    async fn purge(&mut self, now: Time, has_changes: bool) -> Result<(), PassFailure> {
+    async fn advance_purge(&mut self, now: Time, has_changes: bool) -> Result<(), PassFailure> {
         let requested = *self.context.shared.purges_requested.borrow();
         if self.progress.is_purging {
             if self.context.applier.with_writer(Writer::poll_purge).await? {
@@ -432,7 +434,7 @@ impl<'a> Task<'a> {
         if jobs.is_empty() {
             return Ok(BatchOutcome::default());
         }
-        let batch = BatchContext { oldest: self.progress.oldest_indexed, payload: self.payload()? };
+        let batch = BatchContext { cutoff: self.progress.oldest_indexed, payload: self.payload()? };
         let outcome = self.context.applier.apply(jobs, batch).await?;
         self.is_dirty |= outcome.has_changed;
         if outcome.needs_purge {
@@ -467,11 +469,14 @@ impl<'a> Task<'a> {
     fn publish(&self) {
         let now = self.context.runtime.now();
         let complete_from = |walk: &ListWalk| walk.reached_time().map(|reached| reached.plus(1).min(now).0);
-        let conversations_from = complete_from(&self.progress.conversations);
-        let items_from = complete_from(&self.progress.items);
+        let conversations_from = complete_from(&self.progress.session_walk);
+        let items_from = complete_from(&self.progress.item_walk);
         holdfast_metrics::reports().search_rebuilding.set(conversations_from.or(items_from).is_some().into());
-        *self.context.shared.published.lock() =
-            Some(PublishedIndex { index: self.index.clone(), conversations_from, items_from });
+        *self.context.shared.published.lock() = Some(PublishedIndex {
+            index: self.index.clone(),
+            sessions_complete_from: conversations_from,
+            items_complete_from: items_from,
+        });
         self.context.searchable_until.store(self.processed_until.0, Ordering::Relaxed);
     }
 }

@@ -45,7 +45,7 @@ pub fn query_parts<'a>(text: &'a str, center: &Center) -> Vec<&'a str> {
 /// only the events that the user's `Reader` admits.
 #[must_use]
 pub fn session_excerpts(query: &Query, visible: &[Event], center: &Center) -> Option<Excerpts> {
-    let service = visible.first().and_then(|event| match &event.what {
+    let service = visible.first().and_then(|event| match &event.kind {
         EventKind::Created(init) => Some(init.service.as_str()),
         _ => None,
     });
@@ -110,8 +110,8 @@ impl Passages {
             Audience::Only(_) | Audience::Nobody => return,
         };
         let (bytes, overflow) = &mut self.text_by_audience[usize::from(is_for_supervisors)];
-        let cc = event.what.meta().and_then(|meta| meta.cc.as_deref());
-        for text in texts(&event.what).into_iter().chain(cc).filter(|text| !text.is_empty()) {
+        let cc = event.kind.meta().and_then(|meta| meta.cc.as_deref());
+        for text in event_texts(&event.kind).into_iter().chain(cc).filter(|text| !text.is_empty()) {
             let text = self.missing_masks.mask(text).text;
             if *bytes < FULL_TEXT_BYTES_MAX {
                 *bytes += text.len();
@@ -139,7 +139,7 @@ impl Passages {
     }
 }
 
-fn texts(event: &EventKind) -> Vec<&str> {
+fn event_texts(event: &EventKind) -> Vec<&str> {
     match event {
         EventKind::Created(init) => init
             .contact_attributes

@@ -62,7 +62,7 @@ impl Conversation {
         conversation
     }
 
-    pub fn push(&mut self, audience: Audience, what: EventKind) -> Seq {
+    pub fn push(&mut self, audience: Audience, kind: EventKind) -> Seq {
         let seq = self.seq().next();
         self.events.push(Event {
             seq,
@@ -71,12 +71,12 @@ impl Conversation {
             audience,
             request_id: None,
             masked_count: 0,
-            what,
+            kind,
         });
         seq
     }
 
-    pub fn saying(mut self, text: &str) -> Self {
+    pub fn with_message(mut self, text: &str) -> Self {
         self.push(Audience::All, EventKind::message(text));
         self
     }

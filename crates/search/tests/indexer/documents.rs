@@ -21,7 +21,7 @@ fn a_document_holds_the_text_that_people_see() {
     let rich =
         |text: &str, rich| EventKind::Message { text: text.into(), rich: Some(Box::new(rich)), meta: None };
     let file = Notice::File {
-        file: "file-id".into(),
+        file_id: "file-id".into(),
         name: "bill.pdf".into(),
         bytes: 1,
         mime: "a/b".into(),
@@ -88,7 +88,7 @@ fn each_audience_has_its_own_mebibyte_and_then_only_new_words() {
             conversation.push(audience, EventKind::message("€".repeat(10_000)));
         }
     }
-    let document = conversation.saying("late").document();
+    let document = conversation.with_message("late").document();
     assert_eq!(document.text.last().unwrap(), "late");
     for text in [document.text, document.restricted_text] {
         assert!((1 << 20..(1 << 20) + 60_000).contains(&text.concat().len()));
@@ -99,7 +99,7 @@ fn each_audience_has_its_own_mebibyte_and_then_only_new_words() {
 fn phone_numbers_match_with_and_without_a_region() {
     let german =
         parse(&[Source { name: "center.toml", text: "[contacts]\nphone_region = \"DE\"\n" }]).unwrap();
-    let conversation = Conversation::new(1, Time(5)).saying("or 0171/3920042");
+    let conversation = Conversation::new(1, Time(5)).with_message("or 0171/3920042");
     let found = |typed: &str, center: &Center| {
         session_excerpts(&parse_query(typed, center).unwrap(), &conversation.events, center)
             .map(|it| it.words)

@@ -14,7 +14,7 @@ use holdfast_store::contacts::{keys, rows};
 use holdfast_store::rows::{Mutation, Table};
 
 use crate::conversation::{Conversation, UNIT};
-use crate::node::{DAY, HOUR, Node, START_TIME};
+use crate::node::{DAY_MS, HOUR_MS, Node, START_TIME};
 
 #[tokio::test]
 async fn the_index_follows_the_feed() {
@@ -22,11 +22,11 @@ async fn the_index_follows_the_feed() {
     node.start_and_complete().await;
     let agent = Subject::Journal(JournalId::Agent(AgentId("ann".into()), 1));
     node.write([node.change_of(agent, ChangeState::Open).put()]).await;
-    let first = Conversation::new(1, START_TIME).saying("hello");
+    let first = Conversation::new(1, START_TIME).with_message("hello");
     node.publish(&first, ChangeState::Open).await;
     node.wait_for_hits("hello", &[1]).await;
 
-    let mut first = first.saying("my secret");
+    let mut first = first.with_message("my secret");
     node.publish(&first, ChangeState::Archived).await;
     node.wait_for_hits("hello secret", &[1]).await;
     let elsewhere =
@@ -34,11 +34,12 @@ async fn the_index_follows_the_feed() {
     assert_eq!(node.indexer().search(elsewhere).await.unwrap().page.total, 0);
 
     node.write([node.change(&first, ChangeState::Archived).put()]).await;
-    node.publish(&Conversation::new(2, START_TIME.plus(1)).saying("hello"), ChangeState::Archived).await;
+    node.publish(&Conversation::new(2, START_TIME.plus(1)).with_message("hello"), ChangeState::Archived)
+        .await;
     node.wait_for_hits("hello", &[2, 1]).await;
-    assert_eq!(node.reads(&first), 2, "a change that is indexed needs no read");
+    assert_eq!(node.read_count(&first), 2, "a change that is indexed needs no read");
 
-    first.events.last_mut().unwrap().what = EventKind::message("removed");
+    first.events.last_mut().unwrap().kind = EventKind::message("removed");
     node.publish(&first, ChangeState::Redacted).await;
     node.wait_for_hits("removed", &[1]).await;
     node.wait_for_hits("secret", &[]).await;
@@ -54,7 +55,7 @@ async fn a_conversation_that_cannot_be_read_delays_no_other() {
     let mut node = Node::new();
     node.start_and_complete().await;
     let [unavailable, unreadable, short, good] =
-        [1, 2, 3, 4].map(|it| Conversation::new(it, START_TIME).saying("hello"));
+        [1, 2, 3, 4].map(|it| Conversation::new(it, START_TIME).with_message("hello"));
     node.source.journals.lock().extend([
         (unavailable.id, Err(SourceError::Unavailable("no owner".into()))),
         (unreadable.id, Err(SourceError::Unreadable("damaged".into()))),
@@ -89,7 +90,7 @@ async fn items_are_indexed_apart_from_conversations() {
     node.start_and_complete().await;
     let expect = async |numbers: &[u128]| {
         let found = async || node.search(DocumentKind::Item, "overdue invoice").await.unwrap().page.hits;
-        node.until("items", async || {
+        node.wait_until("items", async || {
             found().await.iter().map(|hit| u128::from_be_bytes(hit.id)).eq(numbers.to_vec())
         })
         .await;
@@ -113,10 +114,10 @@ async fn items_are_indexed_apart_from_conversations() {
 async fn the_night_finds_late_rows_and_purges_erased_text() {
     let mut node = Node::new();
     let conversations = [1, 2, 3, 4]
-        .map(|number| Conversation::new(number, START_TIME.shifted(-172_800_000)).saying("hello"));
+        .map(|number| Conversation::new(number, START_TIME.shifted(-172_800_000)).with_message("hello"));
     node.store(&conversations).await;
     node.start_and_complete().await;
-    node.skip(HOUR);
+    node.advance_clock(HOUR_MS);
     node.source.journals.lock().remove(&conversations[0].id);
     node.write([node.change(&conversations[0], ChangeState::Erased).put()]).await;
     node.wait_for_hits("hello", &[2, 3, 4]).await;
@@ -124,16 +125,16 @@ async fn the_night_finds_late_rows_and_purges_erased_text() {
     assert!(has_deletions());
 
     // The clock of this row's writer is half an hour behind.
-    let late = Conversation::new(5, START_TIME.plus(HOUR / 2)).saying("late");
+    let late = Conversation::new(5, START_TIME.plus(HOUR_MS / 2)).with_message("late");
     node.store(std::slice::from_ref(&late)).await;
     node.write([Change { at: late.started, ..node.change(&late, ChangeState::Archived) }.put()]).await;
-    node.publish(&Conversation::new(6, START_TIME).saying("timely"), ChangeState::Archived).await;
+    node.publish(&Conversation::new(6, START_TIME).with_message("timely"), ChangeState::Archived).await;
     node.wait_for_hits("timely", &[6]).await;
-    assert_eq!(node.reads(&late), 0);
+    assert_eq!(node.read_count(&late), 0);
 
-    node.skip(DAY);
+    node.advance_clock(DAY_MS);
     node.wait_for_hits("late", &[5]).await;
-    node.until("the purge", async || !has_deletions()).await;
+    node.wait_until("the purge", async || !has_deletions()).await;
     node.wait_for_hits("hello", &[2, 3, 4]).await;
     node.stop().await;
 }
@@ -142,7 +143,7 @@ async fn the_night_finds_late_rows_and_purges_erased_text() {
 async fn erased_text_is_purged_on_request_and_when_a_node_returns() {
     let mut node = Node::new();
     let conversations = [1, 2, 3, 4, 5, 6]
-        .map(|number| Conversation::new(number, START_TIME.shifted(-172_800_000)).saying("hello"));
+        .map(|number| Conversation::new(number, START_TIME.shifted(-172_800_000)).with_message("hello"));
     node.store(&conversations).await;
     node.start_and_complete().await;
     let segments =
@@ -164,29 +165,29 @@ async fn erased_text_is_purged_on_request_and_when_a_node_returns() {
     let before = segments(&node);
     node.source.journals.lock().remove(&conversations[1].id);
     node.write([node.change(&conversations[1], ChangeState::Erased).put()]).await;
-    node.skip(1_000);
+    node.advance_clock(1_000);
     node.start();
     node.wait_for_hits("hello", &[3, 4, 5, 6]).await;
-    node.until("the purge", async || is_rewritten(&node, &before)).await;
+    node.wait_until("the purge", async || is_rewritten(&node, &before)).await;
     node.stop().await;
 }
 
 #[tokio::test]
 async fn low_disk_space_pauses_indexing_but_not_searching() {
     let mut node = Node::new();
-    node.store(&[Conversation::new(1, START_TIME).saying("hello")]).await;
+    node.store(&[Conversation::new(1, START_TIME).with_message("hello")]).await;
     node.start_and_complete().await;
     node.stop().await;
     node.options.reserve_bytes = u64::MAX;
-    let new = Conversation::new(2, START_TIME).saying("hello");
+    let new = Conversation::new(2, START_TIME).with_message("hello");
     node.publish(&new, ChangeState::Archived).await;
-    node.skip(5 * HOUR);
+    node.advance_clock(5 * HOUR_MS);
     node.start_and_complete().await;
     // The tests share the gauge, and only this one is five hours behind.
-    let lag = async || (18_000..18_600).contains(&holdfast_metrics::reports().search_behind.get());
-    node.until("the lag in the metric", lag).await;
+    let lag = async || (18_000..18_600).contains(&holdfast_metrics::reports().search_lag.get());
+    node.wait_until("the lag in the metric", lag).await;
     node.wait_for_hits("hello", &[1]).await;
-    assert_eq!(node.reads(&new), 0);
+    assert_eq!(node.read_count(&new), 0);
 
     node.stop().await;
     node.options.reserve_bytes = 0;
@@ -210,7 +211,7 @@ async fn nothing_happens_without_a_configuration_and_an_empty_index_commits_noth
         node.search(DocumentKind::Conversation, "hello").await.is_none() && !node.options.directory.exists()
     );
 
-    let conversation = Conversation::new(1, START_TIME).saying("hello");
+    let conversation = Conversation::new(1, START_TIME).with_message("hello");
     node.store(std::slice::from_ref(&conversation)).await;
     node.source.version.store(1, Relaxed);
     node.wait_for_hits("hello", &[1]).await;

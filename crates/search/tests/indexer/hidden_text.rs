@@ -92,7 +92,7 @@ fn expected_seqs(steps: &[Step], seqs: &[u64], text: usize, is_supervisor: bool)
     steps.iter().zip(seqs).filter(|(step, _)| is_visible(step)).map(|(_, seq)| *seq).collect()
 }
 
-fn check(plans: &[Vec<Step>], who: &Actor, is_supervisor: bool, writer: &Writer) {
+fn check(plans: &[Vec<Step>], actor: &Actor, is_supervisor: bool, writer: &Writer) {
     let center = Center::default();
     let played: Vec<_> =
         plans.iter().enumerate().map(|(number, steps)| build_session(number, steps)).collect();
@@ -104,7 +104,7 @@ fn check(plans: &[Vec<Step>], who: &Actor, is_supervisor: bool, writer: &Writer)
         let query = parse_query(typed, &center).unwrap();
         let mut ids = BTreeSet::new();
         for (steps, (conversation, seqs)) in plans.iter().zip(&played) {
-            let reader = conversation.session().reader(who, is_supervisor).unwrap();
+            let reader = conversation.session().reader(actor, is_supervisor).unwrap();
             assert_eq!(reader.level() == ViewLevel::Supervisor, is_supervisor);
             let visible: Vec<Event> =
                 conversation.events.iter().filter(|it| reader.may_see(it)).cloned().collect();
@@ -112,7 +112,7 @@ fn check(plans: &[Vec<Step>], who: &Actor, is_supervisor: bool, writer: &Writer)
             assert_eq!(
                 excerpts.matching,
                 expected_seqs(steps, seqs, text, is_supervisor),
-                "{typed} by {who:?}"
+                "{typed} by {actor:?}"
             );
             for snippet in &excerpts.snippets {
                 assert!(excerpts.matching.contains(&snippet.key));
@@ -126,8 +126,8 @@ fn check(plans: &[Vec<Step>], who: &Actor, is_supervisor: bool, writer: &Writer)
         let request =
             Request { query: Some(query), restricted: is_supervisor, limit: 100, ..Request::default() };
         let page = writer.index().search(&request).unwrap();
-        assert_eq!(page.total, ids.len() as u64, "{typed} by {who:?}");
-        assert_eq!(page.hits.iter().map(|hit| hit.id).collect::<BTreeSet<_>>(), ids, "{typed} by {who:?}");
+        assert_eq!(page.total, ids.len() as u64, "{typed} by {actor:?}");
+        assert_eq!(page.hits.iter().map(|hit| hit.id).collect::<BTreeSet<_>>(), ids, "{typed} by {actor:?}");
     }
 }
 

@@ -29,20 +29,20 @@ use tempfile::TempDir;
 
 use crate::conversation::{Conversation, UNIT};
 
-pub const HOUR: u64 = 3_600_000;
-pub const DAY: u64 = 24 * HOUR;
+pub const HOUR_MS: u64 = 3_600_000;
+pub const DAY_MS: u64 = 24 * HOUR_MS;
 /// 2026-03-10, 12:00 UTC.
 pub const START_TIME: Time = Time(1_773_144_000_000);
 const SPEEDUP_FACTOR: u32 = 50;
 
 pub struct Clock {
     real: Arc<dyn Runtime>,
-    skipped: AtomicU64,
+    skipped_ms: AtomicU64,
 }
 
 impl Runtime for Clock {
     fn now(&self) -> Time {
-        START_TIME.plus(self.real.monotonic_nanos() / 1_000_000 + self.skipped.load(Relaxed))
+        START_TIME.plus(self.real.monotonic_nanos() / 1_000_000 + self.skipped_ms.load(Relaxed))
     }
 
     fn monotonic_nanos(&self) -> u64 {
@@ -126,7 +126,7 @@ impl Node {
         let directory = tempfile::tempdir().unwrap();
         let source = Source {
             store: embedded::open(embedded::Options::new(directory.path())).unwrap(),
-            clock: Arc::new(Clock { real: SystemRuntime::start(), skipped: AtomicU64::new(0) }),
+            clock: Arc::new(Clock { real: SystemRuntime::start(), skipped_ms: AtomicU64::new(0) }),
             version: AtomicU32::new(1),
             journals: Mutex::default(),
             center: Mutex::default(),
@@ -152,14 +152,14 @@ impl Node {
 
     pub async fn start_and_complete(&mut self) {
         self.start();
-        self.until("a complete index", async || self.indexer().status() == Status::Complete).await;
+        self.wait_until("a complete index", async || self.indexer().status() == Status::Complete).await;
     }
 
     pub async fn stop(&mut self) {
         self.indexer.take().unwrap().stop().await;
         // The wait in `stop` is shortened like every other.
         let lock = File::open(self.options.directory.join("search.lock")).unwrap();
-        self.until("a closed index", async || lock.try_lock().is_ok()).await;
+        self.wait_until("a closed index", async || lock.try_lock().is_ok()).await;
     }
 
     pub fn indexer(&self) -> &Indexer {
@@ -170,11 +170,11 @@ impl Node {
         self.source.clock.now()
     }
 
-    pub fn skip(&self, millis: u64) {
-        self.source.clock.skipped.fetch_add(millis, Relaxed);
+    pub fn advance_clock(&self, millis: u64) {
+        self.source.clock.skipped_ms.fetch_add(millis, Relaxed);
     }
 
-    pub fn reads(&self, conversation: &Conversation) -> usize {
+    pub fn read_count(&self, conversation: &Conversation) -> usize {
         self.source.read_counts.lock().get(&conversation.id).copied().unwrap_or(0)
     }
 
@@ -216,13 +216,13 @@ impl Node {
         let is_found = |found: SearchResult| {
             found.page.hits.iter().map(|hit| u128::from_be_bytes(hit.id)).eq(numbers.to_vec())
         };
-        self.until(typed, async || {
+        self.wait_until(typed, async || {
             self.search(DocumentKind::Conversation, typed).await.is_some_and(is_found)
         })
         .await;
     }
 
-    pub async fn until(&self, what: &str, condition: impl AsyncFn() -> bool) {
+    pub async fn wait_until(&self, what: &str, condition: impl AsyncFn() -> bool) {
         for _ in 0..3_000 {
             if condition().await {
                 return;

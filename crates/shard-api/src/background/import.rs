@@ -35,7 +35,7 @@ pub struct RecordImport {
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct RecordEnd {
     #[peer(1)]
-    pub last: Seq,
+    pub last_seq: Seq,
     /// The journal's final state in the stored form.
     #[peer(2)]
     pub state: Bytes,
@@ -47,7 +47,7 @@ pub struct RecordEnd {
 /// The owner's response to a [`RecordImport`].
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum RecordImported {
+pub enum ImportOutcome {
     /// The part is stored, and after the last part the record.
     #[peer(1)] Stored,
     /// The id has a record, which is unchanged.
@@ -61,7 +61,7 @@ pub enum RecordImported {
 #[derive(Debug)]
 pub struct ToImporter {
     pub request: RecordImport,
-    pub reply: oneshot::Sender<Result<RecordImported, RequestError>>,
+    pub reply: oneshot::Sender<Result<ImportOutcome, RequestError>>,
 }
 
 impl RecordImport {
@@ -91,8 +91,8 @@ impl RecordImport {
         };
         let mut requests: Vec<Self> = values.zip(1..).map(request).collect();
         if let Some((request, earlier)) = requests.split_last_mut() {
-            let earlier_parts = checksum(earlier.iter().map(|request| &request.value));
-            request.end = Some(RecordEnd { last, state, earlier_checksum: earlier_parts });
+            let earlier_checksum = checksum(earlier.iter().map(|request| &request.value));
+            request.end = Some(RecordEnd { last_seq: last, state, earlier_checksum });
         }
         requests
     }

@@ -23,7 +23,7 @@ pub struct Scan {
     pub state: Session,
     /// Whether the events come from the record, so that no more will follow.
     pub is_archived: bool,
-    pub read: ReadPage,
+    pub read_page: ReadPage,
 }
 
 impl Scan {
@@ -36,14 +36,14 @@ impl Scan {
     /// Scans a journal that is already loaded.
     pub fn in_memory(state: Session, journal: Journal<Event>) -> Self {
         let events = ScanPage::from(journal.events);
-        let read: ReadPage = Arc::new(move |_| Box::pin(std::future::ready(Ok(events.clone()))));
-        Self { state, is_archived: journal.is_archived, read }
+        let read_page: ReadPage = Arc::new(move |_| Box::pin(std::future::ready(Ok(events.clone()))));
+        Self { state, is_archived: journal.is_archived, read_page }
     }
 
     /// Starts a pass.
     #[must_use]
     pub fn pages(&self) -> ScanPages {
-        ScanPages { read: self.read.clone(), reached: Seq(0), last: self.state.seq() }
+        ScanPages { read_page: self.read_page.clone(), read_up_to: Seq(0), last_seq: self.state.seq() }
     }
 
     /// Visits every event in order.
@@ -65,20 +65,20 @@ impl Scan {
 
 /// One pass over a conversation.
 pub struct ScanPages {
-    read: ReadPage,
-    reached: Seq,
-    last: Seq,
+    read_page: ReadPage,
+    read_up_to: Seq,
+    last_seq: Seq,
 }
 
 impl ScanPages {
     /// The next page, if there is one.
     pub async fn next(&mut self) -> Result<Option<ScanPage>, SourceError> {
-        if self.reached >= self.last {
+        if self.read_up_to >= self.last_seq {
             return Ok(None);
         }
-        let page = (self.read)(self.reached).await?;
-        let missing = || SourceError::Unreadable(format!("event {} is missing", self.reached.next()));
-        self.reached = page.last().ok_or_else(missing)?.seq;
+        let page = (self.read_page)(self.read_up_to).await?;
+        let missing = || SourceError::Unreadable(format!("event {} is missing", self.read_up_to.next()));
+        self.read_up_to = page.last().ok_or_else(missing)?.seq;
         Ok(Some(page))
     }
 }

@@ -10,7 +10,7 @@ use super::{JournalSource, SourceError};
 
 /// A conversation with the values that it supplied. Below level 4, only its journal has the nickname, the channel
 /// address and identifiers from userdata.
-pub async fn supplied_by(
+pub async fn read_supplied_facts(
     source: &dyn JournalSource,
     reader: &ContactReader,
     head: &Head,

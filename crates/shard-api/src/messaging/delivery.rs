@@ -129,10 +129,10 @@ pub enum Outcome {
     /// The message has no such part, so all of it has been sent. This follows a part that only a receipt
     /// confirmed.
     NoMoreParts,
-    /// It was not accepted, but may be later. `after` is the receiver's `Retry-After`.
+    /// It was not accepted, but may be later. `retry_after` is the receiver's `Retry-After`.
     Retry {
         cause: FailureCause,
-        after: Option<Duration>,
+        retry_after: Option<Duration>,
     },
     /// No request was made, because of this node's rate limit, concurrency limit or circuit breaker.
     Deferred {
@@ -159,7 +159,7 @@ impl Outcome {
     /// A temporary error without a code or a `Retry-After`.
     #[must_use]
     pub fn retry(reason: UndeliveredReason) -> Self {
-        Self::Retry { cause: reason.into(), after: None }
+        Self::Retry { cause: reason.into(), retry_after: None }
     }
 
     /// A permanent error without a code.
@@ -214,5 +214,5 @@ pub struct TypingIndicator {
     pub live_nodes: u32,
     pub address: String,
     pub last_inbound: LastInbound,
-    pub on: bool,
+    pub is_typing: bool,
 }

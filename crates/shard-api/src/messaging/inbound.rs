@@ -98,7 +98,7 @@ pub struct CorrelationId {
 
 /// How an event was acknowledged. The provider must not send it again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Acknowledged {
+pub enum InboundAck {
     /// The event took effect in this conversation or, with `None`, only in the address's flags.
     Stored(Option<SessionId>),
     Duplicate(SessionId),
@@ -147,7 +147,7 @@ pub struct NextSession {
 /// configured. After any other error, retry.
 pub trait ChannelInbox {
     /// Stores an event, and counts its outcome. The caller submits the events of one address one at a time.
-    fn receive(&self, channel: &str, event: InboundEvent) -> BoxFuture<Result<Acknowledged, RequestError>>;
+    fn receive(&self, channel: &str, event: InboundEvent) -> BoxFuture<Result<InboundAck, RequestError>>;
 
     /// The flags of an address, including those of its alternative form.
     fn address_flags(&self, channel: &str, address: &str) -> BoxFuture<Result<AddressFlags, RequestError>>;

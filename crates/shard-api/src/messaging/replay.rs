@@ -13,7 +13,7 @@ use crate::{BoxFuture, RequestError};
 pub struct ReplayProgress {
     pub sent_count: u32,
     /// The event at which to continue; `None` if it reached the end.
-    pub next: Option<Seq>,
+    pub next_seq: Option<Seq>,
     /// Set if the webhook did not accept that event.
     pub error: Option<FailureCause>,
 }

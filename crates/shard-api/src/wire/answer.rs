@@ -13,8 +13,8 @@ use crate::{EventPage, Summary};
 
 /// The kinds that [`Response`] does not read.
 const PAGE_KIND: u64 = 2;
-const SUMMARY: u64 = 3;
-const ERROR: u64 = 7;
+const SUMMARY_KIND: u64 = 3;
+const ERROR_KIND: u64 = 7;
 
 /// A response, or the reason why there is none.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +29,7 @@ impl PeerResponse {
             Ok(Response::Summary(summary)) => encode_summary(summary),
             Ok(response) => start_message(|head| head.flatten(response)),
             Err(error) => start_message(|head| {
-                head.u64(KIND_KEY, ERROR);
+                head.u64(KIND_KEY, ERROR_KIND);
                 head.put(13, error);
             }),
         };
@@ -41,8 +41,8 @@ impl PeerResponse {
         let (head, bodies) = Chunks::open(bytes)?;
         Ok(Self(match head.get(KIND_KEY)? {
             PAGE_KIND => Ok(Response::Page(decode_page(&head, bodies)?)),
-            SUMMARY => Ok(Response::Summary(Box::new(decode_summary(&head, bodies)?))),
-            ERROR => Err(head.get(13)?),
+            SUMMARY_KIND => Ok(Response::Summary(Box::new(decode_summary(&head, bodies)?))),
+            ERROR_KIND => Err(head.get(13)?),
             _ => Ok(head.flatten()?),
         }))
     }
@@ -81,7 +81,7 @@ fn decode_page(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<EventPage> 
 /// The record's head is the only body.
 fn encode_summary(summary: &Summary) -> Vec<u8> {
     let mut out = start_message(|head| {
-        head.u64(KIND_KEY, SUMMARY);
+        head.u64(KIND_KEY, SUMMARY_KIND);
         head.put(7, &summary.head.id);
         head.put(8, &summary.parties);
         head.put(9, &summary.seq);

@@ -29,7 +29,7 @@ impl From<PeerError> for RequestError {
         match error {
             PeerError::Rejected(error) => error,
             PeerError::NotOwner { .. } => Self::Unknown,
-            PeerError::Stale { seq } => Self::Rejected(Rejection::StaleOwner { known: seq }),
+            PeerError::Stale { seq } => Self::Rejected(Rejection::StaleOwner { known_seq: seq }),
         }
     }
 }

@@ -16,9 +16,9 @@ const NO_OWNER: u16 = u16::MAX;
 #[rustfmt::skip]
 #[derive(Clone, PartialEq, Eq, Row)]
 #[peer(tag = 1)]
-pub enum Feed {
+pub enum FeedMessage {
     #[peer(1)]
-    Chart(#[peer(flatten)] OwnerTable),
+    Owners(#[peer(flatten)] OwnerTable),
     #[peer(2)]
     Center(#[peer(flatten)] PublicCenter),
     #[peer(3)]
@@ -44,10 +44,10 @@ pub struct OwnerTable {
 }
 
 /// Prints only the variant, because feeds contain keys.
-impl std::fmt::Debug for Feed {
+impl std::fmt::Debug for FeedMessage {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(match self {
-            Self::Chart(_) => "Chart",
+            Self::Owners(_) => "Chart",
             Self::Center(_) => "Center",
             Self::TokenKey(_) => "Key",
             Self::Heartbeat { .. } => "Beat",
@@ -55,12 +55,12 @@ impl std::fmt::Debug for Feed {
     }
 }
 
-impl Feed {
+impl FeedMessage {
     /// Encodes the message.
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let mut out = start_message(|head| head.flatten(self));
-        if let Self::Chart(table) = self {
+        if let Self::Owners(table) = self {
             append_chunk(&mut out, |out| put_shards(out, &table.shards));
         }
         out.into()
@@ -70,14 +70,14 @@ impl Feed {
     pub fn decode(bytes: &[u8]) -> Decoded<Self> {
         let (head, mut bodies) = Chunks::open(bytes)?;
         let mut feed: Self = head.flatten()?;
-        if let Self::Chart(table) = &mut feed {
+        if let Self::Owners(table) = &mut feed {
             table.shards = get_shards(bodies.take()?)?;
         }
         Ok(feed)
     }
 }
 
-/// The kind, beside those of [`Feed`], of the message with the rotated keys of customers' tokens.
+/// The kind, beside those of [`FeedMessage`], of the message with the rotated keys of customers' tokens.
 const ROTATED_KEYS_KIND: u64 = 5;
 
 /// Encodes the message that tells an edge of rotated signing keys.

@@ -20,10 +20,10 @@ pub use answer::PeerResponse;
 use bytes::Bytes;
 pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
-pub use feed::{Feed, OwnerTable, decode_rotated_keys, encode_rotated_keys};
+pub use feed::{FeedMessage, OwnerTable, decode_rotated_keys, encode_rotated_keys};
 use holdfast_base::codec::{Decoded, Peer};
 pub use note::PeerNote;
-pub use stream::{FromOwner, Open, ToOwner};
+pub use stream::{FromOwner, StreamRequest, ToOwner};
 
 use crate::overview::SessionFilter;
 use crate::request::Request;
@@ -51,7 +51,7 @@ macro_rules! head_only {
     )+};
 }
 
-head_only!(Request, Open, ToOwner, PeerNote);
+head_only!(Request, StreamRequest, ToOwner, PeerNote);
 
 impl SessionFilter {
     /// Encodes a [`Request::Overview`] with this filter.

@@ -17,13 +17,13 @@ use crate::{Delivery, Principal, Receipt, RequestError, UnmaskedText};
 
 /// The kinds of [`FromOwner`] whose content is a body.
 const EVENT_KIND: u64 = 3;
-const AGENT_EVENT: u64 = 6;
+const AGENT_EVENT_KIND: u64 = 6;
 
 /// The first message of a stream.
 #[rustfmt::skip]
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 #[peer(tag = 1)]
-pub enum Open {
+pub enum StreamRequest {
     #[peer(1)]
     Session { #[peer(2)] session: SessionId, #[peer(3)] principal: Principal },
     /// A stream of an agent's journal. The device counts as connected while it is open.
@@ -56,21 +56,21 @@ pub enum FromOwner {
     #[peer(1)]
     Attached(#[peer(2)] Seq),
     #[peer(2)]
-    Answer { #[peer(3)] tag: u64, #[peer(flatten)] #[show] result: Result<Receipt, PeerError> },
+    ActResult { #[peer(3)] tag: u64, #[peer(flatten)] #[show] result: Result<Receipt, PeerError> },
     /// An event that [`FromOwner::event`] encoded, so that all streams share its bytes.
     #[peer(3, skip)]
     Event(Bytes),
     #[peer(4)]
     Typing {
         #[peer(6)] party: PartyId,
-        #[peer(7)] on: bool,
+        #[peer(7)] is_typing: bool,
         #[peer(8)] preview: Option<Arc<str>>,
         #[peer(130)] agent: Option<AgentId>,
     },
     #[peer(5)]
     Ended { #[peer(9)] resume: bool },
     #[peer(6, skip)]
-    Agent(#[show] AgentEvent),
+    AgentEvent(#[show] AgentEvent),
     /// The attach was rejected.
     #[peer(7)]
     Rejected(#[peer(5)] #[show] PeerError),
@@ -80,9 +80,9 @@ pub enum FromOwner {
     #[peer(9)]
     AgentEnded,
     #[peer(10)]
-    Original(#[peer(flatten)] UnmaskedText),
+    Unmasked(#[peer(flatten)] UnmaskedText),
     #[peer(180)]
-    Alert(#[peer(180)] Box<WorkbinAlert>),
+    WorkbinAlert(#[peer(180)] Box<WorkbinAlert>),
 }
 
 impl FromOwner {
@@ -100,7 +100,7 @@ impl FromOwner {
         let mut out = start_message(|head| head.flatten(self));
         if let Self::Event(body) = self {
             append_chunk(&mut out, |out| out.extend_from_slice(body));
-        } else if let Self::Agent(event) = self {
+        } else if let Self::AgentEvent(event) = self {
             append_chunk(&mut out, |out| put_event(out, event.seq, event, encode_agent_event));
         }
         out.into()
@@ -111,7 +111,7 @@ impl FromOwner {
         let (head, mut bodies) = Chunks::open(bytes)?;
         match head.get(KIND_KEY)? {
             EVENT_KIND => Ok(Self::Event(Bytes::copy_from_slice(bodies.take()?))),
-            AGENT_EVENT => get_event(bodies.take()?, decode_agent_event).map(Self::Agent),
+            AGENT_EVENT_KIND => get_event(bodies.take()?, decode_agent_event).map(Self::AgentEvent),
             _ => head.flatten(),
         }
     }
@@ -119,20 +119,20 @@ impl FromOwner {
     /// The delivery to a connection on `session`; `None` for the status of the stream.
     pub fn into_delivery(self, session: SessionId) -> Decoded<Option<Delivery>> {
         Ok(Some(match self {
-            Self::Answer { tag, result } => {
+            Self::ActResult { tag, result } => {
                 Delivery::ActResult { tag, result: result.map_err(RequestError::from) }
             }
             Self::Event(body) => {
                 Delivery::Event { session, event: Arc::new(get_event(&body, decode_event)?) }
             }
-            Self::Typing { party, agent, on, preview } => {
-                Delivery::Typing { session, party, agent: agent.map(Box::new), on, preview }
+            Self::Typing { party, agent, is_typing, preview } => {
+                Delivery::Typing { session, party, agent: agent.map(Box::new), is_typing, preview }
             }
-            Self::Original(original) => Delivery::Unmasked { session, original },
+            Self::Unmasked(original) => Delivery::Unmasked { session, original },
             Self::Ended { resume } => Delivery::Ended { session, resume },
-            Self::Agent(event) => Delivery::AgentEvent(Arc::new(event)),
+            Self::AgentEvent(event) => Delivery::AgentEvent(Arc::new(event)),
             Self::AgentEnded => Delivery::AgentEnded,
-            Self::Alert(alert) => Delivery::WorkbinAlert(alert),
+            Self::WorkbinAlert(alert) => Delivery::WorkbinAlert(alert),
             Self::Attached(_) | Self::Rejected(_) | Self::Opened => return Ok(None),
         }))
     }
@@ -142,17 +142,17 @@ impl From<Delivery> for FromOwner {
     fn from(delivery: Delivery) -> Self {
         match delivery {
             Delivery::ActResult { tag, result } => {
-                Self::Answer { tag, result: result.map_err(PeerError::Rejected) }
+                Self::ActResult { tag, result: result.map_err(PeerError::Rejected) }
             }
             Delivery::Event { event, .. } => Self::event(&event),
-            Delivery::Typing { party, agent, on, preview, .. } => {
-                Self::Typing { party, agent: agent.map(|it| *it), on, preview }
+            Delivery::Typing { party, agent, is_typing, preview, .. } => {
+                Self::Typing { party, agent: agent.map(|it| *it), is_typing, preview }
             }
-            Delivery::Unmasked { original, .. } => Self::Original(original),
+            Delivery::Unmasked { original, .. } => Self::Unmasked(original),
             Delivery::Ended { resume, .. } => Self::Ended { resume },
-            Delivery::AgentEvent(event) => Self::Agent(Arc::unwrap_or_clone(event)),
+            Delivery::AgentEvent(event) => Self::AgentEvent(Arc::unwrap_or_clone(event)),
             Delivery::AgentEnded => Self::AgentEnded,
-            Delivery::WorkbinAlert(alert) => Self::Alert(alert),
+            Delivery::WorkbinAlert(alert) => Self::WorkbinAlert(alert),
         }
     }
 }

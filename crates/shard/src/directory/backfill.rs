@@ -17,7 +17,7 @@ use holdfast_store::erasure;
 use holdfast_store::journal::record::{self, index_key, index_partition, parse_index_key};
 use holdfast_store::rows::{Mutation, Slice, Table};
 
-use super::{Attempt, Directory, IN_FLIGHT_MAX};
+use super::{Directory, DirectoryResult, IN_FLIGHT_MAX};
 
 /// Milliseconds for which other nodes may still create records under the previous configuration.
 const CONFIG_PROPAGATION_MS: u64 = 5_000;
@@ -26,7 +26,7 @@ const RECORDS_PER_PAGE: usize = 128;
 const CONCURRENT_RECORDS: usize = 8;
 /// The backfill pauses while this many live requests are in flight.
 const BUSY_REQUESTS_MIN: usize = IN_FLIGHT_MAX / 8;
-const PAUSE: Duration = Duration::from_millis(20);
+const BUSY_POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Clear-text rows were written with timestamp 1.
 const CLEARTEXT_DELETE_STAMP: i64 = 2;
 
@@ -35,7 +35,7 @@ struct ProgressGaugeGuard;
 
 impl Drop for ProgressGaugeGuard {
     fn drop(&mut self) {
-        holdfast_metrics::contacts().backfill_reached.set(0);
+        holdfast_metrics::contacts().backfill_reached_at.set(0);
     }
 }
 
@@ -46,7 +46,7 @@ impl Directory {
         while self.in_flight.load(Ordering::Relaxed) >= BUSY_REQUESTS_MIN
             || self.services.rows.input_rejection().is_some()
         {
-            self.services.runtime.sleep(PAUSE).await;
+            self.services.runtime.sleep(BUSY_POLL_INTERVAL).await;
         }
     }
 
@@ -92,7 +92,7 @@ impl Directory {
         }
     }
 
-    async fn resume_backfill(&self, regions: &str) -> Attempt<()> {
+    async fn resume_backfill(&self, regions: &str) -> DirectoryResult<()> {
         let mut progress = match self.services.contact_reader().backfill().await? {
             Some(progress) => progress,
             None => {
@@ -114,7 +114,7 @@ impl Directory {
         self.finish_pass(&mut progress).await
     }
 
-    async fn finish_pass(&self, progress: &mut Backfill) -> Attempt<()> {
+    async fn finish_pass(&self, progress: &mut Backfill) -> DirectoryResult<()> {
         let runtime = &self.services.runtime;
         if progress.is_finished {
             return Ok(());
@@ -131,15 +131,17 @@ impl Directory {
         Ok(())
     }
 
-    async fn store_progress(&self, progress: &mut Backfill) -> Attempt<()> {
+    async fn store_progress(&self, progress: &mut Backfill) -> DirectoryResult<()> {
         progress.stamp = self.next_stamp(progress.stamp)?;
         self.write(vec![rows::put_backfill(progress)]).await;
         Ok(())
     }
 
     /// Processes the next page, or moves on to the next month. Returns `false` if nothing is left for now.
-    async fn backfill_page(&self, progress: &mut Backfill) -> Attempt<bool> {
-        holdfast_metrics::contacts().backfill_reached.set((progress.processed_until.0 / 1_000).cast_signed());
+    async fn backfill_page(&self, progress: &mut Backfill) -> DirectoryResult<bool> {
+        holdfast_metrics::contacts()
+            .backfill_reached_at
+            .set((progress.processed_until.0 / 1_000).cast_signed());
         let page = self.next_records(progress).await?;
         let Some(&(reached, last)) = page.last() else {
             let next = next_month(progress.processed_until);
@@ -165,7 +167,7 @@ impl Directory {
 
     /// The next records of the month that the backfill has reached, oldest first. Records from below
     /// level 3 are in the month's own partition, so pointers to buckets are skipped.
-    async fn next_records(&self, progress: &Backfill) -> Attempt<Vec<(Time, SessionId)>> {
+    async fn next_records(&self, progress: &Backfill) -> DirectoryResult<Vec<(Time, SessionId)>> {
         let key = |at: Time, session: SessionId| index_key(at, &JournalId::Session(session));
         let mut slice = Slice {
             table: Table::RecordIndex,
@@ -191,9 +193,15 @@ impl Directory {
         Ok(Vec::new())
     }
 
-    async fn backfill_record(&self, session: SessionId, config: u64, is_repeat: bool) -> Attempt<()> {
+    async fn backfill_record(
+        &self,
+        session: SessionId,
+        config_version: u64,
+        is_repeat: bool,
+    ) -> DirectoryResult<()> {
         let reader = self.services.contact_reader();
-        let Some(head) = reader.head(session).await?.filter(|head| head.config_version < config) else {
+        let Some(head) = reader.head(session).await?.filter(|head| head.config_version < config_version)
+        else {
             return Ok(());
         };
         let conversation = reader.session_facts(&head);
@@ -204,25 +212,25 @@ impl Directory {
             return Ok(());
         }
         let id = JournalId::Session(session);
-        let month = month_key(head.started);
+        let month = month_key(head.started_at);
         let mut hashed = Vec::new();
-        let mut clear = Vec::new();
+        let mut cleartext_deletes = Vec::new();
         for (key, value) in &head.contact_attributes {
             let list = self.services.hasher.record_list(key, value);
-            hashed.push(record::put_index_row(&list, &month, head.started, &id, 1));
-            clear.push(Mutation::Delete {
+            hashed.push(record::put_index_row(&list, &month, head.started_at, &id, 1));
+            cleartext_deletes.push(Mutation::Delete {
                 table: Table::RecordIndex,
                 partition: index_partition(&clear_text_index_name(key, value), &month),
-                clustering: index_key(head.started, &id),
+                clustering: index_key(head.started_at, &id),
                 timestamp: CLEARTEXT_DELETE_STAMP,
             });
         }
         self.write(self.services.list_writer.route_to_buckets(hashed)).await;
         // An erasure may have deleted the hashed rows just before, and the embedded store keeps no tombstones.
-        if erasure::marker(&*self.services.rows, &id).await?.is_some() {
+        if erasure::read_marker(&*self.services.rows, &id).await?.is_some() {
             self.write(erase_attribute_rows(&*self.services.rows, &head, &self.services.hasher).await?).await;
         }
-        self.write(clear).await;
+        self.write(cleartext_deletes).await;
         holdfast_metrics::contacts().backfilled_records.inc();
         Ok(())
     }

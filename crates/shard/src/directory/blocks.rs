@@ -3,7 +3,7 @@
 use holdfast_base::types::Time;
 use holdfast_domain::contact::{ChangeResult, ContactError, SessionFacts};
 
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 impl Directory {
     /// `until` is `None` to lift the block. A conversation that identifies nobody has no contact.
@@ -12,7 +12,7 @@ impl Directory {
         conversation: &SessionFacts,
         until: Option<Time>,
         by: &str,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
         let (link, _) = self.ensure_link(conversation, None, None).await?.ok_or(ContactError::NoContact)?;
         let (_guard, [before]) = self.lock_contacts([link.contact]).await?;

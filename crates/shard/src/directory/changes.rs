@@ -13,12 +13,12 @@ use holdfast_domain::contact::{
 use holdfast_store::changes::{self, ChangeState, Subject};
 use holdfast_store::contacts::rows;
 
-use super::locks::Guard;
+use super::locks::LockGuard;
 use super::selection::SelectedContact;
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 impl Directory {
-    pub(super) async fn change(&self, request: &ChangeRequest) -> Attempt<ChangeResult> {
+    pub(super) async fn change(&self, request: &ChangeRequest) -> DirectoryResult<ChangeResult> {
         let now = self.services.runtime.now();
         request.change.validate(now)?;
         let applied = self.request_hashes(request);
@@ -37,13 +37,15 @@ impl Directory {
             Change::AddNote { contact, unit, text } => {
                 self.add_note(*contact, note(unit, text, None), applied).await
             }
-            Change::AddNoteThrough { contact, unit, text, through } => {
+            Change::AddNoteViaSession { contact, unit, text, via_session: through } => {
                 let link = self.services.contact_reader().link(*through).await?;
                 let conversation = link.is_none_or(|link| !link.verified).then_some(*through);
                 self.add_note(*contact, note(unit, text, conversation), applied).await
             }
             Change::DeleteNote { contact, note } => self.delete_note(*contact, *note).await,
-            Change::Merge { contact, from, values } => self.merge([*contact, *from], values, applied).await,
+            Change::Merge { contact, from, chosen_attributes: values } => {
+                self.merge([*contact, *from], values, applied).await
+            }
             Change::Split { contact, member } => self.split([*contact, *member], applied).await,
             Change::Relink { conversation, contact, identifiers } => {
                 self.relink(
@@ -59,7 +61,7 @@ impl Directory {
             Change::AddItem { identifiers, item } => {
                 self.add_item(&scope(&item.unit), identifiers, item, applied).await
             }
-            Change::ReplyAddress { conversation, address } => {
+            Change::SetReplyAddress { conversation, address } => {
                 self.set_reply_address(conversation, address).await
             }
             Change::ImportRow(row) => self.import_row(row, applied).await,
@@ -78,7 +80,7 @@ impl Directory {
         if let Change::Edit { edit, .. } = &mut change {
             edit.via_session = None;
         }
-        if let Change::AddNoteThrough { contact, unit, text, .. } = change {
+        if let Change::AddNoteViaSession { contact, unit, text, .. } = change {
             change = Change::AddNote { contact, unit, text };
         }
         let mut content = Vec::new();
@@ -97,7 +99,7 @@ impl Directory {
         attributes: &BTreeMap<String, String>,
         scope: &LookupScope<'_>,
         request: AppliedRequest,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let _subjects = self.lock_subjects(&[], identifiers).await;
         if let Some(contact) = self.read_only_match(scope, identifiers).await? {
             return Ok(ChangeResult::for_existing(&contact));
@@ -109,7 +111,7 @@ impl Directory {
             }
         };
         let SelectedContact { contact, decision, .. } =
-            self.select(scope, identifiers, request, fill).await?;
+            self.select_contact(scope, identifiers, request, fill).await?;
         Ok(ChangeResult { was_created: decision.created, ..ChangeResult::for_existing(&contact) })
     }
 
@@ -119,7 +121,7 @@ impl Directory {
         version: u64,
         edit: &Edit,
         request: AppliedRequest,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let version = self.move_out_before_edit(id, version, edit).await?;
         let identifiers = [&edit.add_identifiers[..], &edit.remove_identifiers].concat();
         let _subjects = self.lock_subjects(&[id.0], &identifiers).await;
@@ -132,7 +134,12 @@ impl Directory {
         Ok(ChangeResult::for_existing(&self.store(Some(&before), after).await?))
     }
 
-    async fn add_note(&self, id: ContactId, note: Note, request: AppliedRequest) -> Attempt<ChangeResult> {
+    async fn add_note(
+        &self,
+        id: ContactId,
+        note: Note,
+        request: AppliedRequest,
+    ) -> DirectoryResult<ChangeResult> {
         let _subjects = self.lock_subjects(&[id.0], &[]).await;
         let (_guard, [before]) = self.lock_contacts([id]).await?;
         let mut after = before.clone();
@@ -160,7 +167,7 @@ impl Directory {
         })
     }
 
-    async fn delete_note(&self, id: ContactId, note: EntryId) -> Attempt<ChangeResult> {
+    async fn delete_note(&self, id: ContactId, note: EntryId) -> DirectoryResult<ChangeResult> {
         let (_guard, [contact]) = self.lock_contacts([id]).await?;
         let deletes = contact.profiles().iter().map(|profile| rows::delete_note(profile.id, note)).collect();
         self.write(deletes).await;
@@ -172,7 +179,7 @@ impl Directory {
         ids: [ContactId; 2],
         values: &BTreeMap<String, String>,
         request: AppliedRequest,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let _subjects = self.lock_subjects(&ids.map(|id| id.0), &[]).await;
         let (_guard, contacts) = self.lock_contacts(ids).await?;
         let [survivor, source] = &contacts;
@@ -181,7 +188,7 @@ impl Directory {
         self.store_merge_or_split(&contacts, writes).await
     }
 
-    async fn split(&self, ids: [ContactId; 2], request: AppliedRequest) -> Attempt<ChangeResult> {
+    async fn split(&self, ids: [ContactId; 2], request: AppliedRequest) -> DirectoryResult<ChangeResult> {
         let (_guard, contacts) = self.lock_pair(ids).await?;
         let [contact, member] = &contacts;
         let is_done = is_retry(member, request)? || is_retry(contact, request)?;
@@ -190,7 +197,7 @@ impl Directory {
     }
 
     /// Locks a contact and a supposed member. A member that does not exist is not merged.
-    async fn lock_pair(&self, ids: [ContactId; 2]) -> Attempt<(Guard<'_>, [Contact; 2])> {
+    async fn lock_pair(&self, ids: [ContactId; 2]) -> DirectoryResult<(LockGuard<'_>, [Contact; 2])> {
         let reader = self.services.contact_reader();
         if reader.contact(ids[0]).await?.is_some() && reader.profile(ids[1]).await?.is_none() {
             return Err(ContactError::NotMerged.into());
@@ -203,7 +210,7 @@ impl Directory {
         &self,
         contacts: &[Contact; 2],
         writes: Vec<Profile>,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let mut current: BTreeMap<ContactId, Profile> = BTreeMap::new();
         for contact in contacts {
             if !current.contains_key(&contact.id()) {
@@ -227,9 +234,9 @@ impl Directory {
         &self,
         scope: &LookupScope<'_>,
         identifiers: &[Identifier],
-        new: &NewItem,
+        new_item: &NewItem,
         request: AppliedRequest,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let id = EntryId(request.id);
         let _subjects = self.lock_subjects(&[id.0.to_be_bytes()], identifiers).await;
         let (item, contact) = match self.services.contact_reader().item(id).await? {
@@ -241,11 +248,11 @@ impl Directory {
                 (item, self.restamp(&contact).await?)
             }
             None => {
-                let NewItem { unit, kind, at, title, text, url } = new.clone();
+                let NewItem { unit, kind, at, title, text, url } = new_item.clone();
                 let at = at.unwrap_or_else(|| self.services.runtime.now());
                 let fill = |profile: &mut Profile, _: bool| profile.add_history(&unit, at);
                 let SelectedContact { contact, profile, .. } =
-                    self.select(scope, identifiers, request, fill).await?;
+                    self.select_contact(scope, identifiers, request, fill).await?;
                 (
                     ExternalItem {
                         id,
@@ -273,7 +280,7 @@ impl Directory {
     }
 
     /// Stores an item and announces it.
-    pub(super) async fn store_item(&self, item: &ExternalItem) -> Attempt<()> {
+    pub(super) async fn store_item(&self, item: &ExternalItem) -> DirectoryResult<()> {
         // An item never changes, so one stamp for each epoch is enough.
         for mutation in self.services.list_writer.route_to_buckets(rows::put_item(item, self.next_stamp(0)?))
         {
@@ -300,9 +307,9 @@ impl Directory {
         &self,
         row: &ContactRow,
         request: AppliedRequest,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let _subjects = self.lock_subjects(&[], &row.identifiers).await;
-        let (_guard, candidates) = self.lock_candidates(&self.candidates(&row.identifiers).await?).await?;
+        let (_guard, candidates) = self.lock_candidates(&self.candidate_ids(&row.identifiers).await?).await?;
         let before = row.find_in_unit(&self.services.centers.current(), &candidates)?;
         let mut after = match (before, row.identifiers.first()) {
             (Some(before), _) if is_retry(before, request)? => None,
@@ -311,8 +318,11 @@ impl Directory {
             (None, None) => None,
         };
         if let Some(after) = &mut after {
-            let decision =
-                MatchDecision { position: self.next_decision(), verified: false, created: before.is_none() };
+            let decision = MatchDecision {
+                position: self.next_decision_position(),
+                verified: false,
+                created: before.is_none(),
+            };
             let request = AppliedRequest { decision: Some(decision), ..request };
             after.update_profile(after.id(), |survivor| survivor.remember_request(request));
         }

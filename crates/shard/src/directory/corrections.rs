@@ -9,7 +9,7 @@ use holdfast_domain::contact::{
 };
 
 use super::selection::SelectedContact;
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 impl Directory {
     /// Returns the link and contact that apply now. The writes follow rule C8, and a retry decides the same. The
@@ -18,7 +18,7 @@ impl Directory {
         &self,
         request: &IdentifyRequest,
         (old, contact): (Link, Contact),
-    ) -> Attempt<(Link, Contact)> {
+    ) -> DirectoryResult<(Link, Contact)> {
         if !self.is_mislinked(&request.conversation, &old, &contact).await? {
             return Ok((old, contact));
         }
@@ -31,7 +31,7 @@ impl Directory {
         &self,
         session: SessionId,
         mistyped: &[Identifier],
-    ) -> Attempt<bool> {
+    ) -> DirectoryResult<bool> {
         let reader = self.services.contact_reader();
         let mut has_moved = false;
         for identifier in mistyped {
@@ -40,10 +40,10 @@ impl Directory {
             let Some(contact) = found.filter(|it| it.first_typist(identifier) == Some(session)) else {
                 continue;
             };
-            let Some((_, typist)) = reader.visit(&contact, session).await? else { break };
+            let Some((_, typist)) = reader.linked_session(&contact, session).await? else { break };
             // Conversations of other members are in the contact because staff merged them.
             let Some(own) = contact.profile(link.contact).cloned().map(Contact::single) else { break };
-            let visits = reader.visits(&own, &[session]).await?;
+            let visits = reader.linked_sessions(&own, &[session]).await?;
             for joiner in contact.sessions_joined_through(identifier, &typist, &visits) {
                 has_moved |= self.move_out_if_unchanged(joiner, &contact).await?;
             }
@@ -58,7 +58,7 @@ impl Directory {
         id: ContactId,
         version: u64,
         change: &Edit,
-    ) -> Attempt<u64> {
+    ) -> DirectoryResult<u64> {
         if change.remove_identifiers.is_empty() {
             return Ok(version);
         }
@@ -80,11 +80,11 @@ impl Directory {
     }
 
     /// Does nothing if the conversation has been moved or verified meanwhile.
-    async fn move_out_if_unchanged(&self, session: SessionId, from: &Contact) -> Attempt<bool> {
+    async fn move_out_if_unchanged(&self, session: SessionId, from: &Contact) -> DirectoryResult<bool> {
         let reader = self.services.contact_reader();
         let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(false) };
         let recorded = reader.session_facts(&head);
-        let SuppliedValues { identifiers, name } = link.visit(&recorded).supplied;
+        let SuppliedValues { identifiers, name } = link.linked_session(&recorded).supplied;
         let conversation = SessionFacts { identifiers, name, ..recorded };
         let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
         let current = reader.link(session).await?;
@@ -99,7 +99,7 @@ impl Directory {
         &self,
         recorded: &SessionFacts,
         address: &str,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let link = self.services.contact_reader().link(recorded.session).await?;
         let parsed = IdentifierPolicy::new(&self.services.centers.current(), None)
             .parse(IdentifierKind::Email, address);
@@ -131,7 +131,7 @@ impl Directory {
         author: Option<&str>,
         old: Link,
         from: ContactId,
-    ) -> Attempt<(Link, Contact)> {
+    ) -> DirectoryResult<(Link, Contact)> {
         let session = conversation.session;
         // A successor has confirmed the link if this fails, so its values must stay.
         self.next_stamp(old.stamp)?;
@@ -143,15 +143,16 @@ impl Directory {
         );
         let fill =
             |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started_at);
-        let SelectedContact { profile: target, decision, .. } =
-            self.select_for(&scope, Some(conversation), &conversation.identifiers, applied, fill).await?;
+        let SelectedContact { profile: target, decision, .. } = self
+            .select_contact_for(&scope, Some(conversation), &conversation.identifiers, applied, fill)
+            .await?;
         let (_guard, [before, previous]) = self.lock_contacts([target, old.contact]).await?;
         if before.id() == previous.id() {
             // Staff have just merged them.
             return Ok((old, previous));
         }
         let supplied = SuppliedValues::from_session(conversation);
-        let replaced = old.visit(conversation).supplied.without(&supplied).identifiers;
+        let replaced = old.linked_session(conversation).supplied.without(&supplied).identifiers;
         let (remainder, withdrawn) = self.without_session_values(&previous, conversation, &old).await?;
         let mut after = before.clone();
         after.update_profile(target, |profile| {
@@ -161,16 +162,16 @@ impl Directory {
         let contact = self.store(Some(&before), after).await?;
         self.move_notes(&previous, session, Some((target, applied))).await?;
         self.store(Some(&previous), remainder).await?;
-        let left = Some(old.contact);
+        let old_contact = Some(old.contact);
         let link = Link {
             contact: target,
             verified: decision.verified,
             decision_position: decision.position,
             supplied_values: Some(supplied),
-            original_contact: old.original_contact.or(left),
+            original_contact: old.original_contact.or(old_contact),
             ..old
         };
-        Ok((self.store_moved_link(conversation, link, left).await?, contact))
+        Ok((self.store_moved_link(conversation, link, old_contact).await?, contact))
     }
 
     /// Whether the conversation would not have joined this contact with the identifiers that it has now.
@@ -179,7 +180,7 @@ impl Directory {
         conversation: &SessionFacts,
         link: &Link,
         contact: &Contact,
-    ) -> Attempt<bool> {
+    ) -> DirectoryResult<bool> {
         let current = SuppliedValues::from_session(conversation);
         let Some(known) = link.supplied_values.as_ref().filter(|_| !link.verified) else { return Ok(false) };
         if current.clone().without(known).identifiers.is_empty() {
@@ -187,7 +188,7 @@ impl Directory {
         }
         let others = [self.without_session_values(contact, conversation, link).await?.0];
         // Unless someone else supplied one of its identifiers too, the contact is the conversation's own.
-        if !known.identifiers.iter().any(|one| others[0].has_identifier(one)) {
+        if !known.identifiers.iter().any(|identifier| others[0].has_identifier(identifier)) {
             return Ok(false);
         }
         Ok(is_coincidental_match(&others[0], &[], &current, StatedBy::Conversation)

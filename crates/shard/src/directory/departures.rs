@@ -10,9 +10,9 @@ use holdfast_domain::contact::{
 };
 use holdfast_store::contacts::rows;
 
-use super::locks::Guard;
+use super::locks::LockGuard;
 use super::selection::SelectedContact;
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 impl Directory {
     /// Sets a verified link to `target`, or else to the contact that the identifiers select.
@@ -24,7 +24,7 @@ impl Directory {
         identifiers: &[Identifier],
         request: AppliedRequest,
         is_by_person: bool,
-    ) -> Attempt<ChangeResult> {
+    ) -> DirectoryResult<ChangeResult> {
         let session = conversation.session;
         let replaced = SuppliedValues::from_session(conversation)
             .replaced_by(&SuppliedValues::from_identifiers(identifiers));
@@ -70,12 +70,12 @@ impl Directory {
         scope: &LookupScope<'_>,
         profile: ContactId,
         identifiers: &[Identifier],
-    ) -> Attempt<bool> {
+    ) -> DirectoryResult<bool> {
         let mut holders = self.services.contact_reader().holders(identifiers).await?;
         holders.retain(|contact| scope.may_always_select(contact));
         let [holder] = &holders[..] else { return Ok(false) };
         let own = holder.profile(profile).cloned().map(Contact::single);
-        Ok(own.is_some_and(|own| identifiers.iter().all(|one| own.has_identifier(one))))
+        Ok(own.is_some_and(|own| identifiers.iter().all(|identifier| own.has_identifier(identifier))))
     }
 
     /// Adds the conversation's year to the target's profile and stores the profile. Also adds the
@@ -87,11 +87,12 @@ impl Directory {
         target: Option<ContactId>,
         identifiers: &[Identifier],
         request: AppliedRequest,
-    ) -> Attempt<ContactId> {
+    ) -> DirectoryResult<ContactId> {
         let fill =
             |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started_at);
         let Some(target) = target else {
-            let SelectedContact { profile, .. } = self.select(scope, identifiers, request, fill).await?;
+            let SelectedContact { profile, .. } =
+                self.select_contact(scope, identifiers, request, fill).await?;
             return Ok(profile);
         };
         let (_guard, [before]) = self.lock_contacts([target]).await?;
@@ -116,7 +117,7 @@ impl Directory {
         target: ContactId,
         request: AppliedRequest,
         is_by_person: bool,
-    ) -> Attempt<(Link, Contact)> {
+    ) -> DirectoryResult<(Link, Contact)> {
         let reader = self.services.contact_reader();
         let session = conversation.session;
         // Read again, because storing the conversation's own contact writes its link.
@@ -129,7 +130,7 @@ impl Directory {
         let holder = |id| found.iter().find(|contact| contact.profile(id).is_some());
         let before = holder(target).ok_or(ContactError::NoContact)?;
         let mut after = before.clone();
-        let visit = old.visit(conversation);
+        let visit = old.linked_session(conversation);
         let is_moved = old.contact != target;
         let mut left = None;
         let mut withdrawn = WithdrawnValues::default();
@@ -148,12 +149,12 @@ impl Directory {
             profile.add_relinked_values(&visit, withdrawn);
             matching::mark_verified(profile, &visit.supplied.identifiers);
         });
-        let doubt = if after.withholds_tags_for(session) {
+        let doubtful_session = if after.withholds_tags_for(session) {
             self.doubtful_session(&after, &[session]).await?
         } else {
             None
         };
-        after.confirm_tags(session, doubt);
+        after.confirm_tags(session, doubtful_session);
         let mut contact = self.store(Some(before), after).await?;
         if let Some(profile) = left.as_ref().and_then(|(previous, _)| previous.profile(old.contact)) {
             self.move_notes(&Contact::single(profile.clone()), session, Some((target, request))).await?;
@@ -172,8 +173,12 @@ impl Directory {
             }
             None => {}
         }
-        let mut link =
-            Link { contact: target, verified: true, decision_position: self.next_decision(), ..old.clone() };
+        let mut link = Link {
+            contact: target,
+            verified: true,
+            decision_position: self.next_decision_position(),
+            ..old.clone()
+        };
         // Confirming a proven link, or moving a conversation back to it, chooses nothing.
         let is_restored =
             old.original_contact == Some(target) && visit.supplied.proven_identifiers().next().is_some();
@@ -188,7 +193,7 @@ impl Directory {
     }
 
     /// Removes a conversation's values from its profile, and then from its link, which stays until the erasure.
-    pub(super) async fn withdraw_values(&self, conversation: &SessionFacts) -> Attempt<()> {
+    pub(super) async fn withdraw_values(&self, conversation: &SessionFacts) -> DirectoryResult<()> {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
         let Some(link) = self.services.contact_reader().link(conversation.session).await? else {
             return Ok(());
@@ -201,7 +206,7 @@ impl Directory {
     }
 
     /// Removes the values that `redacted` lists from the conversation's profile, and then from its link.
-    pub(super) async fn redact(&self, redacted: &SessionFacts) -> Attempt<()> {
+    pub(super) async fn redact(&self, redacted: &SessionFacts) -> DirectoryResult<()> {
         let reader = self.services.contact_reader();
         let session = redacted.session;
         let values = SuppliedValues::from_session(redacted);
@@ -209,7 +214,7 @@ impl Directory {
         let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(()) };
         let (_guard, found) = self.lock_candidates(&[link.contact]).await?;
         if let Some(before) = found.iter().find_map(|contact| contact.profile(link.contact)) {
-            let remaining = reader.visits(&Contact::single(before.clone()), &[session]).await?;
+            let remaining = reader.linked_sessions(&Contact::single(before.clone()), &[session]).await?;
             let mut after = before.clone();
             after.redact(&values, &reader.departure(redacted, &link), &remaining);
             if after != *before {
@@ -231,13 +236,13 @@ impl Directory {
         conversation: &SessionFacts,
         link: &Link,
         is_erased: bool,
-    ) -> Attempt<Option<Guard<'_>>> {
+    ) -> DirectoryResult<Option<LockGuard<'_>>> {
         let (guard, mut found) = self.lock_candidates(&[link.contact]).await?;
         let Some(before) = found.pop() else { return Ok(None) };
         let (mut remainder, _) = self.without_session_values(&before, conversation, link).await?;
         if is_erased {
             self.move_notes(&before, conversation.session, None).await?;
-            remainder.mark_shared_with_erased(&link.visit(conversation).supplied);
+            remainder.mark_shared_with_erased(&link.linked_session(conversation).supplied);
         }
         let first = before.identifiers().into_iter().next();
         self.store_remainder(&before, remainder, first, conversation.session).await?;
@@ -251,7 +256,7 @@ impl Directory {
         from: &Contact,
         session: SessionId,
         target: Option<(ContactId, AppliedRequest)>,
-    ) -> Attempt<()> {
+    ) -> DirectoryResult<()> {
         let mut notes = self.services.contact_reader().notes(from).await?;
         notes.retain(|note| note.session == Some(session));
         for note in notes {
@@ -276,14 +281,15 @@ impl Directory {
         contact: &Contact,
         conversation: &SessionFacts,
         link: &Link,
-    ) -> Attempt<(Contact, WithdrawnValues)> {
+    ) -> DirectoryResult<(Contact, WithdrawnValues)> {
         let reader = self.services.contact_reader();
         let before = contact.profile(link.contact).ok_or(ContactError::NoContact)?;
         let mut after = before.clone();
         let departure = reader.departure(conversation, link);
         let mut remaining = Vec::new();
         if before.depends_on(&departure) {
-            remaining = reader.visits(&Contact::single(before.clone()), &[conversation.session]).await?;
+            remaining =
+                reader.linked_sessions(&Contact::single(before.clone()), &[conversation.session]).await?;
         }
         let withdrawn = after.withdraw(&departure, &remaining);
         if after != *before {
@@ -297,25 +303,25 @@ impl Directory {
     }
 
     /// Stores a contact that a conversation has left. If it has lost all identifiers but holds data from staff,
-    /// it keeps `last`; otherwise nobody could find that data to export or erase it.
+    /// it keeps `last_identifier`; otherwise nobody could find that data to export or erase it.
     async fn store_remainder(
         &self,
         before: &Contact,
         mut after: Contact,
-        last: Option<Identifier>,
+        last_identifier: Option<Identifier>,
         session: SessionId,
-    ) -> Attempt<()> {
-        if let Some(last) = last
+    ) -> DirectoryResult<()> {
+        if let Some(last_identifier) = last_identifier
             && after.identifiers().is_empty()
             && self.has_staff_data(&after).await?
             && let Some(holder) = before.profiles().iter().find(|profile| !profile.identifiers.is_empty())
         {
-            after.update_profile(holder.id, |profile| profile.keep_findable(&last, session));
+            after.update_profile(holder.id, |profile| profile.keep_findable(&last_identifier, session));
         }
         self.store(Some(before), after).await.map(drop)
     }
 
-    async fn has_staff_data(&self, contact: &Contact) -> Attempt<bool> {
+    async fn has_staff_data(&self, contact: &Contact) -> DirectoryResult<bool> {
         let reader = self.services.contact_reader();
         let is_blocked = contact.profiles().iter().any(|profile| !profile.blocks.is_empty());
         Ok(is_blocked

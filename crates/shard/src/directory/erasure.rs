@@ -10,7 +10,7 @@ use holdfast_store::contacts::keys::Subject;
 use holdfast_store::contacts::{HistoryRow, erasure, rows};
 use holdfast_store::erasure::ERASURE_TIMESTAMP;
 
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 /// The history rows that are deleted under one set of locks.
 const ROWS_PER_ROUND: usize = 128;
@@ -18,13 +18,14 @@ const DELETES_PER_WRITE: usize = 64;
 
 impl Directory {
     /// Deletes an erased conversation's history row, and then its link. The stub prevents a new link.
-    pub(super) async fn unlink(&self, session: SessionId) -> Attempt<()> {
+    pub(super) async fn unlink(&self, session: SessionId) -> DirectoryResult<()> {
         let _subjects = self.lock_subjects(&[session.0], &[]).await;
         let (head, link) = self.services.contact_reader().stored_head_and_link(session).await?;
         let stub = head.filter(|head| head.erased);
-        let stub = stub.ok_or(ContactError::Malformed { field: "session", wants: "must be erased first" })?;
+        let stub =
+            stub.ok_or(ContactError::Malformed { field: "session", requirement: "must be erased first" })?;
         if let Some(link) = link {
-            let entry = (stub.started, Subject::Conversation(session));
+            let entry = (stub.started_at, Subject::Conversation(session));
             self.write(vec![erasure::delete_history(link.contact, entry)]).await;
         }
         self.write(vec![erasure::delete_link(session)]).await;
@@ -33,7 +34,7 @@ impl Directory {
 
     /// Deletes the history in rounds, and then the profiles. Sessions and items must be locked before contacts,
     /// so each round locks those that the one before has found.
-    pub(super) async fn erase_contact(&self, request: &ContactErasure) -> Attempt<ErasureResult> {
+    pub(super) async fn erase_contact(&self, request: &ContactErasure) -> DirectoryResult<ErasureResult> {
         let reader = self.services.contact_reader();
         let mut erased = ErasureResult::default();
         let mut round = Vec::<HistoryRow>::new();
@@ -49,11 +50,11 @@ impl Directory {
                 return Ok(erased);
             }
             for row in history.extract_if(.., |row| round.contains(row)).collect::<Vec<_>>() {
-                erased.items += u64::from(self.erase_entry(&contact, &row).await?);
+                erased.erased_items += u64::from(self.erase_entry(&contact, &row).await?);
             }
             let held = contact.identifiers();
             if history.is_empty() && held == identifiers {
-                erased.notes = self.empty_profiles(&contact).await?;
+                erased.erased_notes = self.empty_profiles(&contact).await?;
                 erased.emptied_profiles = contact.profiles().iter().map(|profile| profile.id).collect();
                 return Ok(erased);
             }
@@ -68,7 +69,7 @@ impl Directory {
         contact: &Contact,
         history: &[HistoryRow],
         request: &ContactErasure,
-    ) -> Attempt<bool> {
+    ) -> DirectoryResult<bool> {
         let Some(since) = request.unused_since else { return Ok(false) };
         // An item changes the profile only if it is the first of its unit or year.
         if history.iter().any(|row| row.session().is_none() && row.at >= since) {
@@ -92,7 +93,7 @@ impl Directory {
     }
 
     /// Deletes what a history row refers to, and then the row. Returns whether that was an item.
-    async fn erase_entry(&self, contact: &Contact, row: &HistoryRow) -> Attempt<bool> {
+    async fn erase_entry(&self, contact: &Contact, row: &HistoryRow) -> DirectoryResult<bool> {
         let is_item = match row.subject {
             Subject::Conversation(session) => {
                 self.relink_to_own_contact(contact, session, row).await.map(|()| false)?
@@ -110,7 +111,7 @@ impl Directory {
         contact: &Contact,
         session: SessionId,
         row: &HistoryRow,
-    ) -> Attempt<()> {
+    ) -> DirectoryResult<()> {
         let (head, link) = self.services.contact_reader().stored_head_and_link(session).await?;
         let Some(link) = link.filter(|link| contact.profile(link.contact).is_some()) else { return Ok(()) };
         if head.is_some_and(|head| head.erased) {
@@ -119,13 +120,13 @@ impl Directory {
             let own = Link {
                 contact: session.into(),
                 verified: false,
-                decision_position: self.next_decision(),
+                decision_position: self.next_decision_position(),
                 ..link
             };
             let unit = row.unit.clone();
-            let started = row.at;
+            let started_at = row.at;
             self.store_link(
-                &SessionFacts { session, unit, started_at: started, identifiers: Vec::new(), name: None },
+                &SessionFacts { session, unit, started_at, identifiers: Vec::new(), name: None },
                 own,
             )
             .await?;
@@ -135,7 +136,7 @@ impl Directory {
 
     /// Returns whether the item was still stored. Its change row is written even if it was not, because an
     /// earlier attempt may have stopped before that.
-    async fn erase_item(&self, contact: &Contact, id: EntryId, row: &HistoryRow) -> Attempt<bool> {
+    async fn erase_item(&self, contact: &Contact, id: EntryId, row: &HistoryRow) -> DirectoryResult<bool> {
         let item = self.services.contact_reader().item(id).await?;
         if item.as_ref().is_some_and(|item| contact.profile(item.contact).is_none()) {
             return Ok(false);
@@ -150,7 +151,7 @@ impl Directory {
 
     /// Empties the members and then the survivor, and returns the number of deleted notes. Only a profile names
     /// its identifier rows, and retention finds it through its list row, hence the order.
-    async fn empty_profiles(&self, contact: &Contact) -> Attempt<u64> {
+    async fn empty_profiles(&self, contact: &Contact) -> DirectoryResult<u64> {
         let mut count = 0;
         for profile in contact.profiles().iter().rev() {
             let mut deletes = self.services.contact_reader().note_deletes(profile.id).await?;

@@ -6,10 +6,10 @@ use holdfast_domain::contact::import::{ContactImport, ContactImportOutcome, Prof
 use holdfast_domain::contact::{ExternalItem, Link, scope};
 use holdfast_store::contacts::rows;
 
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 impl Directory {
-    pub(super) async fn import(&self, request: &ContactImport) -> Attempt<ContactImportOutcome> {
+    pub(super) async fn import(&self, request: &ContactImport) -> DirectoryResult<ContactImportOutcome> {
         match request {
             ContactImport::Profile(import) => self.import_profile(import).await,
             ContactImport::Item(item) => self.import_item(item).await,
@@ -19,7 +19,7 @@ impl Directory {
     }
 
     /// The profile is stored before its notes, so that an erasure finds them, and again after them.
-    async fn import_profile(&self, import: &ProfileImport) -> Attempt<ContactImportOutcome> {
+    async fn import_profile(&self, import: &ProfileImport) -> DirectoryResult<ContactImportOutcome> {
         let id = import.profile.id;
         let _subjects = self.lock_subjects(&[id.0], &import.profile.identifiers).await;
         let (_guard, _) = self.lock_candidates(&[id]).await?;
@@ -43,7 +43,7 @@ impl Directory {
         Ok(outcome)
     }
 
-    async fn import_item(&self, item: &ExternalItem) -> Attempt<ContactImportOutcome> {
+    async fn import_item(&self, item: &ExternalItem) -> DirectoryResult<ContactImportOutcome> {
         let _subjects = self.lock_subjects(&[item.id.0.to_be_bytes()], &[]).await;
         let outcome = match self.services.contact_reader().item(item.id).await? {
             Some(stored) if stored != *item => return Ok(ContactImportOutcome::Conflict),
@@ -57,7 +57,7 @@ impl Directory {
         Ok(outcome)
     }
 
-    async fn import_link(&self, session: SessionId, link: &Link) -> Attempt<ContactImportOutcome> {
+    async fn import_link(&self, session: SessionId, link: &Link) -> DirectoryResult<ContactImportOutcome> {
         let _subjects = self.lock_subjects(&[session.0], &[]).await;
         let reader = self.services.contact_reader();
         let (Some(head), old) = reader.head_and_link(session).await? else {
@@ -73,16 +73,16 @@ impl Directory {
         {
             self.leave_profile(&reader.session_facts(&head), old, false).await?;
         }
-        let Some(_guard) = self.add_history(link.contact, &head.unit, head.started).await? else {
+        let Some(_guard) = self.add_history(link.contact, &head.unit, head.started_at).await? else {
             return self.absence_reason(link.contact).await;
         };
         let conversation = reader.session_facts(&head);
-        let link = link.merged_with(old.as_ref(), self.next_decision());
+        let link = link.merged_with(old.as_ref(), self.next_decision_position());
         self.store_moved_link(&conversation, link, old.as_ref().map(|it| it.contact)).await?;
         Ok(old.map_or(ContactImportOutcome::Added, |_| ContactImportOutcome::Updated))
     }
 
-    async fn identify_imported(&self, session: SessionId) -> Attempt<ContactImportOutcome> {
+    async fn identify_imported(&self, session: SessionId) -> DirectoryResult<ContactImportOutcome> {
         let reader = self.services.contact_reader();
         let conversation = match reader.head_and_link(session).await? {
             (None, _) => return Ok(ContactImportOutcome::Erased),
@@ -100,7 +100,7 @@ impl Directory {
         id: ContactId,
         unit: &str,
         at: Time,
-    ) -> Attempt<Option<super::locks::Guard<'_>>> {
+    ) -> DirectoryResult<Option<super::locks::LockGuard<'_>>> {
         let (guard, mut found) = self.lock_candidates(&[id]).await?;
         let Some(before) = found.pop() else { return Ok(None) };
         let mut after = before.clone();
@@ -113,7 +113,7 @@ impl Directory {
     }
 
     /// Why there is no stored contact with this id. Only an erased one has a profile.
-    async fn absence_reason(&self, id: ContactId) -> Attempt<ContactImportOutcome> {
+    async fn absence_reason(&self, id: ContactId) -> DirectoryResult<ContactImportOutcome> {
         let profile = self.services.contact_reader().profile(id).await?;
         Ok(profile.map_or(ContactImportOutcome::NoContact, |_| ContactImportOutcome::Erased))
     }

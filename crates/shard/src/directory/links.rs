@@ -11,7 +11,7 @@ use holdfast_domain::session::{Head, language};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::selection::SelectedContact;
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 /// A contact is logged as a possible placeholder if its last [`limits::RECENT_SESSIONS_MAX`] conversations began within
 /// this many milliseconds.
@@ -20,7 +20,7 @@ const PLACEHOLDER_WINDOW_MS: u64 = 3_600_000;
 const LOGGED_PLACEHOLDERS_MAX: usize = 256;
 
 impl Directory {
-    pub(super) async fn identify(&self, request: &IdentifyRequest) -> Attempt<Identification> {
+    pub(super) async fn identify(&self, request: &IdentifyRequest) -> DirectoryResult<Identification> {
         let conversation = &request.conversation;
         let sessions = [conversation.session.0, request.reopened_session.unwrap_or(conversation.session).0];
         let mut guard = self.lock_subjects(&sessions, &conversation.identifiers).await;
@@ -53,7 +53,7 @@ impl Directory {
         };
         let (link, mut contact) = self.follow_correction(request, linked).await?;
         let link = self.add_late_values(conversation, link, &mut contact).await?;
-        let visit = link.visit(conversation);
+        let visit = link.linked_session(conversation);
         let may_change =
             self.is_verified(&visit) && contact.is_visible_in(std::slice::from_ref(&conversation.unit));
         if let Some(tags) = request.tags.as_ref().filter(|_| may_change) {
@@ -78,7 +78,7 @@ impl Directory {
         conversation: &SessionFacts,
         inherits: Option<SessionId>,
         author: Option<&str>,
-    ) -> Attempt<Option<(Link, Contact)>> {
+    ) -> DirectoryResult<Option<(Link, Contact)>> {
         let reader = self.services.contact_reader();
         let (head, link) = reader.stored_head_and_link(conversation.session).await?;
         if head.is_some_and(|head| head.erased) {
@@ -99,7 +99,7 @@ impl Directory {
         };
         let (contact, link) = if let Some(inherited) = inherited {
             let (contact, verified) = self.inherit_contact(conversation, &inherited, request).await?;
-            let link = Link::new(inherited.contact, verified, self.next_decision());
+            let link = Link::new(inherited.contact, verified, self.next_decision_position());
             (contact, Link { is_manually_chosen: inherited.is_manually_chosen, ..link })
         } else if conversation.identifiers.is_empty() {
             return Ok(None);
@@ -108,8 +108,9 @@ impl Directory {
                 profile.add_history(&conversation.unit, conversation.started_at)
             };
             let scope = self.scope_of(conversation, author);
-            let SelectedContact { contact, profile, decision } =
-                self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
+            let SelectedContact { contact, profile, decision } = self
+                .select_contact_for(&scope, Some(conversation), &conversation.identifiers, request, fill)
+                .await?;
             (contact, Link::new(profile, decision.verified, decision.position))
         };
         let link = Link { supplied_values: Some(SuppliedValues::from_session(conversation)), ..link };
@@ -129,7 +130,7 @@ impl Directory {
     }
 
     /// A conversation's link, unless its contact was erased while the conversation was held.
-    async fn inheritable_link(&self, session: SessionId) -> Attempt<Option<Link>> {
+    async fn inheritable_link(&self, session: SessionId) -> DirectoryResult<Option<Link>> {
         let reader = self.services.contact_reader();
         let Some(link) = reader.link(session).await? else { return Ok(None) };
         Ok(reader.contact(link.contact).await?.map(|_| link))
@@ -140,7 +141,7 @@ impl Directory {
         &self,
         conversation: &SessionFacts,
         mut link: Link,
-    ) -> Attempt<(Link, Contact)> {
+    ) -> DirectoryResult<(Link, Contact)> {
         if self.is_earlier_epoch(link.stamp) {
             link = self.store_link(conversation, link).await?;
         }
@@ -162,7 +163,7 @@ impl Directory {
         conversation: &SessionFacts,
         link: &Link,
         request: AppliedRequest,
-    ) -> Attempt<(Contact, bool)> {
+    ) -> DirectoryResult<(Contact, bool)> {
         let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
         let mut after = before.clone();
         let mut verified = link.verified;
@@ -199,7 +200,7 @@ impl Directory {
         conversation: &SessionFacts,
         link: &Link,
         contact: &Contact,
-    ) -> Attempt<Identification> {
+    ) -> DirectoryResult<Identification> {
         let units = vec![conversation.unit.clone()];
         let query = HistoryQuery {
             units,
@@ -218,19 +219,19 @@ impl Directory {
             .collect();
         if recent
             .get(limits::RECENT_SESSIONS_MAX - 1)
-            .is_some_and(|(head, _)| conversation.started_at.since(head.started) < PLACEHOLDER_WINDOW_MS)
+            .is_some_and(|(head, _)| conversation.started_at.since(head.started_at) < PLACEHOLDER_WINDOW_MS)
             || SharedNumbers::has_shared_number(&contact.survivor().identifiers)
         {
             self.log_placeholder(contact.id());
         }
-        let served = recent.into_iter().filter(|(head, _)| head.started <= conversation.started_at);
+        let served = recent.into_iter().filter(|(head, _)| head.started_at <= conversation.started_at);
         let served: Vec<(PreviousSession, bool)> = served
             .filter_map(|(head, verified)| {
                 Some((
                     PreviousSession {
                         session: head.id,
                         agent: self.last_human_agent(head)?,
-                        at: head.started,
+                        at: head.started_at,
                     },
                     verified,
                 ))
@@ -239,7 +240,8 @@ impl Directory {
         // Flows show `previous` to a verified customer, and an unverified conversation may be someone else's.
         let previous =
             served.iter().find(|(_, verified)| *verified || !link.verified).map(|(it, _)| it.clone());
-        let mut disclosure = self.visible_to_flow(&link.visit(conversation), contact, served).await?;
+        let mut disclosure =
+            self.visible_to_flow(&link.linked_session(conversation), contact, served).await?;
         let language =
             disclosure.as_ref().and_then(|_| contact.attributes().remove(language::CONTACT_ATTRIBUTE));
         disclosure.take_if(|part| link.verified && part.previous == previous && part.tags == contact.tags());
@@ -269,7 +271,7 @@ impl Directory {
         visit: &LinkedSession,
         contact: &Contact,
         served: Vec<(PreviousSession, bool)>,
-    ) -> Attempt<Option<DisclosedContact>> {
+    ) -> DirectoryResult<Option<DisclosedContact>> {
         if !self.is_verified(visit) {
             return Ok(None);
         }
@@ -280,7 +282,7 @@ impl Directory {
         };
         for (previous, verified) in served {
             if verified && visit.verified
-                || reader.visit(contact, previous.session).await?.is_some_and(is_own)
+                || reader.linked_session(contact, previous.session).await?.is_some_and(is_own)
             {
                 return Ok(Some(DisclosedContact { previous: Some(previous), tags }));
             }
@@ -321,7 +323,7 @@ impl Directory {
         conversation: &SessionFacts,
         mut link: Link,
         contact: &mut Contact,
-    ) -> Attempt<Link> {
+    ) -> DirectoryResult<Link> {
         let Some(profile) = contact.profile(link.contact).filter(|profile| profile.is_stored()) else {
             return Ok(link);
         };
@@ -343,7 +345,7 @@ impl Directory {
         let mut after = before.clone();
         if let Some(own) = before.profile(link.contact).filter(|_| !replaced.identifiers.is_empty()) {
             let reader = self.services.contact_reader();
-            let remaining = reader.visits(&Contact::single(own.clone()), &[visit.session]).await?;
+            let remaining = reader.linked_sessions(&Contact::single(own.clone()), &[visit.session]).await?;
             after.update_profile(link.contact, |profile| {
                 profile.redact(&replaced, &reader.departure(conversation, &link), &remaining);
                 profile.add_replaced(visit.session, &replaced.identifiers);

@@ -8,13 +8,13 @@ use holdfast_base::types::ContactId;
 use holdfast_domain::contact::{Contact, ContactError, Identifier};
 use tokio::sync::{Mutex, MutexGuard};
 
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 const STRIPES: u64 = 1_024;
 
-pub(super) struct Locks(Box<[Mutex<()>]>);
+pub(super) struct StripedLocks(Box<[Mutex<()>]>);
 
-pub(super) struct Guard<'a>(#[expect(dead_code, reason = "held for its drop")] Vec<MutexGuard<'a, ()>>);
+pub(super) struct LockGuard<'a>(#[expect(dead_code, reason = "held for its drop")] Vec<MutexGuard<'a, ()>>);
 
 /// Which contacts a read finds.
 #[derive(Clone, Copy)]
@@ -26,26 +26,26 @@ enum Lookup {
     IncludingErased,
 }
 
-impl Locks {
+impl StripedLocks {
     pub(super) fn new() -> Self {
         Self((0..STRIPES).map(|_| Mutex::new(())).collect())
     }
 
-    async fn lock(&self, keys: &BTreeSet<[u8; 16]>) -> Guard<'_> {
+    async fn lock(&self, keys: &BTreeSet<[u8; 16]>) -> LockGuard<'_> {
         let stripe = |key: &[u8; 16]| (xxhash_rust::xxh3::xxh3_64(key) % STRIPES) as usize;
         let stripes: BTreeSet<usize> = keys.iter().map(stripe).collect();
         let mut guards = Vec::with_capacity(stripes.len());
         for stripe in stripes {
             guards.push(self.0[stripe].lock().await);
         }
-        Guard(guards)
+        LockGuard(guards)
     }
 }
 
 impl Directory {
     /// Locks identifiers and the ids that a request names. A contact's id is among them because it may be a
     /// session's, whose link is written when its own contact gets rows.
-    pub(super) async fn lock_subjects(&self, ids: &[[u8; 16]], identifiers: &[Identifier]) -> Guard<'_> {
+    pub(super) async fn lock_subjects(&self, ids: &[[u8; 16]], identifiers: &[Identifier]) -> LockGuard<'_> {
         let terms = identifiers.iter().flat_map(|identifier| self.services.hasher.lookup_terms(identifier));
         let keys: BTreeSet<[u8; 16]> = terms.map(u128::to_be_bytes).chain(ids.iter().copied()).collect();
         self.subject_locks.lock(&keys).await
@@ -57,7 +57,7 @@ impl Directory {
         &self,
         ids: &[ContactId],
         lookup: Lookup,
-    ) -> Attempt<(Guard<'_>, Vec<Option<Contact>>)> {
+    ) -> DirectoryResult<(LockGuard<'_>, Vec<Option<Contact>>)> {
         let reader = self.services.contact_reader();
         let read = |id: ContactId| {
             let reader = &reader;
@@ -71,7 +71,7 @@ impl Directory {
         };
         let mut locked: BTreeSet<[u8; 16]> = ids.iter().map(|id| id.0).collect();
         loop {
-            let guard = self.contacts.lock(&locked).await;
+            let guard = self.contact_locks.lock(&locked).await;
             let contacts = try_join_all(ids.iter().copied().map(&read)).await?;
             let count = locked.len();
             locked.extend(contacts.iter().flatten().flat_map(Contact::profiles).map(|profile| profile.id.0));
@@ -82,13 +82,19 @@ impl Directory {
     }
 
     /// Locks and reads a contact with its members, even if it is erased.
-    pub(super) async fn lock_including_erased(&self, id: ContactId) -> Attempt<(Guard<'_>, Option<Contact>)> {
+    pub(super) async fn lock_including_erased(
+        &self,
+        id: ContactId,
+    ) -> DirectoryResult<(LockGuard<'_>, Option<Contact>)> {
         let (guard, mut contacts) = self.lock_and_read(&[id], Lookup::IncludingErased).await?;
         Ok((guard, contacts.pop().flatten()))
     }
 
     /// Locks and reads the stored contacts among these ids, each once.
-    pub(super) async fn lock_candidates(&self, ids: &[ContactId]) -> Attempt<(Guard<'_>, Vec<Contact>)> {
+    pub(super) async fn lock_candidates(
+        &self,
+        ids: &[ContactId],
+    ) -> DirectoryResult<(LockGuard<'_>, Vec<Contact>)> {
         let (guard, contacts) = self.lock_and_read(ids, Lookup::Stored).await?;
         let mut seen = BTreeSet::new();
         Ok((guard, contacts.into_iter().flatten().filter(|contact| seen.insert(contact.id())).collect()))
@@ -98,7 +104,7 @@ impl Directory {
     pub(super) async fn lock_contacts<const N: usize>(
         &self,
         ids: [ContactId; N],
-    ) -> Attempt<(Guard<'_>, [Contact; N])> {
+    ) -> DirectoryResult<(LockGuard<'_>, [Contact; N])> {
         let (guard, contacts) = self.lock_and_read(&ids, Lookup::Any).await?;
         let found: Vec<Contact> = contacts.into_iter().flatten().collect();
         Ok((guard, found.try_into().map_err(|_| ContactError::NoContact)?))

@@ -53,7 +53,7 @@ use holdfast_store::journal::Epoch;
 use holdfast_store::rows::{FenceState, ReadError, WriteRejection};
 use parking_lot::Mutex;
 
-use self::locks::Locks;
+use self::locks::StripedLocks;
 use crate::fence::FenceChecks;
 use crate::services::NodeServices;
 
@@ -71,7 +71,7 @@ enum Failure {
     #[error("a contact row has a stamp that this directory cannot exceed")]
     Superseded,
     #[error("a conversation did not receive its contact's tags: {0}")]
-    Unreached(RequestError),
+    RetagFailed(RequestError),
 }
 
 impl Failure {
@@ -82,7 +82,7 @@ impl Failure {
     }
 }
 
-type Attempt<T> = Result<T, Failure>;
+type DirectoryResult<T> = Result<T, Failure>;
 
 /// The directory of one epoch.
 pub struct Directory {
@@ -90,9 +90,9 @@ pub struct Directory {
     fence_checks: FenceChecks,
     epoch: Epoch,
     /// Locks on sessions and identifiers. A request takes them before any lock on contacts.
-    subject_locks: Locks,
-    contacts: Locks,
-    decisions: AtomicU64,
+    subject_locks: StripedLocks,
+    contact_locks: StripedLocks,
+    decision_count: AtomicU64,
     in_flight: AtomicUsize,
     logged_placeholders: Mutex<VecDeque<ContactId>>,
 }
@@ -105,9 +105,9 @@ impl Directory {
             services,
             fence_checks,
             epoch,
-            subject_locks: Locks::new(),
-            contacts: Locks::new(),
-            decisions: AtomicU64::new(0),
+            subject_locks: StripedLocks::new(),
+            contact_locks: StripedLocks::new(),
+            decision_count: AtomicU64::new(0),
             in_flight: AtomicUsize::new(0),
             logged_placeholders: Mutex::default(),
         }
@@ -148,21 +148,21 @@ impl Directory {
             ContactRequest::Unlink(_) | ContactRequest::Erase(_) | ContactRequest::Withdraw(_)
         );
         let result = match self.services.rows.input_rejection() {
-            Some(WriteRejection::Full) if is_erasure => self.outcome(&request).await,
+            Some(WriteRejection::Full) if is_erasure => self.perform_confirmed(&request).await,
             Some(WriteRejection::Full) => Err(RequestError::StoreFull),
             Some(WriteRejection::Busy) => {
                 holdfast_metrics::count_shed("store");
                 Err(RequestError::Busy { retry_ms: holdfast_base::limits::RESEND_INTERVAL_MS })
             }
             Some(WriteRejection::Closing) => Err(RequestError::Closing),
-            None => self.outcome(&request).await,
+            None => self.perform_confirmed(&request).await,
         };
         // The caller may have stopped waiting.
         let _ = reply.send(result);
     }
 
     /// Performs a request. Even a rejection is disclosed only after a clean fence check.
-    async fn outcome(&self, request: &ContactRequest) -> Result<DirectoryResponse, RequestError> {
+    async fn perform_confirmed(&self, request: &ContactRequest) -> Result<DirectoryResponse, RequestError> {
         let began = self.services.runtime.monotonic_nanos();
         let outcome = match self.perform(request).await {
             Ok(outcome) => outcome,
@@ -182,7 +182,7 @@ impl Directory {
         Ok(outcome)
     }
 
-    async fn perform(&self, request: &ContactRequest) -> Attempt<DirectoryResponse> {
+    async fn perform(&self, request: &ContactRequest) -> DirectoryResult<DirectoryResponse> {
         match request {
             ContactRequest::Identify(identify) => {
                 self.identify(identify).await.map(DirectoryResponse::Identified)
@@ -206,7 +206,7 @@ impl Directory {
     }
 
     /// The next position in the order of decisions. The caller holds the locks of its decision.
-    fn next_decision(&self) -> u128 {
-        (u128::from(self.epoch.0) << 64) | u128::from(self.decisions.fetch_add(1, Ordering::Relaxed))
+    fn next_decision_position(&self) -> u128 {
+        (u128::from(self.epoch.0) << 64) | u128::from(self.decision_count.fetch_add(1, Ordering::Relaxed))
     }
 }

@@ -9,7 +9,7 @@ use holdfast_domain::contact::Profile;
 use holdfast_store::contacts::prefixes::PrefixBackfill;
 use holdfast_store::rows::Mutation;
 
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 const CONCURRENT_PROFILES: usize = 16;
 
@@ -20,16 +20,17 @@ impl Directory {
         stored: Option<&Profile>,
         after: &Profile,
     ) -> (Vec<Mutation>, Vec<Mutation>) {
-        let is_earlier = stored.is_some_and(|stored| self.is_earlier_epoch(stored.stamp));
+        let is_earlier_epoch = stored.is_some_and(|stored| self.is_earlier_epoch(stored.stamp));
         let is_same =
             stored.is_some_and(|old| old.names == after.names && old.identifiers == after.identifiers);
-        if is_same && !is_earlier {
+        if is_same && !is_earlier_epoch {
             return (Vec::new(), Vec::new());
         }
         let hasher = &self.services.hasher;
         let old = stored.map(|old| hasher.prefix_rows(old)).unwrap_or_default();
         let new = hasher.prefix_rows(after);
-        let added = new.iter().filter(|row| is_earlier || !old.contains(row)).map(|row| row.put(after.stamp));
+        let added =
+            new.iter().filter(|row| is_earlier_epoch || !old.contains(row)).map(|row| row.put(after.stamp));
         (added.collect(), old.difference(&new).map(|row| row.delete(after.stamp)).collect())
     }
 
@@ -41,7 +42,7 @@ impl Directory {
         }
     }
 
-    async fn resume_prefixes(&self) -> Attempt<()> {
+    async fn resume_prefixes(&self) -> DirectoryResult<()> {
         // A store with only one configuration holds no earlier profiles.
         let is_new = self.services.centers.current().version <= 1;
         let mut progress = self.services.contact_reader().prefix_progress().await?;
@@ -61,14 +62,18 @@ impl Directory {
         Ok(())
     }
 
-    async fn store_prefix_progress(&self, progress: &mut PrefixBackfill, buckets: u64) -> Attempt<()> {
+    async fn store_prefix_progress(
+        &self,
+        progress: &mut PrefixBackfill,
+        buckets: u64,
+    ) -> DirectoryResult<()> {
         *progress = PrefixBackfill { stamp: self.next_stamp(progress.stamp)?, buckets_done: buckets };
         self.write(vec![progress.put()]).await;
         Ok(())
     }
 
     /// Returns the number of its profiles.
-    async fn index_bucket(&self, bucket: u8) -> Attempt<usize> {
+    async fn index_bucket(&self, bucket: u8) -> DirectoryResult<usize> {
         let reader = self.services.contact_reader();
         let mut after = None;
         let mut count = 0;
@@ -86,7 +91,7 @@ impl Directory {
     }
 
     /// The lock keeps an erasure or an edit from passing between the read and the write.
-    async fn index_profile(&self, id: ContactId) -> Attempt<()> {
+    async fn index_profile(&self, id: ContactId) -> DirectoryResult<()> {
         let (_guard, contact) = self.lock_including_erased(id).await?;
         if let Some(profile) = contact.as_ref().and_then(|contact| contact.profile(id)) {
             self.write(self.prefix_changes(None, profile).0).await;

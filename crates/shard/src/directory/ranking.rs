@@ -9,7 +9,7 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::RequestError;
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
-use super::{Attempt, Directory, Failure};
+use super::{Directory, DirectoryResult, Failure};
 
 /// A contact's newest conversations, of which the open ones learn a change of its tags.
 const RETAGGED_SESSIONS_MAX: usize = 20;
@@ -20,7 +20,7 @@ impl Directory {
         &self,
         request: &ContactRequest,
         outcome: &DirectoryResponse,
-    ) -> Attempt<()> {
+    ) -> DirectoryResult<()> {
         if self.services.centers.current().level < 7 {
             return Ok(());
         }
@@ -52,8 +52,8 @@ impl Directory {
         }
     }
 
-    /// `informed` gets the tags with the request's result. The lock keeps two runs in the order of their reads.
-    async fn retag(&self, id: ContactId, informed: Option<SessionId>) -> Attempt<()> {
+    /// `skipped_session` gets the tags with the request's result. The lock keeps two runs in the order of their reads.
+    async fn retag(&self, id: ContactId, skipped_session: Option<SessionId>) -> DirectoryResult<()> {
         let (_guard, mut found) = self.lock_candidates(&[id]).await?;
         let Some(contact) = found.pop() else { return Ok(()) };
         let reader = self.services.contact_reader();
@@ -61,16 +61,16 @@ impl Directory {
         let query = HistoryQuery { units, limit: RETAGGED_SESSIONS_MAX, cursor: None, include_items: false };
         for entry in reader.history(&contact, &query).await?.entries {
             let HistoryEntry::Conversation { head, .. } = entry else { continue };
-            if head.state == RecordState::Closed || Some(head.id) == informed {
+            if head.state == RecordState::Closed || Some(head.id) == skipped_session {
                 continue;
             }
-            let Some((_, visit)) = reader.visit(&contact, head.id).await? else { continue };
+            let Some((_, visit)) = reader.linked_session(&contact, head.id).await? else { continue };
             let act = Act::Identified(ContactIdentified::retagged(head.id, contact.tags_for(&visit)).into());
             let id = MessageId(format!("tags-{:032x}", self.services.runtime.random()));
             let request = ActRequest { by: Actor::System, id, known_seq: None, act };
-            match self.services.local_shards.ask_session(head.id, request).await {
+            match self.services.local_shards.act_on_session(head.id, request).await {
                 Ok(_) | Err(RequestError::Rejected(_) | RequestError::Quarantined) => {}
-                Err(error) => return Err(Failure::Unreached(error)),
+                Err(error) => return Err(Failure::RetagFailed(error)),
             }
         }
         Ok(())

@@ -10,7 +10,7 @@ use holdfast_domain::contact::{
     limits, matching,
 };
 
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 /// Contacts that are tried for a free id, among those created from one identifier.
 const FREE_ID_ATTEMPTS_MAX: u128 = 8;
@@ -28,27 +28,27 @@ pub(super) struct SelectedContact {
 impl Directory {
     /// Selects or creates a contact, and stores it with the identifiers and with what `fill` adds. `fill` is
     /// told whether the profile is new. The caller has locked the identifiers.
-    pub(super) async fn select(
+    pub(super) async fn select_contact(
         &self,
         scope: &LookupScope<'_>,
         identifiers: &[Identifier],
         request: AppliedRequest,
         fill: impl FnOnce(&mut Profile, bool) + Send,
-    ) -> Attempt<SelectedContact> {
-        self.select_for(scope, None, identifiers, request, fill).await
+    ) -> DirectoryResult<SelectedContact> {
+        self.select_contact_for(scope, None, identifiers, request, fill).await
     }
 
     /// Like [`Self::select`]. If a conversation supplied the identifiers, its name is added too.
-    pub(super) async fn select_for(
+    pub(super) async fn select_contact_for(
         &self,
         scope: &LookupScope<'_>,
         conversation: Option<&SessionFacts>,
         identifiers: &[Identifier],
         request: AppliedRequest,
         fill: impl FnOnce(&mut Profile, bool) + Send,
-    ) -> Attempt<SelectedContact> {
+    ) -> DirectoryResult<SelectedContact> {
         let own_id = self.services.hasher.anonymous_contact_id(request.id);
-        let mut ids = self.candidates(identifiers).await?;
+        let mut ids = self.candidate_ids(identifiers).await?;
         // Those who type a common number must not use up the ids under which its real owner is found.
         let is_common =
             conversation.is_some() && !ids.is_empty() && identifiers.iter().any(Identifier::is_guessable);
@@ -68,7 +68,7 @@ impl Directory {
         let by =
             if conversation.is_none() && scope.is_staff() { StatedBy::Staff } else { StatedBy::Conversation };
         candidates.retain(|it| scope.may_select(it, &supplied));
-        self.drop_other_people(&mut candidates, &supplied, by);
+        self.drop_coincidental_matches(&mut candidates, &supplied, by);
         let ranked = conversation.map(|_| matching::in_match_order(identifiers, &candidates));
         let identifiers = ranked.as_deref().unwrap_or(identifiers);
         let mut found =
@@ -90,7 +90,8 @@ impl Directory {
             (None, None) => return Err(ContactError::IdReused.into()),
         };
         let before = found.map(|found| found.contact);
-        let decision = MatchDecision { position: self.next_decision(), verified, created: before.is_none() };
+        let decision =
+            MatchDecision { position: self.next_decision_position(), verified, created: before.is_none() };
         match conversation {
             Some(conversation) => {
                 let visit = LinkedSession { session: conversation.session, verified, supplied };
@@ -116,18 +117,23 @@ impl Directory {
     }
 
     /// Removes the candidates that share an identifier with the request, but may describe someone else.
-    fn drop_other_people(&self, candidates: &mut Vec<Contact>, request: &SuppliedValues, by: StatedBy) {
+    fn drop_coincidental_matches(
+        &self,
+        candidates: &mut Vec<Contact>,
+        request: &SuppliedValues,
+        by: StatedBy,
+    ) {
         candidates.retain(|it| by != StatedBy::Staff || it.accepts_lookup(&request.identifiers));
         let all: Vec<&Contact> = candidates.iter().collect();
-        let strangers: Vec<ContactId> = candidates
+        let coincidental: Vec<ContactId> = candidates
             .iter()
             .filter(|it| is_coincidental_match(it, &all, request, by))
             .map(Contact::id)
             .collect();
-        if strangers.len() >= SHARED_NUMBER_LOG_MIN {
-            self.log_placeholder(strangers[0]);
+        if coincidental.len() >= SHARED_NUMBER_LOG_MIN {
+            self.log_placeholder(coincidental[0]);
         }
-        candidates.retain(|it| !strangers.contains(&it.id()));
+        candidates.retain(|it| !coincidental.contains(&it.id()));
     }
 
     /// The contact that the identifiers select among those that the author may only read, unless they select one
@@ -136,14 +142,14 @@ impl Directory {
         &self,
         scope: &LookupScope<'_>,
         identifiers: &[Identifier],
-    ) -> Attempt<Option<Contact>> {
+    ) -> DirectoryResult<Option<Contact>> {
         let units = scope.read_only_units(&self.services.centers.current());
         if units.is_empty() {
             return Ok(None);
         }
-        let (_guard, mut candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
+        let (_guard, mut candidates) = self.lock_candidates(&self.candidate_ids(identifiers).await?).await?;
         candidates.retain(|contact| scope.may_always_select(contact) || contact.is_visible_in(&units));
-        self.drop_other_people(
+        self.drop_coincidental_matches(
             &mut candidates,
             &SuppliedValues::from_identifiers(identifiers),
             StatedBy::Staff,
@@ -157,7 +163,7 @@ impl Directory {
 
     /// The contacts that are listed under the identifiers. If an identifier has more than are read, those
     /// created from it are added, because one of them wins.
-    pub(super) async fn candidates(&self, identifiers: &[Identifier]) -> Attempt<Vec<ContactId>> {
+    pub(super) async fn candidate_ids(&self, identifiers: &[Identifier]) -> DirectoryResult<Vec<ContactId>> {
         let reader = self.services.contact_reader();
         let hasher = &self.services.hasher;
         let mut reads = Vec::new();
@@ -185,7 +191,7 @@ impl Directory {
         preferred: Option<ContactId>,
         origin: &Identifier,
         request: AppliedRequest,
-    ) -> Attempt<ContactId> {
+    ) -> DirectoryResult<ContactId> {
         match preferred {
             Some(id) if self.services.contact_reader().profile(id).await?.is_none() => Ok(id),
             Some(_) | None => self.free_id(origin, request).await,
@@ -194,7 +200,11 @@ impl Directory {
 
     /// The first id for this origin that has no profile. A retry, and an evicted directory's late write, thus
     /// target the same row.
-    pub(super) async fn free_id(&self, origin: &Identifier, request: AppliedRequest) -> Attempt<ContactId> {
+    pub(super) async fn free_id(
+        &self,
+        origin: &Identifier,
+        request: AppliedRequest,
+    ) -> DirectoryResult<ContactId> {
         let reader = self.services.contact_reader();
         for n in 0..FREE_ID_ATTEMPTS_MAX {
             let id = self.services.hasher.contact_id(origin, n);

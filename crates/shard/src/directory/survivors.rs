@@ -9,7 +9,7 @@ use holdfast_domain::contact::{Contact, ContactErasure, Identifier, Link, Profil
 use holdfast_store::contacts::HistoryRow;
 
 use super::selection::SelectedContact;
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 impl Directory {
     /// The caller holds no lock. The contact is not changed, so a retry decides the same.
@@ -17,7 +17,7 @@ impl Directory {
         &self,
         request: &ContactErasure,
         rows: &[HistoryRow],
-    ) -> Attempt<()> {
+    ) -> DirectoryResult<()> {
         let Some(excluded_before) = request.excluded_before else { return Ok(()) };
         let reader = self.services.contact_reader();
         let sessions = rows.iter().filter_map(HistoryRow::session);
@@ -28,17 +28,17 @@ impl Directory {
         let Some(contact) = reader.stored_contact(request.contact).await? else { return Ok(()) };
         let mut held = Vec::new();
         for session in &request.held_sessions {
-            let visit = reader.visit(&contact, *session).await?;
+            let visit = reader.linked_session(&contact, *session).await?;
             held.extend(visit.map(|(_, visit)| visit.supplied.identifiers).unwrap_or_default());
         }
         for session in sessions {
             let (Some(head), Some(link)) = reader.head_and_link(session).await? else { continue };
-            let Some((_, visit)) = reader.visit(&contact, session).await? else { continue };
+            let Some((_, visit)) = reader.linked_session(&contact, session).await? else { continue };
             let added = contact.identifiers_added_through(session, &visit.supplied);
             let SuppliedValues { mut identifiers, name } = visit.supplied;
             identifiers.extend(added);
             let mut conversation = SessionFacts { identifiers, name, ..reader.session_facts(&head) };
-            if head.started < excluded_before {
+            if head.started_at < excluded_before {
                 let departure = reader.departure(&conversation, &link);
                 conversation.identifiers =
                     self.own_identifiers(&contact, conversation.identifiers, (&departure, &held)).await?;
@@ -54,11 +54,11 @@ impl Directory {
         contact: &Contact,
         supplied: Vec<Identifier>,
         others: (&DepartingSession, &[Identifier]),
-    ) -> Attempt<Vec<Identifier>> {
+    ) -> DirectoryResult<Vec<Identifier>> {
         let mut own = Vec::new();
-        for one in supplied {
-            if one.verified || self.is_only_from_kept(contact, &one, others).await? {
-                own.push(one);
+        for identifier in supplied {
+            if identifier.verified || self.is_only_from_kept(contact, &identifier, others).await? {
+                own.push(identifier);
             }
         }
         Ok(own)
@@ -71,7 +71,7 @@ impl Directory {
         contact: &Contact,
         identifier: &Identifier,
         (departure, held): (&DepartingSession, &[Identifier]),
-    ) -> Attempt<bool> {
+    ) -> DirectoryResult<bool> {
         let Some(suppliers) = contact.sole_source_sessions(identifier, departure) else { return Ok(false) };
         for supplier in suppliers {
             // Retention erases a conversation without withdrawing its values.
@@ -83,7 +83,12 @@ impl Directory {
     }
 
     /// Does nothing if the link has changed since it was read. The erasure then deletes the old history row.
-    async fn identify_again(&self, erased: &Contact, conversation: &SessionFacts, old: Link) -> Attempt<()> {
+    async fn identify_again(
+        &self,
+        erased: &Contact,
+        conversation: &SessionFacts,
+        old: Link,
+    ) -> DirectoryResult<()> {
         let session = conversation.session;
         let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
         if self.services.contact_reader().link(session).await?.as_ref() != Some(&old) {
@@ -100,17 +105,18 @@ impl Directory {
             profile.add_history(&conversation.unit, conversation.started_at);
             profile.add_replaced(session, &replaced);
         };
-        let SelectedContact { profile, decision, .. } =
-            self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
+        let SelectedContact { profile, decision, .. } = self
+            .select_contact_for(&scope, Some(conversation), &conversation.identifiers, request, fill)
+            .await?;
         let verified = decision.verified;
-        let decided = decision.position;
+        let decision_position = decision.position;
         let supplied = Some(SuppliedValues::from_session(conversation));
         self.store_link(
             conversation,
             Link {
                 contact: profile,
                 verified,
-                decision_position: decided,
+                decision_position,
                 supplied_values: supplied,
                 is_manually_chosen: false,
                 ..old

@@ -5,7 +5,7 @@ use holdfast_domain::contact::disclosure::TagSource;
 use holdfast_domain::contact::provenance::{LinkedSession, SuppliedValues};
 use holdfast_domain::contact::{Contact, ContactTagChange, Edit, edit};
 
-use super::{Attempt, Directory};
+use super::{Directory, DirectoryResult};
 
 impl Directory {
     /// Applies a flow's or bot's change once.
@@ -14,7 +14,7 @@ impl Directory {
         visit: &LinkedSession,
         id: ContactId,
         tags: &ContactTagChange,
-    ) -> Attempt<Contact> {
+    ) -> DirectoryResult<Contact> {
         let request = self.derived_request("tags", visit.session, tags.seq.0);
         let (_guard, [before]) = self.lock_contacts([id]).await?;
         let mut after = before.clone();
@@ -26,17 +26,22 @@ impl Directory {
     }
 
     /// A locked contact after an edit, with the sources of what the edit adds.
-    pub(super) async fn apply_edit(&self, before: &Contact, version: u64, change: &Edit) -> Attempt<Contact> {
+    pub(super) async fn apply_edit(
+        &self,
+        before: &Contact,
+        version: u64,
+        change: &Edit,
+    ) -> DirectoryResult<Contact> {
         // Only validates.
         edit::apply_edit(before, version, change)?;
         let through = match change.via_session {
-            Some(session) => self.services.contact_reader().visit(before, session).await?,
+            Some(session) => self.services.contact_reader().linked_session(before, session).await?,
             None => None,
         };
         let mut rest = Edit { add_tags: Vec::new(), ..change.clone() };
         // What an unverified customer tells an agent is no more certain than what they type.
         let is_unverified = through.as_ref().is_some_and(|(_, visit)| !visit.verified);
-        let told = if is_unverified { std::mem::take(&mut rest.add_identifiers) } else { Vec::new() };
+        let unverified = if is_unverified { std::mem::take(&mut rest.add_identifiers) } else { Vec::new() };
         let target = through.as_ref().map_or(before.id(), |(profile, _)| *profile);
         let mut after = edit::apply_edit_to(before, target, version, &rest)?;
         after.mark_staff_entered(&rest.add_identifiers);
@@ -51,14 +56,15 @@ impl Directory {
                     profile.record_removals(&visit, stored);
                 });
             }
-            let told = LinkedSession { supplied: SuppliedValues { identifiers: told, name: None }, ..visit };
-            after.update_profile(profile, |profile| profile.add_session_values(&told));
+            let unverified =
+                LinkedSession { supplied: SuppliedValues { identifiers: unverified, name: None }, ..visit };
+            after.update_profile(profile, |profile| profile.add_session_values(&unverified));
         } else if !change.add_tags.is_empty() {
-            let doubt = self.doubtful_session(&after, &[]).await?;
+            let doubtful_session = self.doubtful_session(&after, &[]).await?;
             change
                 .add_tags
                 .iter()
-                .for_each(|tag| after.add_tag(before.id(), TagSource::for_contact(tag, doubt)));
+                .for_each(|tag| after.add_tag(before.id(), TagSource::for_contact(tag, doubtful_session)));
         }
         Ok(after)
     }
@@ -69,12 +75,12 @@ impl Directory {
         &self,
         contact: &Contact,
         except: &[SessionId],
-    ) -> Attempt<Option<SessionId>> {
+    ) -> DirectoryResult<Option<SessionId>> {
         for profile in contact.profiles() {
             let member = Contact::single(profile.clone());
             if member.has_verified_identifier()
-                && let Some(session) =
-                    contact.doubted_session(&self.services.contact_reader().visits(&member, except).await?)
+                && let Some(session) = contact
+                    .doubted_session(&self.services.contact_reader().linked_sessions(&member, except).await?)
             {
                 return Ok(Some(session));
             }

@@ -8,17 +8,17 @@ use holdfast_store::contacts::rows;
 use holdfast_store::journal::lists::{COUNTER_MAX, stamp};
 use holdfast_store::rows::{Batch, Mutation};
 
-use super::{Attempt, Directory, Failure};
+use super::{Directory, DirectoryResult, Failure};
 
 impl Directory {
     /// Whether a stamp is of an earlier epoch, so that an evicted directory could still overwrite its row.
-    pub(super) fn is_earlier_epoch(&self, written: u64) -> bool {
-        written < stamp(self.epoch, 0).cast_unsigned()
+    pub(super) fn is_earlier_epoch(&self, stored_stamp: u64) -> bool {
+        stored_stamp < stamp(self.epoch, 0).cast_unsigned()
     }
 
-    /// The stamp of the next write of a row; `written` is 0 for a new one.
-    pub(super) fn next_stamp(&self, written: u64) -> Attempt<u64> {
-        let next = written.max(stamp(self.epoch, 0).cast_unsigned()) + 1;
+    /// The stamp of the next write of a row; `stored_stamp` is 0 for a new one.
+    pub(super) fn next_stamp(&self, stored_stamp: u64) -> DirectoryResult<u64> {
+        let next = stored_stamp.max(stamp(self.epoch, 0).cast_unsigned()) + 1;
         if next > stamp(self.epoch, COUNTER_MAX).cast_unsigned() {
             Err(Failure::Superseded)
         } else {
@@ -40,7 +40,11 @@ impl Directory {
 
     /// Stores the profiles of `after` that differ from `before`, or that are of an earlier epoch. The
     /// survivor goes last, because it remembers the request.
-    pub(super) async fn store(&self, before: Option<&Contact>, mut after: Contact) -> Attempt<Contact> {
+    pub(super) async fn store(
+        &self,
+        before: Option<&Contact>,
+        mut after: Contact,
+    ) -> DirectoryResult<Contact> {
         for profile in after.profiles().to_vec().into_iter().rev() {
             let known = before.and_then(|before| before.profile(profile.id));
             let stored = self.store_profile(known, profile).await?;
@@ -50,12 +54,16 @@ impl Directory {
     }
 
     /// Stores a contact's profiles again if they are of an earlier epoch.
-    pub(super) async fn restamp(&self, contact: &Contact) -> Attempt<Contact> {
+    pub(super) async fn restamp(&self, contact: &Contact) -> DirectoryResult<Contact> {
         self.store(Some(contact), contact.clone()).await
     }
 
     /// Stores one profile that has changed now.
-    pub(super) async fn store_profile(&self, before: Option<&Profile>, after: Profile) -> Attempt<Profile> {
+    pub(super) async fn store_profile(
+        &self,
+        before: Option<&Profile>,
+        after: Profile,
+    ) -> DirectoryResult<Profile> {
         self.store_profile_as_of(before, after, self.services.runtime.now()).await
     }
 
@@ -65,8 +73,8 @@ impl Directory {
         &self,
         before: Option<&Profile>,
         mut after: Profile,
-        changed: Time,
-    ) -> Attempt<Profile> {
+        changed_at: Time,
+    ) -> DirectoryResult<Profile> {
         let stored = before.filter(|before| before.is_stored());
         let is_earlier = stored.is_some_and(|stored| self.is_earlier_epoch(stored.stamp));
         after.stamp = stored.map_or(0, |stored| stored.stamp);
@@ -89,7 +97,7 @@ impl Directory {
         let added: Vec<Mutation> = added.map(|term| rows::put_term(*term, &after)).collect();
         let removed: Vec<Mutation> =
             old.difference(&new).map(|term| rows::delete_term(*term, &after)).collect();
-        let listed = is_changed.then(|| rows::put_list_row(&after, changed));
+        let listed = is_changed.then(|| rows::put_list_row(&after, changed_at));
         let (new_prefixes, old_prefixes) = self.prefix_changes(stored, &after);
         self.write(added.into_iter().chain(new_prefixes).chain(listed).collect()).await;
         self.write(vec![rows::put_profile(&after)]).await;
@@ -98,10 +106,10 @@ impl Directory {
     }
 
     /// Links a conversation to its own contact, before that contact's profile is first stored.
-    async fn link_to_itself(&self, session: SessionId) -> Attempt<()> {
+    async fn link_to_itself(&self, session: SessionId) -> DirectoryResult<()> {
         let reader = self.services.contact_reader();
         if let (Some(head), link) = reader.head_and_link(session).await? {
-            let own = || Link::new(session.into(), false, self.next_decision());
+            let own = || Link::new(session.into(), false, self.next_decision_position());
             self.store_link(&reader.session_facts(&head), link.unwrap_or_else(own)).await?;
         }
         Ok(())
@@ -113,7 +121,7 @@ impl Directory {
         conversation: &SessionFacts,
         link: Link,
         previous: Option<ContactId>,
-    ) -> Attempt<Link> {
+    ) -> DirectoryResult<Link> {
         let link = self.store_link(conversation, link).await?;
         if let Some(left) = previous.filter(|previous| *previous != link.contact) {
             self.write(vec![rows::delete_session(conversation, left, link.stamp)]).await;
@@ -123,7 +131,11 @@ impl Directory {
 
     /// Stores a conversation's history row and then its link. `link.stamp` is that of the row that it
     /// replaces.
-    pub(super) async fn store_link(&self, conversation: &SessionFacts, mut link: Link) -> Attempt<Link> {
+    pub(super) async fn store_link(
+        &self,
+        conversation: &SessionFacts,
+        mut link: Link,
+    ) -> DirectoryResult<Link> {
         link.stamp = self.next_stamp(link.stamp)?;
         self.write(vec![rows::put_session(conversation, &link)]).await;
         self.write(vec![rows::put_link(conversation.session, &link)]).await;

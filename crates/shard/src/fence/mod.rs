@@ -27,12 +27,12 @@ use self::order::{CheckSchedule, NextAction};
 #[derive(Clone)]
 pub struct FenceChecks {
     rows: Arc<dyn Rows>,
-    of: FenceKey,
+    fence_key: FenceKey,
     /// Whether the store completes a fence check synchronously.
     is_synchronous: bool,
     numbers: Arc<CheckNumbers>,
     wake: mpsc::Sender<()>,
-    clean: watch::Receiver<u64>,
+    highest_clean: watch::Receiver<u64>,
     fenced: Arc<watch::Sender<bool>>,
 }
 
@@ -50,39 +50,44 @@ type CheckInFlight = BoxFuture<(u64, u64, Result<FenceState, ReadError>)>;
 struct FenceTask {
     runtime: Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
-    of: FenceKey,
-    order: CheckSchedule,
+    fence_key: FenceKey,
+    schedule: CheckSchedule,
     numbers: Arc<CheckNumbers>,
     wake: mpsc::Receiver<()>,
-    clean: watch::Sender<u64>,
+    highest_clean: watch::Sender<u64>,
     fenced: Arc<watch::Sender<bool>>,
-    flights: FuturesUnordered<CheckInFlight>,
+    in_flight: FuturesUnordered<CheckInFlight>,
     sleep: Option<(u64, BoxFuture<()>)>,
 }
 
 impl FenceChecks {
-    /// Starts the task for the incarnation `of`.
+    /// Starts the task for the incarnation `fence_key`.
     #[must_use]
-    pub fn start(runtime: &Arc<dyn Runtime>, rows: Arc<dyn Rows>, of: FenceKey, pace: CheckPace) -> Self {
-        let is_synchronous = matches!(rows.check_fence(of).now_or_never(), Some(Ok(_)));
+    pub fn start(
+        runtime: &Arc<dyn Runtime>,
+        rows: Arc<dyn Rows>,
+        fence_key: FenceKey,
+        pace: CheckPace,
+    ) -> Self {
+        let is_synchronous = matches!(rows.check_fence(fence_key).now_or_never(), Some(Ok(_)));
         let (clean, cleaned) = watch::channel(0);
         let (wake, woken) = mpsc::channel(1);
         let fenced = Arc::new(watch::channel(false).0);
         let numbers = Arc::<CheckNumbers>::default();
-        let looker = FenceTask {
+        let task = FenceTask {
             runtime: runtime.clone(),
             rows: rows.clone(),
-            of,
-            order: CheckSchedule::new(pace),
+            fence_key,
+            schedule: CheckSchedule::new(pace),
             numbers: numbers.clone(),
             wake: woken,
-            clean,
+            highest_clean: clean,
             fenced: fenced.clone(),
-            flights: FuturesUnordered::new(),
+            in_flight: FuturesUnordered::new(),
             sleep: None,
         };
-        runtime.spawn(Box::pin(looker.run()));
-        Self { rows, of, is_synchronous, numbers, wake, clean: cleaned, fenced }
+        runtime.spawn(Box::pin(task.run()));
+        Self { rows, fence_key, is_synchronous, numbers, wake, highest_clean: cleaned, fenced }
     }
 
     /// Checks the fence synchronously, or returns `None` if the store cannot do that.
@@ -91,7 +96,7 @@ impl FenceChecks {
         if !self.is_synchronous {
             return None;
         }
-        let check = self.rows.check_fence(self.of).now_or_never()?.ok()?;
+        let check = self.rows.check_fence(self.fence_key).now_or_never()?.ok()?;
         holdfast_metrics::shard().fence_checks.inc();
         if check == FenceState::Fenced {
             self.fenced.send_replace(true);
@@ -104,20 +109,20 @@ impl FenceChecks {
     pub fn request(&self) -> u64 {
         // Check n is sent only after `begun` is set to n. Any check with a number above the value read here
         // is therefore sent after this read.
-        let need = CheckSchedule::needed_after(self.numbers.last_begun.load(SeqCst));
-        self.numbers.highest_needed.fetch_max(need, SeqCst);
+        let needed_check = CheckSchedule::needed_after(self.numbers.last_begun.load(SeqCst));
+        self.numbers.highest_needed.fetch_max(needed_check, SeqCst);
         // If the channel is full, a wake-up is already pending, and the task reads `wanted` after receiving
         // it.
         let _ = self.wake.try_send(());
-        need
+        needed_check
     }
 
-    /// Waits for a clean check numbered `need` or higher, and returns the highest clean number. Never
+    /// Waits for a clean check numbered `needed_check` or higher, and returns the highest clean number. Never
     /// completes if the fence is found first.
-    pub fn wait_for_clean(&self, need: u64) -> impl Future<Output = u64> + Send + 'static {
-        let mut clean = self.clean.clone();
+    pub fn wait_for_clean(&self, needed_check: u64) -> impl Future<Output = u64> + Send + 'static {
+        let mut clean = self.highest_clean.clone();
         async move {
-            let served = clean.wait_for(|clean| *clean >= need).await.map(|clean| *clean);
+            let served = clean.wait_for(|clean| *clean >= needed_check).await.map(|clean| *clean);
             match served {
                 Ok(clean) => clean,
                 Err(_) => std::future::pending().await,
@@ -139,7 +144,7 @@ impl FenceChecks {
     }
 
     /// Waits until the fence is found or `end` is called. All workers must then stop (rule 11).
-    pub fn fenced(&self) -> impl Future<Output = ()> + Send + 'static {
+    pub fn wait_for_fence(&self) -> impl Future<Output = ()> + Send + 'static {
         let mut fenced = self.fenced.subscribe();
         async move {
             // If all senders are dropped, no fence can be reported any more.
@@ -154,20 +159,20 @@ impl FenceChecks {
 /// What woke the task.
 enum Event {
     Requested,
-    Answer(u64, u64, Result<FenceState, ReadError>),
-    Time,
+    Completed(u64, u64, Result<FenceState, ReadError>),
+    TimerFired,
     HandlesDropped,
 }
 
 impl FenceTask {
     async fn run(mut self) {
         loop {
-            self.order.request(self.numbers.highest_needed.load(SeqCst));
+            self.schedule.request(self.numbers.highest_needed.load(SeqCst));
             self.send_due_checks();
             match self.next_event().await {
-                Event::Requested | Event::Time => {}
-                Event::Answer(number, began, answer) => {
-                    if self.record_result(number, began, answer) == FenceState::Fenced {
+                Event::Requested | Event::TimerFired => {}
+                Event::Completed(number, started_ns, result) => {
+                    if self.record_result(number, started_ns, result) == FenceState::Fenced {
                         tracing::error!("fence found: this node was evicted and stops serving its shards");
                         self.fenced.send_replace(true);
                         return;
@@ -182,11 +187,11 @@ impl FenceTask {
     fn send_due_checks(&mut self) {
         loop {
             let now = self.runtime.monotonic_nanos();
-            match self.order.next(now) {
+            match self.schedule.next_action(now) {
                 NextAction::Begin(number) => {
-                    self.numbers.last_begun.store(self.order.last_begun(), SeqCst);
-                    let check = self.rows.check_fence(self.of);
-                    self.flights.push(Box::pin(async move { (number, now, check.await) }));
+                    self.numbers.last_begun.store(self.schedule.last_begun(), SeqCst);
+                    let check = self.rows.check_fence(self.fence_key);
+                    self.in_flight.push(Box::pin(async move { (number, now, check.await) }));
                 }
                 NextAction::WaitUntil(at) if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) => {
                     return;
@@ -206,8 +211,8 @@ impl FenceTask {
 
     fn next_event(&mut self) -> impl Future<Output = Event> + '_ {
         std::future::poll_fn(|cx: &mut Context<'_>| {
-            if let Poll::Ready(Some((number, began, answer))) = self.flights.poll_next_unpin(cx) {
-                return Poll::Ready(Event::Answer(number, began, answer));
+            if let Poll::Ready(Some((number, started_ns, result))) = self.in_flight.poll_next_unpin(cx) {
+                return Poll::Ready(Event::Completed(number, started_ns, result));
             }
             match self.wake.poll_recv(cx) {
                 Poll::Ready(Some(())) => return Poll::Ready(Event::Requested),
@@ -217,7 +222,7 @@ impl FenceTask {
             match self.sleep.as_mut().map(|(_, sleep)| sleep.as_mut().poll(cx)) {
                 Some(Poll::Ready(())) => {
                     self.sleep = None;
-                    Poll::Ready(Event::Time)
+                    Poll::Ready(Event::TimerFired)
                 }
                 _ => Poll::Pending,
             }
@@ -229,24 +234,24 @@ impl FenceTask {
     fn record_result(
         &mut self,
         number: u64,
-        began: u64,
-        answer: Result<FenceState, ReadError>,
+        started_ns: u64,
+        result: Result<FenceState, ReadError>,
     ) -> FenceState {
         let now = self.runtime.monotonic_nanos();
-        let took = now.saturating_sub(began);
+        let took = now.saturating_sub(started_ns);
         let metrics = holdfast_metrics::shard();
         metrics.fence_checks.inc();
-        match answer {
+        match result {
             Ok(FenceState::Fenced) => return FenceState::Fenced,
             Ok(FenceState::Clean) => {
                 metrics.fence_check_seconds.observe(Duration::from_nanos(took).as_secs_f64());
-                self.order.record_clean(number, took);
-                self.clean.send_replace(self.order.highest_clean());
+                self.schedule.record_clean(number, took);
+                self.highest_clean.send_replace(self.schedule.highest_clean());
             }
             Err(error) => {
                 tracing::debug!(error = %error, "fence check failed; retrying");
                 metrics.fence_checks_failed.inc();
-                self.order.record_failure(number, now);
+                self.schedule.record_failure(number, now);
             }
         }
         FenceState::Clean

@@ -36,12 +36,12 @@ pub enum NextAction {
 #[derive(Debug)]
 pub struct CheckSchedule {
     pace: CheckPace,
-    begun: u64,
+    last_begun: u64,
     highest_needed: u64,
-    clean: u64,
+    highest_clean: u64,
     pending_checks: BTreeSet<u64>,
     last_begun_at: Option<u64>,
-    mean_latency: u64,
+    mean_latency_ns: u64,
     /// The number of consecutive failures, and the end of the backoff.
     backoff: (u32, u64),
 }
@@ -57,12 +57,12 @@ impl CheckSchedule {
         let pending_checks = BTreeSet::new();
         Self {
             pace,
-            begun: 0,
+            last_begun: 0,
             highest_needed: 0,
-            clean: 0,
+            highest_clean: 0,
             pending_checks,
             last_begun_at: None,
-            mean_latency: 0,
+            mean_latency_ns: 0,
             backoff: (0, 0),
         }
     }
@@ -78,24 +78,24 @@ impl CheckSchedule {
     /// The number of the latest check.
     #[must_use]
     pub fn last_begun(&self) -> u64 {
-        self.begun
+        self.last_begun
     }
 
     /// The highest clean check, which satisfies all requests up to its number.
     #[must_use]
     pub fn highest_clean(&self) -> u64 {
-        self.clean
+        self.highest_clean
     }
 
-    /// Records a request for check `need` or a later one.
-    pub fn request(&mut self, need: u64) {
-        self.highest_needed = self.highest_needed.max(need);
+    /// Records a request for check `needed_check` or a later one.
+    pub fn request(&mut self, needed_check: u64) {
+        self.highest_needed = self.highest_needed.max(needed_check);
     }
 
     /// What to do now. After `Begin` it must be called again.
-    pub fn next(&mut self, now: u64) -> NextAction {
+    pub fn next_action(&mut self, now: u64) -> NextAction {
         // A check in flight may already be recent enough for all requests.
-        let served = self.clean.max(self.pending_checks.last().copied().unwrap_or(0));
+        let served = self.highest_clean.max(self.pending_checks.last().copied().unwrap_or(0));
         if self.highest_needed <= served || self.pending_checks.len() >= self.pace.in_flight_max {
             return NextAction::Idle;
         }
@@ -103,10 +103,10 @@ impl CheckSchedule {
         if now < at {
             return NextAction::WaitUntil(at);
         }
-        self.begun += 1;
-        self.pending_checks.insert(self.begun);
+        self.last_begun += 1;
+        self.pending_checks.insert(self.last_begun);
         self.last_begun_at = Some(now);
-        NextAction::Begin(self.begun)
+        NextAction::Begin(self.last_begun)
     }
 
     /// The earliest start of the next check, given the backoff, the minimum interval and the even spacing of
@@ -117,17 +117,20 @@ impl CheckSchedule {
         let spread = if self.pending_checks.is_empty() {
             0
         } else {
-            self.mean_latency / self.pace.in_flight_max as u64
+            self.mean_latency_ns / self.pace.in_flight_max as u64
         };
         last.saturating_add(apart.max(spread)).max(self.backoff.1)
     }
 
     /// Records a clean check and its latency.
-    pub fn record_clean(&mut self, number: u64, took: u64) {
+    pub fn record_clean(&mut self, number: u64, latency_ns: u64) {
         self.pending_checks.remove(&number);
-        self.clean = self.clean.max(number);
-        self.mean_latency =
-            if self.mean_latency == 0 { took } else { self.mean_latency - self.mean_latency / 8 + took / 8 };
+        self.highest_clean = self.highest_clean.max(number);
+        self.mean_latency_ns = if self.mean_latency_ns == 0 {
+            latency_ns
+        } else {
+            self.mean_latency_ns - self.mean_latency_ns / 8 + latency_ns / 8
+        };
         self.backoff = (0, 0);
     }
 

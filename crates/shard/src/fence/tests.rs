@@ -15,10 +15,10 @@ use holdfast_store::rows::{
 use super::order::{CheckSchedule, NextAction};
 use super::{CheckPace, FenceChecks};
 
-const OF: FenceKey = FenceKey { generation: 1, number: 1 };
+const FENCE_KEY: FenceKey = FenceKey { generation: 1, number: 1 };
 
-fn pace(in_flight: usize, apart: u64) -> CheckPace {
-    CheckPace { in_flight_max: in_flight, interval_min: Duration::from_nanos(apart) }
+fn pace(in_flight: usize, interval_nanos: u64) -> CheckPace {
+    CheckPace { in_flight_max: in_flight, interval_min: Duration::from_nanos(interval_nanos) }
 }
 
 #[test]
@@ -26,16 +26,16 @@ fn a_check_does_not_cover_a_later_request() {
     let mut order = CheckSchedule::new(pace(1, 0));
     let early = CheckSchedule::needed_after(order.last_begun());
     order.request(early);
-    assert_eq!(order.next(0), NextAction::Begin(1));
+    assert_eq!(order.next_action(0), NextAction::Begin(1));
     let late = CheckSchedule::needed_after(order.last_begun());
     order.request(late);
     order.record_clean(1, 10);
     assert!(early <= order.highest_clean(), "a check covers requests made before it began");
     assert!(late > order.highest_clean(), "a check does not cover requests made after it began");
-    assert_eq!(order.next(20), NextAction::Begin(2), "the late request needs a second check");
+    assert_eq!(order.next_action(20), NextAction::Begin(2), "the late request needs a second check");
     order.record_clean(2, 10);
     assert!(late <= order.highest_clean());
-    assert_eq!(order.next(40), NextAction::Idle, "all requests are satisfied");
+    assert_eq!(order.next_action(40), NextAction::Idle, "all requests are satisfied");
 }
 
 #[test]
@@ -44,26 +44,26 @@ fn one_check_covers_all_earlier_requests() {
     for _ in 0..1_000 {
         order.request(CheckSchedule::needed_after(order.last_begun()));
     }
-    assert_eq!(order.next(0), NextAction::Begin(1));
+    assert_eq!(order.next_action(0), NextAction::Begin(1));
     order.record_clean(1, 10);
-    assert_eq!(order.next(20), NextAction::Idle);
+    assert_eq!(order.next_action(20), NextAction::Idle);
 }
 
 #[test]
 fn checks_in_flight_are_limited_and_spread_over_their_latency() {
     let mut order = CheckSchedule::new(pace(2, 0));
     order.request(1);
-    assert_eq!(order.next(0), NextAction::Begin(1));
+    assert_eq!(order.next_action(0), NextAction::Begin(1));
     order.record_clean(1, 100);
     order.request(2);
-    assert_eq!(order.next(200), NextAction::Begin(2));
+    assert_eq!(order.next_action(200), NextAction::Begin(2));
     order.request(3);
-    assert_eq!(order.next(210), NextAction::WaitUntil(250), "checks start half a latency apart");
-    assert_eq!(order.next(250), NextAction::Begin(3));
+    assert_eq!(order.next_action(210), NextAction::WaitUntil(250), "checks start half a latency apart");
+    assert_eq!(order.next_action(250), NextAction::Begin(3));
     order.request(4);
-    assert_eq!(order.next(10_000), NextAction::Idle, "at most two checks may be in flight");
+    assert_eq!(order.next_action(10_000), NextAction::Idle, "at most two checks may be in flight");
     order.record_clean(3, 100);
-    assert_eq!(order.next(10_000), NextAction::Begin(4), "a slow check does not block the next one");
+    assert_eq!(order.next_action(10_000), NextAction::Begin(4), "a slow check does not block the next one");
     order.record_clean(2, 9_900);
     assert_eq!(order.highest_clean(), 3, "a late result does not lower the highest clean number");
 }
@@ -72,11 +72,11 @@ fn checks_in_flight_are_limited_and_spread_over_their_latency() {
 fn checks_keep_the_minimum_interval() {
     let mut order = CheckSchedule::new(pace(4, 1_000));
     order.request(1);
-    assert_eq!(order.next(5), NextAction::Begin(1));
+    assert_eq!(order.next_action(5), NextAction::Begin(1));
     order.record_clean(1, 10);
     order.request(2);
-    assert_eq!(order.next(20), NextAction::WaitUntil(1_005));
-    assert_eq!(order.next(1_005), NextAction::Begin(2));
+    assert_eq!(order.next_action(20), NextAction::WaitUntil(1_005));
+    assert_eq!(order.next_action(1_005), NextAction::Begin(2));
 }
 
 #[test]
@@ -86,30 +86,30 @@ fn an_error_is_not_clean_and_is_retried_with_backoff() {
     let mut now = 0;
     let mut waits = Vec::new();
     for number in 1..=9 {
-        assert_eq!(order.next(now), NextAction::Begin(number));
+        assert_eq!(order.next_action(now), NextAction::Begin(number));
         order.record_failure(number, now);
         assert_eq!(order.highest_clean(), 0);
-        let NextAction::WaitUntil(at) = order.next(now) else { panic!("expected a backoff") };
+        let NextAction::WaitUntil(at) = order.next_action(now) else { panic!("expected a backoff") };
         waits.push((at - now) / 1_000_000);
         now = at;
     }
     assert_eq!(waits, [50, 100, 200, 400, 800, 1_600, 2_000, 2_000, 2_000]);
-    assert_eq!(order.next(now), NextAction::Begin(10));
+    assert_eq!(order.next_action(now), NextAction::Begin(10));
     order.record_clean(10, 5);
-    assert_eq!((order.highest_clean(), order.next(now)), (10, NextAction::Idle));
+    assert_eq!((order.highest_clean(), order.next_action(now)), (10, NextAction::Idle));
 }
 
 #[test]
 fn a_later_check_in_flight_covers_the_requests_of_a_failed_one() {
     let mut order = CheckSchedule::new(pace(2, 0));
     order.request(1);
-    assert_eq!(order.next(0), NextAction::Begin(1));
+    assert_eq!(order.next_action(0), NextAction::Begin(1));
     order.request(2);
-    assert_eq!(order.next(0), NextAction::Begin(2));
+    assert_eq!(order.next_action(0), NextAction::Begin(2));
     order.record_failure(1, 10);
-    assert_eq!(order.next(10), NextAction::Idle, "the second check satisfies both requests");
+    assert_eq!(order.next_action(10), NextAction::Idle, "the second check satisfies both requests");
     order.record_clean(2, 10);
-    assert_eq!((order.highest_clean(), order.next(20)), (2, NextAction::Idle));
+    assert_eq!((order.highest_clean(), order.next_action(20)), (2, NextAction::Idle));
 }
 
 /// A store that passes each fence check to the test for a response.
@@ -152,48 +152,49 @@ impl Rows for ManualStore {
     }
 }
 
-type Asked = mpsc::Receiver<oneshot::Sender<Result<FenceState, ReadError>>>;
+type PendingChecks = mpsc::Receiver<oneshot::Sender<Result<FenceState, ReadError>>>;
 
 /// The next fence check, if one begins within ten seconds.
-async fn next_check(asked: &mut Asked) -> oneshot::Sender<Result<FenceState, ReadError>> {
-    let check = tokio::time::timeout(Duration::from_secs(10), asked.recv()).await;
+async fn next_check(checks: &mut PendingChecks) -> oneshot::Sender<Result<FenceState, ReadError>> {
+    let check = tokio::time::timeout(Duration::from_secs(10), checks.recv()).await;
     check.expect("a fence check should begin").expect("the fence task should be running")
 }
 
-fn fence_checks(in_flight: usize) -> (FenceChecks, Asked) {
-    let (asks, mut asked) = mpsc::channel(8);
+fn fence_checks(in_flight: usize) -> (FenceChecks, PendingChecks) {
+    let (asks, mut checks) = mpsc::channel(8);
     let runtime: Arc<dyn Runtime> = SystemRuntime::start();
-    let fence_checks = FenceChecks::start(&runtime, Arc::new(ManualStore(asks)), OF, pace(in_flight, 0));
+    let fence_checks =
+        FenceChecks::start(&runtime, Arc::new(ManualStore(asks)), FENCE_KEY, pace(in_flight, 0));
     // `start` sends one fence check to detect whether the store responds synchronously. Discard it.
-    drop(asked.try_recv());
-    (fence_checks, asked)
+    drop(checks.try_recv());
+    (fence_checks, checks)
 }
 
 #[tokio::test]
 async fn a_waiter_is_not_released_by_a_check_that_was_already_sent() {
-    let (fence_checks, mut asked) = fence_checks(1);
+    let (fence_checks, mut checks) = fence_checks(1);
     assert_eq!(fence_checks.check_now(), None, "this store does not respond synchronously");
     let early = fence_checks.wait_for_clean(fence_checks.request());
-    let first = next_check(&mut asked).await;
+    let first = next_check(&mut checks).await;
     let mut late = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
     let mut later = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
     first.send(Ok(FenceState::Clean)).unwrap();
     early.await;
-    let second = next_check(&mut asked).await;
+    let second = next_check(&mut checks).await;
     assert!((&mut late).now_or_never().is_none(), "the first check was sent before this request");
     second.send(Ok(FenceState::Clean)).unwrap();
     late.await;
     assert!((&mut later).now_or_never().is_some(), "one check satisfies all earlier requests");
     tokio::task::yield_now().await;
-    assert!(asked.try_recv().is_err(), "no third check is needed");
+    assert!(checks.try_recv().is_err(), "no third check is needed");
 }
 
 #[tokio::test]
 async fn a_failed_check_releases_no_waiter_and_is_retried() {
-    let (fence_checks, mut asked) = fence_checks(1);
+    let (fence_checks, mut checks) = fence_checks(1);
     let mut served = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
-    next_check(&mut asked).await.send(Err(ReadError("lost".into()))).unwrap();
-    let again = next_check(&mut asked).await;
+    next_check(&mut checks).await.send(Err(ReadError("lost".into()))).unwrap();
+    let again = next_check(&mut checks).await;
     assert!((&mut served).now_or_never().is_none());
     again.send(Ok(FenceState::Clean)).unwrap();
     served.await;
@@ -201,15 +202,15 @@ async fn a_failed_check_releases_no_waiter_and_is_retried() {
 
 #[tokio::test]
 async fn a_fence_notifies_all_workers_and_releases_no_waiter() {
-    let (fence_checks, mut asked) = fence_checks(2);
+    let (fence_checks, mut checks) = fence_checks(2);
     let mut served = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
-    let one = fence_checks.fenced();
-    let other = fence_checks.clone().fenced();
-    next_check(&mut asked).await.send(Ok(FenceState::Fenced)).unwrap();
+    let one = fence_checks.wait_for_fence();
+    let other = fence_checks.clone().wait_for_fence();
+    next_check(&mut checks).await.send(Ok(FenceState::Fenced)).unwrap();
     one.await;
     other.await;
     assert!((&mut served).now_or_never().is_none(), "a waiter gets no result once the fence is found");
     let _ = fence_checks.request();
     tokio::task::yield_now().await;
-    assert!(asked.try_recv().is_err(), "no further check is sent");
+    assert!(checks.try_recv().is_err(), "no further check is sent");
 }

@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
+use holdfast_store::cluster_rows::{ClusterRow, ROW_KEY};
 use holdfast_store::journal::Unreadable;
 use holdfast_store::rows::{FenceKey, FenceState, Rows, Slice, SwapOutcome, Table, WriteError};
 
@@ -38,12 +38,12 @@ pub async fn start_generation(
     rows: &dyn Rows,
     shards: u16,
     secret: [u8; 32],
-) -> Result<Cluster, GenerationError> {
+) -> Result<ClusterRow, GenerationError> {
     let taken = begin(rows, shards, secret).await?;
     // `finish` may safely return false: `begin` has fenced all earlier generations, even if a later
     // generation has since superseded this one.
     finish(rows, &taken).await?;
-    Ok(Cluster { fenced_below: taken.generation, ..taken })
+    Ok(ClusterRow { fenced_below: taken.generation, ..taken })
 }
 
 /// Step 1: takes the next generation and fences all earlier ones. The new generation must not be used before
@@ -51,11 +51,11 @@ pub async fn start_generation(
 ///
 /// # Errors
 /// As for [`start_generation`].
-pub async fn begin(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Cluster, GenerationError> {
+pub async fn begin(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<ClusterRow, GenerationError> {
     let mut known = read(rows).await?;
     loop {
         match try_take_next(rows, known, shards, secret).await? {
-            TakeOutcome::Now(taken) => return fence_earlier(rows, taken).await,
+            TakeOutcome::Taken(taken) => return fence_earlier(rows, taken).await,
             // Try the next number. Skipped ones are fenced too.
             TakeOutcome::Conflict(found) => known = found,
         }
@@ -69,16 +69,16 @@ pub async fn begin(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Clu
 /// As for [`start_generation`].
 pub async fn begin_after(
     rows: &dyn Rows,
-    seen: Option<&Cluster>,
+    seen: Option<&ClusterRow>,
     shards: u16,
     secret: [u8; 32],
-) -> Result<Option<Cluster>, GenerationError> {
+) -> Result<Option<ClusterRow>, GenerationError> {
     let known = read(rows).await?;
     if known.as_ref().map(|(stored, _)| stored) != seen {
         return Ok(None);
     }
     match try_take_next(rows, known, shards, secret).await? {
-        TakeOutcome::Now(taken) => fence_earlier(rows, taken).await.map(Some),
+        TakeOutcome::Taken(taken) => fence_earlier(rows, taken).await.map(Some),
         TakeOutcome::Conflict(_) => Ok(None),
     }
 }
@@ -88,14 +88,14 @@ pub async fn begin_after(
 ///
 /// # Errors
 /// The store failed. It is safe to retry.
-pub async fn finish(rows: &dyn Rows, taken: &Cluster) -> Result<bool, GenerationError> {
+pub async fn finish(rows: &dyn Rows, taken: &ClusterRow) -> Result<bool, GenerationError> {
     let mut known = taken.clone();
     let mut bytes = taken.to_bytes();
     while known.generation == taken.generation && known.fenced_below < known.generation {
-        let next = Cluster { fenced_below: known.generation, ..known };
+        let next = ClusterRow { fenced_below: known.generation, ..known };
         match rows.compare_and_set(Table::Cluster, key(), Some(bytes), next.to_bytes()).await {
             Ok(SwapOutcome::Won) => return Ok(true),
-            Ok(SwapOutcome::Lost(Some(found))) => (known, bytes) = with_bytes(found)?,
+            Ok(SwapOutcome::Lost(Some(found))) => (known, bytes) = decode_row(found)?,
             Ok(SwapOutcome::Lost(None)) => return Ok(false),
             Err(error) => return Err(GenerationError::Store(error.to_string())),
         }
@@ -120,7 +120,7 @@ pub async fn is_active(rows: &dyn Rows, generation: u32) -> Result<bool, Generat
 }
 
 /// Fences the generations before `taken` that may not be fenced yet.
-async fn fence_earlier(rows: &dyn Rows, taken: Cluster) -> Result<Cluster, GenerationError> {
+async fn fence_earlier(rows: &dyn Rows, taken: ClusterRow) -> Result<ClusterRow, GenerationError> {
     fence_all(rows, taken.fenced_below.max(1)..taken.generation).await?;
     Ok(taken)
 }
@@ -142,7 +142,7 @@ async fn fence_all(rows: &dyn Rows, generations: Range<u32>) -> Result<(), Gener
 ///
 /// # Errors
 /// The store failed. It is safe to retry.
-pub async fn abandon(rows: &dyn Rows, generation: u32) -> Result<Option<Cluster>, GenerationError> {
+pub async fn abandon(rows: &dyn Rows, generation: u32) -> Result<Option<ClusterRow>, GenerationError> {
     let mut known = read(rows).await?;
     loop {
         let Some((stored, _)) = &known else { return Ok(None) };
@@ -154,7 +154,7 @@ pub async fn abandon(rows: &dyn Rows, generation: u32) -> Result<Option<Cluster>
         }
         let (shards, secret) = (stored.shard_count, stored.secret);
         match try_take_next(rows, known, shards, secret).await? {
-            TakeOutcome::Now(skipped) => return Ok(Some(skipped)),
+            TakeOutcome::Taken(skipped) => return Ok(Some(skipped)),
             TakeOutcome::Conflict(found) => known = found,
         }
     }
@@ -176,15 +176,15 @@ pub enum WriteMode {
 pub async fn record_replication(
     rows: &dyn Rows,
     replication: &str,
-    change: WriteMode,
+    mode: WriteMode,
 ) -> Result<(), GenerationError> {
     loop {
         let Some((stored, bytes)) = read(rows).await? else { return Ok(()) };
         let noted = stored.replication.as_deref();
-        if noted == Some(replication) || (noted.is_some() && change == WriteMode::IfUnset) {
+        if noted == Some(replication) || (noted.is_some() && mode == WriteMode::IfUnset) {
             return Ok(());
         }
-        let next = Cluster { replication: Some(replication.to_owned()), ..stored };
+        let next = ClusterRow { replication: Some(replication.to_owned()), ..stored };
         match rows.compare_and_set(Table::Cluster, key(), Some(bytes), next.to_bytes()).await {
             Ok(SwapOutcome::Won) => return Ok(()),
             Ok(SwapOutcome::Lost(_)) => {}
@@ -197,37 +197,37 @@ pub async fn record_replication(
 ///
 /// # Errors
 /// The store does not respond, or the row is damaged or has a newer version.
-pub async fn read_cluster(rows: &dyn Rows) -> Result<Option<Cluster>, GenerationError> {
+pub async fn read_cluster(rows: &dyn Rows) -> Result<Option<ClusterRow>, GenerationError> {
     Ok(read(rows).await?.map(|(cluster, _)| cluster))
 }
 
-type Known = Option<(Cluster, Bytes)>;
+type ClusterRow = Option<(ClusterRow, Bytes)>;
 
 enum TakeOutcome {
-    Now(Cluster),
+    Taken(ClusterRow),
     /// The attempt failed, and this is the current row.
-    Conflict(Known),
+    Conflict(ClusterRow),
 }
 
 /// Tries to take the generation after `known`. It compares the row's original bytes, because re-encoding
 /// would drop the fields of a later release.
 async fn try_take_next(
     rows: &dyn Rows,
-    known: Known,
+    known: ClusterRow,
     shards: u16,
     secret: [u8; 32],
 ) -> Result<TakeOutcome, GenerationError> {
     let next = match &known {
-        None => Cluster { generation: 1, fenced_below: 0, shard_count: shards, secret, replication: None },
+        None => ClusterRow { generation: 1, fenced_below: 0, shard_count: shards, secret, replication: None },
         Some((stored, _)) if stored.shard_count != shards => {
             return Err(GenerationError::ShardCountMismatch { stored: stored.shard_count, wanted: shards });
         }
-        Some((stored, _)) => Cluster { generation: stored.generation + 1, ..stored.clone() },
+        Some((stored, _)) => ClusterRow { generation: stored.generation + 1, ..stored.clone() },
     };
     let expected = known.map(|(_, bytes)| bytes);
     match rows.compare_and_set(Table::Cluster, key(), expected, next.to_bytes()).await {
-        Ok(SwapOutcome::Won) => Ok(TakeOutcome::Now(next)),
-        Ok(SwapOutcome::Lost(found)) => Ok(TakeOutcome::Conflict(found.map(with_bytes).transpose()?)),
+        Ok(SwapOutcome::Won) => Ok(TakeOutcome::Taken(next)),
+        Ok(SwapOutcome::Lost(found)) => Ok(TakeOutcome::Conflict(found.map(decode_row).transpose()?)),
         // This node must not use the generation number even if the row now contains it, because another node
         // may have written the same number.
         Err(WriteError::Unknown(_)) => Ok(TakeOutcome::Conflict(read(rows).await?)),
@@ -235,7 +235,7 @@ async fn try_take_next(
     }
 }
 
-async fn read(rows: &dyn Rows) -> Result<Known, GenerationError> {
+async fn read(rows: &dyn Rows) -> Result<ClusterRow, GenerationError> {
     let (partition, from) = key();
     let slice = Slice {
         table: Table::Cluster,
@@ -247,11 +247,11 @@ async fn read(rows: &dyn Rows) -> Result<Known, GenerationError> {
         reverse: false,
     };
     let page = rows.read(slice).await.map_err(|e| GenerationError::Store(e.to_string()))?;
-    Ok(page.rows.into_iter().next().map(|row| with_bytes(row.value)).transpose()?)
+    Ok(page.rows.into_iter().next().map(|row| decode_row(row.value)).transpose()?)
 }
 
-fn with_bytes(bytes: Bytes) -> Result<(Cluster, Bytes), Unreadable> {
-    Ok((Cluster::read(&bytes)?, bytes))
+fn decode_row(bytes: Bytes) -> Result<(ClusterRow, Bytes), Unreadable> {
+    Ok((ClusterRow::read(&bytes)?, bytes))
 }
 
 fn key() -> (Bytes, Bytes) {

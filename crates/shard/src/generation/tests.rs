@@ -10,16 +10,17 @@ fn the_golden_row_stays_readable() {
     let row: Vec<u8> =
         (0..line.len() / 2).map(|at| u8::from_str_radix(&line[2 * at..2 * at + 2], 16).unwrap()).collect();
     let cluster =
-        Cluster { generation: 9, fenced_below: 8, shard_count: 256, secret: [7; 32], replication: None };
-    assert_eq!(Cluster::read(&row).unwrap(), cluster);
-    assert_eq!(Cluster::read(&cluster.to_bytes()).unwrap(), cluster);
+        ClusterRow { generation: 9, fenced_below: 8, shard_count: 256, secret: [7; 32], replication: None };
+    assert_eq!(ClusterRow::read(&row).unwrap(), cluster);
+    assert_eq!(ClusterRow::read(&cluster.to_bytes()).unwrap(), cluster);
 }
 
 #[test]
 fn a_row_with_its_replication_round_trips() {
     let replication = Some("dc1:3".to_owned());
-    let cluster = Cluster { generation: 9, fenced_below: 8, shard_count: 256, secret: [7; 32], replication };
-    assert_eq!(Cluster::read(&cluster.to_bytes()).unwrap(), cluster);
+    let cluster =
+        ClusterRow { generation: 9, fenced_below: 8, shard_count: 256, secret: [7; 32], replication };
+    assert_eq!(ClusterRow::read(&cluster.to_bytes()).unwrap(), cluster);
 }
 
 fn block_on<T>(future: impl Future<Output = T>) -> T {
@@ -52,7 +53,7 @@ fn the_replication_is_recorded_once_and_changed_only_explicitly() {
             .await
             .expect("the read should succeed")
             .expect("the cluster row should exist");
-        assert_eq!(stored, Cluster { replication: Some("dc1:5".into()), ..cluster_row });
+        assert_eq!(stored, ClusterRow { replication: Some("dc1:5".into()), ..cluster_row });
     });
 }
 
@@ -62,7 +63,8 @@ fn a_generation_can_be_taken_from_a_row_of_a_later_release() {
     let store =
         holdfast_store::rows::embedded::open(holdfast_store::rows::embedded::Options::new(directory.path()));
     let rows = store.expect("the store should open");
-    let now = Cluster { generation: 3, fenced_below: 3, shard_count: 4, secret: [7; 32], replication: None };
+    let now =
+        ClusterRow { generation: 3, fenced_below: 3, shard_count: 4, secret: [7; 32], replication: None };
     let mut later = now.to_bytes().to_vec();
     later[1] += 1;
     later.extend([0x18, 40, 0x01]);

@@ -45,9 +45,9 @@ pub struct MatchmakerTask {
     queue_stats: Arc<QueueStats>,
     inbox: mpsc::Receiver<ToMatchmaker>,
     matchmaker: Matchmaker,
-    next_statistics: Time,
-    next_estimates: Time,
-    next_full_estimates: Time,
+    next_statistics_at: Time,
+    next_estimates_at: Time,
+    next_full_estimates_at: Time,
     /// When it started, by the wall clock.
     started_at: Time,
     warmup_until: Time,
@@ -107,9 +107,9 @@ impl MatchmakerTask {
             centers,
             queue_stats,
             inbox,
-            next_statistics: Time(0),
-            next_estimates: Time(0),
-            next_full_estimates: Time(0),
+            next_statistics_at: Time(0),
+            next_estimates_at: Time(0),
+            next_full_estimates_at: Time(0),
         }
     }
 
@@ -120,7 +120,7 @@ impl MatchmakerTask {
             let mut messages = Vec::new();
             let now = self.steady_clock.now();
             let wake =
-                if self.is_settling(now) { Some(self.warmup_until) } else { self.matchmaker.next_wake() };
+                if self.is_warming_up(now) { Some(self.warmup_until) } else { self.matchmaker.next_wake() };
             let wake = wake.into_iter().chain(deferred_until).min();
             let wait = wake.map_or(1_000, |at| at.since(now).clamp(1, 1_000));
             let sleep = self.runtime.sleep(Duration::from_millis(wait));
@@ -137,10 +137,10 @@ impl MatchmakerTask {
                 .take_silent(now)
                 .into_iter()
                 .for_each(|id| self.matchmaker.withdraw(id, now));
-            if !self.is_settling(now) {
+            if !self.is_warming_up(now) {
                 self.propose(now);
             }
-            deferred_until = (now < self.next_statistics).then_some(self.next_statistics);
+            deferred_until = (now < self.next_statistics_at).then_some(self.next_statistics_at);
             if deferred_until.is_none() {
                 self.publish_statistics(now);
             }
@@ -149,7 +149,7 @@ impl MatchmakerTask {
         }
     }
 
-    fn is_settling(&self, now: Time) -> bool {
+    fn is_warming_up(&self, now: Time) -> bool {
         self.has_taken_over && now < self.warmup_until
     }
 
@@ -205,7 +205,7 @@ impl MatchmakerTask {
     fn resend(&mut self, now: Time) {
         let unanswered: Vec<Proposal> = self.matchmaker.unanswered_proposals().cloned().collect();
         unanswered.into_iter().for_each(|proposal| self.send_proposal(proposal, now));
-        self.next_full_estimates = now;
+        self.next_full_estimates_at = now;
     }
 
     fn send_proposal(&mut self, proposal: Proposal, now: Time) {
@@ -220,7 +220,7 @@ impl MatchmakerTask {
 
     fn publish_statistics(&mut self, now: Time) {
         let center = self.centers.current();
-        self.next_statistics = now.plus(center.queues.len() as u64 / QUEUES_PER_PAUSE * PAUSE_MS);
+        self.next_statistics_at = now.plus(center.queues.len() as u64 / QUEUES_PER_PAUSE * PAUSE_MS);
         let status = |name: &String| QueueStatus {
             waiting: self.matchmaker.waiting_count(name),
             is_staffed: self.matchmaker.is_staffed(name),
@@ -236,16 +236,16 @@ impl MatchmakerTask {
 
     /// Sends positions and estimated waits to the owners of waiting sessions, for their flows.
     fn send_estimates(&mut self, now: Time) {
-        if now < self.next_estimates {
+        if now < self.next_estimates_at {
             return;
         }
-        self.next_estimates = now.plus(ESTIMATE_INTERVAL_MS);
-        let all = self.next_full_estimates <= now;
-        if all {
-            self.next_full_estimates = now.plus(ESTIMATE_RESEND_MS);
+        self.next_estimates_at = now.plus(ESTIMATE_INTERVAL_MS);
+        let include_unchanged = self.next_full_estimates_at <= now;
+        if include_unchanged {
+            self.next_full_estimates_at = now.plus(ESTIMATE_RESEND_MS);
         }
         let mut by_shard = BTreeMap::<u16, Vec<_>>::new();
-        for (session, estimate) in self.matchmaker.changed_estimates(all, now) {
+        for (session, estimate) in self.matchmaker.changed_estimates(include_unchanged, now) {
             let shard = place::shard_of_session(session, self.local_shards.shard_count());
             by_shard.entry(shard).or_default().push((session, estimate));
         }
@@ -293,7 +293,7 @@ mod tests {
     async fn a_request_that_arrives_after_its_withdrawal_leaves_the_queue() {
         let clock = PausedClock::starting_at(Time(1_000));
         let (sender, inbox) = mpsc::channel(8);
-        let shards = LocalShards::open(1, Arc::new(NoRemoteShards));
+        let shards = LocalShards::new(1, Arc::new(NoRemoteShards));
         let known = (Arc::new(Centers::new(SecretDirectory::default())), Arc::default());
         clock.spawn(Box::pin(MatchmakerTask::new(clock.clone(), shards, known, inbox).run()));
         let send = |message| assert!(sender.try_send(message).is_ok());

@@ -26,12 +26,12 @@ impl Fences {
     /// waits for the fences of all evicted incarnations in that map, not only that of its last owner (trace
     /// F1).
     pub(super) fn on_granted(&mut self, shard: Shard, epoch: Epoch, map: &Map) -> Vec<Incarnation> {
-        let needs: BTreeSet<Incarnation> =
+        let missing_fences: BTreeSet<Incarnation> =
             map.unfenced().filter(|incarnation| !self.stored.contains(incarnation)).collect();
-        let new = needs.difference(&self.writes_in_flight).copied().collect();
-        self.writes_in_flight.extend(&needs);
+        let new = missing_fences.difference(&self.writes_in_flight).copied().collect();
+        self.writes_in_flight.extend(&missing_fences);
         self.waiting.retain(|known| known.shard != shard);
-        self.waiting.push(WaitingShard { shard, epoch, missing_fences: needs });
+        self.waiting.push(WaitingShard { shard, epoch, missing_fences });
         new
     }
 

@@ -37,12 +37,12 @@ pub struct HealthWatch {
 impl HealthWatch {
     /// The reports of this node and of the active nodes that respond, by name.
     pub async fn reports(&self) -> BTreeMap<String, HealthReport> {
-        let peers = self.ask_peers(&self.ownership_log.view().map.clone()).await;
+        let peers = self.fetch_peer_reports(&self.ownership_log.view().map.clone()).await;
         let reports = peers.into_iter().filter_map(|(name, peer)| Some((name, peer.report?)));
         reports.chain([(self.name.0.clone(), self.services.health_report())]).collect()
     }
 
-    async fn ask_peers(&self, map: &Map) -> Vec<(String, Peer)> {
+    async fn fetch_peer_reports(&self, map: &Map) -> Vec<(String, Peer)> {
         let mut calls = Vec::new();
         for (name, node) in map.nodes().iter().filter(|(name, _)| **name != self.name) {
             let Some(state) = map.state(node.incarnation).filter(|state| state.can_own_shards()) else {
@@ -72,7 +72,7 @@ impl HealthWatch {
                     let since = *withdrawn_at.get_or_insert_with(|| self.withdraw(isolation));
                     self.drain(me, since).await;
                 }
-                ServingState::Returning => self.give_up(me).await,
+                ServingState::Returning => self.evict_self(me).await,
             }
             probed.notified().await;
         }
@@ -82,16 +82,17 @@ impl HealthWatch {
         let loss_percent = self.ownership_log.loss_percent();
         self.services.health.lock().record_loss(loss_percent);
         let own = self.services.health_report();
-        holdfast_metrics::health().store.set(own.store_ms.into());
-        holdfast_metrics::health().stall.set(own.stall_ms.into());
+        holdfast_metrics::health().store_delay.set(own.store_ms.into());
+        holdfast_metrics::health().stall_delay.set(own.stall_ms.into());
         let map = self.ownership_log.view().map.clone();
-        let slow_from = Timeout::SlowThreshold.duration(&*self.peers);
+        let slow_threshold = Timeout::SlowThreshold.duration(&*self.peers);
         // A node that an operator or a shutdown drains must not return by itself.
         let is_eligible = map.state(me) == Some(State::Up) || self.services.health.lock().is_withdrawn();
-        let needs_peers = self.services.health.lock().needs_peer_reports(slow_from, self.services.uptime());
-        let peers = if is_eligible && needs_peers { self.ask_peers(&map).await } else { Vec::new() };
+        let needs_peers =
+            self.services.health.lock().needs_peer_reports(slow_threshold, self.services.uptime());
+        let peers = if is_eligible && needs_peers { self.fetch_peer_reports(&map).await } else { Vec::new() };
         let peers: Vec<Peer> = peers.into_iter().map(|(_, peer)| peer).collect();
-        self.services.health.lock().compare_with_peers(&peers, slow_from, self.services.uptime())
+        self.services.health.lock().compare_with_peers(&peers, slow_threshold, self.services.uptime())
     }
 
     /// Returns the current time.
@@ -117,11 +118,11 @@ impl HealthWatch {
         if map.state(me) == Some(State::Up) {
             let _ = self.ownership_log.propose(Command::Drain { incarnation: me }).await;
         } else if self.services.uptime() > since + DRAIN_TIMEOUT && map.owned_by(me).next().is_some() {
-            self.give_up(me).await;
+            self.evict_self(me).await;
         }
     }
 
-    async fn give_up(&self, incarnation: Incarnation) {
+    async fn evict_self(&self, incarnation: Incarnation) {
         let _ = self.ownership_log.propose(Command::Evict { incarnation, reason: Reason::GaveUp }).await;
     }
 }

@@ -20,7 +20,7 @@ use holdfast_shard_api::{BoxFuture, place};
 use holdfast_store::{journal, rows};
 use tokio::sync::Notify;
 
-use super::Drain;
+use super::DrainRequest;
 use super::fences::Fences;
 use super::shutdown::Shutdown;
 use super::sites::{LOCAL_PROBATION, PARALLEL_HANDOVERS, PROBATION, Probation};
@@ -76,10 +76,10 @@ enum JobResult {
 
 /// An input to the incarnation's event loop.
 enum Event {
-    Map,
-    Done(JobResult),
-    Ended(WorkerExit),
-    Order(Drain),
+    MapChanged,
+    JobDone(JobResult),
+    WorkerExited(WorkerExit),
+    DrainRequested(DrainRequest),
 }
 
 pub(super) struct RunningIncarnation {
@@ -88,25 +88,25 @@ pub(super) struct RunningIncarnation {
     peers: Arc<dyn Peers>,
     me: Incarnation,
     workers: Arc<ShardWorkers>,
-    ends: mpsc::Receiver<WorkerExit>,
-    changed: watch::Receiver<u64>,
+    worker_exits: mpsc::Receiver<WorkerExit>,
+    map_changes: watch::Receiver<u64>,
     fences: Fences,
-    working: BTreeMap<Shard, Epoch>,
+    running_shards: BTreeMap<Shard, Epoch>,
     releasing_shards: BTreeMap<Shard, Epoch>,
     jobs: FuturesUnordered<BoxFuture<JobResult>>,
-    draining: Option<Drain>,
+    drain_request: Option<DrainRequest>,
     /// Whether this incarnation was drained by an operator, or because it is slow.
     is_drained: bool,
     /// The sum of all epochs when workers were last notified. Any change of owner raises it.
     notified_epoch_sum: u64,
     /// The epoch of the matchmaker's shard at that time.
     matchmaker_epoch: Option<Epoch>,
-    pausing: bool,
+    is_renotify_pending: bool,
     store_history: StoreHistory,
     /// Notified after each probe of the store.
     pub(super) probed: Arc<Notify>,
     probation: Probation,
-    over: Option<EndReason>,
+    end_reason: Option<EndReason>,
 }
 
 impl RunningIncarnation {
@@ -116,62 +116,70 @@ impl RunningIncarnation {
         pace: CheckPace,
     ) -> Self {
         let generation = ownership_log.view().map.generation();
-        let of = rows::FenceKey { generation, number: me.0 };
-        let fence_checks = FenceChecks::start(&services.runtime, services.rows.clone(), of, pace);
-        let (workers, ends) = ShardWorkers::new(services, fence_checks);
+        let fence_key = rows::FenceKey { generation, number: me.0 };
+        let fence_checks = FenceChecks::start(&services.runtime, services.rows.clone(), fence_key, pace);
+        let (workers, worker_exits) = ShardWorkers::new(services, fence_checks);
         Self {
             services: services.clone(),
             ownership_log: ownership_log.clone(),
             peers: peers.clone(),
             me,
             workers,
-            ends,
-            changed: ownership_log.changed(),
+            worker_exits,
+            map_changes: ownership_log.changed(),
             fences: Fences::default(),
-            working: BTreeMap::new(),
+            running_shards: BTreeMap::new(),
             releasing_shards: BTreeMap::new(),
             jobs: FuturesUnordered::new(),
-            draining: None,
+            drain_request: None,
             is_drained: false,
             notified_epoch_sum: 0,
             matchmaker_epoch: None,
-            pausing: false,
+            is_renotify_pending: false,
             store_history: StoreHistory::default(),
             probed: Arc::default(),
             probation: Probation::default(),
-            over: None,
+            end_reason: None,
         }
     }
 
     /// Runs until the incarnation ends, and stops its workers before returning.
-    pub(super) async fn run(mut self, orders: &mut mpsc::Receiver<Drain>) -> EndReason {
+    pub(super) async fn run(mut self, drain_requests: &mut mpsc::Receiver<DrainRequest>) -> EndReason {
         self.probe_store();
-        let over = loop {
-            if let Some(over) = self.over {
-                break over;
+        let end_reason = loop {
+            if let Some(end_reason) = self.end_reason {
+                break end_reason;
             }
-            self.changed.mark_unchanged();
+            self.map_changes.mark_unchanged();
             let map = self.ownership_log.view().map.clone();
             if matches!(map.state(self.me), Some(State::Deposed | State::Gone)) {
                 break EndReason::Deposed;
             }
             self.apply_map(&map);
-            if self.draining.is_some() && self.is_empty(&map) {
+            if self.drain_request.is_some() && self.is_drain_complete(&map) {
                 break EndReason::Stopped;
             }
-            match self.next_event(orders).await {
-                Event::Map => {}
-                Event::Order(order) => self.drain(order),
-                Event::Done(done) => self.done(done),
-                Event::Ended(ended) => {
-                    if let Some(over) = self.ended(ended) {
-                        break over;
+            match self.next_event(drain_requests).await {
+                Event::MapChanged => {}
+                Event::DrainRequested(request) => self.drain(request),
+                Event::JobDone(done) => self.on_job_done(done),
+                Event::WorkerExited(exit) => {
+                    if let Some(end_reason) = self.on_worker_exit(exit) {
+                        break end_reason;
                     }
                 }
             }
         };
-        let Self { services, ownership_log, me, workers, working, draining, .. } = self;
-        if over == EndReason::Stopped {
+        let Self {
+            services,
+            ownership_log,
+            me,
+            workers,
+            running_shards: working,
+            drain_request: draining,
+            ..
+        } = self;
+        if end_reason == EndReason::Stopped {
             let shards = working.into_keys().collect();
             Shutdown { services, ownership_log, me, workers: workers.clone(), remaining_shards: shards }
                 .run_with_timeout()
@@ -179,28 +187,30 @@ impl RunningIncarnation {
         }
         workers.end_incarnation();
         holdfast_metrics::shard().shards_owned.set(0);
-        if let Some(order) = draining {
+        if let Some(request) = draining {
             // The requester may have timed out.
-            let _ = order.done.send(());
+            let _ = request.done.send(());
         }
-        over
+        end_reason
     }
 
     /// Waits for the next event. Worker exits come first, because they may end the incarnation.
-    async fn next_event(&mut self, orders: &mut mpsc::Receiver<Drain>) -> Event {
-        let mut changed = Box::pin(self.changed.changed());
+    async fn next_event(&mut self, drain_requests: &mut mpsc::Receiver<DrainRequest>) -> Event {
+        let mut changed = Box::pin(self.map_changes.changed());
         std::future::poll_fn(|cx| {
-            if let Poll::Ready(Some(ended)) = self.ends.poll_recv(cx) {
-                return Poll::Ready(Event::Ended(ended));
+            if let Poll::Ready(Some(exit)) = self.worker_exits.poll_recv(cx) {
+                return Poll::Ready(Event::WorkerExited(exit));
             }
             if let Poll::Ready(Some(done)) = self.jobs.poll_next_unpin(cx) {
-                return Poll::Ready(Event::Done(done));
+                return Poll::Ready(Event::JobDone(done));
             }
             if let Poll::Ready(Ok(())) = changed.as_mut().poll(cx) {
-                return Poll::Ready(Event::Map);
+                return Poll::Ready(Event::MapChanged);
             }
-            match orders.poll_recv(cx) {
-                Poll::Ready(Some(order)) if self.draining.is_none() => Poll::Ready(Event::Order(order)),
+            match drain_requests.poll_recv(cx) {
+                Poll::Ready(Some(request)) if self.drain_request.is_none() => {
+                    Poll::Ready(Event::DrainRequested(request))
+                }
                 _ => Poll::Pending,
             }
         })
@@ -210,11 +220,11 @@ impl RunningIncarnation {
     /// Starts fence writes, workers and handovers to match the map.
     fn apply_map(&mut self, map: &Arc<Map>) {
         self.services.takeover_log.record_map(map, Some(self.me));
-        self.services.list_writer.set_nodes(map.in_state(State::Up).count());
+        self.services.list_writer.set_node_count(map.in_state(State::Up).count());
         self.apply_drain(map);
         let granted: Vec<(Shard, Epoch)> = map.owned_by(self.me).collect();
         for (shard, epoch) in granted {
-            let known = self.working.get(&shard) == Some(&epoch)
+            let known = self.running_shards.get(&shard) == Some(&epoch)
                 || self.releasing_shards.get(&shard) == Some(&epoch)
                 || self.fences.is_waiting(shard, epoch);
             if !known {
@@ -226,20 +236,22 @@ impl RunningIncarnation {
         for (shard, epoch) in self.fences.take_ready() {
             // The map may have changed while the fences were being stored.
             if map.ownership(shard).is_some_and(|now| now.owner == Some(self.me) && now.epoch == epoch) {
-                self.working.insert(shard, epoch);
+                self.running_shards.insert(shard, epoch);
                 self.services.takeover_log.record_fenced(shard, epoch);
                 self.workers.start(shard.0, journal::Epoch(epoch.0));
             }
         }
         self.fences.prune_stored(map);
-        holdfast_metrics::shard().shards_owned.set(i64::try_from(self.working.len()).unwrap_or(i64::MAX));
+        holdfast_metrics::shard()
+            .shards_owned
+            .set(i64::try_from(self.running_shards.len()).unwrap_or(i64::MAX));
         self.notify_owner_changes(map);
         self.hand_over(map);
     }
 
     /// Detects a drain that is no shutdown. The node then hands over all shards, but stays a member.
     fn apply_drain(&mut self, map: &Map) {
-        if self.draining.is_none() && !self.is_drained && map.state(self.me) == Some(State::Draining) {
+        if self.drain_request.is_none() && !self.is_drained && map.state(self.me) == Some(State::Draining) {
             self.is_drained = true;
             tracing::info!(
                 incarnation = self.me.0,
@@ -254,10 +266,10 @@ impl RunningIncarnation {
         self.services.overload.begin_takeover();
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
-        let of = rows::FenceKey { generation, number: incarnation.0 };
+        let fence_key = rows::FenceKey { generation, number: incarnation.0 };
         self.jobs.push(Box::pin(async move {
             let mut backoff = Backoff::STORE;
-            while let Err(error) = rows.fence(of).await {
+            while let Err(error) = rows.fence(fence_key).await {
                 tracing::warn!(incarnation = incarnation.0, %error, "the outcome of a fence write is unknown; retrying");
                 runtime.sleep(backoff.next_delay()).await;
             }
@@ -268,10 +280,10 @@ impl RunningIncarnation {
     /// Makes workers resend their messages to other shards, whose owners may have changed. This is repeated
     /// after a delay, because new owners need time to start.
     fn notify_owner_changes(&mut self, map: &Map) {
-        let moved = map.shards().fold(0_u64, |sum, (_, holding)| sum.wrapping_add(holding.epoch.0));
-        if self.notified_epoch_sum != moved && !self.pausing {
-            self.notified_epoch_sum = moved;
-            self.pausing = true;
+        let epoch_sum = map.shards().fold(0_u64, |sum, (_, holding)| sum.wrapping_add(holding.epoch.0));
+        if self.notified_epoch_sum != epoch_sum && !self.is_renotify_pending {
+            self.notified_epoch_sum = epoch_sum;
+            self.is_renotify_pending = true;
             let shard = Shard(place::shard_of_matchmaker(self.services.local_shards.shard_count()));
             let epoch = map.ownership(shard).map(|holding| holding.epoch);
             let with_matchmaker = std::mem::replace(&mut self.matchmaker_epoch, epoch) != epoch;
@@ -286,16 +298,16 @@ impl RunningIncarnation {
         let now = self.services.uptime();
         let spans_sites = self.peers.round_trip().is_some();
         self.probation.observe(map, now + if spans_sites { PROBATION } else { LOCAL_PROBATION });
-        let at_once = if self.services.health.lock().is_withdrawn() {
+        let max_handovers = if self.services.health.lock().is_withdrawn() {
             SLOW_NODE_PARALLEL_HANDOVERS
         } else if spans_sites {
             PARALLEL_HANDOVERS
         } else {
             limits::CONCURRENT_HANDOVERS
         };
-        let room = at_once.saturating_sub(self.releasing_shards.len());
-        let gives_all = self.draining.is_some() || self.is_drained;
-        if room == 0 || (!gives_all && !self.releasing_shards.is_empty()) {
+        let free_slots = max_handovers.saturating_sub(self.releasing_shards.len());
+        let gives_all = self.drain_request.is_some() || self.is_drained;
+        if free_slots == 0 || (!gives_all && !self.releasing_shards.is_empty()) {
             return;
         }
         let others = map.in_state(State::Up).any(|incarnation| incarnation != self.me);
@@ -303,8 +315,8 @@ impl RunningIncarnation {
         surplus.retain(|(shard, to)| {
             !self.releasing_shards.contains_key(shard) && (gives_all || self.probation.is_over(*to, now))
         });
-        for (shard, to) in surplus.into_iter().take(room) {
-            if let Some(epoch) = self.working.remove(&shard) {
+        for (shard, to) in surplus.into_iter().take(free_slots) {
+            if let Some(epoch) = self.running_shards.remove(&shard) {
                 self.release(shard, epoch, Some(to));
             }
         }
@@ -317,14 +329,16 @@ impl RunningIncarnation {
         let workers = self.workers.clone();
         let ownership_log = self.ownership_log.clone();
         let runtime = self.services.runtime.clone();
-        let within = self
-            .draining
+        let timeout = self
+            .drain_request
             .as_ref()
-            .map_or(Duration::from_millis(limits::HANDOVER_FLUSH_TIMEOUT_MS), |order| order.worker_timeout);
+            .map_or(Duration::from_millis(limits::HANDOVER_FLUSH_TIMEOUT_MS), |request| {
+                request.worker_timeout
+            });
         let release = Command::Release { shard, epoch, by: self.me, to };
         let next = to.filter(|to| *to != self.me).map(|to| self.wait_for_recovery(shard, epoch, to));
         self.jobs.push(Box::pin(async move {
-            workers.stop(shard.0, within).await;
+            workers.stop(shard.0, timeout).await;
             while let Err(error) = ownership_log.propose(release.clone()).await {
                 tracing::warn!(shard = shard.0, %error, "the outcome of a shard release is unknown; proposing it again");
                 runtime.sleep(Duration::from_millis(limits::WRITE_BACKOFF_MS)).await;
@@ -349,13 +363,13 @@ impl RunningIncarnation {
         let request = Request::AwaitRecovery { shard: shard.0, epoch: journal::Epoch(epoch.0) };
         async move {
             let Some(node) = node else { return };
-            let within = Duration::from_millis(limits::HANDOVER_RECOVERY_WAIT_MS);
+            let timeout = Duration::from_millis(limits::HANDOVER_RECOVERY_WAIT_MS);
             // The release remains valid even if this call fails.
-            let _ = peers.call(&node, Method::Call, request.encode(), within).await;
+            let _ = peers.call(&node, Method::Call, request.encode(), timeout).await;
         }
     }
 
-    fn done(&mut self, done: JobResult) {
+    fn on_job_done(&mut self, done: JobResult) {
         match done {
             JobResult::FenceStored(incarnation) => {
                 self.fences.on_stored(incarnation);
@@ -373,7 +387,7 @@ impl RunningIncarnation {
                 }
             }
             JobResult::RenotifyDue { with_matchmaker } => {
-                self.pausing = false;
+                self.is_renotify_pending = false;
                 self.services.local_shards.notify_shards_moved(with_matchmaker);
             }
             JobResult::Probed(reach, probe) => {
@@ -381,9 +395,9 @@ impl RunningIncarnation {
                 self.services.health.lock().record_probe(probe, self.services.uptime());
                 self.probed.notify_one();
                 if self.store_history.detect_cutoff(reach, self.services.runtime.monotonic_nanos()) {
-                    self.over = Some(EndReason::CutOffFromStore);
+                    self.end_reason = Some(EndReason::CutOffFromStore);
                 } else if reach == StoreReachability::Fenced {
-                    self.over = Some(EndReason::Fenced);
+                    self.end_reason = Some(EndReason::Fenced);
                 }
                 self.probe_store();
             }
@@ -406,7 +420,7 @@ impl RunningIncarnation {
             runtime: self.services.runtime.clone(),
             rows: self.services.rows.clone(),
             peers: self.peers.clone(),
-            of: rows::FenceKey { generation: map.generation(), number: self.me.0 },
+            fence_key: rows::FenceKey { generation: map.generation(), number: self.me.0 },
             other_nodes: others.collect(),
         };
         self.jobs.push(Box::pin(async move {
@@ -419,15 +433,15 @@ impl RunningIncarnation {
         }));
     }
 
-    fn ended(&mut self, ended: WorkerExit) -> Option<EndReason> {
-        let shard = Shard(ended.shard);
-        let epoch = Epoch(ended.epoch.0);
-        match ended.reason {
+    fn on_worker_exit(&mut self, exit: WorkerExit) -> Option<EndReason> {
+        let shard = Shard(exit.shard);
+        let epoch = Epoch(exit.epoch.0);
+        match exit.reason {
             Some(ExitReason::Stopped) => None,
             Some(ExitReason::Evicted) => Some(EndReason::Fenced),
             Some(ExitReason::EpochExhausted) => {
-                if self.working.get(&shard) == Some(&epoch) {
-                    self.working.remove(&shard);
+                if self.running_shards.get(&shard) == Some(&epoch) {
+                    self.running_shards.remove(&shard);
                     let me = self.me;
                     self.release(shard, epoch, Some(me));
                 }
@@ -437,9 +451,9 @@ impl RunningIncarnation {
         }
     }
 
-    fn drain(&mut self, order: Drain) {
+    fn drain(&mut self, request: DrainRequest) {
         tracing::info!("handing over this node's shards");
-        self.draining = Some(order);
+        self.drain_request = Some(request);
         let ownership_log = self.ownership_log.clone();
         let incarnation = self.me;
         self.jobs.push(Box::pin(async move {
@@ -450,9 +464,9 @@ impl RunningIncarnation {
     }
 
     /// Whether a drain is complete: no shards remain, or no other node is up to take them.
-    fn is_empty(&self, map: &Map) -> bool {
+    fn is_drain_complete(&self, map: &Map) -> bool {
         let alone = !map.in_state(State::Up).any(|incarnation| incarnation != self.me);
         let owns = map.owned_by(self.me).next().is_some();
-        self.releasing_shards.is_empty() && (alone || (self.working.is_empty() && !owns))
+        self.releasing_shards.is_empty() && (alone || (self.running_shards.is_empty() && !owns))
     }
 }

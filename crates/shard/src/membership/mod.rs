@@ -42,7 +42,7 @@ use crate::services::NodeServices;
 use crate::takeovers::reason_label;
 
 /// Whether this node is cut off from the cluster, and should send its clients elsewhere.
-pub type Isolated = watch::Receiver<bool>;
+pub type IsolationReceiver = watch::Receiver<bool>;
 
 /// The task that runs this node's successive incarnations.
 pub struct Membership {
@@ -51,13 +51,13 @@ pub struct Membership {
     owners: Arc<MapOwners>,
     peers: Arc<dyn Peers>,
     me: Join,
-    fence_checks: CheckPace,
-    orders: mpsc::Receiver<Drain>,
-    isolated: Arc<Isolation>,
+    check_pace: CheckPace,
+    drain_requests: mpsc::Receiver<DrainRequest>,
+    isolation: Arc<Isolation>,
 }
 
 /// A request to hand over all shards and stop.
-pub struct Drain {
+pub struct DrainRequest {
     pub worker_timeout: Duration,
     /// Notified when the node has stopped.
     pub done: oneshot::Sender<()>,
@@ -94,22 +94,34 @@ impl Membership {
         owners: Arc<MapOwners>,
         peers: Arc<dyn Peers>,
         me: Join,
-        fence_checks: CheckPace,
-    ) -> (Self, mpsc::Sender<Drain>) {
-        let (order, orders) = mpsc::channel(1);
+        check_pace: CheckPace,
+    ) -> (Self, mpsc::Sender<DrainRequest>) {
+        let (order, drain_requests) = mpsc::channel(1);
         let isolated = Arc::default();
-        (Self { services, ownership_log, owners, peers, me, fence_checks, orders, isolated }, order)
+        (
+            Self {
+                services,
+                ownership_log,
+                owners,
+                peers,
+                me,
+                check_pace,
+                drain_requests,
+                isolation: isolated,
+            },
+            order,
+        )
     }
 
     /// Subscribes to whether this node is cut off from the cluster.
     #[must_use]
-    pub fn isolated(&self) -> Isolated {
-        self.isolated.subscribe()
+    pub fn isolated(&self) -> IsolationReceiver {
+        self.isolation.subscribe()
     }
 
     /// The watch over this node's delays.
     #[must_use]
-    pub fn health(&self) -> HealthWatch {
+    pub fn health_watch(&self) -> HealthWatch {
         HealthWatch {
             services: self.services.clone(),
             ownership_log: self.ownership_log.clone(),
@@ -118,10 +130,10 @@ impl Membership {
         }
     }
 
-    /// Runs one incarnation after another, until a `Drain` arrives.
+    /// Runs one incarnation after another, until a `DrainRequest` arrives.
     pub async fn run(self) {
         let Some(reach) = self.reachability() else { return self.run_incarnations().await };
-        let watching = reach.watch_for_minority(self.isolated.clone());
+        let watching = reach.watch_for_minority(self.isolation.clone());
         select(Box::pin(self.run_incarnations()), Box::pin(watching)).await;
     }
 
@@ -139,23 +151,23 @@ impl Membership {
         // Unlike a rejoin, the first join does not wait until all sites are reachable. This node's previous
         // process may still own shards, and the join frees them by evicting that incarnation.
         let mut joined = self.join(Duration::ZERO).await;
-        let mut rest = RejoinBackoff::default();
+        let mut backoff = RejoinBackoff::default();
         while let Some(incarnation) = joined {
             let began = self.services.runtime.monotonic_nanos();
             self.owners.set_incarnation(Some(incarnation));
-            let over = self.run_incarnation(incarnation).await;
+            let end_reason = self.run_incarnation(incarnation).await;
             self.owners.set_incarnation(None);
-            holdfast_metrics::shard().incarnations_ended.with_label_values(&[over.name()]).inc();
-            match over {
+            holdfast_metrics::shard().incarnations_ended.with_label_values(&[end_reason.name()]).inc();
+            match end_reason {
                 EndReason::Stopped => return,
-                EndReason::Deposed => self.deposed(incarnation),
+                EndReason::Deposed => self.log_eviction(incarnation),
                 EndReason::WorkerFailed => {
                     tracing::error!(%incarnation, "a shard worker failed; ending this incarnation and rejoining");
                     self.evict(incarnation).await;
                 }
                 EndReason::CutOffFromStore => {
                     tracing::error!(%incarnation, "the store responds to other nodes but not to this one; failing over its shards");
-                    self.isolated.set(IsolationCause::Slow, true);
+                    self.isolation.set(IsolationCause::Slow, true);
                     self.evict(incarnation).await;
                 }
                 EndReason::Fenced => self.on_fenced().await,
@@ -164,23 +176,23 @@ impl Membership {
                 return;
             }
             let lasted = Duration::from_nanos(self.services.runtime.monotonic_nanos().saturating_sub(began));
-            joined = self.join_again(rest.delay_after(lasted)).await;
+            joined = self.rejoin(backoff.delay_after(lasted)).await;
         }
     }
 
     async fn run_incarnation(&mut self, incarnation: Incarnation) -> EndReason {
         let ports = (&self.services, &self.ownership_log, &self.peers);
-        let running = RunningIncarnation::begin(ports, incarnation, self.fence_checks);
-        let (health, probed) = (self.health(), running.probed.clone());
-        let watching = Box::pin(health.run(incarnation, &probed, &self.isolated));
-        let over = match select(Box::pin(running.run(&mut self.orders)), watching).await {
-            Either::Left((over, _)) => over,
+        let running = RunningIncarnation::begin(ports, incarnation, self.check_pace);
+        let (health, probed) = (self.health_watch(), running.probed.clone());
+        let watching = Box::pin(health.run(incarnation, &probed, &self.isolation));
+        let end_reason = match select(Box::pin(running.run(&mut self.drain_requests)), watching).await {
+            Either::Left((end_reason, _)) => end_reason,
             Either::Right(((), running)) => running.await,
         };
         let was_planned =
-            over == EndReason::Stopped || self.end_reason(incarnation) == Some(Reason::Operator);
+            end_reason == EndReason::Stopped || self.end_reason(incarnation) == Some(Reason::Operator);
         self.services.health.lock().record_incarnation_end(was_planned, self.services.uptime());
-        over
+        end_reason
     }
 
     fn end_reason(&self, incarnation: Incarnation) -> Option<Reason> {
@@ -188,10 +200,10 @@ impl Membership {
     }
 
     /// Rejoins. If that outlasts the grace period, the node is marked as isolated until it succeeds.
-    async fn join_again(&mut self, rest: Duration) -> Option<Incarnation> {
-        let isolated = self.isolated.clone();
+    async fn rejoin(&mut self, delay: Duration) -> Option<Incarnation> {
+        let isolated = self.isolation.clone();
         let grace_period = rejoin_grace_period(self.ownership_log.clone(), self.services.runtime.clone());
-        let joining = match select(Box::pin(self.join_when_connected(rest)), Box::pin(grace_period)).await {
+        let joining = match select(Box::pin(self.join_when_connected(delay)), Box::pin(grace_period)).await {
             Either::Left((joined, _)) => return joined,
             Either::Right(((), joining)) => joining,
         };
@@ -203,29 +215,30 @@ impl Membership {
     }
 
     /// Joins, but not while a link between two sites is cut.
-    async fn join_when_connected(&mut self, rest: Duration) -> Option<Incarnation> {
+    async fn join_when_connected(&mut self, delay: Duration) -> Option<Incarnation> {
         while let Some(reach) = self.reachability()
             && reach.is_partial().await
         {
-            if let Ok(order) = self.orders.try_recv() {
+            if let Ok(order) = self.drain_requests.try_recv() {
                 let _ = order.done.send(());
                 return None;
             }
             self.services.runtime.sleep(sites::PARTITION_CHECK_INTERVAL).await;
         }
-        self.join(rest).await
+        self.join(delay).await
     }
 
-    /// Starts an incarnation after the delay `rest`. Returns `None` if the node is stopped first.
-    async fn join(&mut self, rest: Duration) -> Option<Incarnation> {
-        if !rest.is_zero() {
+    /// Starts an incarnation after the delay `delay`. Returns `None` if the node is stopped first.
+    async fn join(&mut self, delay: Duration) -> Option<Incarnation> {
+        if !delay.is_zero() {
             tracing::warn!(
-                millis = rest.as_millis(),
+                millis = delay.as_millis(),
                 "this node is being evicted repeatedly; backing off. Does another process use the same \
                  node name?"
             );
-            let rested = self.services.runtime.sleep(rest);
-            if let Either::Left((Some(order), _)) = select(Box::pin(self.orders.recv()), rested).await {
+            let rested = self.services.runtime.sleep(delay);
+            if let Either::Left((Some(order), _)) = select(Box::pin(self.drain_requests.recv()), rested).await
+            {
                 let _ = order.done.send(());
                 return None;
             }
@@ -249,7 +262,7 @@ impl Membership {
                 }
             }
             self.services.runtime.sleep(Duration::from_millis(limits::JOIN_RETRY_MS)).await;
-            if let Ok(order) = self.orders.try_recv() {
+            if let Ok(order) = self.drain_requests.try_recv() {
                 let _ = order.done.send(());
                 return None;
             }
@@ -270,7 +283,7 @@ impl Membership {
         }
     }
 
-    fn deposed(&self, incarnation: Incarnation) {
+    fn log_eviction(&self, incarnation: Incarnation) {
         match self.end_reason(incarnation) {
             Some(Reason::GaveUp) => {
                 tracing::info!(%incarnation, "this node ended its incarnation; rejoining")
@@ -278,9 +291,9 @@ impl Membership {
             Some(Reason::Operator) => {
                 tracing::info!(%incarnation, "an operator ended this incarnation; rejoining");
             }
-            why => tracing::warn!(
+            reason => tracing::warn!(
                 %incarnation,
-                why = why.map(reason_label),
+                why = reason.map(reason_label),
                 "this node was evicted; keeping its clients and rejoining"
             ),
         }
@@ -290,14 +303,14 @@ impl Membership {
     /// read. Returns false if the node is stopped first.
     async fn wait_for_store(&mut self, incarnation: Incarnation) -> bool {
         let generation = self.ownership_log.view().map.generation();
-        let of = rows::FenceKey { generation, number: incarnation.0 };
+        let fence_key = rows::FenceKey { generation, number: incarnation.0 };
         loop {
-            let check = self.services.rows.check_fence(of);
-            let late = self.services.runtime.sleep(Timeout::StoreSilent.duration(&*self.peers));
+            let check = self.services.rows.check_fence(fence_key);
+            let late = self.services.runtime.sleep(Timeout::StoreProbeAfter.duration(&*self.peers));
             if matches!(select(check, late).await, Either::Left((Ok(_), _))) {
                 return true;
             }
-            if let Ok(order) = self.orders.try_recv() {
+            if let Ok(order) = self.drain_requests.try_recv() {
                 let _ = order.done.send(());
                 return false;
             }

@@ -13,7 +13,7 @@ use tokio::sync::Notify;
 pub struct MapOwners {
     ownership_log: Arc<dyn OwnershipLog>,
     name: String,
-    now: RwLock<Option<Incarnation>>,
+    incarnation: RwLock<Option<Incarnation>>,
     /// One notifier per shard, because thousands of streams wait and most changes affect few of them.
     notifiers: RwLock<Vec<Arc<Notify>>>,
 }
@@ -22,9 +22,9 @@ impl MapOwners {
     /// Creates the view of node `name`, which has not joined yet.
     #[must_use]
     pub fn new(ownership_log: Arc<dyn OwnershipLog>, name: &str) -> Arc<Self> {
-        let now = RwLock::new(None);
+        let incarnation = RwLock::new(None);
         let notifiers = RwLock::default();
-        Arc::new(Self { ownership_log, name: name.to_owned(), now, notifiers })
+        Arc::new(Self { ownership_log, name: name.to_owned(), incarnation, notifiers })
     }
 
     /// Notifies the waiters of each shard whose owner changes. Runs until the map's channel closes.
@@ -33,7 +33,7 @@ impl MapOwners {
         let mut before = Vec::new();
         loop {
             let now: Vec<ShardOwnership> =
-                self.ownership_log.view().map.shards().map(|(_, holding)| holding).collect();
+                self.ownership_log.view().map.shards().map(|(_, ownership)| ownership).collect();
             let other = |at: &usize| before.get(*at) != now.get(*at);
             // Either map may be empty, so cover the shards of both.
             for at in (0..now.len().max(before.len())).filter(other) {
@@ -62,7 +62,7 @@ impl MapOwners {
 
     /// Sets this node's current incarnation.
     pub fn set_incarnation(&self, incarnation: Option<Incarnation>) {
-        *self.now.write() = incarnation;
+        *self.incarnation.write() = incarnation;
         // This changes which shards count as local.
         self.notifiers.read().iter().for_each(|notifier| notifier.notify_waiters());
     }
@@ -70,22 +70,22 @@ impl MapOwners {
     /// This node's current incarnation, if it has one.
     #[must_use]
     pub fn incarnation(&self) -> Option<Incarnation> {
-        *self.now.read()
+        *self.incarnation.read()
     }
 }
 
 impl SharedOwners for MapOwners {
     fn owner(&self, shard: u16) -> Owner {
         let map = &self.ownership_log.view().map;
-        let Some(holding) = map.ownership(Shard(shard)) else { return Owner::Nobody };
-        let Some(owner) = holding.owner else { return Owner::Nobody };
-        if *self.now.read() == Some(owner) {
-            return Owner::Local(holding.epoch.0);
+        let Some(ownership) = map.ownership(Shard(shard)) else { return Owner::Nobody };
+        let Some(owner) = ownership.owner else { return Owner::Nobody };
+        if *self.incarnation.read() == Some(owner) {
+            return Owner::Local(ownership.epoch.0);
         }
         match map.incarnations().get(&owner) {
             // An incarnation of this node that is not running cannot serve the shard (rule 3).
             Some(info) if info.node.0 == self.name => Owner::Nobody,
-            Some(info) => Owner::Remote(info.node.0.as_str().into(), holding.epoch.0),
+            Some(info) => Owner::Remote(info.node.0.as_str().into(), ownership.epoch.0),
             None => Owner::Nobody,
         }
     }
@@ -106,7 +106,7 @@ impl SharedOwners for MapOwners {
         })
     }
 
-    fn others(&self) -> Vec<Arc<str>> {
+    fn other_nodes(&self) -> Vec<Arc<str>> {
         let map = &self.ownership_log.view().map;
         let up = map.in_state(State::Up).chain(map.in_state(State::Draining));
         let names = up

@@ -25,22 +25,23 @@ impl Shutdown {
     /// Stops the remaining workers, evicts this incarnation and stores its fence, so that successors do not
     /// have to store it. Gives up after a timeout.
     pub(super) async fn run_with_timeout(self) {
-        let within = Duration::from_millis(limits::LEAVE_STEP_TIMEOUT_MS);
-        let late = self.services.runtime.sleep(within * 2);
-        futures_util::future::select(Box::pin(self.run_steps(within)), late).await;
+        let timeout = Duration::from_millis(limits::LEAVE_STEP_TIMEOUT_MS);
+        let late = self.services.runtime.sleep(timeout * 2);
+        futures_util::future::select(Box::pin(self.run_steps(timeout)), late).await;
     }
 
-    async fn run_steps(&self, within: Duration) {
+    async fn run_steps(&self, timeout: Duration) {
         let incarnation = self.me;
         let ownership_log = &self.ownership_log;
-        let of = rows::FenceKey { generation: ownership_log.view().map.generation(), number: incarnation.0 };
+        let fence_key =
+            rows::FenceKey { generation: ownership_log.view().map.generation(), number: incarnation.0 };
         futures_util::future::join_all(
-            self.remaining_shards.iter().map(|shard| self.workers.stop(shard.0, within)),
+            self.remaining_shards.iter().map(|shard| self.workers.stop(shard.0, timeout)),
         )
         .await;
-        let deposed = ownership_log.propose(Command::Evict { incarnation, reason: Reason::Stopped }).await;
-        if matches!(deposed, Ok(Outcome::Done | Outcome::Unchanged))
-            && self.services.rows.fence(of).await.is_ok()
+        let eviction = ownership_log.propose(Command::Evict { incarnation, reason: Reason::Stopped }).await;
+        if matches!(eviction, Ok(Outcome::Done | Outcome::Unchanged))
+            && self.services.rows.fence(fence_key).await.is_ok()
         {
             let _ = ownership_log.propose(Command::Fenced { incarnation }).await;
         }

@@ -56,7 +56,7 @@ impl Isolation {
         if has_changed {
             holdfast_metrics::health().is_withdrawn.set(causes[IsolationCause::Slow as usize].into());
             let is_isolated = causes.contains(&true);
-            holdfast_metrics::sites().isolated.set(i64::from(is_isolated));
+            holdfast_metrics::sites().is_isolated.set(i64::from(is_isolated));
             self.published.send_replace(is_isolated);
         }
         has_changed
@@ -97,7 +97,7 @@ impl PeerReachability {
             rows: self.services.rows.clone(),
             peers: self.peers.clone(),
             // Only the response matters, so any key will do.
-            of: FenceKey { generation: 0, number: 0 },
+            fence_key: FenceKey { generation: 0, number: 0 },
             other_nodes: Vec::new(),
         };
         if store.responds_in_time().await {
@@ -119,10 +119,10 @@ impl PeerReachability {
 
     /// Whether each node responds, even if only to report that its own store timed out.
     async fn call_all(&self, nodes: Vec<String>) -> Vec<bool> {
-        let within = Timeout::StoreAsked.duration(&*self.peers) * 2;
+        let timeout = Timeout::StoreProbe.duration(&*self.peers) * 2;
         let mut calls = Vec::new();
         for node in &nodes {
-            calls.push(self.peers.call(node, Method::Call, Request::ProbeStore.encode(), within));
+            calls.push(self.peers.call(node, Method::Call, Request::ProbeStore.encode(), timeout));
         }
         join_all(calls).await.iter().map(Result::is_ok).collect()
     }
@@ -135,15 +135,15 @@ impl PeerReachability {
 pub(super) struct Probation(BTreeMap<Incarnation, Duration>);
 
 impl Probation {
-    pub(super) fn observe(&mut self, map: &Map, ends: Duration) {
+    pub(super) fn observe(&mut self, map: &Map, ends_at: Duration) {
         self.0.retain(|incarnation, _| map.state(*incarnation) == Some(State::Up));
         for incarnation in map.in_state(State::Up).filter(|it| follows_network_failure(map, *it)) {
-            self.0.entry(incarnation).or_insert(ends);
+            self.0.entry(incarnation).or_insert(ends_at);
         }
     }
 
     pub(super) fn is_over(&self, incarnation: Incarnation, now: Duration) -> bool {
-        self.0.get(&incarnation).is_none_or(|ends| now >= *ends)
+        self.0.get(&incarnation).is_none_or(|ends_at| now >= *ends_at)
     }
 }
 

@@ -20,7 +20,7 @@ pub(super) enum StoreReachability {
     Fenced,
     /// The store does not respond to this node, and no other node reports reaching it.
     Silent,
-    OnlyOthers,
+    OnlyFromPeers,
 }
 
 /// The state that is kept between probes.
@@ -38,7 +38,7 @@ impl StoreHistory {
         match reach {
             StoreReachability::Clean | StoreReachability::Fenced => self.last_outage_at = None,
             StoreReachability::Silent => self.last_outage_at = Some(now),
-            StoreReachability::OnlyOthers => {
+            StoreReachability::OnlyFromPeers => {
                 return self
                     .last_outage_at
                     .is_none_or(|at| Duration::from_nanos(now.saturating_sub(at)) >= grace_period);
@@ -53,7 +53,7 @@ pub(super) struct StoreProbe {
     pub runtime: Arc<dyn Runtime>,
     pub rows: Arc<dyn Rows>,
     pub peers: Arc<dyn Peers>,
-    pub of: FenceKey,
+    pub fence_key: FenceKey,
     /// The other nodes that are up.
     pub other_nodes: Vec<Arc<str>>,
 }
@@ -64,22 +64,24 @@ impl StoreProbe {
     /// recovered for all nodes.
     pub(super) async fn run(self) -> StoreReachability {
         let mut answer = Box::pin(self.check_until_success());
-        if let Some(state) = self.within(Timeout::StoreSilent, &mut answer).await {
-            return reach(state);
+        if let Some(state) = self.with_timeout(Timeout::StoreProbeAfter, &mut answer).await {
+            return to_reachability(state);
         }
-        match select(&mut answer, Box::pin(self.others_reach_it())).await {
-            Either::Left((state, _)) => return reach(state),
+        match select(&mut answer, Box::pin(self.peers_reach_store())).await {
+            Either::Left((state, _)) => return to_reachability(state),
             Either::Right((false, _)) => return StoreReachability::Silent,
             Either::Right((true, _)) => {}
         }
-        self.within(Timeout::StoreTurn, &mut answer).await.map_or(StoreReachability::OnlyOthers, reach)
+        self.with_timeout(Timeout::StoreProbeGrace, &mut answer)
+            .await
+            .map_or(StoreReachability::OnlyFromPeers, to_reachability)
     }
 
     pub(super) async fn responds_in_time(&self) -> bool {
-        self.within(Timeout::StoreSilent, Box::pin(self.check_until_success())).await.is_some()
+        self.with_timeout(Timeout::StoreProbeAfter, Box::pin(self.check_until_success())).await.is_some()
     }
 
-    async fn within(
+    async fn with_timeout(
         &self,
         timeout: Timeout,
         answer: impl Future<Output = FenceState> + Unpin,
@@ -93,17 +95,17 @@ impl StoreProbe {
 
     pub(super) async fn check_until_success(&self) -> FenceState {
         loop {
-            if let Ok(state) = self.rows.check_fence(self.of).await {
+            if let Ok(state) = self.rows.check_fence(self.fence_key).await {
                 return state;
             }
             self.runtime.sleep(Duration::from_millis(limits::WRITE_BACKOFF_MS)).await;
         }
     }
 
-    async fn others_reach_it(&self) -> bool {
-        let within = Timeout::StoreAsked.duration(&*self.peers);
+    async fn peers_reach_store(&self) -> bool {
+        let timeout = Timeout::StoreProbe.duration(&*self.peers);
         let asked = self.other_nodes.iter().map(|node| {
-            let call = self.peers.call(node, Method::Call, Request::ProbeStore.encode(), within);
+            let call = self.peers.call(node, Method::Call, Request::ProbeStore.encode(), timeout);
             async move {
                 let answer = call.await.ok().and_then(|answer| PeerResponse::decode(&answer).ok());
                 matches!(answer, Some(PeerResponse(Ok(Response::Done))))
@@ -113,7 +115,7 @@ impl StoreProbe {
     }
 }
 
-const fn reach(state: FenceState) -> StoreReachability {
+const fn to_reachability(state: FenceState) -> StoreReachability {
     match state {
         FenceState::Clean => StoreReachability::Clean,
         FenceState::Fenced => StoreReachability::Fenced,

@@ -18,7 +18,7 @@ use holdfast_shard_api::{BoxFuture, RequestError};
 
 use crate::services::NodeServices;
 
-const ATTEMPTS: u32 = 3;
+const ATTEMPTS_MAX: u32 = 3;
 const RETRY_AFTER: Duration = Duration::from_secs(5);
 
 pub(super) struct AbsentAssignees(pub(super) Arc<NodeServices>);
@@ -34,7 +34,7 @@ impl MaintenanceJob for AbsentAssignees {
                 let agents: BTreeSet<&AgentId> = before.agents.keys().chain(current.agents.keys()).collect();
                 for agent in agents {
                     let units = left_units(agent, &before, &current, services.runtime.now());
-                    release(&services, agent, &units).await;
+                    load_with_retries(&services, agent, &units).await;
                 }
                 before = current;
             }
@@ -53,11 +53,11 @@ fn left_units(agent: &AgentId, before: &Center, current: &Center, now: Time) -> 
     units.filter(has_left).cloned().collect()
 }
 
-async fn release(services: &NodeServices, agent: &AgentId, units: &[String]) {
+async fn load_with_retries(services: &NodeServices, agent: &AgentId, units: &[String]) {
     if units.is_empty() {
         return;
     }
-    for _ in 0..ATTEMPTS {
+    for _ in 0..ATTEMPTS_MAX {
         match load_waiting(services, agent, units).await {
             Ok(()) => return,
             Err(error) => {
@@ -88,7 +88,7 @@ async fn load_waiting(
             let act = Act::ChangeUserdata { set: BTreeMap::new(), remove: Vec::new() };
             let request =
                 ActRequest { by: Actor::System, id: MessageId("load".into()), known_seq: None, act };
-            match services.local_shards.ask_session(session, request).await {
+            match services.local_shards.act_on_session(session, request).await {
                 Ok(_) | Err(RequestError::Rejected(_)) => {}
                 Err(error) => return Err(error),
             }

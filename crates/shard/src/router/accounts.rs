@@ -14,7 +14,7 @@ use holdfast_shard_api::{BoxFuture, RequestError};
 use super::staff::{NodeRouter, for_node_routers};
 use crate::services::NodeServices;
 
-fn refresh(node: &NodeServices, buckets: Option<Vec<u8>>) -> BoxFuture<Result<(), RequestError>> {
+fn load_revocations(node: &NodeServices, buckets: Option<Vec<u8>>) -> BoxFuture<Result<(), RequestError>> {
     let rows = node.rows.clone();
     let access = node.access.clone();
     Box::pin(async move {
@@ -27,7 +27,7 @@ for_node_routers!(impl Accounts for Router {
         let node = self.services().clone();
         Box::pin(async move {
             let now = node.runtime.now_without_jumps();
-            let put = Box::pin(revocations::put(&*node.rows, &node.access, &revocation, now));
+            let put = Box::pin(revocations::revoke(&*node.rows, &node.access, &revocation, now));
             match select(put, node.runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS))).await {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),
@@ -36,11 +36,11 @@ for_node_routers!(impl Accounts for Router {
     }
 
     fn refresh_revocations(&self) -> BoxFuture<Result<(), RequestError>> {
-        refresh(self.services(), None)
+        load_revocations(self.services(), None)
     }
 
     fn refresh_revocations_of(&self, agent: &AgentId) -> BoxFuture<Result<(), RequestError>> {
-        refresh(self.services(), Some(vec![revocations::bucket_of(agent)]))
+        load_revocations(self.services(), Some(vec![revocations::bucket_of(agent)]))
     }
 
     fn binding(&self, agent: AgentId) -> BoxFuture<Result<Option<IdentityBinding>, RequestError>> {
@@ -78,7 +78,7 @@ for_node_routers!(impl Accounts for Router {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),
             };
-            node.access.set_people_revision(node.centers.accounts_revision());
+            node.access.set_accounts_revision(node.centers.accounts_revision());
             result
         })
     }
@@ -95,7 +95,7 @@ for_node_routers!(impl Accounts for Router {
     }
 
     fn sso_user(&self, agent: &AgentId) -> Option<holdfast_config::center::SsoUser> {
-        self.services().centers.person(agent)
+        self.services().centers.sso_user(agent)
     }
 
 });

@@ -60,35 +60,35 @@ impl CenterSource for NodeServices {
 /// The router of a process in a cluster. Staff operations need [`NodeServices`], so they are available on a
 /// node and not on an edge.
 pub struct ClusterRouter<B> {
-    behind: B,
+    center_source: B,
     search: OwnerSearch,
     streams: Arc<Streams>,
 }
 
 impl<B: CenterSource> ClusterRouter<B> {
-    /// A router that finds owners with `search` and gets the configuration from `behind`.
+    /// A router that finds owners with `search` and gets the configuration from `center_source`.
     #[must_use]
-    pub fn with_search(search: OwnerSearch, behind: B) -> Self {
-        Self { streams: Streams::new(search.clone()), search, behind }
+    pub fn with_search(search: OwnerSearch, center_source: B) -> Self {
+        Self { streams: Streams::new(search.clone()), search, center_source }
     }
 }
 
 impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
     fn center(&self) -> Arc<Center> {
-        self.behind.center()
+        self.center_source.center()
     }
 
     fn center_changed(&self, known: u64) -> BoxFuture<()> {
-        self.behind.center_changed(known)
+        self.center_source.center_changed(known)
     }
 
     fn access(&self) -> Option<&Access> {
-        self.behind.access()
+        self.center_source.access()
     }
 
     fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         if matches!(request, Request::Reopen { .. } | Request::Continue { .. })
-            && let Some(services) = self.behind.node()
+            && let Some(services) = self.center_source.node()
         {
             let search = self.search.clone();
             return services.reopen_or_continue(request, move |request| search.send(request));
@@ -120,19 +120,19 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         principal: Principal,
         session: SessionId,
         from: Seq,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) -> BoxFuture<Result<Seq, RequestError>> {
-        self.streams.get_or_create(&principal, StreamTarget::Session(session), &to).attach(from)
+        self.streams.get_or_create(&principal, StreamTarget::Session(session), &mailbox).attach(from)
     }
 
-    fn detach(&self, session: SessionId, to: &Mailbox) {
-        if let Some(stream) = self.streams.find(&StreamTarget::Session(session), to) {
+    fn detach(&self, session: SessionId, mailbox: &Mailbox) {
+        if let Some(stream) = self.streams.find(&StreamTarget::Session(session), mailbox) {
             stream.detach();
         }
     }
 
-    fn stream_ended(&self, session: SessionId, to: &Mailbox) {
-        if let Some(stream) = self.streams.find(&StreamTarget::Session(session), to) {
+    fn stream_ended(&self, session: SessionId, mailbox: &Mailbox) {
+        if let Some(stream) = self.streams.find(&StreamTarget::Session(session), mailbox) {
             stream.mark_detached();
         }
     }
@@ -140,7 +140,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
 
 impl NodeRouter for ClusterRouter<NodeServices> {
     fn services(&self) -> &NodeServices {
-        &self.behind
+        &self.center_source
     }
 
     fn sender(&self) -> RequestSender {
@@ -152,16 +152,18 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         &self,
         agent: AgentId,
         device: String,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>> {
         let principal = Principal::from_actor(holdfast_domain::session::event::Actor::System);
-        let attached =
-            self.streams.get_or_create(&principal, StreamTarget::Agent(agent, device), &to).attach(Seq(0));
+        let attached = self
+            .streams
+            .get_or_create(&principal, StreamTarget::Agent(agent, device), &mailbox)
+            .attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }
 
-    fn detach_device(&self, agent: &AgentId, to: &Mailbox) {
-        self.streams.detach_agent(agent, to);
+    fn detach_device(&self, agent: &AgentId, mailbox: &Mailbox) {
+        self.streams.detach_agent(agent, mailbox);
     }
 
     fn owner_search(&self) -> Option<OwnerSearch> {

@@ -30,14 +30,14 @@ impl StreamOpen {
     /// Encodes the message for sending.
     #[must_use]
     pub fn encode(&self) -> Bytes {
-        framed(self.stream_id, self.epoch, &self.open)
+        encode_frame(self.stream_id, self.epoch, &self.open)
     }
 
     /// Decodes the result of [`Self::encode`]. Returns `None` if `bytes` is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
-        let (token, epoch, open) = unframed(bytes)?;
-        Some(Self { stream_id: token, epoch, open })
+        let (stream_id, epoch, open) = decode_frame(bytes)?;
+        Some(Self { stream_id, epoch, open })
     }
 }
 
@@ -45,26 +45,26 @@ impl StreamFrame {
     /// Encodes the frame for sending.
     #[must_use]
     pub fn encode(&self) -> Bytes {
-        framed(self.stream_id, self.number, &self.to_owner)
+        encode_frame(self.stream_id, self.number, &self.to_owner)
     }
 
     /// Decodes the result of [`Self::encode`]. Returns `None` if `bytes` is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
-        let (token, place, up) = unframed(bytes)?;
-        Some(Self { stream_id: token, number: place, to_owner: up })
+        let (stream_id, number, to_owner) = decode_frame(bytes)?;
+        Some(Self { stream_id, number: number, to_owner })
     }
 }
 
-fn framed(token: u128, number: u64, message: &[u8]) -> Bytes {
+fn encode_frame(stream_id: u128, number: u64, message: &[u8]) -> Bytes {
     let mut out = BytesMut::with_capacity(HEADER_BYTES + message.len());
-    out.put_u128(token);
+    out.put_u128(stream_id);
     out.put_u64(number);
     out.put_slice(message);
     out.freeze()
 }
 
-fn unframed(mut bytes: Bytes) -> Option<(u128, u64, Bytes)> {
+fn decode_frame(mut bytes: Bytes) -> Option<(u128, u64, Bytes)> {
     if bytes.len() < HEADER_BYTES {
         return None;
     }

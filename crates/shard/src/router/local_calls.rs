@@ -49,53 +49,52 @@ impl LocalCalls {
     pub fn send(&self, request: Request) -> CallFuture<Response> {
         match request {
             Request::Change { principal, session, request: act_request } => {
-                self.session(session, Response::Receipt, |reply| {
+                self.call_session(session, Response::Receipt, |reply| {
                     ToSession::Act(principal, act_request, Reply::Caller(reply))
                 })
             }
             Request::Page { principal, session, from, limit } => {
-                self.session(session, Response::Page, |reply| {
+                self.call_session(session, Response::Page, |reply| {
                     ToSession::Query(principal, Query::Page { from, limit, reply })
                 })
             }
             Request::Summary { principal, session } => {
                 let boxed = |summary| Response::Summary(Box::new(summary));
-                self.session(session, boxed, |reply| ToSession::Query(principal, Query::Summary(reply)))
+                self.call_session(session, boxed, |reply| ToSession::Query(principal, Query::Summary(reply)))
             }
             Request::QueuePosition { session } => {
                 let wrap = |it: Option<WaitEstimate>| {
-                    Response::Position(it.map(|it| it.position), it.and_then(|it| it.wait_s))
+                    Response::Position(it.map(|it| it.position), it.and_then(|it| it.wait_secs))
                 };
-                self.ask_matchmaker(wrap, |reply| ToMatchmaker::Position(session, reply))
+                self.call_matchmaker(wrap, |reply| ToMatchmaker::Position(session, reply))
             }
             Request::WaitReport { session } => {
                 let wrap = |report: Option<_>| Response::WaitReport(report.map(Box::new));
-                self.ask_matchmaker(wrap, |reply| ToMatchmaker::WaitReport(session, reply))
+                self.call_matchmaker(wrap, |reply| ToMatchmaker::WaitReport(session, reply))
             }
-            Request::ChangeAgent { agent, id, act } => {
-                self.to_agent(&agent, Response::Receipt, |reply| ToAgent::Act(id, act, Reply::Caller(reply)))
-            }
-            Request::AgentSummary { agent } => self.to_agent(&agent, Response::Agent, ToAgent::Summary),
+            Request::ChangeAgent { agent, id, act } => self
+                .call_agent(&agent, Response::Receipt, |reply| ToAgent::Act(id, act, Reply::Caller(reply))),
+            Request::AgentSummary { agent } => self.call_agent(&agent, Response::Agent, ToAgent::Summary),
             Request::Contact(request) => {
-                let (reply, answer) = oneshot::channel();
+                let (reply, receiver) = oneshot::channel();
                 let sent = self.local_shards.send_to_directory(ToDirectory { request: *request, reply });
-                answered(sent, answer, |outcome| Response::Contact(Box::new(outcome)))
+                await_reply(sent, receiver, |outcome| Response::Contact(Box::new(outcome)))
             }
-            Request::PublishedRows { journal, load } => {
-                let (reply, answer) = oneshot::channel();
-                let sent = self.local_shards.query_published(PublishedQuery { journal, load, reply });
-                answered(sent, answer, Response::PublishedRows)
+            Request::PublishedRows { journal, may_load } => {
+                let (reply, receiver) = oneshot::channel();
+                let sent = self.local_shards.query_published(PublishedQuery { journal, may_load, reply });
+                await_reply(sent, receiver, Response::PublishedRows)
             }
             Request::Import(request) => {
-                let (reply, answer) = oneshot::channel();
+                let (reply, receiver) = oneshot::channel();
                 let sent = self.local_shards.import(ToImporter { request: *request, reply });
-                answered(sent, answer, Response::Imported)
+                await_reply(sent, receiver, Response::Imported)
             }
             Request::Erase(request) => {
-                let (reply, answer) = oneshot::channel();
-                answered(
+                let (reply, receiver) = oneshot::channel();
+                await_reply(
                     self.local_shards.erase(ErasureOrder { request: *request, reply }),
-                    answer,
+                    receiver,
                     Response::Erased,
                 )
             }
@@ -111,7 +110,7 @@ impl LocalCalls {
         }
     }
 
-    /// Submits an act without waiting. The reply sink (`to`) later receives `tag` and the act's result. If
+    /// Submits an act without waiting. The reply sink (`sink`) later receives `tag` and the act's result. If
     /// the worker ends without responding, [`ReplySink::on_lost`] is called instead.
     ///
     /// # Errors
@@ -121,11 +120,11 @@ impl LocalCalls {
         principal: Principal,
         session: SessionId,
         request: ActRequest,
-        to: Arc<dyn ReplySink>,
+        sink: Arc<dyn ReplySink>,
         tag: u64,
     ) -> Result<(), CallFailure> {
-        let reply = Reply::Sink(PendingReply::new(to, tag));
-        let (missed, unsent) =
+        let reply = Reply::Sink(PendingReply::new(sink, tag));
+        let (failure, unsent) =
             match self.local_shards.send_to_session(session, ToSession::Act(principal, request, reply)) {
                 Ok(()) => return Ok(()),
                 Err(SendFailure::QueueFull(unsent)) => {
@@ -137,7 +136,7 @@ impl LocalCalls {
         if let ToSession::Act(_, _, Reply::Sink(waiter)) = unsent {
             waiter.forget();
         }
-        Err(missed)
+        Err(failure)
     }
 
     /// Subscribes a connection to a session.
@@ -148,10 +147,10 @@ impl LocalCalls {
         from: Seq,
         to: Mailbox,
     ) -> CallFuture<Seq> {
-        self.session(
+        self.call_session(
             session,
             |seq| seq,
-            |reply| ToSession::Query(principal, Query::Attach { from, to, reply }),
+            |reply| ToSession::Query(principal, Query::Attach { from, mailbox: to, reply }),
         )
     }
 
@@ -163,7 +162,7 @@ impl LocalCalls {
 
     /// Subscribes a device to its agent's journal.
     pub fn attach_agent(&self, agent: &AgentId, device: String, to: Mailbox) -> CallFuture<()> {
-        self.to_agent(agent, |()| (), |reply| ToAgent::Attach(device, to, reply))
+        self.call_agent(agent, |()| (), |reply| ToAgent::Attach(device, to, reply))
     }
 
     /// Ends a device's subscription.
@@ -172,19 +171,19 @@ impl LocalCalls {
     }
 
     /// Asks the matchmaker, if it is on this node.
-    fn ask_matchmaker<T: Send + 'static>(
+    fn call_matchmaker<T: Send + 'static>(
         &self,
         wrap: fn(T) -> Response,
         make: impl FnOnce(oneshot::Sender<T>) -> ToMatchmaker,
     ) -> CallFuture<Response> {
-        let (reply, answer) = oneshot::channel();
+        let (reply, receiver) = oneshot::channel();
         let sent = self.local_shards.send_to_matchmaker(make(reply)).map_err(|unsent| match unsent {
             SendFailure::QueueFull(_) => CallFailure::Rejected(busy()),
             SendFailure::NoLocalWorker(_) => CallFailure::NotOwner,
         });
         Box::pin(async move {
             sent?;
-            answer.await.map(wrap).map_err(|_| CallFailure::NotOwner)
+            receiver.await.map(wrap).map_err(|_| CallFailure::NotOwner)
         })
     }
 
@@ -197,35 +196,35 @@ impl LocalCalls {
         Box::pin(async move { asked?.await.map(|()| Response::Done).map_err(|_| CallFailure::NotOwner) })
     }
 
-    fn session<T: Send + 'static, R: Send + 'static>(
+    fn call_session<T: Send + 'static, R: Send + 'static>(
         &self,
         session: SessionId,
         wrap: fn(T) -> R,
         make: impl FnOnce(oneshot::Sender<Result<T, RequestError>>) -> ToSession,
     ) -> CallFuture<R> {
-        let (reply, answer) = oneshot::channel();
-        answered(self.local_shards.send_to_session(session, make(reply)), answer, wrap)
+        let (reply, receiver) = oneshot::channel();
+        await_reply(self.local_shards.send_to_session(session, make(reply)), receiver, wrap)
     }
 
-    fn to_agent<T: Send + 'static, R: Send + 'static>(
+    fn call_agent<T: Send + 'static, R: Send + 'static>(
         &self,
         agent: &AgentId,
         wrap: fn(T) -> R,
         make: impl FnOnce(oneshot::Sender<Result<T, RequestError>>) -> ToAgent,
     ) -> CallFuture<R> {
-        let (reply, answer) = oneshot::channel();
-        answered(self.local_shards.send_to_agent(agent, make(reply)), answer, wrap)
+        let (reply, receiver) = oneshot::channel();
+        await_reply(self.local_shards.send_to_agent(agent, make(reply)), receiver, wrap)
     }
 }
 
-fn answered<T: Send + 'static, R: Send + 'static, M>(
+fn await_reply<T: Send + 'static, R: Send + 'static, M>(
     sent: Result<(), SendFailure<M>>,
-    answer: oneshot::Receiver<Result<T, RequestError>>,
+    receiver: oneshot::Receiver<Result<T, RequestError>>,
     wrap: fn(T) -> R,
 ) -> CallFuture<R> {
     match sent {
         Ok(()) => Box::pin(async move {
-            match answer.await {
+            match receiver.await {
                 Ok(result) => result.map(wrap).map_err(CallFailure::Rejected),
                 Err(_) => Err(CallFailure::NotOwner),
             }

@@ -53,14 +53,14 @@ pub async fn all_overviews(services: &NodeServices, search: Option<&OwnerSearch>
 
 /// Sends the request to every other node, and names the shards of those that do not respond.
 pub async fn other_overviews(search: &OwnerSearch, request: &Bytes) -> Overview {
-    let ask = |node: Arc<str>| async move {
+    let fetch = |node: Arc<str>| async move {
         let answer = search.peers.call(&node, Method::Call, request.clone(), RESPONSE_TIMEOUT).await;
         let answer = answer.ok().and_then(|answer| PeerResponse::decode(&answer).ok()?.0.ok());
         answer.and_then(|response| response.into_overview().ok()).ok_or(node)
     };
     let mut all = Overview::default();
     let mut silent = BTreeSet::new();
-    for answer in join_all(search.owners.other_nodes().into_iter().map(ask)).await {
+    for answer in join_all(search.owners.other_nodes().into_iter().map(fetch)).await {
         match answer {
             Ok(overview) => all = all.merged_with(overview),
             Err(node) => {

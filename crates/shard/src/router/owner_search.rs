@@ -52,16 +52,16 @@ impl OwnerSearch {
     }
 
     /// Sends a request to one owner, without retrying.
-    fn ask_owner(&self, owner: &Owner, request: Request) -> CallFuture<Response> {
+    fn call_owner(&self, owner: &Owner, request: Request) -> CallFuture<Response> {
         let Owner::Remote(node, _) = owner else { return self.local_calls.send(request) };
-        let within = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
-        let answer = self.peers.call(node, Method::Call, request.encode(), within);
+        let timeout = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
+        let response = self.peers.call(node, Method::Call, request.encode(), timeout);
         Box::pin(async move {
-            let answer = answer.await.map_err(|_| CallFailure::NotOwner)?;
-            PeerResponse::decode(&answer).map_err(|_| CallFailure::NotOwner)?.0.map_err(|why| match why {
+            let response = response.await.map_err(|_| CallFailure::NotOwner)?;
+            PeerResponse::decode(&response).map_err(|_| CallFailure::NotOwner)?.0.map_err(|why| match why {
                 PeerError::Rejected(error) => CallFailure::Rejected(error),
                 PeerError::Stale { seq } => {
-                    CallFailure::Rejected(Rejection::StaleOwner { known: seq }.into())
+                    CallFailure::Rejected(Rejection::StaleOwner { known_seq: seq }.into())
                 }
                 PeerError::NotOwner { .. } => CallFailure::NotOwner,
             })
@@ -72,28 +72,30 @@ impl OwnerSearch {
         let shard = request.shard(self.local_shards.shard_count());
         if matches!(request, Request::QueuePosition { .. }) {
             // The matchmaker may be moving. The queue position is only a hint, so it is not retried.
-            let position = self.ask_owner(&self.owners.owner(shard), request).await;
+            let position = self.call_owner(&self.owners.owner(shard), request).await;
             return Ok(position.unwrap_or(Response::Position(None, None)));
         }
-        let mut stale = 0_u32;
-        let mut gone = 0_u32;
+        let mut stale_retries = 0_u32;
+        let mut not_owner_retries = 0_u32;
         let mut may_be_stored = false;
         loop {
             let owner = self.owners.owner(shard);
             let asked = match &owner {
                 Owner::Nobody => Box::pin(std::future::pending()),
-                Owner::Local(_) | Owner::Remote(..) => self.ask_owner(&owner, request.clone()),
+                Owner::Local(_) | Owner::Remote(..) => self.call_owner(&owner, request.clone()),
             };
             match select(asked, self.owners.changed(shard, owner.clone())).await {
                 Either::Left((Ok(result), _)) => return Ok(result),
                 // An owner with fewer events than the caller may have been evicted without knowing it yet.
                 Either::Left((
-                    Err(CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner { known }))),
+                    Err(CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner {
+                        known_seq: known,
+                    }))),
                     _,
                 )) => {
-                    stale += 1;
-                    if stale > limits::STALE_OWNER_RETRIES_MAX {
-                        return Err(Rejection::StaleOwner { known }.into());
+                    stale_retries += 1;
+                    if stale_retries > limits::STALE_OWNER_RETRIES_MAX {
+                        return Err(Rejection::StaleOwner { known_seq: known }.into());
                     }
                     self.wait_before_retry(shard, &owner, 0).await;
                 }
@@ -103,8 +105,8 @@ impl OwnerSearch {
                 }
                 Either::Left((Err(CallFailure::Rejected(error)), _)) => return Err(error),
                 Either::Left((Err(CallFailure::NotOwner), _)) => {
-                    self.wait_before_retry(shard, &owner, gone).await;
-                    gone += 1;
+                    self.wait_before_retry(shard, &owner, not_owner_retries).await;
+                    not_owner_retries += 1;
                 }
                 Either::Right(_) => {}
             }

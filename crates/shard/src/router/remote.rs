@@ -32,7 +32,7 @@ type InFlight = BTreeMap<(Arc<str>, NoteSubject), oneshot::Receiver<()>>;
 /// The workers of other nodes.
 pub struct PeerShards {
     runtime: Arc<dyn Runtime>,
-    shards: u16,
+    shard_count: u16,
     owners: Arc<dyn Owners>,
     peers: Arc<dyn Peers>,
     in_flight: Arc<Mutex<InFlight>>,
@@ -43,11 +43,11 @@ impl PeerShards {
     #[must_use]
     pub fn new(
         runtime: Arc<dyn Runtime>,
-        shards: u16,
+        shard_count: u16,
         owners: Arc<dyn Owners>,
         peers: Arc<dyn Peers>,
     ) -> Self {
-        Self { runtime, shards, owners, peers, in_flight: Arc::default() }
+        Self { runtime, shard_count, owners, peers, in_flight: Arc::default() }
     }
 
     /// Sends a note, and returns whether the shard has a remote owner. Calls can overtake each other, so a
@@ -64,13 +64,13 @@ impl PeerShards {
         let (done, ended) = oneshot::channel();
         let previous = key.clone().and_then(|key| in_flight.lock().insert(key, ended));
         self.runtime.spawn(Box::pin(async move {
-            let within = Duration::from_millis(limits::RESEND_INTERVAL_MS);
+            let timeout = Duration::from_millis(limits::RESEND_INTERVAL_MS);
             if let Some(previous) = previous {
-                select(previous, runtime.sleep(within)).await;
+                select(previous, runtime.sleep(timeout)).await;
             }
             #[cfg(feature = "next")]
-            let _ = peers.call(&node, Method::Note, PeerNote::encode_unknown_kind(), within).await;
-            let _ = peers.call(&node, Method::Note, note.encode_at(runtime.now()), within).await;
+            let _ = peers.call(&node, Method::Note, PeerNote::encode_unknown_kind(), timeout).await;
+            let _ = peers.call(&node, Method::Note, note.encode_at(runtime.now()), timeout).await;
             let _ = done.send(());
             if let Some(key) = key
                 && let Entry::Occupied(mut latest) = in_flight.lock().entry(key)
@@ -84,26 +84,26 @@ impl PeerShards {
 }
 
 impl RemoteShards for PeerShards {
-    fn send_to_session(&self, id: SessionId, what: ToSession) {
-        if let Ok(note) = PeerNote::for_session(id, what) {
-            self.send(place::shard_of_session(id, self.shards), note, None);
+    fn send_to_session(&self, id: SessionId, message: ToSession) {
+        if let Ok(note) = PeerNote::for_session(id, message) {
+            self.send(place::shard_of_session(id, self.shard_count), note, None);
         }
     }
 
-    fn send_to_agent(&self, id: &AgentId, what: ToAgent) {
-        if let Ok(note) = PeerNote::for_agent(id.clone(), what) {
-            self.send(place::shard_of_agent(id, self.shards), note, None);
+    fn send_to_agent(&self, id: &AgentId, message: ToAgent) {
+        if let Ok(note) = PeerNote::for_agent(id.clone(), message) {
+            self.send(place::shard_of_agent(id, self.shard_count), note, None);
         }
     }
 
     fn call(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
-        let shard = request.shard(self.shards);
+        let shard = request.shard(self.shard_count);
         let owner = self.owners.owner(shard);
         let Owner::Remote(node, _) = &owner else {
             return Box::pin(std::future::ready(Err(RequestError::Unknown)));
         };
-        let within = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
-        let answer = self.peers.call(node, Method::Call, request.encode(), within);
+        let timeout = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
+        let answer = self.peers.call(node, Method::Call, request.encode(), timeout);
         let moved = self.owners.changed(shard, owner);
         Box::pin(async move {
             let Either::Left((Ok(answer), _)) = select(answer, moved).await else {
@@ -123,8 +123,8 @@ impl RemoteShards for PeerShards {
         self.send(shard, PeerNote::Estimates(estimates), None);
     }
 
-    fn send_to_matchmaker(&self, what: ToMatchmaker) -> bool {
-        let subject = match &what {
+    fn send_to_matchmaker(&self, message: ToMatchmaker) -> bool {
+        let subject = match &message {
             ToMatchmaker::RequestAgent(session, _) => Some(NoteSubject::Session(*session)),
             ToMatchmaker::WithdrawRequest(id) => Some(NoteSubject::Session(id.session)),
             ToMatchmaker::Announce(agent, _) | ToMatchmaker::SignedOut(agent) => {
@@ -135,8 +135,8 @@ impl RemoteShards for PeerShards {
             | ToMatchmaker::Position(..)
             | ToMatchmaker::WaitReport(..) => None,
         };
-        PeerNote::for_matchmaker(what)
-            .is_ok_and(|note| self.send(place::shard_of_matchmaker(self.shards), note, subject))
+        PeerNote::for_matchmaker(message)
+            .is_ok_and(|note| self.send(place::shard_of_matchmaker(self.shard_count), note, subject))
     }
 }
 
@@ -169,7 +169,7 @@ mod tests {
             })
         }
 
-        fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        fn open_stream(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
             Err(NoResponse)
         }
     }

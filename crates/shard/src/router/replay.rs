@@ -29,12 +29,12 @@ for_node_routers!(impl WebhookReplay for Router {
     ) -> BoxFuture<Result<ReplayProgress, RequestError>> {
         Box::pin(async move {
             let services = self.services();
-            let mut page = read(&*self, head.id, Seq(from.0.saturating_sub(1))).await?;
+            let mut page = read_page(&*self, head.id, Seq(from.0.saturating_sub(1))).await?;
             if services.centers.current().subscription(&name).is_some_and(|own| !own.for_staff) {
                 withhold_retracted(&*self, head.id, &mut page).await?;
             }
-            let replayed = post(services, &name, &head, page).await?;
-            if replayed.next.is_none() {
+            let replayed = post_events(services, &name, &head, page).await?;
+            if replayed.next_seq.is_none() {
                 let deletes = records::clear_undelivered(&*services.rows, &head, &name).await;
                 let mutations = deletes.map_err(|_| RequestError::Unknown)?;
                 if !mutations.is_empty() {
@@ -46,7 +46,7 @@ for_node_routers!(impl WebhookReplay for Router {
     }
 });
 
-fn read(
+fn read_page(
     router: &impl NodeRouter,
     session: SessionId,
     after: Seq,
@@ -64,50 +64,50 @@ async fn withhold_retracted(
     let mut later = page.clone();
     loop {
         for event in &later.events {
-            if let EventKind::MessageDeleted(MessageDeleted { seq, retracted: true }) = &event.what {
+            if let EventKind::MessageDeleted(MessageDeleted { seq, retracted: true }) = &event.kind {
                 page.events.retain(|message| message.seq != *seq);
             }
         }
         if !later.has_more {
             return Ok(());
         }
-        later = read(router, session, later.next).await?;
+        later = read_page(router, session, later.next).await?;
     }
 }
 
-async fn post(
+async fn post_events(
     services: &NodeServices,
     name: &str,
     head: &Head,
     page: EventPage,
 ) -> Result<ReplayProgress, RequestError> {
     let center = services.centers.current();
-    let unknown = Rejection::Malformed { field: "name", wants: "must name a webhook with `events`" };
+    let unknown = Rejection::Malformed { field: "name", requirement: "must name a webhook with `events`" };
     let subscription = center.subscription(name).ok_or(unknown)?;
     let reader = Reader::for_webhook(subscription.for_staff);
     let for_staff = subscription.for_staff;
     let until = services.runtime.monotonic_nanos().saturating_add(REPLAY_BUDGET_MS * 1_000_000);
     let mut sent = 0;
     for event in
-        page.events.iter().filter(|event| event.what.is_one_of(&subscription.events) && reader.may_see(event))
+        page.events.iter().filter(|event| event.kind.is_one_of(&subscription.events) && reader.may_see(event))
     {
         if sent > 0 && services.runtime.monotonic_nanos() >= until {
-            return Ok(ReplayProgress { sent_count: sent, next: Some(event.seq), error: None });
+            return Ok(ReplayProgress { sent_count: sent, next_seq: Some(event.seq), error: None });
         }
         let attempt = Attempt {
             session: head.id,
             service: head.service.clone(),
             target_name: name.to_owned(),
             center: center.clone(),
-            live_nodes: services.levels.live_nodes(),
+            live_nodes: services.levels.live_node_count(),
             payload: Payload::Webhook(WebhookEvent { event: event.clone(), for_staff }),
         };
         if let Some(error) = error_of(services.outbound.deliver(attempt).await) {
-            return Ok(ReplayProgress { sent_count: sent, next: Some(event.seq), error: Some(error) });
+            return Ok(ReplayProgress { sent_count: sent, next_seq: Some(event.seq), error: Some(error) });
         }
         sent += 1;
     }
-    Ok(ReplayProgress { sent_count: sent, next: page.has_more.then(|| page.next.next()), error: None })
+    Ok(ReplayProgress { sent_count: sent, next_seq: page.has_more.then(|| page.next.next()), error: None })
 }
 
 fn error_of(outcome: Outcome) -> Option<FailureCause> {

@@ -18,7 +18,7 @@ use holdfast_shard_api::messages::{ReplySink, ToSession};
 use holdfast_shard_api::nodes::{Method, NoResponse, Owner, Timeout};
 use holdfast_shard_api::overview::SessionFilter;
 use holdfast_shard_api::request::{Request, Response};
-use holdfast_shard_api::wire::{FromOwner, Open, PeerError, PeerNote, PeerResponse, ToOwner};
+use holdfast_shard_api::wire::{FromOwner, PeerError, PeerNote, PeerResponse, StreamRequest, ToOwner};
 use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, Receipt, RequestError, place};
 use holdfast_store::journal::Epoch;
 use holdfast_store::rows::FenceKey;
@@ -74,31 +74,33 @@ impl PeerServer {
 
     /// Handles one call from another node or an edge.
     pub fn call(&self, from: &str, method: Method, body: Bytes) -> BoxFuture<Result<Bytes, NoResponse>> {
-        let serve = self.clone();
+        let server = self.clone();
         let from = Arc::<str>::from(from);
         Box::pin(async move {
             match method {
                 Method::Call => {
                     let mut request = Request::decode(&body).map_err(|_| NoResponse)?;
                     Ok(
-                        match serve.rights.authorize_request(&mut request, &serve.services.centers.current())
+                        match server
+                            .rights
+                            .authorize_request(&mut request, &server.services.centers.current())
                         {
-                            Ok(()) if matches!(request, Request::Overview) => serve.overview(&body),
-                            Ok(()) => serve.answer(request).await.encode(),
-                            Err(denied) => serve.log_denied(&from, denied).encode(),
+                            Ok(()) if matches!(request, Request::Overview) => server.encode_overview(&body),
+                            Ok(()) => server.handle_request(request).await.encode(),
+                            Err(denied) => server.log_denied(&from, denied).encode(),
                         },
                     )
                 }
                 Method::Note => {
-                    if let Err(denied) = serve.rights.authorize_note() {
-                        serve.log_denied(&from, denied);
+                    if let Err(denied) = server.rights.authorize_note() {
+                        server.log_denied(&from, denied);
                         return Err(NoResponse);
                     }
-                    let now = serve.services.runtime.now();
-                    serve.note(PeerNote::decode_at(&body, now).map_err(|_| NoResponse)?).await;
+                    let now = server.services.runtime.now();
+                    server.handle_note(PeerNote::decode_at(&body, now).map_err(|_| NoResponse)?).await;
                     Ok(Bytes::new())
                 }
-                Method::StreamFrame => serve.up(StreamFrame::decode(body).ok_or(NoResponse)?),
+                Method::StreamFrame => server.queue_frame(StreamFrame::decode(body).ok_or(NoResponse)?),
             }
         })
     }
@@ -126,12 +128,12 @@ impl PeerServer {
         PeerResponse(Err(PeerError::Rejected(Rejection::NotAllowed.into())))
     }
 
-    fn overview(&self, body: &[u8]) -> Bytes {
+    fn encode_overview(&self, body: &[u8]) -> Bytes {
         let Ok(filter) = SessionFilter::decode(body) else { return self.overview.get(&self.services) };
         PeerResponse(Ok(Response::Overview(Box::new(self.services.overviews.filtered(&filter))))).encode()
     }
 
-    async fn answer(&self, request: Request) -> PeerResponse {
+    async fn handle_request(&self, request: Request) -> PeerResponse {
         let shard = request.shard(self.search.local_shards.shard_count());
         match &request {
             // Any node can serve the requests in the first four arms, so those arms do not wait for a
@@ -158,7 +160,7 @@ impl PeerServer {
         }
         PeerResponse(match self.search.local_calls.send(request).await {
             Ok(response) => Ok(self.rights.filter_response(response)),
-            Err(missed) => Err(self.why(shard, missed)),
+            Err(failure) => Err(self.to_peer_error(shard, failure)),
         })
     }
 
@@ -166,7 +168,7 @@ impl PeerServer {
     /// reads a fence key that no node uses, and ignores the fence's state.
     async fn check_store(&self) -> PeerResponse {
         let services = &self.services;
-        let limit = Timeout::StoreAsked.duration(&*self.search.peers);
+        let limit = Timeout::StoreProbe.duration(&*self.search.peers);
         let late = services.runtime.sleep(limit);
         match select(services.rows.check_fence(FenceKey { generation: 0, number: 0 }), late).await {
             Either::Left((Ok(_), _)) if services.health.lock().has_fast_store(limit) => {
@@ -188,9 +190,9 @@ impl PeerServer {
         }
     }
 
-    fn why(&self, shard: u16, missed: CallFailure) -> PeerError {
-        match missed {
-            CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner { known })) => {
+    fn to_peer_error(&self, shard: u16, failure: CallFailure) -> PeerError {
+        match failure {
+            CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner { known_seq: known })) => {
                 PeerError::Stale { seq: known }
             }
             CallFailure::Rejected(error) => PeerError::Rejected(error),
@@ -229,7 +231,7 @@ impl PeerServer {
         select(Box::pin(arrived), timeout).await;
     }
 
-    async fn note(&self, note: PeerNote) {
+    async fn handle_note(&self, note: PeerNote) {
         let local_shards = &self.search.local_shards;
         let shard = match &note {
             PeerNote::Session(session, ..) => place::shard_of_session(*session, local_shards.shard_count()),
@@ -255,7 +257,7 @@ impl PeerServer {
         }
     }
 
-    fn up(&self, frame: StreamFrame) -> Result<Bytes, NoResponse> {
+    fn queue_frame(&self, frame: StreamFrame) -> Result<Bytes, NoResponse> {
         let stream = self.streams.lock().get(&frame.stream_id).cloned().ok_or(NoResponse)?;
         stream.try_send((frame.number, frame.to_owner)).map_err(|_| NoResponse)?;
         Ok(Bytes::new())
@@ -263,51 +265,51 @@ impl PeerServer {
 
     /// Serves one stream until either side ends it. If requests are still pending, the calling node then
     /// looks up the owner and reconnects.
-    pub async fn serve_stream(&self, from: &str, opening: Bytes, down: mpsc::Sender<Bytes>) {
+    pub async fn serve_stream(&self, from: &str, opening: Bytes, to_caller: mpsc::Sender<Bytes>) {
         let Some(opening) = StreamOpen::decode(opening) else { return };
-        let Ok(open) = Open::decode(&opening.open) else { return };
+        let Ok(open) = StreamRequest::decode(&opening.open) else { return };
         if let Err(denied) = self.rights.authorize_stream(&open) {
             self.log_denied(from, denied);
             return;
         }
         let count = self.search.local_shards.shard_count();
         let shard = match &open {
-            Open::Session { session, .. } => place::shard_of_session(*session, count),
-            Open::Agent { agent, .. } => place::shard_of_agent(agent, count),
+            StreamRequest::Session { session, .. } => place::shard_of_session(*session, count),
+            StreamRequest::Agent { agent, .. } => place::shard_of_agent(agent, count),
         };
         self.wait_for_worker(shard, opening.epoch).await;
         if !self.search.local_shards.has_worker(shard) {
             return;
         }
-        let (to, ups) = mpsc::channel(limits::STREAM_QUEUED_FRAMES_MAX);
+        let (to, frames) = mpsc::channel(limits::STREAM_QUEUED_FRAMES_MAX);
         self.streams.lock().insert(opening.stream_id, to);
-        let _registration = StreamGuard { serve: self, token: opening.stream_id };
+        let _registration = StreamGuard { server: self, stream_id: opening.stream_id };
         let (mailbox, inbox) = Mailbox::open(limits::MAILBOX_CAPACITY);
-        let replies = Arc::new(StreamReplies { to: mailbox.clone(), lost: Notify::new() });
-        let server = StreamServer { serve: self, from, open, mailbox, replies, down };
-        server.serve(ups, inbox).await;
+        let replies = Arc::new(StreamReplies { mailbox: mailbox.clone(), lost: Notify::new() });
+        let server = StreamServer { server: self, peer: from, open, mailbox, replies, to_caller };
+        server.serve(frames, inbox).await;
     }
 }
 
 struct StreamGuard<'a> {
-    serve: &'a PeerServer,
-    token: u128,
+    server: &'a PeerServer,
+    stream_id: u128,
 }
 
 impl Drop for StreamGuard<'_> {
     fn drop(&mut self) {
-        self.serve.streams.lock().remove(&self.token);
+        self.server.streams.lock().remove(&self.stream_id);
     }
 }
 
 struct StreamReplies {
-    to: Mailbox,
+    mailbox: Mailbox,
     lost: Notify,
 }
 
 impl ReplySink for StreamReplies {
-    fn answered(&self, tag: u64, result: Result<Receipt, RequestError>) {
-        self.to.put(Delivery::ActResult { tag, result });
+    fn on_result(&self, tag: u64, result: Result<Receipt, RequestError>) {
+        self.mailbox.put(Delivery::ActResult { tag, result });
     }
 
     fn on_lost(&self, _tag: u64) {
@@ -316,23 +318,23 @@ impl ReplySink for StreamReplies {
 }
 
 struct StreamServer<'a> {
-    serve: &'a PeerServer,
-    from: &'a str,
-    open: Open,
+    server: &'a PeerServer,
+    peer: &'a str,
+    open: StreamRequest,
     mailbox: Mailbox,
     replies: Arc<StreamReplies>,
-    down: mpsc::Sender<Bytes>,
+    to_caller: mpsc::Sender<Bytes>,
 }
 
 struct StreamEnded;
 
 enum WakeReason {
-    Up((u64, Bytes)),
+    Frame((u64, Bytes)),
     /// The worker responded to the attach request, which subscribes this stream to events.
     Attached(Result<Seq, CallFailure>),
     Delivery(Delivery),
     WorkerEnded,
-    Over,
+    Closed,
 }
 
 type PendingAttach = Option<CallFuture<Seq>>;
@@ -350,7 +352,7 @@ struct FrameOrder {
 async fn next_from_worker(attaching: &mut PendingAttach, inbox: &mut mpsc::Receiver<Delivery>) -> WakeReason {
     match attaching {
         Some(asked) => WakeReason::Attached(asked.await),
-        None => inbox.recv().await.map_or(WakeReason::Over, WakeReason::Delivery),
+        None => inbox.recv().await.map_or(WakeReason::Closed, WakeReason::Delivery),
     }
 }
 
@@ -358,38 +360,42 @@ async fn next_from_worker(attaching: &mut PendingAttach, inbox: &mut mpsc::Recei
 impl Drop for StreamServer<'_> {
     fn drop(&mut self) {
         match &self.open {
-            Open::Session { session, .. } => self.serve.search.local_calls.detach(*session, &self.mailbox),
-            Open::Agent { agent, .. } => self.serve.search.local_calls.detach_agent(agent, &self.mailbox),
+            StreamRequest::Session { session, .. } => {
+                self.server.search.local_calls.detach(*session, &self.mailbox)
+            }
+            StreamRequest::Agent { agent, .. } => {
+                self.server.search.local_calls.detach_agent(agent, &self.mailbox)
+            }
         }
     }
 }
 
 impl StreamServer<'_> {
-    async fn serve(&self, mut ups: mpsc::Receiver<(u64, Bytes)>, mut inbox: mpsc::Receiver<Delivery>) {
+    async fn serve(&self, mut frames: mpsc::Receiver<(u64, Bytes)>, mut inbox: mpsc::Receiver<Delivery>) {
         let mut order = FrameOrder::default();
         let mut attaching = None;
-        let mut going = self.send_down(&FromOwner::Opened).await;
-        while going.is_ok() && !self.mailbox.has_overflowed() {
-            let turn = {
-                let up = Box::pin(ups.recv());
+        let mut status = self.send_to_caller(&FromOwner::Opened).await;
+        while status.is_ok() && !self.mailbox.has_overflowed() {
+            let wake = {
+                let frame = Box::pin(frames.recv());
                 let worker = Box::pin(next_from_worker(&mut attaching, &mut inbox));
                 let lost = Box::pin(self.replies.lost.notified());
-                match select(select(up, worker), select(lost, Box::pin(self.down.closed()))).await {
-                    Either::Left((Either::Left((Some(up), _)), _)) => WakeReason::Up(up),
-                    Either::Left((Either::Right((turn, _)), _)) => turn,
+                match select(select(frame, worker), select(lost, Box::pin(self.to_caller.closed()))).await {
+                    Either::Left((Either::Left((Some(frame), _)), _)) => WakeReason::Frame(frame),
+                    Either::Left((Either::Right((wake, _)), _)) => wake,
                     Either::Right((Either::Left(_), _)) => WakeReason::WorkerEnded,
-                    Either::Left(_) | Either::Right((Either::Right(_), _)) => WakeReason::Over,
+                    Either::Left(_) | Either::Right((Either::Right(_), _)) => WakeReason::Closed,
                 }
             };
-            going = match turn {
-                WakeReason::Up(up) => self.receive_in_order(&mut order, up, &mut attaching).await,
+            status = match wake {
+                WakeReason::Frame(frame) => self.receive_in_order(&mut order, frame, &mut attaching).await,
                 WakeReason::Attached(result) => {
                     attaching = None;
-                    self.attached(result).await
+                    self.on_attached(result).await
                 }
                 WakeReason::Delivery(delivery) => self.deliver(delivery).await,
                 WakeReason::WorkerEnded => self.forward_remaining(&mut inbox).await,
-                WakeReason::Over => Err(StreamEnded),
+                WakeReason::Closed => Err(StreamEnded),
             };
         }
         if self.mailbox.has_overflowed() {
@@ -405,31 +411,31 @@ impl StreamServer<'_> {
     }
 
     async fn deliver(&self, delivery: Delivery) -> Result<(), StreamEnded> {
-        self.send_down(&self.serve.rights.filter_delivery(delivery).into()).await
+        self.send_to_caller(&self.server.rights.filter_delivery(delivery).into()).await
     }
 
-    async fn send_down(&self, down: &FromOwner) -> Result<(), StreamEnded> {
-        self.down.send(down.encode()).await.map_err(|_| StreamEnded)
+    async fn send_to_caller(&self, message: &FromOwner) -> Result<(), StreamEnded> {
+        self.to_caller.send(message.encode()).await.map_err(|_| StreamEnded)
     }
 
     async fn receive_in_order(
         &self,
         order: &mut FrameOrder,
-        (place, up): (u64, Bytes),
+        (number, frame): (u64, Bytes),
         attaching: &mut PendingAttach,
     ) -> Result<(), StreamEnded> {
-        order.early.insert(place, up);
-        while let Some(up) = order.early.remove(&order.next) {
+        order.early.insert(number, frame);
+        while let Some(frame) = order.early.remove(&order.next) {
             order.next += 1;
-            match ToOwner::decode(&up).map_err(|_| StreamEnded)? {
+            match ToOwner::decode(&frame).map_err(|_| StreamEnded)? {
                 ToOwner::Attach { from } => {
                     // A mailbox has only one subscription, so finish the previous attach request first.
                     if let Some(before) = attaching.take() {
-                        self.attached(before.await).await?;
+                        self.on_attached(before.await).await?;
                     }
                     *attaching = Some(self.attach(from));
                 }
-                up => self.take(up).await?,
+                frame => self.handle_submit(frame).await?,
             }
         }
         if order.early.len() > limits::STREAM_QUEUED_FRAMES_MAX { Err(StreamEnded) } else { Ok(()) }
@@ -438,46 +444,50 @@ impl StreamServer<'_> {
     /// Sends an attach request without waiting for the result. Attaching can be slow when many clients
     /// subscribe, and must not delay later requests.
     fn attach(&self, from: Seq) -> CallFuture<Seq> {
-        let local = &self.serve.search.local_calls;
+        let local = &self.server.search.local_calls;
         let mailbox = self.mailbox.clone();
         match &self.open {
-            Open::Session { principal, session } => local.attach(principal.clone(), *session, from, mailbox),
-            Open::Agent { agent, device } => {
+            StreamRequest::Session { principal, session } => {
+                local.attach(principal.clone(), *session, from, mailbox)
+            }
+            StreamRequest::Agent { agent, device } => {
                 let attached = local.attach_agent(agent, device.clone(), mailbox);
                 Box::pin(async move { attached.await.map(|()| Seq(0)) })
             }
         }
     }
 
-    async fn take(&self, up: ToOwner) -> Result<(), StreamEnded> {
-        match (up, &self.open) {
-            (ToOwner::Submit { tag, request }, Open::Session { principal, session }) => {
-                if let Err(denied) = self.serve.rights.authorize_act(principal, &request) {
-                    self.serve.log_denied(self.from, denied);
+    async fn handle_submit(&self, frame: ToOwner) -> Result<(), StreamEnded> {
+        match (frame, &self.open) {
+            (ToOwner::Submit { tag, request }, StreamRequest::Session { principal, session }) => {
+                if let Err(denied) = self.server.rights.authorize_act(principal, &request) {
+                    self.server.log_denied(self.peer, denied);
                     let rejected = PeerError::Rejected(Rejection::NotAllowed.into());
-                    return self.send_down(&FromOwner::Answer { tag, result: Err(rejected) }).await;
+                    return self.send_to_caller(&FromOwner::ActResult { tag, result: Err(rejected) }).await;
                 }
                 let to = self.replies.clone() as Arc<dyn ReplySink>;
-                match self.serve.search.local_calls.submit(principal.clone(), *session, request, to, tag) {
+                match self.server.search.local_calls.submit(principal.clone(), *session, request, to, tag) {
                     Ok(()) => Ok(()),
                     Err(CallFailure::Rejected(error)) => {
-                        self.send_down(&FromOwner::Answer { tag, result: Err(PeerError::Rejected(error)) })
-                            .await
+                        self.send_to_caller(&FromOwner::ActResult {
+                            tag,
+                            result: Err(PeerError::Rejected(error)),
+                        })
+                        .await
                     }
                     Err(CallFailure::NotOwner) => Err(StreamEnded),
                 }
             }
-            (ToOwner::Submit { .. }, Open::Agent { .. }) | (ToOwner::Detach | ToOwner::Attach { .. }, _) => {
-                Err(StreamEnded)
-            }
+            (ToOwner::Submit { .. }, StreamRequest::Agent { .. })
+            | (ToOwner::Detach | ToOwner::Attach { .. }, _) => Err(StreamEnded),
         }
     }
 
-    async fn attached(&self, result: Result<Seq, CallFailure>) -> Result<(), StreamEnded> {
+    async fn on_attached(&self, result: Result<Seq, CallFailure>) -> Result<(), StreamEnded> {
         match result {
-            Ok(seq) => self.send_down(&FromOwner::Attached(seq)).await,
+            Ok(seq) => self.send_to_caller(&FromOwner::Attached(seq)).await,
             Err(CallFailure::Rejected(error)) => {
-                self.send_down(&FromOwner::Rejected(PeerError::Rejected(error))).await
+                self.send_to_caller(&FromOwner::Rejected(PeerError::Rejected(error))).await
             }
             Err(CallFailure::NotOwner) => Err(StreamEnded),
         }

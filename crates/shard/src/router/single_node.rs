@@ -22,30 +22,30 @@ use crate::services::local::SendFailure;
 /// The router of this node.
 pub struct SingleNodeRouter {
     services: NodeServices,
-    local: LocalCalls,
+    local_calls: LocalCalls,
 }
 
 impl SingleNodeRouter {
     /// Creates a router for a node whose workers are already running.
     #[must_use]
     pub fn new(services: NodeServices) -> Self {
-        let local = LocalCalls::new(services.local_shards.clone());
-        Self { services, local }
+        let local_calls = LocalCalls::new(services.local_shards.clone());
+        Self { services, local_calls }
     }
 
     /// Waits for a response. Fails with `RequestError::Unknown` if the deadline passes first.
-    fn with_deadline<T: Send + 'static>(&self, called: CallFuture<T>) -> BoxFuture<Result<T, RequestError>> {
-        answer(&self.services.runtime, called)
+    fn with_deadline<T: Send + 'static>(&self, call: CallFuture<T>) -> BoxFuture<Result<T, RequestError>> {
+        await_with_deadline(&self.services.runtime, call)
     }
 }
 
-fn answer<T: Send + 'static>(
+fn await_with_deadline<T: Send + 'static>(
     runtime: &Arc<dyn Runtime>,
-    called: CallFuture<T>,
+    call: CallFuture<T>,
 ) -> BoxFuture<Result<T, RequestError>> {
     let deadline = runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS));
     Box::pin(async move {
-        match select(called, deadline).await {
+        match select(call, deadline).await {
             Either::Left((Ok(result), _)) => Ok(result),
             Either::Left((Err(CallFailure::Rejected(error)), _)) => Err(error),
             // The worker ended or timed out, but may have processed the request.
@@ -70,12 +70,12 @@ impl SessionRouter for SingleNodeRouter {
     fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         if matches!(request, Request::Reopen { .. } | Request::Continue { .. }) {
             let runtime = self.services.runtime.clone();
-            let local = self.local.clone();
-            return self
-                .services
-                .reopen_or_continue(request, move |request| answer(&runtime, local.send(request)));
+            let local = self.local_calls.clone();
+            return self.services.reopen_or_continue(request, move |request| {
+                await_with_deadline(&runtime, local.send(request))
+            });
         }
-        self.with_deadline(self.local.send(request))
+        self.with_deadline(self.local_calls.send(request))
     }
 
     fn submit(
@@ -107,11 +107,11 @@ impl SessionRouter for SingleNodeRouter {
         from: Seq,
         to: Mailbox,
     ) -> BoxFuture<Result<Seq, RequestError>> {
-        self.with_deadline(self.local.attach(principal, session, from, to))
+        self.with_deadline(self.local_calls.attach(principal, session, from, to))
     }
 
     fn detach(&self, session: SessionId, to: &Mailbox) {
-        self.local.detach(session, to);
+        self.local_calls.detach(session, to);
     }
 }
 
@@ -122,8 +122,8 @@ impl NodeRouter for SingleNodeRouter {
 
     fn sender(&self) -> RequestSender {
         let runtime = self.services.runtime.clone();
-        let local = self.local.clone();
-        Arc::new(move |request| answer(&runtime, local.send(request)))
+        let local = self.local_calls.clone();
+        Arc::new(move |request| await_with_deadline(&runtime, local.send(request)))
     }
 
     fn attach_device(
@@ -132,10 +132,10 @@ impl NodeRouter for SingleNodeRouter {
         device: String,
         to: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>> {
-        self.with_deadline(self.local.attach_agent(&agent, device, to))
+        self.with_deadline(self.local_calls.attach_agent(&agent, device, to))
     }
 
     fn detach_device(&self, agent: &AgentId, to: &Mailbox) {
-        self.local.detach_agent(agent, to);
+        self.local_calls.detach_agent(agent, to);
     }
 }

@@ -51,11 +51,11 @@ pub trait NodeRouter: SessionRouter {
         &self,
         agent: AgentId,
         device: String,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>>;
 
     /// Implements [`StaffRouter::detach_agent`].
-    fn detach_device(&self, agent: &AgentId, to: &Mailbox);
+    fn detach_device(&self, agent: &AgentId, mailbox: &Mailbox);
 
     /// The handle for reaching the other nodes; `None` on a single node.
     fn owner_search(&self) -> Option<OwnerSearch> {
@@ -159,7 +159,7 @@ for_node_routers!(impl StaffRouter for Router {
     }
 
     fn put_sso_user(&self, agent: AgentId, person: SsoUser) -> BoxFuture<Result<(), RequestError>> {
-        self.services().put_person(agent, person)
+        self.services().put_sso_user(agent, person)
     }
 
     fn is_sso_user(&self, agent: &AgentId) -> bool {
@@ -174,7 +174,7 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().queue_stats.all()
     }
 
-    fn overview(&self) -> watch::Receiver<OverviewSnapshot> {
+    fn watch_overview(&self) -> watch::Receiver<OverviewSnapshot> {
         self.services().overviews.subscribe()
     }
 
@@ -270,7 +270,7 @@ for_node_routers!(impl ParkingLists for Router {
         let counts = self.unit_counts(list, unit.to_owned());
         // Refresh the counts in the background. A failure is ignored, because the next call tries again.
         self.services().runtime.spawn(Box::pin(async move { drop(counts.await) }));
-        self.services().shared_lists.latest_unit_counts(list, unit)
+        self.services().list_cache.latest_unit_counts(list, unit)
     }
 
     fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
@@ -334,11 +334,11 @@ for_node_routers!(impl ParkingLists for Router {
         let count = self.follow_up_count(units.to_vec());
         // Refresh the count in the background. A failure is ignored, because the next call tries again.
         self.services().runtime.spawn(Box::pin(async move { drop(count.await) }));
-        self.services().shared_lists.latest_follow_up_count(units)
+        self.services().list_cache.latest_follow_up_count(units)
     }
 
     fn invalidate_follow_ups(&self, unit: &str) {
-        self.services().shared_lists.invalidate(&List::FollowUps(unit.to_owned()));
+        self.services().list_cache.invalidate(&List::FollowUps(unit.to_owned()));
     }
 
     fn successor(&self, session: SessionId) -> Option<SessionId> {

@@ -25,34 +25,41 @@ impl Streams {
     pub(super) fn get_or_create(
         self: &Arc<Self>,
         principal: &Principal,
-        of: StreamTarget,
-        to: &Mailbox,
+        target: StreamTarget,
+        mailbox: &Mailbox,
     ) -> Arc<JournalStream> {
         let mut streams = self.streams.lock();
-        let stream = streams.entry((to.number(), of.clone())).or_insert_with(|| {
-            JournalStream::new(self.search.clone(), Arc::downgrade(self), principal.clone(), of, to.clone())
+        let stream = streams.entry((mailbox.number(), target.clone())).or_insert_with(|| {
+            JournalStream::new(
+                self.search.clone(),
+                Arc::downgrade(self),
+                principal.clone(),
+                target,
+                mailbox.clone(),
+            )
         });
         Arc::clone(stream)
     }
 
-    pub(super) fn find(&self, of: &StreamTarget, to: &Mailbox) -> Option<Arc<JournalStream>> {
-        self.streams.lock().get(&(to.number(), of.clone())).cloned()
+    pub(super) fn find(&self, target: &StreamTarget, mailbox: &Mailbox) -> Option<Arc<JournalStream>> {
+        self.streams.lock().get(&(mailbox.number(), target.clone())).cloned()
     }
 
-    pub(super) fn detach_agent(&self, agent: &AgentId, to: &Mailbox) {
-        let is_it = |(number, of): &(u64, StreamTarget)| {
-            *number == to.number() && matches!(of, StreamTarget::Agent(known, _) if known == agent)
+    pub(super) fn detach_agent(&self, agent: &AgentId, mailbox: &Mailbox) {
+        let is_it = |(number, target): &(u64, StreamTarget)| {
+            *number == mailbox.number() && matches!(target, StreamTarget::Agent(known, _) if known == agent)
         };
         let streams = self.streams.lock();
-        let first = streams.range((to.number(), StreamTarget::Agent(agent.clone(), String::new()))..).next();
+        let first =
+            streams.range((mailbox.number(), StreamTarget::Agent(agent.clone(), String::new()))..).next();
         let stream = first.filter(|(key, _)| is_it(key)).map(|(_, stream)| stream.clone());
         drop(streams);
         stream.into_iter().for_each(|stream| stream.detach());
     }
 
-    pub(super) fn remove_if_idle(&self, of: &StreamTarget, to: &Mailbox) {
+    pub(super) fn remove_if_idle(&self, target: &StreamTarget, mailbox: &Mailbox) {
         let mut streams = self.streams.lock();
-        let key = (to.number(), of.clone());
+        let key = (mailbox.number(), target.clone());
         if streams.get(&key).is_some_and(|stream| stream.is_idle()) {
             streams.remove(&key);
         }

@@ -24,7 +24,7 @@ use parking_lot::RwLock;
 /// matchmaker runs on this node.
 #[derive(Clone)]
 pub struct LocalShards {
-    shards: Arc<[RwLock<Option<mpsc::Sender<WorkerMessage>>>]>,
+    workers: Arc<[RwLock<Option<mpsc::Sender<WorkerMessage>>>]>,
     matchmaker: Arc<RwLock<Option<mpsc::Sender<ToMatchmaker>>>>,
     directory: Arc<RwLock<Option<mpsc::Sender<ToDirectory>>>>,
     remote: Arc<dyn RemoteShards>,
@@ -35,15 +35,15 @@ pub struct LocalShards {
 /// Sends messages to the workers and the matchmaker of other nodes. A message may be lost, and is then resent
 /// by its sender.
 pub trait RemoteShards: Send + Sync + 'static {
-    fn send_to_session(&self, id: SessionId, what: ToSession);
+    fn send_to_session(&self, id: SessionId, message: ToSession);
 
-    fn send_to_agent(&self, id: &AgentId, what: ToAgent);
+    fn send_to_agent(&self, id: &AgentId, message: ToAgent);
 
     /// Sends a request to the owner of its shard, in a single attempt with a deadline.
     fn call(&self, request: Request) -> BoxFuture<Result<Response, RequestError>>;
 
     /// Sends to the matchmaker, and returns whether the message was sent.
-    fn send_to_matchmaker(&self, what: ToMatchmaker) -> bool;
+    fn send_to_matchmaker(&self, message: ToMatchmaker) -> bool;
 
     fn send_estimates(&self, shard: u16, estimates: Vec<(SessionId, WaitEstimate)>);
 }
@@ -78,10 +78,10 @@ pub enum SendFailure<T> {
 impl LocalShards {
     /// Creates an empty set of senders, for a node that has no workers yet.
     #[must_use]
-    pub fn open(shards: u16, remote: Arc<dyn RemoteShards>) -> Self {
-        let shards = (0..shards).map(|_| RwLock::new(None)).collect();
+    pub fn new(shards: u16, remote: Arc<dyn RemoteShards>) -> Self {
+        let workers = (0..shards).map(|_| RwLock::new(None)).collect();
         Self {
-            shards,
+            workers,
             matchmaker: Arc::default(),
             directory: Arc::default(),
             remote,
@@ -93,7 +93,7 @@ impl LocalShards {
     /// Whether this node runs a worker for the shard.
     #[must_use]
     pub fn has_worker(&self, shard: u16) -> bool {
-        self.shards[usize::from(shard)].read().as_ref().is_some_and(|worker| !worker.is_closed())
+        self.workers[usize::from(shard)].read().as_ref().is_some_and(|worker| !worker.is_closed())
     }
 
     /// Completes when this node runs a worker for the shard.
@@ -108,7 +108,7 @@ impl LocalShards {
     #[must_use]
     pub fn register_worker(&self, shard: u16) -> mpsc::Receiver<WorkerMessage> {
         let (to, from) = mpsc::channel(limits::SHARD_QUEUE_CAPACITY);
-        *self.shards[usize::from(shard)].write() = Some(to);
+        *self.workers[usize::from(shard)].write() = Some(to);
         self.worker_starts.send_modify(|started| *started += 1);
         from
     }
@@ -116,7 +116,7 @@ impl LocalShards {
     /// Unregisters the shard's worker, and returns the worker's sender so that the caller can stop the
     /// worker.
     pub fn unregister_worker(&self, shard: u16) -> Option<mpsc::Sender<WorkerMessage>> {
-        self.shards[usize::from(shard)].write().take()
+        self.workers[usize::from(shard)].write().take()
     }
 
     /// Asks a local worker to report when it has read all journals that the shard lists as active.
@@ -150,7 +150,7 @@ impl LocalShards {
     /// Asks a worker of this node to end its epoch. If the worker's queue is full, waits until the queue has
     /// room.
     pub fn renew_epoch(&self, shard: u16) -> BoxFuture<()> {
-        let worker = self.shards[usize::from(shard)].read().clone();
+        let worker = self.workers[usize::from(shard)].read().clone();
         Box::pin(async move {
             if let Some(worker) = worker {
                 // A failed send is harmless: if the worker has ended, its epoch has ended too.
@@ -217,11 +217,11 @@ impl LocalShards {
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node. The error contains the message.
     #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
-    pub fn send_to_session(&self, id: SessionId, what: ToSession) -> Result<(), SendFailure<ToSession>> {
+    pub fn send_to_session(&self, id: SessionId, message: ToSession) -> Result<(), SendFailure<ToSession>> {
         let shard = place::shard_of_session(id, self.shard_count());
-        self.send(shard, WorkerMessage::Session(id, what)).map_err(|unsent| {
+        self.send(shard, WorkerMessage::Session(id, message)).map_err(|unsent| {
             unsent.map(|msg| match msg {
-                WorkerMessage::Session(_, what) => what,
+                WorkerMessage::Session(_, message) => message,
                 _ => unreachable!("the message that was sent comes back"),
             })
         })
@@ -232,11 +232,11 @@ impl LocalShards {
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node. The error contains the message.
     #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
-    pub fn send_to_agent(&self, id: &AgentId, what: ToAgent) -> Result<(), SendFailure<ToAgent>> {
+    pub fn send_to_agent(&self, id: &AgentId, message: ToAgent) -> Result<(), SendFailure<ToAgent>> {
         let shard = place::shard_of_agent(id, self.shard_count());
-        self.send(shard, WorkerMessage::Agent(id.clone(), what)).map_err(|unsent| {
+        self.send(shard, WorkerMessage::Agent(id.clone(), message)).map_err(|unsent| {
             unsent.map(|msg| match msg {
-                WorkerMessage::Agent(_, what) => what,
+                WorkerMessage::Agent(_, message) => message,
                 _ => unreachable!("the message that was sent comes back"),
             })
         })
@@ -244,7 +244,7 @@ impl LocalShards {
 
     /// Sends a server-generated act to a session on any node, in a single attempt. The caller retries after
     /// an error.
-    pub fn ask_session(
+    pub fn act_on_session(
         &self,
         session: SessionId,
         request: ActRequest,
@@ -265,9 +265,9 @@ impl LocalShards {
     }
 
     /// Sends a message to a session on any node.
-    pub fn notify_session(&self, id: SessionId, what: ToSession) {
-        if let Err(SendFailure::NoLocalWorker(what)) = self.send_to_session(id, what) {
-            self.remote.send_to_session(id, what);
+    pub fn notify_session(&self, id: SessionId, message: ToSession) {
+        if let Err(SendFailure::NoLocalWorker(message)) = self.send_to_session(id, message) {
+            self.remote.send_to_session(id, message);
         }
     }
 
@@ -289,12 +289,12 @@ impl LocalShards {
 
     /// Sends a message to an agent's journal on any node. Returns false if the message was definitely not
     /// delivered. A result of true does not guarantee delivery.
-    pub fn notify_agent(&self, id: &AgentId, what: ToAgent) -> bool {
-        match self.send_to_agent(id, what) {
+    pub fn notify_agent(&self, id: &AgentId, message: ToAgent) -> bool {
+        match self.send_to_agent(id, message) {
             Ok(()) => true,
             Err(SendFailure::QueueFull(_)) => false,
-            Err(SendFailure::NoLocalWorker(what)) => {
-                self.remote.send_to_agent(id, what);
+            Err(SendFailure::NoLocalWorker(message)) => {
+                self.remote.send_to_agent(id, message);
                 true
             }
         }
@@ -303,11 +303,11 @@ impl LocalShards {
     /// Sends a message to the matchmaker on any node. Returns false if the message was definitely not
     /// delivered. A result of true does not guarantee delivery.
     #[must_use]
-    pub fn notify_matchmaker(&self, what: ToMatchmaker) -> bool {
-        match self.send_to_matchmaker(what) {
+    pub fn notify_matchmaker(&self, message: ToMatchmaker) -> bool {
+        match self.send_to_matchmaker(message) {
             Ok(()) => true,
             Err(SendFailure::QueueFull(_)) => false,
-            Err(SendFailure::NoLocalWorker(what)) => self.remote.send_to_matchmaker(what),
+            Err(SendFailure::NoLocalWorker(message)) => self.remote.send_to_matchmaker(message),
         }
     }
 
@@ -315,10 +315,10 @@ impl LocalShards {
     ///
     /// # Errors
     /// The matchmaker's queue is full, or the matchmaker is not on this node. The error contains the message.
-    pub fn send_to_matchmaker(&self, what: ToMatchmaker) -> Result<(), SendFailure<ToMatchmaker>> {
+    pub fn send_to_matchmaker(&self, message: ToMatchmaker) -> Result<(), SendFailure<ToMatchmaker>> {
         match &*self.matchmaker.read() {
-            Some(matchmaker) => matchmaker.try_send(what).map_err(send_failure),
-            None => Err(SendFailure::NoLocalWorker(what)),
+            Some(matchmaker) => matchmaker.try_send(message).map_err(send_failure),
+            None => Err(SendFailure::NoLocalWorker(message)),
         }
     }
 
@@ -337,7 +337,7 @@ impl LocalShards {
     /// Like [`Self::notify_owners_changed`], for a caller that knows whether the matchmaker's shard has moved.
     pub(crate) fn notify_shards_moved(&self, with_matchmaker: bool) {
         self.matchmaker_moves.fetch_add(with_matchmaker.into(), Relaxed);
-        for shard in self.shards.iter() {
+        for shard in self.workers.iter() {
             if let Some(worker) = &*shard.read() {
                 let _ = worker.try_send(WorkerMessage::OwnersChanged);
             }
@@ -348,12 +348,12 @@ impl LocalShards {
     /// How many shards the cluster has.
     #[must_use]
     pub fn shard_count(&self) -> u16 {
-        u16::try_from(self.shards.len()).unwrap_or(u16::MAX)
+        u16::try_from(self.workers.len()).unwrap_or(u16::MAX)
     }
 
     #[expect(clippy::result_large_err, reason = "the caller needs the unsent message in order to reply")]
     fn send(&self, shard: u16, msg: WorkerMessage) -> Result<(), SendFailure<WorkerMessage>> {
-        match &*self.shards[usize::from(shard)].read() {
+        match &*self.workers[usize::from(shard)].read() {
             Some(worker) => worker.try_send(msg).map_err(send_failure),
             None => Err(SendFailure::NoLocalWorker(msg)),
         }
@@ -363,8 +363,8 @@ impl LocalShards {
 impl<T> SendFailure<T> {
     fn map<U>(self, make: impl FnOnce(T) -> U) -> SendFailure<U> {
         match self {
-            Self::QueueFull(what) => SendFailure::QueueFull(make(what)),
-            Self::NoLocalWorker(what) => SendFailure::NoLocalWorker(make(what)),
+            Self::QueueFull(message) => SendFailure::QueueFull(make(message)),
+            Self::NoLocalWorker(message) => SendFailure::NoLocalWorker(make(message)),
         }
     }
 }
@@ -373,7 +373,7 @@ impl<T> SendFailure<T> {
 /// registered.
 fn send_failure<T>(error: mpsc::error::TrySendError<T>) -> SendFailure<T> {
     match error {
-        mpsc::error::TrySendError::Full(what) => SendFailure::QueueFull(what),
-        mpsc::error::TrySendError::Closed(what) => SendFailure::NoLocalWorker(what),
+        mpsc::error::TrySendError::Full(message) => SendFailure::QueueFull(message),
+        mpsc::error::TrySendError::Closed(message) => SendFailure::NoLocalWorker(message),
     }
 }

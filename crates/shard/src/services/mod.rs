@@ -87,7 +87,7 @@ pub struct NodeServices {
     pub record_filter: Arc<OnceLock<Arc<dyn RecordFilter>>>,
     pub page_reads: Arc<page_reads::PageReads>,
     /// Recent reads of workbins and follow-up lists.
-    pub shared_lists: Arc<ListCache>,
+    pub list_cache: Arc<ListCache>,
     /// The maintenance jobs, which run on the node that owns the contact directory's shard.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
     /// The handles for erasing data from the node's files and search index. The cell is set soon after the
@@ -119,7 +119,7 @@ impl NodeServices {
         if query.cursor.as_deref().is_some_and(|cursor| !is_cursor(cursor)) {
             let rejection = Rejection::Malformed {
                 field: "cursor",
-                wants: "is invalid: use the value returned with the previous page",
+                requirement: "is invalid: use the value returned with the previous page",
             };
             return Err(rejection.into());
         }
@@ -162,8 +162,8 @@ impl NodeServices {
     pub fn list_reader(&self) -> ListReader {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
-        let shared = self.shared_lists.clone();
-        ListReader { rows, heads: self.contact_reader(), runtime, shared }
+        let shared = self.list_cache.clone();
+        ListReader { rows, heads: self.contact_reader(), runtime, cache: shared }
     }
 
     pub(crate) fn reopen_or_continue(
@@ -174,7 +174,7 @@ impl NodeServices {
         if let Request::Reopen { session, party } = request {
             return self.reopen(session, party, send);
         }
-        let Request::Continue { session, party, first } = request else {
+        let Request::Continue { session, party, first_message: first } = request else {
             return Box::pin(std::future::ready(Err(RequestError::Unknown)));
         };
         let center = self.centers.current();
@@ -238,13 +238,13 @@ impl NodeServices {
     }
 
     /// Stores the account of a user who signed in through an identity provider.
-    pub fn put_person(&self, agent: AgentId, person: SsoUser) -> BoxFuture<Result<(), RequestError>> {
+    pub fn put_sso_user(&self, agent: AgentId, user: SsoUser) -> BoxFuture<Result<(), RequestError>> {
         let rows = self.rows.clone();
         let centers = self.centers.clone();
         let access = self.access.clone();
         Box::pin(async move {
-            let stored = people::put(&*rows, &centers, &agent, &person).await;
-            access.set_people_revision(centers.accounts_revision());
+            let stored = people::put(&*rows, &centers, &agent, &user).await;
+            access.set_accounts_revision(centers.accounts_revision());
             stored
         })
     }

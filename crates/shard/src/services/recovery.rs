@@ -41,12 +41,12 @@ const MULTI_SITE_PERMITS_MIN: usize = 16;
 
 /// A node's recovery permits, shared by all its shards.
 pub struct RecoveryQueue {
-    gate: Arc<Semaphore>,
-    marks: Arc<Semaphore>,
-    repeats: Arc<Semaphore>,
-    woken: Arc<Semaphore>,
-    width: Mutex<AdaptiveLimit>,
-    unread: Arc<AtomicUsize>,
+    read_permits: Arc<Semaphore>,
+    mark_permits: Arc<Semaphore>,
+    retry_permits: Arc<Semaphore>,
+    wake_up_permits: Arc<Semaphore>,
+    concurrency: Mutex<AdaptiveLimit>,
+    unread_journals: Arc<AtomicUsize>,
     /// The monotonic time until which a recent request keeps the number of permits low.
     throttled_until: AtomicU64,
     /// Until when no permit is given out, by the monotonic clock.
@@ -73,24 +73,24 @@ impl RecoveryQueue {
     /// Creates a queue with the minimum number of permits.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Arc<Self> {
-        let width = AdaptiveLimit::new(runtime.processors());
-        let gate = Arc::new(Semaphore::new(width.limit));
-        let marks = Arc::new(Semaphore::new(limits::CONCURRENT_MARK_READS));
-        let repeats = Arc::new(Semaphore::new(limits::CONCURRENT_READ_RETRIES));
-        let woken = Arc::new(Semaphore::new(WOKEN_JOURNALS_MAX));
-        publish_permits(width.limit);
-        let width = Mutex::new(width);
-        let few_until = AtomicU64::new(0);
+        let concurrency = AdaptiveLimit::new(runtime.processors());
+        let read_permits = Arc::new(Semaphore::new(concurrency.limit));
+        let mark_permits = Arc::new(Semaphore::new(limits::CONCURRENT_MARK_READS));
+        let retry_permits = Arc::new(Semaphore::new(limits::CONCURRENT_READ_RETRIES));
+        let wake_up_permits = Arc::new(Semaphore::new(WOKEN_JOURNALS_MAX));
+        publish_permits(concurrency.limit);
+        let concurrency = Mutex::new(concurrency);
+        let throttled_until = AtomicU64::new(0);
         let deferred_until = AtomicU64::new(0);
         let unread = Arc::default();
         Arc::new(Self {
-            gate,
-            marks,
-            repeats,
-            woken,
-            width,
-            unread,
-            throttled_until: few_until,
+            read_permits,
+            mark_permits,
+            retry_permits,
+            wake_up_permits,
+            concurrency,
+            unread_journals: unread,
+            throttled_until,
             deferred_until,
             runtime,
         })
@@ -98,9 +98,9 @@ impl RecoveryQueue {
 
     /// Raises the minimum number of permits, for a cluster that spans sites.
     pub(crate) fn widen_for_sites(&self) {
-        let mut width = self.width.lock();
-        width.fewest = width.fewest.max(MULTI_SITE_PERMITS_MIN);
-        width.limit = width.limit.max(width.fewest);
+        let mut concurrency = self.concurrency.lock();
+        concurrency.min_permits = concurrency.min_permits.max(MULTI_SITE_PERMITS_MIN);
+        concurrency.limit = concurrency.limit.max(concurrency.min_permits);
     }
 
     /// Records a request. This temporarily limits the permits, so that background reads do not delay
@@ -110,14 +110,14 @@ impl RecoveryQueue {
         self.throttled_until.store(self.runtime.monotonic_nanos() + nanos, Ordering::Relaxed);
     }
 
-    fn is_asked(&self) -> bool {
+    fn has_recent_request(&self) -> bool {
         self.runtime.monotonic_nanos() < self.throttled_until.load(Ordering::Relaxed)
     }
 
     /// Called when a failover begins. On a node with traffic, delays background reads so that the requests
     /// that waited for the failover go first.
     pub fn defer(&self) {
-        if self.is_asked() {
+        if self.has_recent_request() {
             self.deferred_until
                 .store(self.runtime.monotonic_nanos() + REQUESTS_FIRST_MS * 1_000_000, Ordering::Relaxed);
         }
@@ -129,13 +129,13 @@ impl RecoveryQueue {
     }
 
     /// Waits for a permit.
-    pub fn next(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
-        self.adjust_permits(&mut self.width.lock());
-        let gate = self.gate.clone();
+    pub fn read_permit(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
+        self.adjust_permits(&mut self.concurrency.lock());
+        let read_permits = self.read_permits.clone();
         let deferral = self.deferral();
         async move {
             deferral.await;
-            gate.acquire_owned().await.ok().map(RecoveryPermit)
+            read_permits.acquire_owned().await.ok().map(RecoveryPermit)
         }
     }
 
@@ -143,26 +143,26 @@ impl RecoveryQueue {
     /// concurrent reads of marks cost the store little more than a single one.
     pub async fn mark_permit(&self) -> Option<OwnedSemaphorePermit> {
         self.deferral().await;
-        self.marks.clone().acquire_owned().await.ok()
+        self.mark_permits.clone().acquire_owned().await.ok()
     }
 
     /// Waits until a journal whose wake-up has fired may be loaded.
     pub async fn wake_up_permit(&self) -> Option<OwnedSemaphorePermit> {
-        self.woken.clone().acquire_owned().await.ok()
+        self.wake_up_permits.clone().acquire_owned().await.ok()
     }
 
     /// Waits for a permit to retry a failed journal read. Without this limit, an overloaded store would
     /// receive all retries at once, and they would time out again.
     pub async fn retry_permit(&self) -> Option<OwnedSemaphorePermit> {
         self.runtime.sleep(Duration::from_millis(limits::WRITE_BACKOFF_MS)).await;
-        self.repeats.clone().acquire_owned().await.ok()
+        self.retry_permits.clone().acquire_owned().await.ok()
     }
 
     /// Counts a journal as awaiting recovery until the returned guard is dropped.
     pub fn count_pending(&self) -> PendingRecovery {
         holdfast_metrics::shard().recovering_journals.inc();
-        self.unread.fetch_add(1, Ordering::Relaxed);
-        PendingRecovery(self.unread.clone())
+        self.unread_journals.fetch_add(1, Ordering::Relaxed);
+        PendingRecovery(self.unread_journals.clone())
     }
 
     /// Opens a journal under a permit, and adapts the number of permits to the latency. A slow read also
@@ -170,15 +170,15 @@ impl RecoveryQueue {
     /// to a limit.
     pub async fn open_journal<T>(
         self: &Arc<Self>,
-        turn: RecoveryPermit,
+        permit: RecoveryPermit,
         journal: impl Future<Output = T>,
     ) -> T {
         let began = self.runtime.monotonic_nanos();
         let opened = journal.await;
         let nanos = self.runtime.monotonic_nanos().saturating_sub(began);
         let queue = self.clone();
-        let is_quick = self.width.lock().is_near_baseline(nanos);
-        self.after_rest(nanos, is_quick, move || queue.ended(turn, nanos));
+        let is_quick = self.concurrency.lock().is_near_baseline(nanos);
+        self.release_after_pause(nanos, is_quick, move || queue.on_read_done(permit, nanos));
         opened
     }
 
@@ -187,13 +187,13 @@ impl RecoveryQueue {
         let began = self.runtime.monotonic_nanos();
         let read = list.await;
         let nanos = self.runtime.monotonic_nanos().saturating_sub(began);
-        let is_quick = self.width.lock().is_near_baseline(nanos.saturating_mul(READS_PER_JOURNAL));
-        self.after_rest(nanos, is_quick, move || drop(permit));
+        let is_quick = self.concurrency.lock().is_near_baseline(nanos.saturating_mul(READS_PER_JOURNAL));
+        self.release_after_pause(nanos, is_quick, move || drop(permit));
         read
     }
 
-    fn after_rest(&self, nanos: u64, is_quick: bool, release: impl FnOnce() + Send + 'static) {
-        if is_quick || !self.is_asked() || self.width.lock().is_large_takeover {
+    fn release_after_pause(&self, nanos: u64, is_quick: bool, release: impl FnOnce() + Send + 'static) {
+        if is_quick || !self.has_recent_request() || self.concurrency.lock().is_large_takeover {
             return release();
         }
         let rest = Duration::from_nanos(nanos).min(Duration::from_millis(limits::RECOVERY_PAUSE_MAX_MS));
@@ -204,35 +204,35 @@ impl RecoveryQueue {
         }));
     }
 
-    fn ended(&self, turn: RecoveryPermit, nanos: u64) {
-        let mut width = self.width.lock();
-        width.record_read(nanos, self.gate.available_permits() == 0);
-        if width.target_permits(self.is_asked()) < width.permits {
-            turn.0.forget();
-            width.permits -= 1;
+    fn on_read_done(&self, permit: RecoveryPermit, nanos: u64) {
+        let mut concurrency = self.concurrency.lock();
+        concurrency.record_read(nanos, self.read_permits.available_permits() == 0);
+        if concurrency.target_permits(self.has_recent_request()) < concurrency.permits {
+            permit.0.forget();
+            concurrency.permits -= 1;
         }
-        self.adjust_permits(&mut width);
+        self.adjust_permits(&mut concurrency);
     }
 
     /// Adjusts the number of permits to the target. Only free permits can be removed.
-    fn adjust_permits(&self, width: &mut AdaptiveLimit) {
-        let unread = self.unread.load(Ordering::Relaxed);
+    fn adjust_permits(&self, concurrency: &mut AdaptiveLimit) {
+        let unread = self.unread_journals.load(Ordering::Relaxed);
         let widens_at = self.deferred_until.load(Ordering::Relaxed) + LARGE_TAKEOVER_DELAY_MS * 1_000_000;
-        let least = if width.is_large_takeover { 1 } else { LARGE_TAKEOVER_JOURNALS };
-        width.is_large_takeover = unread >= least && self.runtime.monotonic_nanos() >= widens_at;
-        let wanted = width.target_permits(self.is_asked());
-        if wanted > width.permits {
-            self.gate.add_permits(wanted - width.permits);
-            width.permits = wanted;
+        let least = if concurrency.is_large_takeover { 1 } else { LARGE_TAKEOVER_JOURNALS };
+        concurrency.is_large_takeover = unread >= least && self.runtime.monotonic_nanos() >= widens_at;
+        let wanted = concurrency.target_permits(self.has_recent_request());
+        if wanted > concurrency.permits {
+            self.read_permits.add_permits(wanted - concurrency.permits);
+            concurrency.permits = wanted;
         } else {
-            width.permits -= self.gate.forget_permits(width.permits - wanted);
+            concurrency.permits -= self.read_permits.forget_permits(concurrency.permits - wanted);
         }
-        publish_permits(width.permits);
+        publish_permits(concurrency.permits);
     }
 }
 
-fn publish_permits(turns: usize) {
-    holdfast_metrics::shard().recovery_concurrency.set(i64::try_from(turns).unwrap_or(i64::MAX));
+fn publish_permits(permits: usize) {
+    holdfast_metrics::shard().recovery_concurrency.set(i64::try_from(permits).unwrap_or(i64::MAX));
 }
 
 struct AdaptiveLimit {
@@ -240,7 +240,7 @@ struct AdaptiveLimit {
     permits: usize,
     /// The limit derived from recent latencies.
     limit: usize,
-    fewest: usize,
+    min_permits: usize,
     fastest_read_ns: u64,
     /// Consecutive fast reads since the last change. An increase requires several, because other work also
     /// needs the CPU and the store.
@@ -251,20 +251,20 @@ struct AdaptiveLimit {
 impl AdaptiveLimit {
     fn new(processors: usize) -> Self {
         let (least, most) = limits::RECOVERY_READS_PER_NODE.into_inner();
-        let fewest = processors.saturating_mul(limits::RECOVERY_READS_PER_CPU).clamp(least, most);
+        let min_permits = processors.saturating_mul(limits::RECOVERY_READS_PER_CPU).clamp(least, most);
         Self {
-            permits: fewest,
-            limit: fewest,
-            fewest,
+            permits: min_permits,
+            limit: min_permits,
+            min_permits,
             fastest_read_ns: u64::MAX,
             fast_streak: 0,
             is_large_takeover: false,
         }
     }
 
-    /// The target number of permits. `is_asked` is true if the node has recently received a request.
-    fn target_permits(&self, is_asked: bool) -> usize {
-        match (self.is_large_takeover, is_asked) {
+    /// The target number of permits. `has_recent_request` is true if the node has recently received a request.
+    fn target_permits(&self, has_recent_request: bool) -> usize {
+        match (self.is_large_takeover, has_recent_request) {
             (true, true) => self.limit.max(LARGE_TAKEOVER_PERMITS),
             (false, true) => self.limit,
             (_, false) => self.limit.max(limits::IDLE_RECOVERY_READS_MIN),
@@ -275,16 +275,16 @@ impl AdaptiveLimit {
         nanos / limits::RECOVERY_SLOW_READ_FACTOR < self.fastest_read_ns
     }
 
-    /// Adapts the limit to a journal read that took `nanos`. `in_use` is true if all permits were taken.
-    fn record_read(&mut self, nanos: u64, in_use: bool) {
+    /// Adapts the limit to a journal read that took `nanos`. `is_saturated` is true if all permits were taken.
+    fn record_read(&mut self, nanos: u64, is_saturated: bool) {
         self.fastest_read_ns = self.fastest_read_ns.min(nanos.max(1));
         let is_quick = self.is_near_baseline(nanos);
-        self.fast_streak = if in_use && is_quick { self.fast_streak + 1 } else { 0 };
-        self.limit = match (in_use, is_quick) {
-            (false, _) => self.fewest,
+        self.fast_streak = if is_saturated && is_quick { self.fast_streak + 1 } else { 0 };
+        self.limit = match (is_saturated, is_quick) {
+            (false, _) => self.min_permits,
             (true, true) if self.fast_streak < limits::RECOVERY_FAST_READS_PER_STEP => self.limit,
             (true, true) => (self.limit + 1).min(*limits::RECOVERY_READS_PER_NODE.end()),
-            (true, false) => (self.limit - 1).max(self.fewest),
+            (true, false) => (self.limit - 1).max(self.min_permits),
         };
         self.fast_streak %= limits::RECOVERY_FAST_READS_PER_STEP;
     }
@@ -300,13 +300,13 @@ mod tests {
     /// Simulates opening journals. `takes` maps the number of concurrent reads to a latency in nanoseconds.
     /// Returns the total time and the final number of permits.
     fn simulate_recovery(journals: usize, takes: impl Fn(u64) -> u64) -> (u64, usize) {
-        let mut width = AdaptiveLimit::new(2);
+        let mut concurrency = AdaptiveLimit::new(2);
         let mut waiting = journals;
         let mut now = 0;
         let mut under_way = BinaryHeap::new();
-        let mut last = width.limit;
+        let mut last = concurrency.limit;
         loop {
-            while waiting > 0 && under_way.len() < width.limit {
+            while waiting > 0 && under_way.len() < concurrency.limit {
                 waiting -= 1;
                 let took = takes(under_way.len() as u64 + 1);
                 under_way.push(Reverse((now + took, took)));
@@ -314,22 +314,22 @@ mod tests {
             let Some(Reverse((ended, took))) = under_way.pop() else { return (now, last) };
             now = ended;
             if waiting > 0 {
-                width.record_read(took, true);
-                last = width.limit;
+                concurrency.record_read(took, true);
+                last = concurrency.limit;
             }
         }
     }
 
     #[test]
     fn thousands_of_journals_open_in_a_second_despite_store_latency() {
-        let (nanos, turns) = simulate_recovery(2_000, |_| 15_000_000);
-        assert!(nanos < 1_000_000_000, "it took {nanos} ns with {turns} turns at last");
+        let (nanos, permits) = simulate_recovery(2_000, |_| 15_000_000);
+        assert!(nanos < 1_000_000_000, "it took {nanos} ns with {permits} turns at last");
     }
 
     #[test]
     fn there_are_few_permits_while_reads_slow_each_other_down() {
-        let (_, turns) = simulate_recovery(2_000, |at_once| at_once * 2_000_000);
-        assert_eq!(turns, AdaptiveLimit::new(2).fewest);
+        let (_, permits) = simulate_recovery(2_000, |at_once| at_once * 2_000_000);
+        assert_eq!(permits, AdaptiveLimit::new(2).min_permits);
     }
 
     #[test]
@@ -338,16 +338,16 @@ mod tests {
         runtime.block_on(async {
             let queue = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
             // Every read is slower than this.
-            queue.width.lock().fastest_read_ns = 0;
-            queue.read_list(queue.next().await, async {}).await;
-            assert_eq!(queue.gate.available_permits(), limits::IDLE_RECOVERY_READS_MIN);
+            queue.concurrency.lock().fastest_read_ns = 0;
+            queue.read_list(queue.read_permit().await, async {}).await;
+            assert_eq!(queue.read_permits.available_permits(), limits::IDLE_RECOVERY_READS_MIN);
             queue.throttled_until.store(u64::MAX, Ordering::Relaxed);
-            let fewest = queue.width.lock().fewest;
-            queue.read_list(queue.next().await, async {}).await;
-            assert_eq!(queue.gate.available_permits(), fewest - 1);
-            queue.open_journal(queue.next().await.unwrap(), async {}).await;
-            assert_eq!(queue.gate.available_permits(), fewest - 2);
-            while queue.gate.available_permits() < fewest {
+            let min_permits = queue.concurrency.lock().min_permits;
+            queue.read_list(queue.read_permit().await, async {}).await;
+            assert_eq!(queue.read_permits.available_permits(), min_permits - 1);
+            queue.open_journal(queue.read_permit().await.unwrap(), async {}).await;
+            assert_eq!(queue.read_permits.available_permits(), min_permits - 2);
+            while queue.read_permits.available_permits() < min_permits {
                 tokio::task::yield_now().await;
             }
         });
@@ -363,7 +363,7 @@ mod tests {
             queue.throttled_until.store(u64::MAX, Ordering::Relaxed);
             let began = queue.runtime.monotonic_nanos();
             queue.defer();
-            assert!(queue.next().await.is_some());
+            assert!(queue.read_permit().await.is_some());
             assert!(queue.runtime.monotonic_nanos() - began >= REQUESTS_FIRST_MS * 1_000_000);
         });
     }
@@ -372,21 +372,21 @@ mod tests {
     fn there_are_many_permits_until_a_client_request_arrives() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let turns = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
-            let turn = turns.next().await.unwrap();
-            assert_eq!(turns.gate.available_permits(), limits::IDLE_RECOVERY_READS_MIN - 1);
-            turns.record_request();
-            assert!(turns.throttled_until.load(Ordering::Relaxed) > 0, "there are few for a while");
-            turns.throttled_until.store(u64::MAX, Ordering::Relaxed);
-            turns.open_journal(turn, async {}).await;
-            let fewest = turns.width.lock().fewest;
-            assert_eq!(turns.gate.available_permits(), fewest);
-            turns.throttled_until.store(0, Ordering::Relaxed);
-            drop(turns.next());
-            assert_eq!(turns.gate.available_permits(), limits::IDLE_RECOVERY_READS_MIN);
-            turns.record_request();
-            drop(turns.next());
-            assert_eq!(turns.gate.available_permits(), fewest, "from the first on");
+            let permits = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
+            let permit = permits.read_permit().await.unwrap();
+            assert_eq!(permits.read_permits.available_permits(), limits::IDLE_RECOVERY_READS_MIN - 1);
+            permits.record_request();
+            assert!(permits.throttled_until.load(Ordering::Relaxed) > 0, "there are few for a while");
+            permits.throttled_until.store(u64::MAX, Ordering::Relaxed);
+            permits.open_journal(permit, async {}).await;
+            let min_permits = permits.concurrency.lock().min_permits;
+            assert_eq!(permits.read_permits.available_permits(), min_permits);
+            permits.throttled_until.store(0, Ordering::Relaxed);
+            drop(permits.read_permit());
+            assert_eq!(permits.read_permits.available_permits(), limits::IDLE_RECOVERY_READS_MIN);
+            permits.record_request();
+            drop(permits.read_permit());
+            assert_eq!(permits.read_permits.available_permits(), min_permits, "from the first on");
         });
     }
 
@@ -396,8 +396,8 @@ mod tests {
             holdfast_base::types::Time(1_000),
         ));
         let permits = || {
-            drop(queue.next());
-            queue.gate.available_permits()
+            drop(queue.read_permit());
+            queue.read_permits.available_permits()
         };
         queue.throttled_until.store(u64::MAX, Ordering::Relaxed);
         let few = permits();
@@ -415,10 +415,10 @@ mod tests {
 
     #[test]
     fn the_permits_shrink_again_when_no_read_is_waiting() {
-        let mut width = AdaptiveLimit::new(2);
-        (0..5 * limits::RECOVERY_FAST_READS_PER_STEP).for_each(|_| width.record_read(5, true));
-        assert_eq!(width.limit, width.fewest + 5);
-        width.record_read(5, false);
-        assert_eq!(width.limit, width.fewest);
+        let mut concurrency = AdaptiveLimit::new(2);
+        (0..5 * limits::RECOVERY_FAST_READS_PER_STEP).for_each(|_| concurrency.record_read(5, true));
+        assert_eq!(concurrency.limit, concurrency.min_permits + 5);
+        concurrency.record_read(5, false);
+        assert_eq!(concurrency.limit, concurrency.min_permits);
     }
 }

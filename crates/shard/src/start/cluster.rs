@@ -18,7 +18,7 @@ use holdfast_store::rows::Rows;
 
 use super::{LocalSettings, StartError, create_services, poll};
 use crate::fence::CheckPace;
-use crate::membership::{Drain, HealthWatch, Isolated, MapOwners, Membership};
+use crate::membership::{DrainRequest, HealthWatch, IsolationReceiver, MapOwners, Membership};
 use crate::router::edge::EdgeFeed;
 use crate::router::{ClusterRouter, OwnerSearch, PeerServer, PeerShards};
 use crate::services::NodeServices;
@@ -53,10 +53,10 @@ pub struct ClusterNode {
     pub peer_server: PeerServer,
     /// Sends the ownership map and the configuration to edges.
     pub edge_feed: EdgeFeed,
-    pub isolated: Isolated,
+    pub isolated: IsolationReceiver,
     /// Collects the delays of all nodes.
     pub health: HealthWatch,
-    orders: mpsc::Sender<Drain>,
+    drain_requests: mpsc::Sender<DrainRequest>,
     runtime: Arc<dyn Runtime>,
 }
 
@@ -68,13 +68,14 @@ pub async fn start_cluster_node(
     runtime: Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     ports: Ports,
-    member: NodeIdentity,
+    identity: NodeIdentity,
 ) -> Result<ClusterNode, StartError> {
-    let owners = MapOwners::new(ports.ownership_log.clone(), &member.join_command.node.0);
+    let owners = MapOwners::new(ports.ownership_log.clone(), &identity.join_command.node.0);
     let seen: Arc<MapOwners> = owners.clone();
-    let away = PeerShards::new(runtime.clone(), member.shards, Arc::new(seen.clone()), ports.peers.clone());
-    let cluster = (member.shards, member.cluster_secret);
-    let services = create_services((runtime.clone(), rows), cluster, Arc::new(away), ports.local).await?;
+    let remote =
+        PeerShards::new(runtime.clone(), identity.shards, Arc::new(seen.clone()), ports.peers.clone());
+    let cluster = (identity.shards, identity.cluster_secret);
+    let services = create_services((runtime.clone(), rows), cluster, Arc::new(remote), ports.local).await?;
     let levels = Levels::clustered(services.runtime.clone(), ports.ownership_log.clone());
     let services =
         NodeServices { takeover_log: ports.takeover_log, outbound: ports.outbound, levels, ..services };
@@ -82,19 +83,19 @@ pub async fn start_cluster_node(
         services.recovery.widen_for_sites();
     }
     let services = poll::start(services);
-    let stands = (runtime.clone(), services.local_shards.clone());
-    let search = OwnerSearch::new(stands, Arc::new(owners.clone()), ports.peers.clone());
+    let parts = (runtime.clone(), services.local_shards.clone());
+    let search = OwnerSearch::new(parts, Arc::new(owners.clone()), ports.peers.clone());
     let ownership_log = ports.ownership_log.clone();
-    let (membership, orders) = Membership::new(
+    let (membership, drain_requests) = Membership::new(
         services.clone(),
         ports.ownership_log,
         owners,
         ports.peers,
-        member.join_command,
-        member.fence_check_pace,
+        identity.join_command,
+        identity.fence_check_pace,
     );
     let isolated = membership.isolated();
-    let health = membership.health();
+    let health = membership.health_watch();
     runtime.spawn(Box::pin(seen.notify_changes()));
     runtime.spawn(Box::pin(membership.run()));
     runtime.spawn(Box::pin(poll_queue_stats(services.clone(), search.clone())));
@@ -103,10 +104,10 @@ pub async fn start_cluster_node(
         runtime: runtime.clone(),
         ownership_log,
         centers: services.centers.clone(),
-        customers: member.customer_token_key,
+        customer_token_key: identity.customer_token_key,
         status: services.status.clone(),
         isolated: isolated.clone(),
-        vapid_key: |_| None,
+        derive_vapid_key: |_| None,
     };
     Ok(ClusterNode {
         edge_feed,
@@ -114,7 +115,7 @@ pub async fn start_cluster_node(
         peer_server: PeerServer::new(services, search),
         isolated,
         health,
-        orders,
+        drain_requests,
         runtime,
     })
 }
@@ -123,8 +124,8 @@ impl ClusterNode {
     /// Hands over all shards, or stops their workers if no other node is up. Waits for at most `deadline`.
     pub async fn stop(self, deadline: Duration) {
         let (done, ended) = oneshot::channel();
-        let within = Duration::from_millis(limits::HANDOVER_FLUSH_TIMEOUT_MS);
-        if self.orders.send(Drain { worker_timeout: within, done }).await.is_ok() {
+        let timeout = Duration::from_millis(limits::HANDOVER_FLUSH_TIMEOUT_MS);
+        if self.drain_requests.send(DrainRequest { worker_timeout: timeout, done }).await.is_ok() {
             let late =
                 self.runtime.sleep(deadline.min(Duration::from_millis(limits::WORKER_STOP_TIMEOUT_MS)));
             futures_util::future::select(ended, late).await;
@@ -138,8 +139,8 @@ async fn poll_queue_stats(services: NodeServices, search: OwnerSearch) {
     loop {
         services.runtime.sleep(Duration::from_millis(limits::QUEUE_STATS_POLL_MS)).await;
         let Owner::Remote(node, _) = search.owners.owner(matchmaker) else { continue };
-        let within = Duration::from_millis(limits::QUEUE_STATS_POLL_MS);
-        let answer = search.peers.call(&node, Method::Call, Request::QueueStats.encode(), within).await;
+        let timeout = Duration::from_millis(limits::QUEUE_STATS_POLL_MS);
+        let answer = search.peers.call(&node, Method::Call, Request::QueueStats.encode(), timeout).await;
         let queues =
             answer.ok().and_then(|answer| PeerResponse::decode(&answer).ok()?.0.ok()?.into_queues().ok());
         // The statistics are only a hint, so keep the previous ones after a failure.

@@ -19,7 +19,7 @@ pub fn start_edge(
     edge_view: &Arc<EdgeView>,
     peers: Arc<dyn Peers>,
 ) -> Arc<dyn SessionRouter> {
-    let local_shards = LocalShards::open(shards, Arc::new(NoRemoteShards));
+    let local_shards = LocalShards::new(shards, Arc::new(NoRemoteShards));
     let search = OwnerSearch::new((runtime, local_shards), Arc::new(edge_view.clone()), peers);
     Arc::new(ClusterRouter::with_search(search, edge_view.clone()))
 }

@@ -103,7 +103,7 @@ pub async fn start_with(
     runtime: Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     options: Options,
-    outside: Arc<dyn OutboundPort>,
+    outbound: Arc<dyn OutboundPort>,
     local: LocalSettings,
 ) -> Result<Shards, StartError> {
     let shards = options.shards;
@@ -111,14 +111,14 @@ pub async fn start_with(
     let secret: [u8; 32] = secret.try_into().expect("twice 16 bytes are 32");
     let cluster = generation::start_generation(&*rows, shards, secret).await?;
     let ports = (runtime.clone(), rows.clone());
-    let away = Arc::new(NoRemoteShards);
-    let services = create_services(ports, (shards, cluster.secret), away, local).await?;
-    let services = NodeServices { outbound: outside, ..services };
+    let remote = Arc::new(NoRemoteShards);
+    let services = create_services(ports, (shards, cluster.secret), remote, local).await?;
+    let services = NodeServices { outbound, ..services };
     #[cfg(test)]
     let list_writer = services.list_writer.clone();
     let incarnation = FenceKey { generation: cluster.generation, number: INCARNATION };
     let fence_checks = FenceChecks::start(&runtime, rows, incarnation, options.fence_check_pace);
-    let (workers, mut ends) = ShardWorkers::new(&services, fence_checks);
+    let (workers, mut worker_exits) = ShardWorkers::new(&services, fence_checks);
     let epoch = Epoch::new(cluster.generation, 1);
     for shard in 0..shards {
         workers.start(shard, epoch);
@@ -127,7 +127,7 @@ pub async fn start_with(
     let node = runtime.clone();
     let running = Arc::downgrade(&workers);
     runtime.spawn(Box::pin(async move {
-        while let Some(ended) = ends.recv().await {
+        while let Some(ended) = worker_exits.recv().await {
             match ended.reason {
                 Some(ExitReason::Stopped) => {}
                 Some(ExitReason::EpochExhausted) => {
@@ -159,7 +159,7 @@ pub async fn start_with(
 pub async fn create_services(
     (runtime, rows): (Arc<dyn Runtime>, Arc<dyn Rows>),
     (shards, secret): (u16, [u8; 32]),
-    away: Arc<dyn RemoteShards>,
+    remote: Arc<dyn RemoteShards>,
     local: LocalSettings,
 ) -> Result<NodeServices, StartError> {
     let centers = Arc::new(Centers::new(SecretDirectory::new(local.secret_directory, &runtime)));
@@ -175,7 +175,7 @@ pub async fn create_services(
         None => rows,
     };
     secrets::watch(&centers);
-    let local_shards = LocalShards::open(shards, away);
+    let local_shards = LocalShards::new(shards, remote);
     let takeover_log = TakeoverLog::new(runtime.clone());
     let recovery = RecoveryQueue::new(runtime.clone());
     let overviews = Overviews::new(shards);
@@ -201,7 +201,7 @@ pub async fn create_services(
         first_month: Arc::default(),
         record_filter: Arc::default(),
         page_reads: Arc::default(),
-        shared_lists: Arc::default(),
+        list_cache: Arc::default(),
         cluster_secret: secret,
         maintenance_jobs: Default::default(),
         erasure_ports: Arc::default(),
@@ -211,7 +211,7 @@ pub async fn create_services(
 impl Shards {
     /// Stops the workers once they have nothing in flight, or when the deadline has passed.
     pub async fn stop(self, deadline: Duration) {
-        let within = deadline.min(Duration::from_millis(limits::WORKER_STOP_TIMEOUT_MS));
-        join_all((0..self.count).map(|shard| self.workers.stop(shard, within))).await;
+        let timeout = deadline.min(Duration::from_millis(limits::WORKER_STOP_TIMEOUT_MS));
+        join_all((0..self.count).map(|shard| self.workers.stop(shard, timeout))).await;
     }
 }

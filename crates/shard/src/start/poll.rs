@@ -23,7 +23,7 @@ pub(super) fn start(services: NodeServices) -> NodeServices {
         NodeServices { rows: Arc::new(revisions.clone()), revisions: Some(revisions.clone()), ..services };
     let (polled, polls) = watch::channel(Ok(()));
     services.runtime.spawn(Box::pin(poll(services.clone(), revisions.clone(), polled)));
-    services.runtime.spawn(Box::pin(run(services.clone(), revisions, polls)));
+    services.runtime.spawn(Box::pin(reload_after_polls(services.clone(), revisions, polls)));
     services
 }
 
@@ -47,7 +47,7 @@ struct Watches {
     status: Watch,
 }
 
-async fn run(
+async fn reload_after_polls(
     services: NodeServices,
     revisions: Revisions,
     mut polls: watch::Receiver<Result<(), ReadError>>,
@@ -68,10 +68,10 @@ async fn run(
         if result.is_ok() {
             (current_at, has_warned) = (now, false);
         }
-        let behind = Duration::from_nanos(now.saturating_sub(current_at));
-        holdfast_metrics::config_stale_seconds().set(behind.as_secs().cast_signed());
+        let staleness = Duration::from_nanos(now.saturating_sub(current_at));
+        holdfast_metrics::config_stale_seconds().set(staleness.as_secs().cast_signed());
         if let Err(error) = result
-            && behind >= WARN_AFTER
+            && staleness >= WARN_AFTER
             && !std::mem::replace(&mut has_warned, true)
         {
             tracing::warn!(
@@ -91,7 +91,7 @@ impl Watches {
         let access = &*services.access;
         let revoked = self.revocations.refresh(revocations::reload(rows, access)).await;
         let configured = self.versions.refresh(versions::load(rows, &*services.runtime, centers)).await;
-        access.set_people_revision(centers.accounts_revision());
+        access.set_accounts_revision(centers.accounts_revision());
         let responses = self.responses.refresh(responses::load(rows, centers)).await;
         let status = self.status.refresh(services.status.load(rows)).await;
         revoked.and(configured).and(responses).and(status).map(drop)

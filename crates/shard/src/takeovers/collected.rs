@@ -9,18 +9,18 @@ use holdfast_base::limits;
 use holdfast_base::types::Time;
 use holdfast_ownership::{Epoch, Incarnation, Map, Shard, ShardOwnership, State};
 
-use super::takeover::{Phases, SeenTakeover, TakeoverKind};
+use super::takeover::{Phases, TakeoverEntry, TakeoverKind};
 
 /// A point in time, by the wall clock and by the monotonic clock.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ClockReading {
     pub time: Time,
-    pub ticks: Duration,
+    pub monotonic: Duration,
 }
 
 #[derive(Debug)]
 struct OpenEntry {
-    entry: SeenTakeover,
+    entry: TakeoverEntry,
     began: Duration,
     last_gained_at: Duration,
     /// The gained shards that this node still owns.
@@ -42,7 +42,7 @@ pub(super) struct Takeovers {
     entries: VecDeque<OpenEntry>,
     /// Incarnations that this node suspects, and that the map still shows as active.
     suspected_at: BTreeMap<Incarnation, ClockReading>,
-    before: Option<Arc<Map>>,
+    previous_map: Option<Arc<Map>>,
 }
 
 impl Takeovers {
@@ -58,40 +58,40 @@ impl Takeovers {
 
     /// Records the changes since the previous map. `me` is this node's incarnation.
     pub(super) fn record_map(&mut self, map: &Arc<Map>, me: Option<Incarnation>, now: ClockReading) {
-        let Some(before) = self.before.replace(map.clone()) else { return };
+        let Some(before) = self.previous_map.replace(map.clone()) else { return };
         if Arc::ptr_eq(&before, map) {
             return;
         }
         for (incarnation, _) in before.incarnations().iter().filter(|(_, info)| info.state.can_own_shards()) {
             if !map.state(*incarnation).is_some_and(State::can_own_shards) {
-                self.takeover(*incarnation, &before, map, now);
+                self.record_takeover(*incarnation, &before, map, now);
             }
         }
         self.suspected_at.retain(|incarnation, _| map.state(*incarnation).is_some_and(State::can_own_shards));
-        for (shard, holding) in map.shards() {
+        for (shard, current) in map.shards() {
             let former = before.ownership(shard).unwrap_or_default();
-            if former != holding {
-                self.record_move(shard, former, holding, &before, me, now);
+            if former != current {
+                self.record_move(shard, former, current, &before, me, now);
             }
         }
     }
 
-    fn takeover(&mut self, incarnation: Incarnation, before: &Map, map: &Map, now: ClockReading) {
+    fn record_takeover(&mut self, incarnation: Incarnation, before: &Map, map: &Map, now: ClockReading) {
         let began = self.suspected_at.remove(&incarnation);
         let found_here = began.is_some();
         let began = began.unwrap_or(now);
-        let mut entry = entry(TakeoverKind::Takeover, before, incarnation, began.time);
+        let mut entry = new_entry(TakeoverKind::Takeover, before, incarnation, began.time);
         entry.is_detected_here = found_here;
         entry.reason = map.incarnations().get(&incarnation).and_then(|info| info.ended);
-        entry.phases.map_updated = Some(now.ticks.saturating_sub(began.ticks));
-        self.begin(entry, began.ticks, now.ticks);
+        entry.phases.map_updated = Some(now.monotonic.saturating_sub(began.monotonic));
+        self.push_entry(entry, began.monotonic, now.monotonic);
     }
 
     fn record_move(
         &mut self,
         shard: Shard,
         former: ShardOwnership,
-        holding: ShardOwnership,
+        current: ShardOwnership,
         before: &Map,
         me: Option<Incarnation>,
         now: ClockReading,
@@ -99,44 +99,44 @@ impl Takeovers {
         for open in &mut self.entries {
             open.gained_shards.remove(&shard);
         }
-        let Some(loser) = former.owner.filter(|owner| Some(*owner) != holding.owner) else { return };
-        let comes = me.is_some() && holding.owner == me;
+        let Some(loser) = former.owner.filter(|owner| Some(*owner) != current.owner) else { return };
+        let is_gained = me.is_some() && current.owner == me;
         let lost =
             |open: &OpenEntry| open.entry.incarnation == loser && open.entry.kind == TakeoverKind::Takeover;
         let at = match self.entries.iter().rposition(lost) {
             Some(at) => at,
-            None if comes => self.handover_index(before, loser, now),
+            None if is_gained => self.handover_index(before, loser, now),
             None => return,
         };
         let Some(open) = self.entries.get_mut(at) else { return };
         open.entry.moved_shards += 1;
-        if comes {
-            open.gain(shard, holding.epoch, now.ticks);
+        if is_gained {
+            open.gain(shard, current.epoch, now.monotonic);
         }
     }
 
-    /// Returns the index of the ongoing handover from `giver`, creating an entry if needed.
-    fn handover_index(&mut self, before: &Map, giver: Incarnation, now: ClockReading) -> usize {
-        let goes_on = |open: &OpenEntry| {
-            let same = open.entry.incarnation == giver && open.entry.kind == TakeoverKind::HandOver;
-            same && !open.is_logged && !open.is_quiet(now.ticks)
+    /// Returns the index of the ongoing handover from `former_owner`, creating an entry if needed.
+    fn handover_index(&mut self, before: &Map, former_owner: Incarnation, now: ClockReading) -> usize {
+        let is_ongoing = |open: &OpenEntry| {
+            let same = open.entry.incarnation == former_owner && open.entry.kind == TakeoverKind::HandOver;
+            same && !open.is_logged && !open.is_quiet(now.monotonic)
         };
-        if let Some(at) = self.entries.iter().rposition(goes_on) {
+        if let Some(at) = self.entries.iter().rposition(is_ongoing) {
             return at;
         }
-        let entry = entry(TakeoverKind::HandOver, before, giver, now.time);
-        self.begin(entry, now.ticks, now.ticks);
+        let entry = new_entry(TakeoverKind::HandOver, before, former_owner, now.time);
+        self.push_entry(entry, now.monotonic, now.monotonic);
         self.entries.len() - 1
     }
 
-    fn begin(&mut self, entry: SeenTakeover, began: Duration, grew: Duration) {
+    fn push_entry(&mut self, entry: TakeoverEntry, began: Duration, last_gained_at: Duration) {
         if self.entries.len() == limits::OWNER_CHANGES_KEPT_MAX {
             self.entries.pop_front();
         }
         self.entries.push_back(OpenEntry {
             entry,
             began,
-            last_gained_at: grew,
+            last_gained_at,
             gained_shards: BTreeMap::new(),
             is_logged: false,
         });
@@ -144,8 +144,8 @@ impl Takeovers {
 
     /// Records that the fences that a gained shard waited for are stored, and that its worker is starting.
     pub(super) fn record_fenced(&mut self, shard: Shard, epoch: Epoch, now: ClockReading) {
-        if let Some(open) = self.of(shard, epoch) {
-            open.reach(shard, RecoveryStage::Fenced, now.ticks);
+        if let Some(open) = self.entry_for(shard, epoch) {
+            open.reach(shard, RecoveryStage::Fenced, now.monotonic);
         }
     }
 
@@ -156,28 +156,28 @@ impl Takeovers {
         sessions: usize,
         now: ClockReading,
     ) {
-        if let Some(open) = self.of(shard, epoch) {
+        if let Some(open) = self.entry_for(shard, epoch) {
             open.entry.sessions += sessions;
-            open.reach(shard, RecoveryStage::Read, now.ticks);
+            open.reach(shard, RecoveryStage::Read, now.monotonic);
         }
     }
 
     pub(super) fn record_first_ack(&mut self, shard: Shard, epoch: Epoch, now: ClockReading) {
-        if let Some(open) = self.of(shard, epoch) {
-            let since = now.ticks.saturating_sub(open.began);
+        if let Some(open) = self.entry_for(shard, epoch) {
+            let since = now.monotonic.saturating_sub(open.began);
             open.entry.phases.first_ack.get_or_insert(since);
         }
     }
 
-    fn of(&mut self, shard: Shard, epoch: Epoch) -> Option<&mut OpenEntry> {
+    fn entry_for(&mut self, shard: Shard, epoch: Epoch) -> Option<&mut OpenEntry> {
         let has =
             |open: &&mut OpenEntry| open.gained_shards.get(&shard).is_some_and(|(found, _)| *found == epoch);
         self.entries.iter_mut().rev().find(has)
     }
 
     /// Returns the entries that are complete or have timed out, each only once.
-    pub(super) fn take_finished(&mut self, now: ClockReading) -> Vec<SeenTakeover> {
-        let due = self.entries.iter_mut().filter(|open| !open.is_logged && open.is_settled(now.ticks));
+    pub(super) fn take_finished(&mut self, now: ClockReading) -> Vec<TakeoverEntry> {
+        let due = self.entries.iter_mut().filter(|open| !open.is_logged && open.is_settled(now.monotonic));
         due.map(|open| {
             open.is_logged = true;
             open.entry.clone()
@@ -186,7 +186,7 @@ impl Takeovers {
     }
 
     /// All entries, oldest first.
-    pub(super) fn entries(&self) -> Vec<SeenTakeover> {
+    pub(super) fn entries(&self) -> Vec<TakeoverEntry> {
         self.entries.iter().map(|open| open.entry.clone()).collect()
     }
 }
@@ -234,10 +234,10 @@ impl OpenEntry {
     }
 }
 
-fn entry(what: TakeoverKind, before: &Map, incarnation: Incarnation, at: Time) -> SeenTakeover {
+fn new_entry(kind: TakeoverKind, before: &Map, incarnation: Incarnation, at: Time) -> TakeoverEntry {
     let node = before.incarnations().get(&incarnation).map(|info| info.node.clone());
-    SeenTakeover {
-        kind: what,
+    TakeoverEntry {
+        kind,
         former_owner: node.unwrap_or_else(|| "".into()),
         incarnation,
         reason: None,

@@ -15,76 +15,79 @@ use holdfast_store::journal;
 use parking_lot::Mutex;
 
 use self::collected::{ClockReading, Takeovers};
-pub use self::takeover::{Phases, SeenTakeover, TakeoverKind};
+pub use self::takeover::{Phases, TakeoverEntry, TakeoverKind};
 
 /// A node's recent takeovers and handovers.
 pub struct TakeoverLog {
     runtime: Arc<dyn Runtime>,
-    book: Mutex<Takeovers>,
+    takeovers: Mutex<Takeovers>,
 }
 
 impl TakeoverLog {
     /// Creates an empty log.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Arc<Self> {
-        Arc::new(Self { runtime, book: Mutex::default() })
+        Arc::new(Self { runtime, takeovers: Mutex::default() })
     }
 
     /// All entries, oldest first.
     #[must_use]
-    pub fn entries(&self) -> Vec<SeenTakeover> {
-        self.book.lock().entries()
+    pub fn entries(&self) -> Vec<TakeoverEntry> {
+        self.takeovers.lock().entries()
     }
 
     /// Records that this node suspects an incarnation. The takeover is timed from this call.
     pub fn record_suspicion(&self, incarnation: Incarnation) {
-        self.book.lock().record_suspicion(incarnation, self.now());
+        self.takeovers.lock().record_suspicion(incarnation, self.now());
     }
 
     /// Drops a suspicion, because the incarnation is alive or already evicted.
     pub fn drop_suspicion(&self, incarnation: Incarnation) {
-        self.book.lock().drop_suspicion(incarnation);
+        self.takeovers.lock().drop_suspicion(incarnation);
     }
 
     /// Records the changes since the previous map, and reports finished entries. `me` is this node's
     /// incarnation.
     pub fn record_map(&self, map: &Arc<Map>, me: Option<Incarnation>) {
         let now = self.now();
-        let mut book = self.book.lock();
-        book.record_map(map, me, now);
-        let settled = book.take_finished(now);
-        drop(book);
+        let mut takeovers = self.takeovers.lock();
+        takeovers.record_map(map, me, now);
+        let settled = takeovers.take_finished(now);
+        drop(takeovers);
         settled.iter().for_each(report);
     }
 
     /// Records that a shard's fences are stored and its worker starts.
     pub fn record_fenced(&self, shard: Shard, epoch: Epoch) {
-        self.book.lock().record_fenced(shard, epoch, self.now());
+        self.takeovers.lock().record_fenced(shard, epoch, self.now());
     }
 
     /// Records that a worker has read its shard's active list, and the number of sessions on it.
     pub fn record_list_read(&self, shard: u16, epoch: journal::Epoch, sessions: usize) {
-        self.book.lock().record_list_read(Shard(shard), Epoch(epoch.0), sessions, self.now());
+        self.takeovers.lock().record_list_read(Shard(shard), Epoch(epoch.0), sessions, self.now());
     }
 
     /// A worker has acknowledged its first change.
     pub fn record_first_ack(&self, shard: u16, epoch: journal::Epoch) {
-        self.book.lock().record_first_ack(Shard(shard), Epoch(epoch.0), self.now());
+        self.takeovers.lock().record_first_ack(Shard(shard), Epoch(epoch.0), self.now());
     }
 
     /// Reports the entries that have completed or timed out since the last report.
     pub fn report_finished(&self) {
-        let settled = self.book.lock().take_finished(self.now());
+        let settled = self.takeovers.lock().take_finished(self.now());
         settled.iter().for_each(report);
     }
 
     fn now(&self) -> ClockReading {
-        ClockReading { time: self.runtime.now(), ticks: Duration::from_nanos(self.runtime.monotonic_nanos()) }
+        ClockReading {
+            time: self.runtime.now(),
+            monotonic: Duration::from_nanos(self.runtime.monotonic_nanos()),
+        }
     }
 }
 
 /// Records an entry's metrics, and logs it.
-fn report(entry: &SeenTakeover) {
+fn report(entry: &TakeoverEntry) {
     // Round to 0.1 ms, which is enough to compare phases.
     let millis = |phase: Option<Duration>| phase.map(|since| (since.as_secs_f64() * 1e4).round() / 10.0);
     let Phases { map_updated: deposed, fenced, lists_read: read, first_ack: acknowledged } = entry.phases;
@@ -139,8 +142,8 @@ fn report(entry: &SeenTakeover) {
 
 /// The label of an eviction reason, for logs and pages.
 #[must_use]
-pub const fn reason_label(why: Reason) -> &'static str {
-    match why {
+pub const fn reason_label(reason: Reason) -> &'static str {
+    match reason {
         Reason::PortRefuses => "port_refuses",
         Reason::Unreachable => "unreachable",
         Reason::Silent => "silent",

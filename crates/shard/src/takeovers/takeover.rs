@@ -16,7 +16,7 @@ pub enum TakeoverKind {
 
 /// An ownership change, as this node observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SeenTakeover {
+pub struct TakeoverEntry {
     pub kind: TakeoverKind,
     pub former_owner: NodeName,
     /// The incarnation that lost the shards.

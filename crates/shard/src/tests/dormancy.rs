@@ -17,11 +17,11 @@ async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
     let store: &dyn Rows = &*node.store;
     // Advance far enough for the session to become dormant, but not so far that an absent party is removed.
     clock.advance(limits::DORMANT_AFTER_MS + 1_000);
-    let asked = clock_now();
+    let asked = real_now_ms();
     let shard = place::shard_of_session(id, SHARDS);
     loop {
-        assert!(clock_now() < asked + 10_000, "the session did not become dormant");
-        let active = reading::active(store, shard).await.unwrap();
+        assert!(real_now_ms() < asked + 10_000, "the session did not become dormant");
+        let active = reading::active_list(store, shard).await.unwrap();
         if active.rows.iter().all(|(_, listed)| *listed != JournalId::Session(id)) {
             return;
         }
@@ -51,12 +51,12 @@ fn a_dormant_session_responds_immediately_after_a_restart() {
     disk.kill();
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        let before = clock_now();
+        let before = real_now_ms();
         assert_eq!(
             expect_accepted(&node.send_text(&customer(), id, ("m1", None, "first")).await),
             (first_seq, true)
         );
-        let waited = clock_now() - before;
+        let waited = real_now_ms() - before;
         assert!(waited < 1_000, "expected a response within a second, but waited {waited} ms");
         expect_accepted(&node.send_text(&staff("ann"), id, ("a1", None, "still here")).await);
         let events = node.events(id).await.unwrap();
@@ -74,7 +74,7 @@ async fn start_with_abandoned_chat(clock: &std::sync::Arc<Clock>, id: SessionId,
     node.accept_offer("ann", id).await;
     // Wait until the agent's journal has confirmed the assignment. The confirmation counts as activity in the
     // session. A confirmation after the clock has advanced would therefore delay dormancy.
-    while node.agent_summary("ann").await.held.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
+    while node.agent_summary("ann").await.reservations.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
     expect_accepted(&node.send_text(&staff("ann"), id, ("a1", None, "Hello")).await);
     until_dormant(&node, clock, id).await;
     node
@@ -86,7 +86,7 @@ async fn count_absences(node: &Node, id: SessionId) -> (usize, usize) {
     // has not joined. The owner rejects his message only after publishing the events.
     node.send_text(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
     let events = node.events(id).await.unwrap();
-    let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
+    let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.kind)).count();
     (
         count(|what| matches!(what, EventKind::Away { .. })),
         count(|what| matches!(what, EventKind::Left { reason: LeaveReason::Absent, .. })),
@@ -105,9 +105,9 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
             // The call to `absences` loads the session. Loading must not restart the absence timers.
             assert_eq!(count_absences(&node, id).await, before);
             clock.advance(270_000);
-            let began = clock_now();
+            let began = real_now_ms();
             while count_absences(&node, id).await != after {
-                assert!(clock_now() < began + 10_000, "the absence timers must not restart");
+                assert!(real_now_ms() < began + 10_000, "the absence timers must not restart");
             }
         });
     }
@@ -133,10 +133,10 @@ fn an_agent_who_polls_is_not_absent() {
         node.router.page(staff("ann"), id, Seq(0), 10).await.unwrap();
         assert_eq!(count_absences(&node, id).await, (2, 0));
         let events = node.events(id).await.unwrap();
-        assert!(matches!(events.last().unwrap().what, EventKind::Returned(_)));
+        assert!(matches!(events.last().unwrap().kind, EventKind::Returned(_)));
     });
 }
 
-fn clock_now() -> u64 {
+fn real_now_ms() -> u64 {
     holdfast_runtime::SystemRuntime::start().now().0
 }

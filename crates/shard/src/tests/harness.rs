@@ -52,7 +52,7 @@ pub fn center_with_agents() -> String {
 /// The system clock, which a test can advance. Advancing it also ends sleeps.
 pub struct Clock {
     real: Arc<dyn Runtime>,
-    ahead: AtomicU64,
+    advanced_ms: AtomicU64,
     wall_offset_ms: AtomicI64,
     moved: tokio::sync::Notify,
 }
@@ -63,7 +63,7 @@ impl Clock {
         let set = AtomicI64::new(0);
         Arc::new(Self {
             real: SystemRuntime::start(),
-            ahead,
+            advanced_ms: ahead,
             wall_offset_ms: set,
             moved: tokio::sync::Notify::new(),
         })
@@ -71,7 +71,7 @@ impl Clock {
 
     /// Advances both the wall clock and monotonic time.
     pub fn advance(&self, millis: u64) {
-        self.ahead.fetch_add(millis, Ordering::SeqCst);
+        self.advanced_ms.fetch_add(millis, Ordering::SeqCst);
         self.moved.notify_waiters();
     }
 
@@ -89,12 +89,12 @@ struct ClockRuntime(Arc<Clock>);
 
 impl Runtime for ClockRuntime {
     fn now(&self) -> Time {
-        let passed = self.0.real.now().plus(self.0.ahead.load(Ordering::SeqCst));
+        let passed = self.0.real.now().plus(self.0.advanced_ms.load(Ordering::SeqCst));
         passed.shifted(self.0.wall_offset_ms.load(Ordering::SeqCst))
     }
 
     fn monotonic_nanos(&self) -> u64 {
-        self.0.real.monotonic_nanos() + self.0.ahead.load(Ordering::SeqCst) * 1_000_000
+        self.0.real.monotonic_nanos() + self.0.advanced_ms.load(Ordering::SeqCst) * 1_000_000
     }
 
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>) {
@@ -103,12 +103,12 @@ impl Runtime for ClockRuntime {
 
     fn sleep(&self, wait: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + 'static>> {
         let clock = self.0.clone();
-        let passed = clock.real.now().0 + clock.ahead.load(Ordering::SeqCst);
+        let passed = clock.real.now().0 + clock.advanced_ms.load(Ordering::SeqCst);
         let until = passed + u64::try_from(wait.as_millis()).unwrap();
         Box::pin(async move {
             loop {
                 let moved = clock.moved.notified();
-                let now = clock.real.now().0 + clock.ahead.load(Ordering::SeqCst);
+                let now = clock.real.now().0 + clock.advanced_ms.load(Ordering::SeqCst);
                 if now >= until {
                     return;
                 }
@@ -122,8 +122,8 @@ impl Runtime for ClockRuntime {
         self.0.real.spawn_blocking(work);
     }
 
-    fn terminate(&self, why: &str) {
-        eprintln!("the node gives up: {why}");
+    fn terminate(&self, reason: &str) {
+        eprintln!("the node gives up: {reason}");
     }
 
     fn random(&self) -> u128 {
@@ -227,7 +227,7 @@ impl Node {
         act("in", AgentAct::SignIn { device, capacity: 2, queues }).await.unwrap();
         act("ready", AgentAct::SetReady { ready: true, reason: None }).await.unwrap();
         loop {
-            let offered = self.agent_summary(agent).await.held;
+            let offered = self.agent_summary(agent).await.reservations;
             let offered =
                 offered.iter().find(|(_, held)| held.session == session && held.stage == Stage::Offered);
             if let Some((reservation, _)) = offered {
@@ -295,7 +295,7 @@ pub fn create_act() -> Act {
 
 /// The seq of an accepted change, and whether it was a duplicate.
 #[track_caller]
-pub fn expect_accepted(answer: &ActResult) -> (u64, bool) {
-    let receipt = answer.as_ref().unwrap_or_else(|e| panic!("refused: {e}"));
+pub fn expect_accepted(result: &ActResult) -> (u64, bool) {
+    let receipt = result.as_ref().unwrap_or_else(|e| panic!("refused: {e}"));
     (receipt.seq.0, receipt.is_duplicate)
 }

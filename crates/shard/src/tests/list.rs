@@ -14,7 +14,7 @@ use holdfast_store::rows::embedded::disk::Disk;
 use super::harness::{Clock, Node, SHARDS, customer, expect_accepted, run_process, session};
 
 pub(super) async fn read_active_list(node: &Node, shard: u16) -> (reading::ActiveRows, BTreeSet<SessionId>) {
-    let active = reading::active(&*node.store, shard).await.unwrap();
+    let active = reading::active_list(&*node.store, shard).await.unwrap();
     let ids = active.rows.iter().filter_map(|(_, id)| match id {
         JournalId::Session(id) => Some(*id),
         JournalId::Agent(..) => None,
@@ -23,27 +23,27 @@ pub(super) async fn read_active_list(node: &Node, shard: u16) -> (reading::Activ
     (active, ids)
 }
 
-pub(super) async fn create_and_close(node: &Node, many: &[SessionId]) {
+pub(super) async fn create_and_close(node: &Node, sessions: &[SessionId]) {
     // More at once would overload a slow machine.
-    for some in many.chunks(50) {
-        join_all(some.iter().map(async |id| expect_accepted(&node.create(*id).await))).await;
+    for chunk in sessions.chunks(50) {
+        join_all(chunk.iter().map(async |id| expect_accepted(&node.create(*id).await))).await;
     }
     let close = async |id| expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
-    for some in many.chunks(50) {
-        join_all(some.iter().map(|id| close(*id))).await;
+    for chunk in sessions.chunks(50) {
+        join_all(chunk.iter().map(|id| close(*id))).await;
     }
 }
 
 pub(super) async fn wait_for_list(
     node: &Node,
     shard: u16,
-    is: impl Fn(&reading::ActiveRows, &BTreeSet<SessionId>) -> bool,
+    condition: impl Fn(&reading::ActiveRows, &BTreeSet<SessionId>) -> bool,
 ) {
     let now = || holdfast_runtime::SystemRuntime::start().now().0;
     let deadline = now() + 10_000;
     loop {
         let (active, ids) = read_active_list(node, shard).await;
-        if is(&active, &ids) {
+        if condition(&active, &ids) {
             return;
         }
         assert!(now() < deadline, "the active list never met the condition: {active:?}");
@@ -56,14 +56,14 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
     let clock = Clock::new();
     let disk = Disk::new();
     let mut ids = (1..).map(session).filter(|id| place::shard_of_session(*id, SHARDS) == 0);
-    let mut some = |count| ids.by_ref().take(count).collect::<Vec<_>>();
-    let many = [some(300), some(300), some(100), some(100)];
-    let living = some(5);
+    let mut chunk = |count| ids.by_ref().take(count).collect::<Vec<_>>();
+    let sessions = [chunk(300), chunk(300), chunk(100), chunk(100)];
+    let living = chunk(5);
     let alive: BTreeSet<_> = living.iter().copied().collect();
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        for many in &many {
-            create_and_close(&node, many).await;
+        for sessions in &sessions {
+            create_and_close(&node, sessions).await;
         }
         wait_for_list(&node, 0, |active, ids| ids.is_empty() && active.mark.counter > 500).await;
         for id in &living {
@@ -77,7 +77,7 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         wait_for_list(&node, 0, |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;
-        create_and_close(&node, &some(20)).await;
+        create_and_close(&node, &chunk(20)).await;
         let anew =
             |active: &reading::ActiveRows| active.rows.iter().all(|(place, _)| place.epoch.generation() == 2);
         wait_for_list(&node, 0, |active, ids| *ids == alive && anew(active)).await;

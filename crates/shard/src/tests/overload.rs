@@ -44,7 +44,7 @@ fn an_overloaded_node_rejects_new_conversations_first_and_stores_nothing_of_them
         // The real wait for a CPU adds to the baseline, so the number of rounds varies.
         while overload.admit(RequestClass::New).is_ok() {
             assert!(backlog.len() < 100_000, "the node must notice the queue");
-            backlog.extend((0..200).map(|_| overload.begin()));
+            backlog.extend((0..200).map(|_| overload.begin_operation()));
             clock.advance(100);
             backlog.drain(..5);
         }

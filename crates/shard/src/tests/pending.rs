@@ -37,7 +37,7 @@ impl Peers for SoleOwner {
         Box::pin(std::future::ready(Err(NoResponse)))
     }
 
-    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+    fn open_stream(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         Err(NoResponse)
     }
 }
@@ -51,7 +51,7 @@ impl CenterSource for SoleOwner {
 #[test]
 fn a_worker_with_a_full_queue_rejects_every_pending_request_in_order() {
     run_process(async {
-        let shards = LocalShards::open(1, Arc::new(NoRemoteShards));
+        let shards = LocalShards::new(1, Arc::new(NoRemoteShards));
         let search = OwnerSearch::new(
             (Clock::new().runtime(), shards.clone()),
             Arc::new(SoleOwner),

@@ -11,7 +11,7 @@ pub(super) const POISON_TEXT: &str = "replay this and panic";
 
 /// The failpoint. The worker calls this function for each replayed event.
 pub(crate) fn panic_on_poison(event: &Event) {
-    if let EventKind::Message { text, .. } = &event.what {
+    if let EventKind::Message { text, .. } = &event.kind {
         assert_ne!(text, POISON_TEXT, "poisoned");
     }
 }
@@ -46,7 +46,7 @@ fn a_journal_that_panics_on_replay_affects_no_other_session() {
                     &node.send_text(&customer(), *id, (&format!("n{restart}"), None, "go on")).await,
                 );
                 let seen = node.events(*id).await.unwrap();
-                let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
+                let is_message = |event: &Event| matches!(event.kind, EventKind::Message { .. });
                 let customer_messages =
                     seen.iter().filter(|event| is_message(event) && event.request_id.is_some()).count();
                 assert_eq!(customer_messages, 2 + restart, "message count after restart {restart}");

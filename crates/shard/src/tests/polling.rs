@@ -14,8 +14,8 @@ async fn page(node: &Node, id: SessionId, from: u64) -> EventPage {
     node.router.page(customer(), id, Seq(from), 500).await.unwrap()
 }
 
-fn named<'a>(page: &'a EventPage, nick: &str) -> Option<&'a PartyInfo> {
-    page.parties.iter().find(|voice| voice.nick == nick)
+fn party_named<'a>(page: &'a EventPage, nick: &str) -> Option<&'a PartyInfo> {
+    page.parties.iter().find(|party| party.nick == nick)
 }
 
 #[test]
@@ -27,19 +27,22 @@ fn a_page_names_its_authors_even_after_they_have_left() {
         let node = Node::start(&disk, &clock).await.unwrap();
         expect_accepted(&node.create(id).await);
         node.accept_offer("ann", id).await;
-        let typing = Act::Typing { on: true, preview: Some("Hel".into()) };
+        let typing = Act::Typing { is_typing: true, preview: Some("Hel".into()) };
         expect_accepted(&node.submit(&staff("ann"), id, ("t", None, typing)).await);
         let before = page(&node, id, 0).await;
-        let ann = named(&before, "ann").unwrap();
-        assert!(ann.role == Role::Agent && ann.is_here && ann.is_typing, "{ann:?}");
-        assert!(named(&before, "Cleo").unwrap().is_here);
+        let ann = party_named(&before, "ann").unwrap();
+        assert!(ann.role == Role::Agent && ann.is_present && ann.is_typing, "{ann:?}");
+        assert!(party_named(&before, "Cleo").unwrap().is_present);
         clock.advance(limits::TYPING_TTL_MS);
-        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().is_typing, "typing expires");
-        let typing = Act::Typing { on: true, preview: None };
+        assert!(
+            !party_named(&page(&node, id, before.next.0).await, "ann").unwrap().is_typing,
+            "typing expires"
+        );
+        let typing = Act::Typing { is_typing: true, preview: None };
         expect_accepted(&node.submit(&staff("ann"), id, ("t", None, typing)).await);
         expect_accepted(&node.send_text(&staff("ann"), id, ("a1", None, "Hello")).await);
         assert!(
-            !named(&page(&node, id, before.next.0).await, "ann").unwrap().is_typing,
+            !party_named(&page(&node, id, before.next.0).await, "ann").unwrap().is_typing,
             "a message ends typing"
         );
         // Put more events between Ann's join and leave events than the owner keeps in memory.
@@ -55,9 +58,9 @@ fn a_page_names_its_authors_even_after_they_have_left() {
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         let after = page(&node, id, left - 1).await;
-        assert!(after.events.iter().any(|event| matches!(event.what, EventKind::Left { .. })));
-        let ann = named(&after, "ann").unwrap();
-        assert!(ann.role == Role::Agent && !ann.is_here && !ann.is_typing, "{ann:?}");
+        assert!(after.events.iter().any(|event| matches!(event.kind, EventKind::Left { .. })));
+        let ann = party_named(&after, "ann").unwrap();
+        assert!(ann.role == Role::Agent && !ann.is_present && !ann.is_typing, "{ann:?}");
     });
 }
 
@@ -77,7 +80,7 @@ fn a_polling_customer_is_not_away() {
         page(&node, id, from).await;
         let events = node.events(id).await.unwrap();
         let gone =
-            events.iter().find(|event| matches!(event.what, EventKind::Away { .. } | EventKind::Left { .. }));
+            events.iter().find(|event| matches!(event.kind, EventKind::Away { .. } | EventKind::Left { .. }));
         assert!(gone.is_none(), "{gone:?}");
     });
 }

@@ -27,7 +27,7 @@ struct ClientHistory {
 }
 
 impl ClientHistory {
-    fn show(&mut self, id: SessionId, event: Arc<Event>) -> Result<(), String> {
+    fn record_delivered(&mut self, id: SessionId, event: Arc<Event>) -> Result<(), String> {
         let before = self.delivered.insert((id, event.seq), event.clone());
         match before {
             Some(before) if before != event => {
@@ -39,7 +39,7 @@ impl ClientHistory {
 }
 
 /// A client that sends, reads and subscribes until the node fails.
-async fn run_client(node: &Node, known: &RefCell<ClientHistory>, id: SessionId) -> Result<(), String> {
+async fn run_client(node: &Node, history: &RefCell<ClientHistory>, id: SessionId) -> Result<(), String> {
     let (mailbox, mut inbox) = Mailbox::open(256);
     if node.create(id).await.is_err() {
         return Ok(());
@@ -47,23 +47,23 @@ async fn run_client(node: &Node, known: &RefCell<ClientHistory>, id: SessionId) 
     let _ = node.router.attach(auditor(), id, Seq(0), mailbox).await;
     loop {
         let text = {
-            let mut known = known.borrow_mut();
-            known.next_message_id += 1;
-            format!("m{}", known.next_message_id)
+            let mut history = history.borrow_mut();
+            history.next_message_id += 1;
+            format!("m{}", history.next_message_id)
         };
         let answer = node.send_text(&customer(), id, (&text, None, &text)).await;
         while let Ok(delivery) = inbox.try_recv() {
             if let Delivery::Event { event, .. } = delivery {
-                known.borrow_mut().show(id, event)?;
+                history.borrow_mut().record_delivered(id, event)?;
             }
         }
         let Ok(receipt) = answer else { return Ok(()) };
-        known.borrow_mut().acked.insert((id, receipt.seq), text);
+        history.borrow_mut().acked.insert((id, receipt.seq), text);
         if receipt.seq.0 % 5 == 0 {
             let Ok(page) = node.router.page(auditor(), id, Seq(receipt.seq.0 - 3), 10).await else {
                 return Ok(());
             };
-            page.events.into_iter().try_for_each(|event| known.borrow_mut().show(id, event))?;
+            page.events.into_iter().try_for_each(|event| history.borrow_mut().record_delivered(id, event))?;
         }
     }
 }
@@ -71,7 +71,7 @@ async fn run_client(node: &Node, known: &RefCell<ClientHistory>, id: SessionId) 
 async fn run_until_power_cut(
     disk: &Disk,
     clock: &Arc<Clock>,
-    known: &RefCell<ClientHistory>,
+    history: &RefCell<ClientHistory>,
     accesses: u64,
 ) -> Result<(), String> {
     let death = Arc::new(tokio::sync::Notify::new());
@@ -79,7 +79,7 @@ async fn run_until_power_cut(
     disk.die_after(accesses);
     let task = async {
         let Ok(node) = Node::start(disk, clock).await else { return Ok(()) };
-        let clients = (0..SESSIONS).map(|number| run_client(&node, known, session(number)));
+        let clients = (0..SESSIONS).map(|number| run_client(&node, history, session(number)));
         join_all(clients).await.into_iter().collect()
     };
     tokio::select! {
@@ -92,23 +92,23 @@ async fn run_until_power_cut(
 async fn verify_after_restart(
     disk: &Disk,
     clock: &Arc<Clock>,
-    known: &RefCell<ClientHistory>,
+    history: &RefCell<ClientHistory>,
 ) -> Result<(), String> {
     let node = Node::start(disk, clock).await?;
     for number in 0..SESSIONS {
         let id = session(number);
         let found = node.events(id).await.unwrap_or_default();
         for event in &found {
-            known.borrow_mut().show(id, event.clone())?;
+            history.borrow_mut().record_delivered(id, event.clone())?;
         }
-        let known = known.borrow();
+        let history = history.borrow();
         let at = |seq: Seq| found.get(usize::try_from(seq.0 - 1).unwrap()).filter(|event| event.seq == seq);
-        for ((_, seq), event) in known.delivered.range((id, Seq(0))..=(id, Seq(u64::MAX))) {
+        for ((_, seq), event) in history.delivered.range((id, Seq(0))..=(id, Seq(u64::MAX))) {
             if at(*seq) != Some(event) {
                 return Err(format!("{event:?} was shown and is gone; there are {} events", found.len()));
             }
         }
-        for ((_, seq), text) in known.acked.range((id, Seq(0))..=(id, Seq(u64::MAX))) {
+        for ((_, seq), text) in history.acked.range((id, Seq(0))..=(id, Seq(u64::MAX))) {
             let same = at(*seq).and_then(|event| event.request_id.as_ref()).is_some_and(|id| id.0 == *text);
             if !same {
                 return Err(format!(
@@ -122,23 +122,23 @@ async fn verify_after_restart(
     Ok(())
 }
 
-fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> {
+fn run(seed: u64, cuts: u64, inject_fault: impl Fn(&Disk)) -> Result<usize, String> {
     let mut rng = SeededRng::new(seed);
     let disk = Disk::new();
     let clock = Clock::new();
-    let known = RefCell::new(ClientHistory::default());
+    let history = RefCell::new(ClientHistory::default());
     run_process(async { Node::start(&disk, &clock).await.map(|node| node.store.close()) })?;
     disk.kill();
-    break_it(&disk);
+    inject_fault(&disk);
     for cut in 0..cuts {
         let accesses = 40 + rng.below(400);
         let at = |e| format!("seed {seed}, cut {cut}: {e}");
-        run_process(run_until_power_cut(&disk, &clock, &known, accesses)).map_err(at)?;
+        run_process(run_until_power_cut(&disk, &clock, &history, accesses)).map_err(at)?;
         disk.cut_power(&mut rng);
-        run_process(verify_after_restart(&disk, &clock, &known)).map_err(at)?;
+        run_process(verify_after_restart(&disk, &clock, &history)).map_err(at)?;
         disk.kill();
     }
-    let acked = known.borrow().acked.len();
+    let acked = history.borrow().acked.len();
     Ok(acked)
 }
 

@@ -37,7 +37,7 @@ async fn assert_idempotent(
     assert_eq!(node.router.summary(super::harness::auditor(), id).await.unwrap().seq, before, "{name}");
 }
 
-async fn say_many(node: &Node, id: SessionId, count: usize) {
+async fn send_many(node: &Node, id: SessionId, count: usize) {
     let sent = stream::iter(0..count).map(|n| async move {
         let name = format!("f{n}");
         expect_accepted(&node.send_text(&customer(), id, (&name, None, "filler")).await)
@@ -72,7 +72,7 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
                 )
                 .await,
         );
-        say_many(&node, id, EVENTS).await;
+        send_many(&node, id, EVENTS).await;
         assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
         assert_idempotent(&node, id, &staff("ann"), "m1", joined, anns).await;
         (joined, own, anns)
@@ -130,7 +130,7 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         expect_accepted(&node.create(id).await);
-        say_many(&node, id, 1_500).await;
+        send_many(&node, id, 1_500).await;
         let me = customer();
         let late = || node.send_text(&me, id, ("late", Some(3), "late"));
         let newer = node.send_text(&me, id, ("newer", Some(1_400), "newer"));

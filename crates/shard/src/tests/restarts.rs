@@ -17,7 +17,7 @@ use super::harness::{Clock, Node, auditor, customer, run_process, session, staff
 const SESSIONS: u64 = 5;
 const AGENTS: [&str; 3] = ["ann", "ben", "sue"];
 
-type Seen = BTreeMap<SessionId, (Vec<Arc<Event>>, Summary)>;
+type Snapshot = BTreeMap<SessionId, (Vec<Arc<Event>>, Summary)>;
 
 #[test]
 fn delivered_events_are_unchanged_after_any_restart() {
@@ -26,7 +26,7 @@ fn delivered_events_are_unchanged_after_any_restart() {
         let mut rng = SeededRng::new(seed);
         let disk = Disk::new();
         let clock = Clock::new();
-        let mut seen = Seen::new();
+        let mut seen = Snapshot::new();
         for round in 0..6 {
             seen = run_process(async {
                 let node = Node::start(&disk, &clock).await.unwrap();
@@ -68,7 +68,7 @@ async fn send_random_input(node: &Node, rng: &mut SeededRng) {
             };
             node.router.act_as_agent(AgentId(agent.into()), MessageId(name), act).await
         }
-        11 => match node.agent_summary(agent).await.held.iter().next() {
+        11 => match node.agent_summary(agent).await.reservations.iter().next() {
             Some((reservation, held)) => {
                 let reservation = *reservation;
                 let act = match rng.below(3) {
@@ -93,8 +93,8 @@ async fn send_random_input(node: &Node, rng: &mut SeededRng) {
     };
 }
 
-async fn snapshot(node: &Node) -> Seen {
-    let mut seen = Seen::new();
+async fn snapshot(node: &Node) -> Snapshot {
+    let mut seen = Snapshot::new();
     for number in 0..SESSIONS {
         let id = session(number);
         let Ok(events) = node.events(id).await else { continue };
@@ -106,7 +106,7 @@ async fn snapshot(node: &Node) -> Seen {
 
 /// Checks that the earlier events are unchanged, and returns the number of sessions with an identical
 /// summary.
-fn assert_unchanged(before: &Seen, now: &Seen, at: &str) -> u32 {
+fn assert_unchanged(before: &Snapshot, now: &Snapshot, at: &str) -> u32 {
     let mut same = 0;
     for (id, (events, summary)) in before {
         let (found, current) = now.get(id).unwrap_or_else(|| panic!("{at}: session {id} is gone"));

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_base::types::{ConsultMode, Seq, Time, Via};
+use holdfast_base::types::{AssignedVia, ConsultMode, Seq, Time};
 use holdfast_domain::agent::AgentDraft;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::{ConsultEnd, Event, EventKind, OfferEnd, StepState, TargetRemoval};
@@ -29,7 +29,7 @@ use super::{Completion, JournalKey, Worker, backoff};
 /// The write of one decision, under construction.
 struct WriteBuilder {
     mutations: Vec<Mutation>,
-    first: Seq,
+    first_seq: Seq,
     remaining_events: u32,
     list_position: Option<ListPosition>,
 }
@@ -54,26 +54,26 @@ impl Worker {
         let mut write = self.begin_write(journal, drafts.len());
         let mut first = None;
         for mut draft in drafts {
-            let live = draft.hidden.unmasked_text.take();
+            let unmasked_text = draft.masked_parts.unmasked_text.take();
             let Machine::Session(session, _) = &mut journal.machine else { break };
             let event = draft.into_event(session.seq().next(), now.max(session.last_event_at()));
             first.get_or_insert((event.seq, event.at));
             let id_hash = event_hash(session, &event);
             record_metrics(session, &event);
             super::wait_metrics::record_wait(session, &event, &self.center);
-            if let EventKind::DeliveryTargetRemoved(removed) = &event.what
-                && removed.why == TargetRemoval::CustomerRequest
+            if let EventKind::DeliveryTargetRemoved(removed) = &event.kind
+                && removed.reason == TargetRemoval::CustomerRequest
                 && let Some(state) = session.target(removed.target)
             {
                 self.services.outbound.record_unsubscribe(session.id(), state.target.kind, state.id);
             }
-            journal.action.observe(&event);
+            journal.action_run.observe(&event);
             session.apply(&event);
             let mut body = Vec::with_capacity(160);
             stored::encode_event(&event, &mut body);
             let seq = event.seq;
             let event = Arc::new(event);
-            live.iter().for_each(|text| journal.unmasked.insert(&event, text));
+            unmasked_text.iter().for_each(|text| journal.unmasked.insert(&event, text));
             let item = JournalEvent::Session(event);
             self.add_event(journal, &mut write, EncodedEvent { seq, id_hash, body: &body, item });
         }
@@ -95,7 +95,7 @@ impl Worker {
             let Machine::Agent(day, _) = &mut journal.machine else { break };
             let at = now.max(day.last_event_at());
             let event =
-                AgentEvent { seq: day.seq().next(), at, request_id: draft.request_id, what: draft.what };
+                AgentEvent { seq: day.seq().next(), at, request_id: draft.request_id, kind: draft.kind };
             first.get_or_insert((event.seq, event.at));
             let id_hash = event.request_id.as_ref().map_or(0, |id| hash("", &id.0));
             day.apply(&event);
@@ -112,11 +112,11 @@ impl Worker {
 
     /// Starts a write with any rows that must be stored before events can be published in this epoch: the
     /// epoch start of a new journal, and the active-list row.
-    fn begin_write(&mut self, journal: &mut OpenJournal, events: usize) -> WriteBuilder {
+    fn begin_write(&mut self, journal: &mut OpenJournal, event_count: usize) -> WriteBuilder {
         let first = journal.window.last_seq().next();
-        let mut mutations = Vec::with_capacity(events + 2);
+        let mut mutations = Vec::with_capacity(event_count + 2);
         let mut list = None;
-        if events > 0 {
+        if event_count > 0 {
             if journal.stage.advance(StageTrigger::Append) {
                 // A deadline fired while the journal was being unloaded. Keep the journal in memory for
                 // another full idle period.
@@ -128,16 +128,16 @@ impl Worker {
                 mutations.push(claim::first_claim(&journal.id, self.epoch));
             }
             if journal.window.listing_progress() == WriteProgress::Missing {
-                let (place, row) = self.new_list_row(&journal.id);
+                let (position, row) = self.new_list_row(&journal.id);
                 mutations.push(row);
-                list = Some(place);
+                list = Some(position);
             }
         }
         WriteBuilder {
             mutations,
-            first,
+            first_seq: first,
             list_position: list,
-            remaining_events: u32::try_from(events).unwrap_or(u32::MAX),
+            remaining_events: u32::try_from(event_count).unwrap_or(u32::MAX),
         }
     }
 
@@ -193,7 +193,7 @@ impl Worker {
         }
         // The events are already applied in memory, so the write is sent even if the store is now full.
         let batch = Batch { mutations: write.mutations };
-        let events = (write.first, journal.window.last_seq());
+        let events = (write.first_seq, journal.window.last_seq());
         self.send_write(
             journal,
             WriteInFlight {
@@ -209,7 +209,7 @@ impl Worker {
 
     /// Sends a write and keeps it until its outcome is known.
     pub(super) fn send_write(&mut self, journal: &mut OpenJournal, mut flight: WriteInFlight) {
-        let ticket = self.ticket();
+        let ticket = self.next_ticket();
         flight.first_sent_at = self.services.runtime.monotonic_nanos();
         self.write(journal, ticket, &flight.batch);
         journal.writes_in_flight.insert(ticket, flight);
@@ -218,7 +218,7 @@ impl Worker {
     fn write(&mut self, journal: &OpenJournal, ticket: u64, batch: &Batch) {
         let key = journal.key();
         let write = self.services.rows.write(batch.clone());
-        let operation = self.services.overload.begin();
+        let operation = self.services.overload.begin_operation();
         self.spawn_completion(async move {
             let _operation = operation;
             Completion::Written(key, ticket, write.await)
@@ -256,7 +256,7 @@ impl Worker {
         holdfast_metrics::shard().store_write_seconds.observe(took.as_secs_f64());
         self.maybe_publishable.insert(key);
         self.replacements
-            .extend(flight.list_position.map(|place| Replacement::ByRow(journal.id.clone(), place)));
+            .extend(flight.list_position.map(|position| Replacement::ByRow(journal.id.clone(), position)));
     }
 
     /// An unknown outcome is not a failure: the same bytes are sent again until the outcome is known.
@@ -295,13 +295,13 @@ impl Worker {
 pub(super) fn record_metrics(session: &Session, event: &Event) {
     let shard = holdfast_metrics::shard();
     let offers = &shard.offers_total;
-    match &event.what {
+    match &event.kind {
         EventKind::Step { step, state: StepState::CustomEntered(entered) } => {
             shard.flow_steps.with_label_values(&[entered.flow.as_str(), step]).inc();
         }
-        EventKind::Assigned { via: Via::Offer, .. } => offers.accepted.inc(),
+        EventKind::Assigned { via: AssignedVia::Offer, .. } => offers.accepted.inc(),
         EventKind::ConsultAccepted(_) | EventKind::ConsultEnded(_) => {
-            count_consult_results(session, &event.what);
+            count_consult_results(session, &event.kind);
         }
         EventKind::DeliveryRecorded(record) => {
             super::effects::delivery::record_delivery_metrics(session, record);
@@ -312,10 +312,10 @@ pub(super) fn record_metrics(session: &Session, event: &Event) {
         EventKind::Action(action) => super::effects::action::record_metrics(session, action),
         EventKind::Parked(_) => shard.parked.inc(),
         EventKind::Unparked(unparked) => {
-            shard.unparked.with_label_values(&[unparked.why.label()]).inc();
+            shard.unparked.with_label_values(&[unparked.reason.label()]).inc();
         }
-        EventKind::OfferEnded { why: OfferEnd::Declined, .. } => offers.declined.inc(),
-        EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => offers.expired.inc(),
+        EventKind::OfferEnded { reason: OfferEnd::Declined, .. } => offers.declined.inc(),
+        EventKind::OfferEnded { reason: OfferEnd::TimedOut, .. } => offers.expired.inc(),
         EventKind::OfferEnded { .. } => offers.withdrawn.inc(),
         _ => {}
     }
@@ -324,9 +324,9 @@ pub(super) fn record_metrics(session: &Session, event: &Event) {
 /// Counts an event that settles an invitation. Call it before the event is applied.
 fn count_consult_results(session: &Session, event: &EventKind) {
     let (seq, result) = if let EventKind::ConsultAccepted(accepted) = event {
-        (accepted.consult, "accepted")
+        (accepted.consult_seq, "accepted")
     } else if let EventKind::ConsultEnded(ended) = event {
-        (ended.consult, result(ended.why))
+        (ended.consult_seq, consult_result_label(ended.reason))
     } else {
         return;
     };
@@ -341,8 +341,8 @@ fn count_consult_results(session: &Session, event: &EventKind) {
     holdfast_metrics::shard().consults_total.with_label_values(&[mode, result]).inc();
 }
 
-const fn result(why: ConsultEnd) -> &'static str {
-    match why {
+const fn consult_result_label(reason: ConsultEnd) -> &'static str {
+    match reason {
         ConsultEnd::Declined => "declined",
         ConsultEnd::TimedOut => "expired",
         ConsultEnd::Unavailable => "unavailable",

@@ -18,21 +18,21 @@ impl Worker {
     /// The context for a session's decision. `clock_offset` is how far its time is ahead of the worker's.
     pub(super) fn decision_context<'a>(
         &'a self,
-        place: &'a ServiceConfig,
+        config: &'a ServiceConfig,
         clock_offset: i64,
     ) -> DecisionContext<'a> {
-        let queue_now = self.services.queue_stats.queue(&place.service().queue);
+        let queue_status = self.services.queue_stats.queue(&config.service().queue);
         DecisionContext {
-            service: place.service(),
-            service_queue: place.queue(),
-            is_service_open: place.is_open(),
-            hours_ended_at: place.closed_at(clock_offset - self.clock_offset),
+            service: config.service(),
+            service_queue: config.queue(),
+            is_service_open: config.is_open(),
+            hours_ended_at: config.closed_at(clock_offset - self.clock_offset),
             restored_at: self.services.status.get().restored_at,
-            is_staffed: queue_now.is_staffed,
-            others_waiting: queue_now.waiting,
-            center: place.center(),
+            is_staffed: queue_status.is_staffed,
+            others_waiting: queue_status.waiting,
+            center: config.center(),
             queues: &*self.services.queue_stats,
-            masks: place.masks(),
+            masks: config.masks(),
         }
     }
 
@@ -60,8 +60,8 @@ impl Worker {
         let center = self.center.clone();
         let requests = match &journal.machine {
             Machine::Agent(day, _) => {
-                let knew = self.services.centers.is_known_agent(day.agent());
-                let acts = agent_updates(day, before, &center, knew).into_iter();
+                let is_known = self.services.centers.is_known_agent(day.agent());
+                let acts = agent_updates(day, before, &center, is_known).into_iter();
                 acts.map(|act| PendingInput::Agent(ToAgent::Act(self.random_id(), act, Reply::Nobody)))
                     .collect()
             }
@@ -75,11 +75,13 @@ impl Worker {
     }
 
     /// The inputs that rename parties, and remove those who have lost a role or unit.
-    fn session_updates(&self, session: &Session, before: &Center, now: &Center) -> Vec<PendingInput> {
+    fn session_updates(&self, session: &Session, before: &Center, current: &Center) -> Vec<PendingInput> {
         let mut requests = Vec::new();
         for (party, _) in session.parties() {
             let Some(agent) = &party.agent else { continue };
-            let (Some(old), Some(new)) = (before.agents.get(agent), now.agents.get(agent)) else { continue };
+            let (Some(old), Some(new)) = (before.agents.get(agent), current.agents.get(agent)) else {
+                continue;
+            };
             let supervises = |known: &Agent| known.roles.contains(&StaffRole::Supervisor);
             // A party keeps the powers of its role, so a demoted supervisor must leave.
             if party.role == Role::Supervisor && supervises(old) && !supervises(new) {
@@ -96,11 +98,11 @@ impl Worker {
         }
         let colleagues = session.colleagues().map(|colleague| (&colleague.agent, colleague.reservation));
         for (agent, reservation) in session.assignment().into_iter().chain(colleagues) {
-            let may = |center: &Center| {
+            let is_in_unit = |center: &Center| {
                 let known = center.agents.get(agent);
                 known.is_some_and(|known| known.units.iter().any(|unit| unit == session.unit()))
             };
-            if may(before) && !may(now) {
+            if is_in_unit(before) && !is_in_unit(current) {
                 let left = FromAgent::SignedOut { reservation, agent: agent.clone() };
                 requests.push(PendingInput::Session(ToSession::Agent(agent.clone(), left)));
             }
@@ -119,11 +121,11 @@ pub(super) fn report_template_failures(session: &Session, decision: &holdfast_do
 }
 
 /// The acts that sign an agent out, or update their capacity and queues.
-fn agent_updates(day: &AgentDay, before: &Center, now: &Center, knew: bool) -> Vec<AgentAct> {
+fn agent_updates(day: &AgentDay, before: &Center, current: &Center, is_known: bool) -> Vec<AgentAct> {
     let is_agent = |known: &&Agent| known.roles.contains(&StaffRole::Agent);
     let old = before.agents.get(day.agent());
-    let Some(new) = now.agents.get(day.agent()) else {
-        return if knew { sign_out(day) } else { Vec::new() };
+    let Some(new) = current.agents.get(day.agent()) else {
+        return if is_known { sign_out(day) } else { Vec::new() };
     };
     let lost_role = old.filter(is_agent).is_some() && !is_agent(&new);
     if lost_role || new.disabled || old.is_some_and(|old| old.password != new.password) {

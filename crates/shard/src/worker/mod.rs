@@ -113,7 +113,7 @@ enum Completion {
     /// The time to wait for in-flight writes is over.
     StopTimedOut,
     DrainTimedOut,
-    Listed(Result<ActiveRows, ReadError>),
+    ActiveListRead(Result<ActiveRows, ReadError>),
     /// The next journal of the active list may be opened.
     ListedPermit(Option<RecoveryPermit>),
     /// A queued journal may be read.
@@ -137,8 +137,8 @@ enum Completion {
     Identified(JournalKey, Option<ContactIdentified>),
 
     IdSearch(requests::IdSearchResult),
-    Earlier(JournalKey, Result<Vec<Arc<Event>>, ReadError>),
-    Links(Box<requests::links::CheckedLinks>),
+    EarlierEventsRead(JournalKey, Result<Vec<Arc<Event>>, ReadError>),
+    LinksChecked(Box<requests::links::CheckedLinks>),
     ChannelSearch(Box<requests::channel::ChannelSearch>),
     /// The record's head has been stored, and reflects the events up to this seq.
     HeadStored(JournalKey, Seq),
@@ -172,11 +172,11 @@ pub struct Worker {
     center: Arc<Center>,
     inbox: mpsc::Receiver<WorkerMessage>,
 
-    waits: FuturesUnordered<BoxFuture<Completion>>,
+    completions: FuturesUnordered<BoxFuture<Completion>>,
     timers: BTreeSet<(Time, JournalKey)>,
     sleep: Option<(Time, BoxFuture<()>)>,
     stamps: ListClock,
-    tickets: u64,
+    last_ticket: u64,
     maybe_publishable: BTreeSet<JournalKey>,
     /// New list rows whose predecessors may be deleted after a clean fence check.
     replacements: Vec<Replacement>,
@@ -187,7 +187,7 @@ pub struct Worker {
     unopened_journals: Vec<(JournalId, PendingRecovery)>,
     /// Whether the next journal in `unopened_journals` is waiting for a recovery permit.
     is_awaiting_permit: bool,
-    opening: usize,
+    opening_count: usize,
     has_read_list: bool,
     recovery_waiters: Vec<oneshot::Sender<()>>,
     next_wakeup_at: Option<Time>,
@@ -206,18 +206,18 @@ pub struct Worker {
     matchmaker_moves: u64,
     /// Whether anything was acknowledged in this epoch.
     has_acknowledged: bool,
-    deposed: bool,
+    is_evicted: bool,
     stopping: Option<oneshot::Sender<()>>,
-    stop_now: bool,
+    has_stop_timed_out: bool,
     /// Whether the stop still waits for running deliveries.
     is_draining: bool,
     pending_gauges: effects::delivery::PendingGauges,
-    writes: archive::BackgroundWrites,
+    background_writes: archive::BackgroundWrites,
     running_erasures: BTreeSet<JournalId>,
 }
 
 enum Work {
-    Msgs(Vec<WorkerMessage>),
+    Messages(Vec<WorkerMessage>),
     Completions(Vec<Completion>),
     Clock,
     Closed,
@@ -245,17 +245,17 @@ impl Worker {
             epoch,
             inbox,
 
-            waits: FuturesUnordered::new(),
+            completions: FuturesUnordered::new(),
             timers: BTreeSet::new(),
             sleep: None,
-            tickets: 0,
+            last_ticket: 0,
             maybe_publishable: BTreeSet::new(),
             replacements: Vec::new(),
             awaiting_check: VecDeque::new(),
             active_list: ActiveList::new(epoch),
             unopened_journals: Vec::new(),
             is_awaiting_permit: false,
-            opening: 0,
+            opening_count: 0,
             has_read_list: false,
             recovery_waiters: Vec::new(),
             next_wakeup_at: None,
@@ -267,12 +267,12 @@ impl Worker {
             woken: Default::default(),
             absences: BTreeMap::new(),
             has_acknowledged: false,
-            deposed: false,
+            is_evicted: false,
             stopping: None,
-            stop_now: false,
+            has_stop_timed_out: false,
             is_draining: false,
             pending_gauges: Default::default(),
-            writes: Default::default(),
+            background_writes: Default::default(),
             running_erasures: BTreeSet::new(),
         }
     }
@@ -286,7 +286,7 @@ impl Worker {
     }
 
     async fn serve(mut self, journals: &mut Journals) -> ExitReason {
-        let fenced = self.services.fence_checks.fenced();
+        let fenced = self.services.fence_checks.wait_for_fence();
         self.spawn_completion(async move {
             fenced.await;
             Completion::Fenced
@@ -297,7 +297,7 @@ impl Worker {
             let work = self.next_work().await;
             self.refresh_clocks();
             match work {
-                Work::Msgs(msgs) => msgs.into_iter().for_each(|msg| self.on_message(journals, msg)),
+                Work::Messages(msgs) => msgs.into_iter().for_each(|msg| self.on_message(journals, msg)),
                 Work::Completions(done) => {
                     done.into_iter().for_each(|done| self.on_completion(journals, done))
                 }
@@ -309,7 +309,7 @@ impl Worker {
                 Self::disconnect_followers(journals);
                 return ExitReason::EpochExhausted;
             }
-            if self.deposed || self.is_stopped(journals) {
+            if self.is_evicted || self.is_stopped(journals) {
                 break;
             }
         }
@@ -318,12 +318,12 @@ impl Worker {
             // The caller may have stopped waiting.
             let _ = stopping.send(());
         }
-        if self.deposed { ExitReason::Evicted } else { ExitReason::Stopped }
+        if self.is_evicted { ExitReason::Evicted } else { ExitReason::Stopped }
     }
 
     /// Notifies waiting callers once all journals of the active list are open.
     fn notify_recovered(&mut self) {
-        if !self.is_recovering() && self.opening == 0 {
+        if !self.is_recovering() && self.opening_count == 0 {
             // The caller may have stopped waiting.
             self.recovery_waiters.drain(..).for_each(|reply| reply.send(()).unwrap_or_default());
         }
@@ -350,7 +350,7 @@ impl Worker {
             WorkerMessage::Import(message) => self.import(journals, *message),
             WorkerMessage::Erase(order) => self.erase(journals, *order),
             WorkerMessage::RenewEpoch => self.stamps.exhaust(),
-            WorkerMessage::Stop(done, within) => self.begin_stop(journals, done, within),
+            WorkerMessage::Stop(done, timeout) => self.begin_stop(journals, done, timeout),
         }
     }
 
@@ -366,11 +366,11 @@ impl Worker {
             Completion::FenceChecked(clean) => self.on_fence_checked(journals, clean),
             Completion::Fenced => self.on_fenced(),
             Completion::CenterChanged => self.on_center_changed(journals),
-            Completion::StopTimedOut => self.stop_now = true,
+            Completion::StopTimedOut => self.has_stop_timed_out = true,
             Completion::DrainTimedOut => self.is_draining = false,
             Completion::DeliveryEnded(key, finished) => self.on_delivery_finished(journals, &key, *finished),
-            Completion::Listed(result) => self.on_active_list(journals, result),
-            Completion::ListedPermit(permit) => self.on_admitted(journals, permit),
+            Completion::ActiveListRead(result) => self.on_active_list(journals, result),
+            Completion::ListedPermit(permit) => self.on_listed_permit(journals, permit),
             Completion::QueuedPermit(key, permit) => {
                 if let Some(JournalState::Queued(_)) = journals.get(&key) {
                     self.load(journals, key, None, permit);
@@ -386,16 +386,16 @@ impl Worker {
             Completion::Amendment(step) => self.on_amendment_step(journals, step),
             Completion::Archived(id, deletion) => self.on_archiver_done(journals, &id, deletion),
             Completion::Erasure(step) => self.on_erasure_step(journals, *step),
-            Completion::OutboundEnded(key, outbound, answer) => {
-                self.on_outbound_response(journals, key, outbound, answer)
+            Completion::OutboundEnded(key, outbound, response) => {
+                self.on_outbound_response(journals, key, outbound, response)
             }
             Completion::ActionEnded(key, proposal, call, result) => {
                 self.on_action_finished(journals, &key, proposal, call, result)
             }
             Completion::Identified(key, result) => self.on_identified(journals, key, result),
             Completion::ChannelSearch(search) => self.on_channel_search(journals, *search),
-            Completion::Earlier(key, read) => self.on_earlier(journals, key, read),
-            Completion::Links(checked) => self.on_links(journals, *checked),
+            Completion::EarlierEventsRead(key, read) => self.on_earlier_events(journals, key, read),
+            Completion::LinksChecked(checked) => self.on_links_checked(journals, *checked),
             Completion::IdSearch(search) => self.on_id_search(journals, search),
             Completion::HeadStored(key, written) => self.on_head_stored(journals, &key, written),
             Completion::ChangeRowEnded(id, confirmed) => self.on_change_row(journals, &id, confirmed),
@@ -409,7 +409,7 @@ impl Worker {
         std::future::poll_fn(|cx| {
             let mut done = Vec::new();
             while let (true, Poll::Ready(Some(next))) =
-                (done.len() < limits::SHARD_MESSAGES_PER_TURN, self.waits.poll_next_unpin(cx))
+                (done.len() < limits::SHARD_MESSAGES_PER_TURN, self.completions.poll_next_unpin(cx))
             {
                 done.push(next);
             }
@@ -437,19 +437,19 @@ impl Worker {
         let mut msgs = Vec::new();
         match self.inbox.poll_recv_many(cx, &mut msgs, limits::SHARD_MESSAGES_PER_TURN) {
             Poll::Ready(0) => Poll::Ready(Work::Closed),
-            Poll::Ready(_) => Poll::Ready(Work::Msgs(msgs)),
+            Poll::Ready(_) => Poll::Ready(Work::Messages(msgs)),
             Poll::Pending => Poll::Pending,
         }
     }
 
-    fn ticket(&mut self) -> u64 {
-        self.tickets += 1;
-        self.tickets
+    fn next_ticket(&mut self) -> u64 {
+        self.last_ticket += 1;
+        self.last_ticket
     }
 
     /// Runs a future concurrently, and handles its result in the worker's loop.
     fn spawn_completion(&mut self, future: impl Future<Output = Completion> + Send + 'static) {
-        self.waits.push(Box::pin(future));
+        self.completions.push(Box::pin(future));
     }
 
     fn write_best_effort(&mut self, mutations: Vec<Mutation>) {

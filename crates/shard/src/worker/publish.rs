@@ -157,7 +157,7 @@ impl Worker {
     pub(super) fn on_fenced(&mut self) {
         tracing::debug!(shard = self.shard, "this incarnation has ended; stopping the shard");
         self.awaiting_check.clear();
-        self.deposed = true;
+        self.is_evicted = true;
     }
 
     /// A fence check that began after all this was stored found nothing.
@@ -173,7 +173,7 @@ impl Worker {
         }
         for replaced in covered.replacements {
             match replaced {
-                Replacement::ByRow(id, place) => self.on_listing_confirmed(&id, place),
+                Replacement::ByRow(id, position) => self.on_listing_confirmed(&id, position),
                 Replacement::ByWakeup(key, wake) => self.on_wakeup_confirmed(journals, &key, wake),
             }
         }
@@ -192,7 +192,7 @@ impl Worker {
         journal.trim_recent();
         self.write_head(journal);
         self.run_effects(journal);
-        self.release_held(journal);
+        self.dispatch_held_inputs(journal);
         journal.shrink_if_queued_email();
         self.after_change(journal);
     }
@@ -200,10 +200,10 @@ impl Worker {
     /// Sends a published event to every follower that may see it.
     fn deliver_event(&mut self, journal: &mut OpenJournal, item: &JournalEvent) {
         let now = self.time_of(journal);
-        let OpenJournal { followers, machine, unmasked: originals, .. } = journal;
+        let OpenJournal { followers, machine, unmasked, .. } = journal;
         match (item, machine) {
             (JournalEvent::Session(event), Machine::Session(session, presence)) => {
-                if matches!(event.what, EventKind::Joined(_)) {
+                if matches!(event.kind, EventKind::Joined(_)) {
                     followers
                         .iter_mut()
                         .for_each(|f| refresh_follower(f, session, presence, &self.center, now));
@@ -217,22 +217,22 @@ impl Worker {
                     let before = Seq(event.seq.0 - 1);
                     if needs_page(session, &follower.principal, event) {
                         // The follower attaches again, and is then told that it is behind.
-                        follower.to.put(Delivery::Ended { session: id, resume: true });
+                        follower.mailbox.put(Delivery::Ended { session: id, resume: true });
                         follower.record_disconnected(presence, before, now);
                         return false;
                     }
                     let delivery = || Delivery::Event { session: id, event: reader.filtered_event(event) };
-                    let mut stays = !reader.may_see(event) || follower.to.put(delivery());
-                    originals.send_range(
+                    let mut stays = !reader.may_see(event) || follower.mailbox.put(delivery());
+                    unmasked.send_range(
                         session,
                         &follower.principal,
                         reader,
-                        &follower.to,
+                        &follower.mailbox,
                         (before, event.seq),
                         now,
                     );
                     if stays && reader.loses_access_at(event) {
-                        follower.to.put(Delivery::Ended { session: id, resume: false });
+                        follower.mailbox.put(Delivery::Ended { session: id, resume: false });
                         stays = false;
                     }
                     if !stays {
@@ -240,14 +240,14 @@ impl Worker {
                     }
                     stays
                 });
-                if matches!(event.what, EventKind::Stopped { .. }) {
+                if matches!(event.kind, EventKind::Stopped { .. }) {
                     for follower in followers.drain(..) {
-                        follower.to.put(Delivery::Ended { session: id, resume: false });
+                        follower.mailbox.put(Delivery::Ended { session: id, resume: false });
                     }
                 }
             }
             (JournalEvent::Agent(event), Machine::Agent(..)) => {
-                followers.retain(|follower| follower.to.put(Delivery::AgentEvent(event.clone())));
+                followers.retain(|follower| follower.mailbox.put(Delivery::AgentEvent(event.clone())));
             }
             (JournalEvent::Session(_), Machine::Agent(..))
             | (JournalEvent::Agent(_), Machine::Session(..)) => {}
@@ -316,7 +316,7 @@ impl Worker {
     }
 
     /// Handles held inputs, oldest first, while the journal accepts them.
-    pub(super) fn release_held(&mut self, journal: &mut OpenJournal) {
+    pub(super) fn dispatch_held_inputs(&mut self, journal: &mut OpenJournal) {
         while Self::is_claimed(journal) && self.has_turn(journal) && !journal.stage.is_unloading() {
             let Some(input) = journal.held_inputs.pop_front() else { return };
             let waiting = journal.held_inputs.len();
@@ -331,7 +331,7 @@ impl Worker {
     pub(super) fn end_streams(journal: &mut OpenJournal, resume: bool) {
         if let JournalId::Session(session) = journal.id {
             for follower in journal.followers.drain(..) {
-                follower.to.put(Delivery::Ended { session, resume });
+                follower.mailbox.put(Delivery::Ended { session, resume });
             }
         }
         for (_, due) in journal.after_publish.drain(..) {

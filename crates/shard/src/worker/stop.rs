@@ -16,11 +16,11 @@ impl Worker {
         &mut self,
         journals: &mut Journals,
         done: oneshot::Sender<()>,
-        within: Duration,
+        timeout: Duration,
     ) {
         self.stopping = Some(done);
         let draining = self.begin_draining(journals);
-        let late = self.services.runtime.sleep(within.saturating_add(draining));
+        let late = self.services.runtime.sleep(timeout.saturating_add(draining));
         self.spawn_completion(async move {
             late.await;
             Completion::StopTimedOut
@@ -37,7 +37,7 @@ impl Worker {
     pub(super) fn disconnect_followers(journals: &mut Journals) {
         for journal in journals.all_open() {
             for follower in journal.followers.drain(..) {
-                follower.to.put(match journal.id {
+                follower.mailbox.put(match journal.id {
                     JournalId::Session(session) => Delivery::Ended { session, resume: true },
                     JournalId::Agent(..) => Delivery::AgentEnded,
                 });
@@ -49,6 +49,6 @@ impl Worker {
         let is_done = |journal: &mut OpenJournal| {
             journal.is_all_published() && !(self.is_draining && journal.has_unrecorded_request())
         };
-        self.stopping.is_some() && (self.stop_now || journals.all_open().all(is_done))
+        self.stopping.is_some() && (self.has_stop_timed_out || journals.all_open().all(is_done))
     }
 }

@@ -67,21 +67,21 @@ impl Worker {
         let closed = journal
             .followers
             .iter()
-            .find(|follower| follower.to.is_closed())
-            .map(|follower| follower.to.clone());
+            .find(|follower| follower.mailbox.is_closed())
+            .map(|follower| follower.mailbox.clone());
         if let Some(mailbox) = closed {
             self.detach(journal, &mailbox);
         }
-        if Self::is_claimed(journal) || self.has_deadline(journal) {
+        if Self::is_claimed(journal) || self.has_due_deadline(journal) {
             self.fire_deadlines(journal);
         }
         self.run_effects(journal);
-        self.release_held(journal);
+        self.dispatch_held_inputs(journal);
         self.write_due_change_row(journal);
         self.after_change(journal);
     }
 
-    fn has_deadline(&self, journal: &OpenJournal) -> bool {
+    fn has_due_deadline(&self, journal: &OpenJournal) -> bool {
         self.machine_deadline(journal).is_some_and(|at| at <= self.now())
     }
 
@@ -122,15 +122,15 @@ impl Worker {
         }
         match &journal.machine {
             Machine::Session(session, presence) => {
-                let place =
+                let config =
                     self.services.centers.service_config(session.service(), false, self.wall_clock())?;
                 // A session's deadlines must not depend on the queue, which it cannot observe while dormant.
-                let rules = DecisionContext {
+                let context = DecisionContext {
                     is_staffed: true,
                     others_waiting: 0,
-                    ..self.decision_context(&place, journal.clock_offset)
+                    ..self.decision_context(&config, journal.clock_offset)
                 };
-                session.next_wake(presence, &rules).map(|at| at.shifted(-journal.clock_offset))
+                session.next_wake(presence, &context).map(|at| at.shifted(-journal.clock_offset))
             }
             Machine::Agent(day, presence) => {
                 day.next_wake(presence, self.time_of(journal)).map(|at| at.shifted(-journal.clock_offset))

@@ -31,7 +31,7 @@ pub(super) fn record_wait(session: &Session, event: &Event, center: &Center) {
     let waited = event.at.since(since);
     let queue = center.queues.get(name);
     // As in reports, the service level omits bots' answers and short abandons.
-    let (outcome, is_in_time) = match &event.what {
+    let (outcome, is_in_time) = match &event.kind {
         EventKind::Assigned { agent, .. } => {
             let is_bot = center.agents.get(agent).is_some_and(|agent| agent.is_bot);
             ("answered", queue.filter(|_| !is_bot).map(|queue| waited <= queue.service_level))

@@ -34,7 +34,7 @@ pub struct WorkerExit {
 /// The workers of one incarnation.
 pub struct ShardWorkers {
     services: WorkerServices,
-    ended: mpsc::Sender<WorkerExit>,
+    exit_sender: mpsc::Sender<WorkerExit>,
     job_stopper: Mutex<JobStopper>,
 }
 
@@ -45,9 +45,12 @@ impl ShardWorkers {
         services: &NodeServices,
         fence_checks: FenceChecks,
     ) -> (Arc<Self>, mpsc::Receiver<WorkerExit>) {
-        let (ended, ends) = mpsc::channel(usize::from(services.local_shards.shard_count()) + 1);
+        let (ended, exits) = mpsc::channel(usize::from(services.local_shards.shard_count()) + 1);
         let worker_services = WorkerServices { node_services: services.clone(), fence_checks };
-        (Arc::new(Self { services: worker_services, ended, job_stopper: Mutex::default() }), ends)
+        (
+            Arc::new(Self { services: worker_services, exit_sender: ended, job_stopper: Mutex::default() }),
+            exits,
+        )
     }
 
     /// Starts the worker of a newly granted shard. It keeps nothing from an earlier epoch.
@@ -65,13 +68,13 @@ impl ShardWorkers {
             Either::Left((end, _)) => end,
             Either::Right((never, _)) => match never {},
         }));
-        let ended = self.ended.clone();
+        let ended = self.exit_sender.clone();
         self.services.runtime.spawn(Box::pin(async move {
             // A worker that panicked has lost its in-memory state, and must never continue in the same epoch.
-            let how = worker.catch_unwind().await.ok();
+            let reason = worker.catch_unwind().await.ok();
             overviews.stop_shard(shard, epoch);
             // The receiver is gone if the whole incarnation has ended.
-            let _ = ended.send(WorkerExit { shard, epoch, reason: how }).await;
+            let _ = ended.send(WorkerExit { shard, epoch, reason }).await;
         }));
     }
 
@@ -81,8 +84,8 @@ impl ShardWorkers {
         self.services.local_shards.notify_owners_changed();
     }
 
-    /// Stops a shard's worker permanently, once it has no writes in flight or `within` has passed.
-    pub async fn stop(&self, shard: u16, within: Duration) {
+    /// Stops a shard's worker permanently, once it has no writes in flight or `timeout` has passed.
+    pub async fn stop(&self, shard: u16, timeout: Duration) {
         if shard == place::shard_of_matchmaker(self.services.local_shards.shard_count()) {
             self.services.local_shards.unregister_matchmaker();
         }
@@ -93,7 +96,7 @@ impl ShardWorkers {
         let Some(worker) = self.services.local_shards.unregister_worker(shard) else { return };
         let (done, ended) = oneshot::channel();
         // Wait for room in the queue, so that the stop keeps its place after earlier messages.
-        if worker.send(WorkerMessage::Stop(done, within)).await.is_ok() {
+        if worker.send(WorkerMessage::Stop(done, timeout)).await.is_ok() {
             // A worker that panics has also ended.
             let _ = ended.await;
         }

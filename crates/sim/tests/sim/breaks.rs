@@ -51,7 +51,7 @@ impl Break {
 pub struct ActiveBreak(pub Option<Break>);
 
 impl ActiveBreak {
-    pub fn is(self, what: Break) -> bool {
-        self.0 == Some(what)
+    pub fn is(self, mutation: Break) -> bool {
+        self.0 == Some(mutation)
     }
 }

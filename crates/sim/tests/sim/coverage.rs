@@ -35,8 +35,8 @@ pub const REQUIRED_SITUATIONS: [&str; 23] = [
 pub struct Coverage(Arc<Mutex<BTreeMap<&'static str, u64>>>);
 
 impl Coverage {
-    pub fn count(&self, what: &'static str) {
-        *self.0.lock().entry(what).or_default() += 1;
+    pub fn count(&self, situation: &'static str) {
+        *self.0.lock().entry(situation).or_default() += 1;
     }
 
     pub fn counts(&self) -> BTreeMap<&'static str, u64> {

@@ -42,12 +42,12 @@ const FEED_TIMEOUT_SECS: u64 = 200;
 #[derive(Clone, Debug)]
 pub struct Outcome {
     pub seed: u64,
-    pub hash: (u64, u64),
+    pub trace_hash: (u64, u64),
     pub failures: Vec<String>,
     pub coverage: BTreeMap<&'static str, u64>,
     pub inputs: u64,
-    pub changes: u64,
-    pub notes: Vec<String>,
+    pub ownership_changes: u64,
+    pub trace_lines: Vec<String>,
     pub simulated_secs: u64,
 }
 
@@ -59,7 +59,7 @@ struct Simulation {
     consumer: Consumer,
     /// Customers who still have messages to send.
     active_customers: Arc<AtomicU64>,
-    broken: Arc<AtomicBool>,
+    are_faults_over: Arc<AtomicBool>,
 }
 
 /// Runs a seed with random faults.
@@ -68,11 +68,11 @@ pub fn run_seed(seed: u64, breaks: ActiveBreak) -> Outcome {
     let world = World::new(&rng);
     let names: Vec<String> = ["a", "b", "c", "d", "e"].map(String::from).into();
     let names = names[..3 + rng.index(3)].to_vec();
-    let stage = prepare(seed, world, &rng, breaks, &names);
-    stage.start_clients(CUSTOMER_COUNTS.0 + CUSTOMER_COUNTS.1);
-    (0..shopper::SHOPPERS).for_each(|number| stage.shop(number));
-    stage.inject_faults(&rng, breaks, names);
-    stage.finish(seed)
+    let simulation = prepare(seed, world, &rng, breaks, &names);
+    simulation.start_clients(CUSTOMER_COUNTS.0 + CUSTOMER_COUNTS.1);
+    (0..shopper::SHOPPERS).for_each(|number| simulation.start_shopper(number));
+    simulation.inject_faults(&rng, breaks, names);
+    simulation.finish(seed)
 }
 
 /// Runs a script instead of random faults, with the same checks.
@@ -83,10 +83,10 @@ pub fn run_scripted(
     script: impl FnOnce(&World, &Cluster),
 ) -> Outcome {
     let rng = Rng::new(seed);
-    let stage = prepare(seed, World::new(&rng), &rng, ActiveBreak::default(), names);
-    stage.start_clients(sessions);
-    script(&stage.world, &stage.cluster);
-    stage.finish(seed)
+    let simulation = prepare(seed, World::new(&rng), &rng, ActiveBreak::default(), names);
+    simulation.start_clients(sessions);
+    script(&simulation.world, &simulation.cluster);
+    simulation.finish(seed)
 }
 
 /// Advances the simulated clock until the condition holds, and returns whether it did.
@@ -112,13 +112,13 @@ fn prepare(seed: u64, world: World, rng: &Rng, breaks: ActiveBreak, names: &[Str
         coverage,
         seed,
         shards: SHARDS,
-        inputs: Arc::default(),
+        input_count: Arc::default(),
         should_stop: Arc::default(),
     };
-    let talking = Arc::default();
+    let active_customers = Arc::default();
     let broken = Arc::default();
     let consumer = Consumer::start(&cluster, &oracle);
-    Simulation { world, oracle, cluster, env, consumer, active_customers: talking, broken }
+    Simulation { world, oracle, cluster, env, consumer, active_customers, are_faults_over: broken }
 }
 
 /// Bootstraps the cluster, starts its nodes and applies the configuration.
@@ -164,16 +164,16 @@ impl Simulation {
         self.active_customers.store(sessions, Ordering::Relaxed);
         for number in 0..sessions {
             let slow = number >= CUSTOMER_COUNTS.0;
-            let manner = Behavior {
+            let behavior = Behavior {
                 session_number: number,
                 message_count: if slow { MESSAGE_COUNTS.1 } else { MESSAGE_COUNTS.0 },
                 is_slow: slow,
             };
             let person = self.env.fork();
-            let talking = self.active_customers.clone();
+            let active_customers = self.active_customers.clone();
             self.env.spawn(async move {
-                customer::run(person, manner).await;
-                talking.fetch_sub(1, Ordering::Relaxed);
+                customer::run(person, behavior).await;
+                active_customers.fetch_sub(1, Ordering::Relaxed);
             });
         }
         for principal in AGENTS {
@@ -181,16 +181,16 @@ impl Simulation {
         }
     }
 
-    fn shop(&self, number: u64) {
-        let (person, talking) = (self.env.fork(), self.active_customers.clone());
-        talking.fetch_add(1, Ordering::Relaxed);
+    fn start_shopper(&self, number: u64) {
+        let (person, active_customers) = (self.env.fork(), self.active_customers.clone());
+        active_customers.fetch_add(1, Ordering::Relaxed);
         self.env.spawn(async move {
             shopper::run(person, number).await;
-            talking.fetch_sub(1, Ordering::Relaxed);
+            active_customers.fetch_sub(1, Ordering::Relaxed);
         });
     }
 
-    fn is_silent(&self) -> bool {
+    fn are_customers_done(&self) -> bool {
         self.active_customers.load(Ordering::Relaxed) == 0
     }
 
@@ -203,20 +203,21 @@ impl Simulation {
             breaks,
             names,
             with_read_repair: rng.per_mille(300),
-            over: self.broken.clone(),
+            is_stopped: self.are_faults_over.clone(),
         };
         self.cluster.spawn(faults.clone().inject_faults());
         self.cluster.spawn(faults.restart_exited());
-        self.world.run_until(FAULT_PHASE_MAX, || !self.oracle.has_no_failures() || self.is_silent());
+        self.world.run_until(FAULT_PHASE_MAX, || !self.oracle.has_no_failures() || self.are_customers_done());
     }
 
     /// Ends the faults, waits for all requests, stops the clients, and waits for the sessions to end.
     fn heal(&self) {
-        self.broken.store(true, Ordering::Relaxed);
+        self.are_faults_over.store(true, Ordering::Relaxed);
         self.world.trace_line(&format!("fault injection ends after {} polls", self.world.trace_hash().1));
         self.cluster.end_faults();
-        self.world.run_until(RESPONSE_TIMEOUT, || !self.oracle.has_no_failures() || self.is_silent());
-        if self.oracle.has_no_failures() && !self.is_silent() && !self.world.is_livelocked() {
+        self.world
+            .run_until(RESPONSE_TIMEOUT, || !self.oracle.has_no_failures() || self.are_customers_done());
+        if self.oracle.has_no_failures() && !self.are_customers_done() && !self.world.is_livelocked() {
             let waiting = self.active_customers.load(Ordering::Relaxed);
             self.oracle.record_hangs(vec![format!(
                 "P6: {waiting} customers still have no response after the faults"
@@ -274,14 +275,14 @@ impl Simulation {
         }
     }
 
-    fn holds_within_round(&self, so: impl Fn() -> bool) -> bool {
+    fn holds_within_round(&self, condition: impl Fn() -> bool) -> bool {
         for _ in 0..ROUND_SECONDS {
-            if so() {
+            if condition() {
                 return true;
             }
             self.world.run_until(Duration::from_secs(1), || !self.oracle.has_no_failures());
         }
-        so()
+        condition()
     }
 
     fn outcome(&self, seed: u64, coverage: &Coverage) -> Outcome {
@@ -290,12 +291,12 @@ impl Simulation {
         }
         Outcome {
             seed,
-            hash: self.world.trace_hash(),
+            trace_hash: self.world.trace_hash(),
             failures: self.oracle.failures(),
             coverage: coverage.counts(),
-            inputs: self.env.inputs.load(Ordering::Relaxed),
-            changes: self.cluster.log().ownership_changes(),
-            notes: self.world.trace_lines(),
+            inputs: self.env.input_count.load(Ordering::Relaxed),
+            ownership_changes: self.cluster.log().ownership_changes(),
+            trace_lines: self.world.trace_lines(),
             simulated_secs: self.world.now() / 1_000_000_000,
         }
     }

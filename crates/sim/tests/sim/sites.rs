@@ -26,7 +26,7 @@ fn run(nodes_per_site: u8, sessions: u64, script: impl FnOnce(&Sites<'_>)) {
     let names: Vec<String> = nodes.collect();
     let outcome = run_scripted(1, &names, sessions, |world, cluster| {
         let sites = Sites { world, cluster, names: &names };
-        assert!(sites.within(5, || sites.is_balanced()), "new nodes get shards without a delay");
+        assert!(sites.holds_within(5, || sites.is_balanced()), "new nodes get shards without a delay");
         script(&sites);
     });
     assert!(outcome.failures.is_empty(), "{:#?}", outcome.failures);
@@ -37,14 +37,14 @@ impl Sites<'_> {
         self.names.iter().map(String::as_str).filter(|name| site_of(name) == Some(site)).collect()
     }
 
-    fn shards(&self, site: &str) -> usize {
+    fn shard_count(&self, site: &str) -> usize {
         let log = self.cluster.log();
         let active = self.nodes(site).into_iter().filter_map(|name| log.incarnation_of(name));
         active.map(|incarnation| log.map().owned_by(incarnation).count()).sum()
     }
 
     fn is_balanced(&self) -> bool {
-        ["a", "b", "c"].iter().all(|site| self.shards(site) >= usize::from(SHARDS) / 3)
+        ["a", "b", "c"].iter().all(|site| self.shard_count(site) >= usize::from(SHARDS) / 3)
     }
 
     fn is_up(&self, site: &str) -> bool {
@@ -55,7 +55,7 @@ impl Sites<'_> {
         self.names.iter().map(String::as_str).filter(|name| self.cluster.is_isolated(name)).collect()
     }
 
-    fn within(&self, seconds: u64, condition: impl Fn() -> bool) -> bool {
+    fn holds_within(&self, seconds: u64, condition: impl Fn() -> bool) -> bool {
         advance_until(self.world, seconds, condition)
     }
 
@@ -74,27 +74,30 @@ impl Sites<'_> {
 fn nine_nodes_lose_a_site_and_rebalance_a_minute_after_its_return() {
     run(3, 6, |sites| {
         let cluster = sites.cluster;
-        assert!(!sites.within(3, || !sites.isolated().is_empty()));
+        assert!(!sites.holds_within(3, || !sites.isolated().is_empty()));
         for (from, to) in [("a", "b"), ("b", "a"), ("a", "c"), ("c", "a")] {
             sites.cut(from, to);
         }
         cluster.store().set_replica_down(0, true);
         for node in sites.nodes("a").into_iter().filter_map(|name| cluster.nodes().get(name)) {
-            node.seat.set_partitioned(true);
-            node.port.set_partitioned(true);
+            node.log_client.set_partitioned(true);
+            node.store_link.set_partitioned(true);
         }
-        assert!(sites.within(4, || sites.isolated() == sites.nodes("a")), "{:?}", sites.isolated());
+        assert!(sites.holds_within(4, || sites.isolated() == sites.nodes("a")), "{:?}", sites.isolated());
         sites.evict("a");
         assert!(
-            sites.within(3, || cluster.log().map().unfenced().count() == 0),
+            sites.holds_within(3, || cluster.log().map().unfenced().count() == 0),
             "the two remaining sites should store the fences"
         );
-        assert!(!sites.within(10, || sites.isolated() != sites.nodes("a")));
+        assert!(!sites.holds_within(10, || sites.isolated() != sites.nodes("a")));
 
         cluster.end_faults();
-        assert!(sites.within(5, || sites.is_up("a") && sites.isolated().is_empty()));
-        assert!(!sites.within(54, || sites.shards("a") > 0), "a returning site must wait for shards");
-        assert!(sites.within(12, || sites.is_balanced()));
+        assert!(sites.holds_within(5, || sites.is_up("a") && sites.isolated().is_empty()));
+        assert!(
+            !sites.holds_within(54, || sites.shard_count("a") > 0),
+            "a returning site must wait for shards"
+        );
+        assert!(sites.holds_within(12, || sites.is_balanced()));
     });
 }
 
@@ -103,10 +106,10 @@ fn an_evicted_site_stays_out_while_one_of_its_links_is_cut() {
     run(1, 0, |sites| {
         sites.cut("b", "a");
         sites.evict("a");
-        assert!(!sites.within(20, || sites.is_up("a")));
+        assert!(!sites.holds_within(20, || sites.is_up("a")));
         assert_eq!(sites.isolated(), sites.nodes("a"));
         sites.cluster.end_faults();
-        assert!(sites.within(5, || sites.is_up("a") && sites.isolated().is_empty()));
+        assert!(sites.holds_within(5, || sites.is_up("a") && sites.isolated().is_empty()));
     });
 }
 
@@ -114,7 +117,7 @@ fn an_evicted_site_stays_out_while_one_of_its_links_is_cut() {
 fn an_outage_of_the_store_isolates_no_site() {
     run(1, 0, |sites| {
         sites.cluster.set_store_outage(true);
-        assert!(!sites.within(10, || !sites.isolated().is_empty()));
+        assert!(!sites.holds_within(10, || !sites.isolated().is_empty()));
         sites.cluster.set_store_outage(false);
     });
 }

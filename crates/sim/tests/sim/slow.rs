@@ -27,22 +27,27 @@ fn run(seed: u64, count: usize, sessions: u64, script: impl FnOnce(&Nodes<'_>)) 
 }
 
 impl Nodes<'_> {
-    fn shards(&self, name: &str) -> usize {
+    fn shard_count(&self, name: &str) -> usize {
         let log = self.cluster.log();
         log.incarnation_of(name).map_or(0, |incarnation| log.map().owned_by(incarnation).count())
     }
 
     fn is_balanced(&self) -> bool {
         let share = usize::from(SHARDS) / self.names.len();
-        self.names.iter().all(|name| self.shards(name) >= share && !self.cluster.is_isolated(name))
+        self.names.iter().all(|name| self.shard_count(name) >= share && !self.cluster.is_isolated(name))
     }
 
     fn is_withdrawn(&self, name: &str) -> bool {
-        self.shards(name) == 0 && self.cluster.is_isolated(name)
+        self.shard_count(name) == 0 && self.cluster.is_isolated(name)
     }
 
     fn slow_down(&self, name: &str, millis: u64) {
-        self.cluster.nodes().get(name).expect("a running node").port.slow_down(Duration::from_millis(millis));
+        self.cluster
+            .nodes()
+            .get(name)
+            .expect("a running node")
+            .store_link
+            .slow_down(Duration::from_millis(millis));
     }
 }
 
@@ -131,7 +136,7 @@ fn a_withdrawn_node_returns_when_the_others_are_lost() {
             nodes.cluster.kill(name);
             nodes.cluster.evict(name, Reason::PortRefuses);
         }
-        assert!(advance_until(nodes.world, 3, || nodes.shards("b") == usize::from(SHARDS)));
+        assert!(advance_until(nodes.world, 3, || nodes.shard_count("b") == usize::from(SHARDS)));
     });
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use holdfast_channel_adapters::Reason;
+use holdfast_channel_adapters::FailureReason;
 use rusmpp::{CommandId, Pdu};
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::time::{Instant, MissedTickBehavior, interval_at, timeout};
@@ -43,7 +43,7 @@ impl Connection {
         mut self,
         listener: &impl Listener,
         stop: &CancellationToken,
-    ) -> Result<(), Reason> {
+    ) -> Result<(), FailureReason> {
         let mut lanes = Lanes::new(listener);
         let result = self.exchange(&mut lanes, stop).await;
         self.submissions.close();
@@ -61,7 +61,7 @@ impl Connection {
         &mut self,
         lanes: &mut Lanes<'_, L>,
         stop: &CancellationToken,
-    ) -> Result<(), Reason> {
+    ) -> Result<(), FailureReason> {
         let period = self.timing.response_timeout / CHECKS_PER_TIMEOUT;
         let mut ticks = interval_at(Instant::now() + period, period);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -84,7 +84,7 @@ impl Connection {
     }
 
     /// Completes the requests in progress. New deliveries stay unanswered, so that they go to another bind.
-    async fn finish<L: Listener>(&mut self, lanes: &mut Lanes<'_, L>) -> Result<(), Reason> {
+    async fn finish<L: Listener>(&mut self, lanes: &mut Lanes<'_, L>) -> Result<(), FailureReason> {
         while !lanes.is_empty() || self.pending.values().any(|(_, waiter)| waiter.is_some()) {
             tokio::select! {
                 frame = self.frames.read() => drop(self.handle(frame?).await?),
@@ -94,8 +94,8 @@ impl Connection {
         Ok(())
     }
 
-    async fn unbind(&mut self) -> Result<(), Reason> {
-        self.request(Frame::request(&Pdu::Unbind), None).await?;
+    async fn unbind(&mut self) -> Result<(), FailureReason> {
+        self.send_request(Frame::request(&Pdu::Unbind), None).await?;
         loop {
             let frame = self.frames.read().await?;
             if frame.command() == CommandId::UnbindResp {
@@ -106,7 +106,7 @@ impl Connection {
     }
 
     /// Handles a PDU, unless it is a delivery, which is returned.
-    async fn handle(&mut self, frame: Frame) -> Result<Option<Frame>, Reason> {
+    async fn handle(&mut self, frame: Frame) -> Result<Option<Frame>, FailureReason> {
         match frame.command() {
             _ if frame.is_response() => {
                 if let Some((_, Some(waiter))) = self.pending.remove(&frame.sequence) {
@@ -117,7 +117,7 @@ impl Connection {
             CommandId::EnquireLink => self.write(&[frame.response(status::OK)]).await?,
             CommandId::Unbind => {
                 self.write(&[frame.response(status::OK)]).await?;
-                return Err(frames::unreachable("The SMS center ended the bind."));
+                return Err(frames::unreachable_error("The SMS center ended the bind."));
             }
             // It has no response.
             CommandId::AlertNotification => {}
@@ -126,15 +126,15 @@ impl Connection {
         Ok(None)
     }
 
-    async fn submit(&mut self, Submission { frame, waiter }: Submission) -> Result<(), Reason> {
-        if waiter.response.is_closed() { Ok(()) } else { self.request(frame, Some(waiter)).await }
+    async fn submit(&mut self, Submission { frame, waiter }: Submission) -> Result<(), FailureReason> {
+        if waiter.response.is_closed() { Ok(()) } else { self.send_request(frame, Some(waiter)).await }
     }
 
     /// The response to an `enquire_link` also confirms that our earlier responses have arrived.
-    async fn check_timers(&mut self, awaits_confirmation: bool) -> Result<(), Reason> {
+    async fn check_timers(&mut self, awaits_confirmation: bool) -> Result<(), FailureReason> {
         let limit = self.timing.response_timeout;
         if self.pending.values().any(|(sent, waiter)| waiter.is_none() && sent.elapsed() >= limit) {
-            return Err(frames::silent());
+            return Err(frames::timeout_error());
         }
         let before = self.pending.len();
         self.pending.retain(|_, (sent, waiter)| waiter.is_none() || sent.elapsed() < limit);
@@ -143,23 +143,23 @@ impl Connection {
         let needs_probe = awaits_confirmation && self.pending.values().all(|(_, waiter)| waiter.is_some());
         if is_suspect || needs_probe || self.enquired_at.elapsed() >= self.timing.enquire_interval {
             self.enquired_at = Instant::now();
-            self.request(Frame::request(&Pdu::EnquireLink), None).await?;
+            self.send_request(Frame::request(&Pdu::EnquireLink), None).await?;
         }
         Ok(())
     }
 
-    async fn request(&mut self, mut frame: Frame, waiter: Option<Waiter>) -> Result<(), Reason> {
+    async fn send_request(&mut self, mut frame: Frame, waiter: Option<Waiter>) -> Result<(), FailureReason> {
         self.sequence = self.sequence % SEQUENCE_MAX + 1;
         frame.sequence = self.sequence;
         self.pending.insert(self.sequence, (Instant::now(), waiter));
         self.write(&[frame]).await
     }
 
-    async fn write(&mut self, frames: &[Frame]) -> Result<(), Reason> {
+    async fn write(&mut self, frames: &[Frame]) -> Result<(), FailureReason> {
         for frame in frames {
             timeout(self.timing.response_timeout, self.frames.write(frame))
                 .await
-                .map_err(|_| frames::silent())??;
+                .map_err(|_| frames::timeout_error())??;
         }
         Ok(())
     }

@@ -5,7 +5,7 @@ use std::io;
 use std::str::FromStr;
 
 use futures_util::{SinkExt as _, StreamExt as _};
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use rusmpp::encode::Length as _;
 use rusmpp::encode::owned::Encode as _;
 use rusmpp::pdus::SubmitSm;
@@ -21,7 +21,7 @@ use tokio_util::codec::{Framed, LengthDelimitedCodec};
 use tokio_util::either::Either;
 
 use super::Settings;
-use crate::incoming::HAS_HEADER;
+use crate::incoming::HEADER_FLAG;
 use crate::{Incoming, Segment, address, status};
 
 /// The largest PDU: a `message_payload` of 64 KiB, and the other fields.
@@ -51,18 +51,18 @@ impl Frame {
         Self { id: pdu.command_id().into(), status: status::OK, sequence: 0, body: body.freeze() }
     }
 
-    pub(super) fn submit_sm(from: &str, to: &str, segment: &Segment) -> Result<Self, Reason> {
+    pub(super) fn submit_sm(from: &str, to: &str, segment: &Segment) -> Result<Self, FailureReason> {
         let (from_ton, from_npi, from) = address::to_pdu(from);
         let (to_ton, to_npi, to) = address::to_pdu(to);
-        let too_long = |_| Reason::new(ErrorClass::ContentRejected, "The segment is too long.");
+        let too_long = |_| FailureReason::new(ErrorClass::ContentRejected, "The segment is too long.");
         let submit = SubmitSm::builder()
             .source_addr_ton(from_ton)
             .source_addr_npi(from_npi)
-            .source_addr(field(from, ErrorClass::ConfigError, "`from`")?)
+            .source_addr(parse_field(from, ErrorClass::ConfigError, "`from`")?)
             .dest_addr_ton(to_ton)
             .dest_addr_npi(to_npi)
-            .destination_addr(field(to, ErrorClass::RecipientUnreachable, "The recipient's address")?)
-            .esm_class(if segment.has_header { HAS_HEADER } else { 0 }.into())
+            .destination_addr(parse_field(to, ErrorClass::RecipientUnreachable, "The recipient's address")?)
+            .esm_class(if segment.has_header { HEADER_FLAG } else { 0 }.into())
             .registered_delivery(FINAL_RECEIPT.into())
             .data_coding(segment.data_coding.into())
             .short_message(OctetString::from_slice(&segment.bytes).map_err(too_long)?);
@@ -125,8 +125,10 @@ impl Frame {
     }
 }
 
-fn field<T: FromStr>(value: &str, class: ErrorClass, name: &str) -> Result<T, Reason> {
-    value.parse().map_err(|_| Reason::new(class, format!("{name} is too long for SMPP, or is not ASCII.")))
+fn parse_field<T: FromStr>(value: &str, class: ErrorClass, name: &str) -> Result<T, FailureReason> {
+    value
+        .parse()
+        .map_err(|_| FailureReason::new(class, format!("{name} is too long for SMPP, or is not ASCII.")))
 }
 
 /// A connection to the SMS center.
@@ -134,12 +136,14 @@ pub(super) struct FrameStream(Framed<Either<TcpStream, Box<TlsStream<TcpStream>>
 
 impl FrameStream {
     /// Safe to cancel.
-    pub(super) async fn read(&mut self) -> Result<Frame, Reason> {
+    pub(super) async fn read(&mut self) -> Result<Frame, FailureReason> {
         let mut bytes = match self.0.next().await {
             Some(Ok(bytes)) if bytes.len() >= HEADER_BYTES => bytes,
-            Some(Err(error)) if error.kind() != io::ErrorKind::InvalidData => return Err(lost(&error)),
-            Some(Ok(_) | Err(_)) => return Err(unreachable("The server does not speak SMPP.")),
-            None => return Err(unreachable("The SMS center closed the connection.")),
+            Some(Err(error)) if error.kind() != io::ErrorKind::InvalidData => {
+                return Err(connection_lost(&error));
+            }
+            Some(Ok(_) | Err(_)) => return Err(unreachable_error("The server does not speak SMPP.")),
+            None => return Err(unreachable_error("The SMS center closed the connection.")),
         };
         let id = bytes.get_u32();
         let status = bytes.get_u32();
@@ -147,16 +151,17 @@ impl FrameStream {
         Ok(Frame { id, status, sequence, body: bytes.freeze() })
     }
 
-    pub(super) async fn write(&mut self, frame: &Frame) -> Result<(), Reason> {
-        self.0.send(frame.encode()).await.map_err(|error| lost(&error))
+    pub(super) async fn write(&mut self, frame: &Frame) -> Result<(), FailureReason> {
+        self.0.send(frame.encode()).await.map_err(|error| connection_lost(&error))
     }
 }
 
-pub(super) async fn connect_and_bind(settings: &Settings) -> Result<FrameStream, Reason> {
+pub(super) async fn connect_and_bind(settings: &Settings) -> Result<FrameStream, FailureReason> {
     let bind = Frame::bind(settings);
     let opening = async {
         let connected = connect(settings).await;
-        let mut frames = connected.map_err(|error| unreachable(&format!("Cannot connect: {error}.")))?;
+        let mut frames =
+            connected.map_err(|error| unreachable_error(&format!("Cannot connect: {error}.")))?;
         frames.write(&bind).await?;
         loop {
             let frame = frames.read().await?;
@@ -167,7 +172,7 @@ pub(super) async fn connect_and_bind(settings: &Settings) -> Result<FrameStream,
             }
         }
     };
-    timeout(settings.timing.response_timeout, opening).await.unwrap_or_else(|_| Err(silent()))
+    timeout(settings.timing.response_timeout, opening).await.unwrap_or_else(|_| Err(timeout_error()))
 }
 
 async fn connect(settings: &Settings) -> io::Result<FrameStream> {
@@ -187,16 +192,16 @@ async fn connect(settings: &Settings) -> io::Result<FrameStream> {
     Ok(FrameStream(Framed::new(stream, codec)))
 }
 
-pub(super) fn silent() -> Reason {
-    unreachable("The SMS center did not respond.")
+pub(super) fn timeout_error() -> FailureReason {
+    unreachable_error("The SMS center did not respond.")
 }
 
-fn lost(error: &io::Error) -> Reason {
-    unreachable(&format!("The connection was lost: {error}."))
+fn connection_lost(error: &io::Error) -> FailureReason {
+    unreachable_error(&format!("The connection was lost: {error}."))
 }
 
-pub(super) fn unreachable(text: &str) -> Reason {
-    Reason::new(ErrorClass::Transient, text).with_fix(
+pub(super) fn unreachable_error(text: &str) -> FailureReason {
+    FailureReason::new(ErrorClass::Transient, text).with_fix(
         "Check `server` (smpps:// is TLS), your firewall, and that the provider allows this node's IP address.",
     )
 }

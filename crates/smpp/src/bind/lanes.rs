@@ -20,32 +20,32 @@ const UNCONFIRMED_MAX: usize = 10_000;
 const PROMPT_RESPONSE_WITHIN: Duration = Duration::from_secs(5);
 
 /// The two addresses, and whether it holds messages. A receipt can wait for a send, and must not delay them.
-type Lane = (String, String, bool);
+type LaneKey = (String, String, bool);
 
 struct Delivery {
     request: Frame,
     incoming: Incoming,
-    arrived: Instant,
+    arrived_at: Instant,
 }
 
 /// A finished step of a lane. It has no delivery if it only confirmed a response.
-type LaneResult = (Lane, Option<(Delivery, Result<(), Unavailable>)>);
+type LaneResult = (LaneKey, Option<(Delivery, Result<(), Unavailable>)>);
 
 pub(super) struct Lanes<'a, L> {
     listener: &'a L,
     running: FuturesUnordered<BoxFuture<'a, LaneResult>>,
     /// Has an entry for each running lane.
-    waiting: HashMap<Lane, VecDeque<Delivery>>,
+    waiting: HashMap<LaneKey, VecDeque<Delivery>>,
     /// The latest message of an idle lane, with the time of its prompt response.
-    unconfirmed: HashMap<Lane, (Instant, Incoming)>,
-    count: usize,
+    unconfirmed: HashMap<LaneKey, (Instant, Incoming)>,
+    unanswered_count: usize,
 }
 
 impl<'a, L: Listener> Lanes<'a, L> {
     pub(super) fn new(listener: &'a L) -> Self {
         let waiting = HashMap::new();
         let unconfirmed = HashMap::new();
-        Self { listener, running: FuturesUnordered::new(), waiting, unconfirmed, count: 0 }
+        Self { listener, running: FuturesUnordered::new(), waiting, unconfirmed, unanswered_count: 0 }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -66,17 +66,17 @@ impl<'a, L: Listener> Lanes<'a, L> {
 
     /// Accepts a delivery, or returns its rejection.
     pub(super) fn push(&mut self, request: Frame) -> Option<Frame> {
-        if self.count >= UNANSWERED_MAX {
+        if self.unanswered_count >= UNANSWERED_MAX {
             return Some(request.response(status::TEMPORARY_ERROR));
         }
         let Some(incoming) = request.incoming() else {
             self.listener.on_unreadable();
             return Some(request.response(status::PERMANENT_ERROR));
         };
-        self.count += 1;
+        self.unanswered_count += 1;
         let is_message = matches!(incoming.content, Content::Message(_));
         let lane = (incoming.source.clone(), incoming.destination.clone(), is_message);
-        let delivery = Delivery { request, incoming, arrived: Instant::now() };
+        let delivery = Delivery { request, incoming, arrived_at: Instant::now() };
         match self.waiting.get_mut(&lane) {
             Some(queue) => queue.push_back(delivery),
             None => self.start(lane, Some(delivery), VecDeque::new()),
@@ -91,7 +91,7 @@ impl<'a, L: Listener> Lanes<'a, L> {
         let mut queue = self.waiting.remove(&lane).unwrap_or_default();
         let mut responses = Vec::new();
         match handled {
-            Some((Delivery { request, incoming, arrived }, Ok(()))) => {
+            Some((Delivery { request, incoming, arrived_at: arrived }, Ok(()))) => {
                 responses.push(request.response(status::OK));
                 // The reference of a long message already tells a new one from a redelivery.
                 let is_whole =
@@ -112,13 +112,13 @@ impl<'a, L: Listener> Lanes<'a, L> {
         if let Some(delivery) = queue.pop_front() {
             self.start(lane, Some(delivery), queue);
         }
-        self.count -= responses.len();
+        self.unanswered_count -= responses.len();
         Some(responses)
     }
 
     /// A further delivery on the same connection also confirms the lane's last response: only a broken
     /// connection loses a prompt one.
-    fn start(&mut self, lane: Lane, delivery: Option<Delivery>, queue: VecDeque<Delivery>) {
+    fn start(&mut self, lane: LaneKey, delivery: Option<Delivery>, queue: VecDeque<Delivery>) {
         let listener = self.listener;
         let confirmed = self.unconfirmed.remove(&lane);
         self.waiting.insert(lane.clone(), queue);

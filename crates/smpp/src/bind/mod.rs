@@ -8,7 +8,7 @@ mod lanes;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_channel_adapters::{ErrorClass, Reason, Secret};
+use holdfast_channel_adapters::{ErrorClass, FailureReason, Secret};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot, watch};
 use tokio::time::{Instant, timeout};
 use tokio_rustls::rustls::ClientConfig;
@@ -79,7 +79,7 @@ pub trait Listener: Send + Sync {
     fn on_unreadable(&self);
 
     /// The bind was established, or else was lost or could not be established.
-    fn on_bind_changed(&self, state: Result<(), &Reason>);
+    fn on_bind_changed(&self, state: Result<(), &FailureReason>);
 }
 
 /// One bind of one account. [`Bind::run`] drives it.
@@ -94,7 +94,7 @@ enum State {
     Starting,
     /// The window bounds the queue.
     Bound(mpsc::UnboundedSender<Submission>),
-    Down(Reason),
+    Down(FailureReason),
     Stopped,
 }
 
@@ -106,8 +106,8 @@ struct Submission {
 
 /// Receives the response. Dropping it reports an unknown outcome.
 struct Waiter {
-    response: oneshot::Sender<Result<Frame, Reason>>,
-    _place: OwnedSemaphorePermit,
+    response: oneshot::Sender<Result<Frame, FailureReason>>,
+    _permit: OwnedSemaphorePermit,
 }
 
 impl Bind {
@@ -141,7 +141,7 @@ impl Bind {
     }
 
     /// `Ok` after a stop.
-    async fn serve_connection(&self, listener: &impl Listener) -> Result<(), Reason> {
+    async fn serve_connection(&self, listener: &impl Listener) -> Result<(), FailureReason> {
         let Some(opened) = self.stop.run_until_cancelled(frames::connect_and_bind(&self.settings)).await
         else {
             return Ok(());
@@ -162,7 +162,7 @@ impl Bind {
 
     /// Why the last attempt to bind failed or the bind was lost; `None` while it is established.
     #[must_use]
-    pub fn failure(&self) -> Option<Reason> {
+    pub fn failure(&self) -> Option<FailureReason> {
         match &*self.state.borrow() {
             State::Down(reason) => Some(reason.clone()),
             State::Starting | State::Bound(_) | State::Stopped => None,
@@ -173,27 +173,27 @@ impl Bind {
     ///
     /// # Errors
     /// There is no bind.
-    pub async fn await_bound(&self) -> Result<(), Reason> {
+    pub async fn await_bound(&self) -> Result<(), FailureReason> {
         let _ = self.state.subscribe().wait_for(|state| !matches!(state, State::Starting)).await;
-        self.queue().await.map(drop)
+        self.submission_queue().await.map(drop)
     }
 
     /// Sends one segment, and returns the SMS center's id of it.
     ///
     /// # Errors
     /// It was not accepted. If the class is `UnknownOutcome`, it was written and may have been accepted.
-    pub async fn submit(&self, from: &str, to: &str, segment: &Segment) -> Result<String, Reason> {
+    pub async fn submit(&self, from: &str, to: &str, segment: &Segment) -> Result<String, FailureReason> {
         let frame = Frame::submit_sm(from, to, segment)?;
-        let place =
+        let permit =
             timeout(self.settings.timing.admission_timeout, self.window.clone().acquire_owned()).await;
-        let place = place.ok().and_then(Result::ok).ok_or_else(|| {
-            Reason::new(ErrorClass::RateLimited, "The bind's window is full.")
+        let permit = permit.ok().and_then(Result::ok).ok_or_else(|| {
+            FailureReason::new(ErrorClass::RateLimited, "The bind's window is full.")
                 .with_fix("Raise `window` if the provider allows it, or lower `rate`.")
         })?;
         let (sender, response) = oneshot::channel();
-        let submission = Submission { frame, waiter: Waiter { response: sender, _place: place } };
-        self.queue().await?.send(submission).map_err(|_| not_bound())?;
-        let unknown = |_| Reason::new(ErrorClass::UnknownOutcome, "The SMS center did not respond.");
+        let submission = Submission { frame, waiter: Waiter { response: sender, _permit: permit } };
+        self.submission_queue().await?.send(submission).map_err(|_| not_bound())?;
+        let unknown = |_| FailureReason::new(ErrorClass::UnknownOutcome, "The SMS center did not respond.");
         let response = response.await.map_err(unknown)??;
         match response.status {
             status::OK if !response.is_nack() => Ok(response.message_id()),
@@ -201,7 +201,7 @@ impl Bind {
         }
     }
 
-    async fn queue(&self) -> Result<mpsc::UnboundedSender<Submission>, Reason> {
+    async fn submission_queue(&self) -> Result<mpsc::UnboundedSender<Submission>, FailureReason> {
         let mut state = self.state.subscribe();
         let is_settled = |state: &State| matches!(state, State::Bound(_) | State::Stopped);
         let _ = timeout(self.settings.timing.admission_timeout, state.wait_for(is_settled)).await;
@@ -213,6 +213,6 @@ impl Bind {
     }
 }
 
-fn not_bound() -> Reason {
-    Reason::new(ErrorClass::Transient, "This node has no bind to the SMS center.")
+fn not_bound() -> FailureReason {
+    FailureReason::new(ErrorClass::Transient, "This node has no bind to the SMS center.")
 }

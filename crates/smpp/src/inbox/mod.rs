@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 use holdfast_channel_adapters::{Address, IgnoreReason, InboundEvent, Profile, Time};
 
-use self::rows::{HOUR_MS, Key, MARKER, PART_ROW, Prefix, StoredPart};
+use self::rows::{HOUR_MS, Key, MARKER_ROW, PART_ROW, Prefix, StoredPart};
 use self::sets::PartSet;
 use crate::{Account, Concatenation, Content, Incoming, Piece, Unavailable};
 
@@ -25,7 +25,7 @@ const DUPLICATE_WITHIN_MS: u64 = 60_000;
 /// An incomplete message is submitted when its first part is this old. It accepts parts for a minute less, so
 /// that no part joins it while it is being submitted.
 const INCOMPLETE_AFTER_MS: u64 = 10 * 60_000;
-const JOIN_WITHIN: u64 = INCOMPLETE_AFTER_MS - 60_000;
+const JOIN_WITHIN_MS: u64 = INCOMPLETE_AFTER_MS - 60_000;
 
 /// The key and value of a row.
 pub type StoredRow = (Vec<u8>, Vec<u8>);
@@ -96,7 +96,7 @@ impl<H: Host> Inbox<H> {
         match content {
             Content::Message(piece) => match piece.concatenation {
                 None => self.receive_whole(source, piece).await,
-                Some(place) => self.receive_part(source, piece, place).await,
+                Some(concatenation) => self.receive_part(source, piece, concatenation).await,
             },
             Content::Receipt(receipt) => {
                 // Some SMS centers do not swap the addresses of the submission.
@@ -162,14 +162,18 @@ impl<H: Host> Inbox<H> {
         &self,
         sender: &str,
         piece: &Piece,
-        place: Concatenation,
+        concatenation: Concatenation,
     ) -> Result<(), Unavailable> {
         if self.recent_marker(self.marker_prefix(sender, piece)).await?.is_some() {
             return Ok(());
         }
-        let hash = self.host.hash(&[sender.as_bytes(), &place.reference.to_be_bytes(), &[place.total]]);
+        let hash = self.host.hash(&[
+            sender.as_bytes(),
+            &concatenation.reference.to_be_bytes(),
+            &[concatenation.total],
+        ]);
         let key = self.new_key((PART_ROW, hash));
-        let value = self.host.encrypt(&key.encode(), StoredPart::encode(sender, piece, place))?;
+        let value = self.host.encrypt(&key.encode(), StoredPart::encode(sender, piece, concatenation))?;
         self.host.write(vec![key.put(value)]).await?;
         // Each node reads after its own write, so the last one to write sees all parts.
         let sets = self.read_sets(key.prefix, key.hour().saturating_sub(1)).await?;
@@ -190,7 +194,7 @@ impl<H: Host> Inbox<H> {
             };
             parts.extend(rows.into_iter().filter_map(part));
         }
-        Ok(sets::group(parts, JOIN_WITHIN))
+        Ok(sets::group(parts, JOIN_WITHIN_MS))
     }
 
     /// The message has the id of its oldest row, which is deleted last. Whatever a crash leaves of the set is
@@ -220,9 +224,9 @@ impl<H: Host> Inbox<H> {
     /// With the whole hash of the content, someone who has the store could guess a masked number.
     fn marker_prefix(&self, sender: &str, piece: &Piece) -> Prefix {
         let content = self.host.hash(&[&piece.bytes]).to_be_bytes();
-        let place = piece.concatenation.map_or([0; 4], rows::encode_place);
+        let concatenation = piece.concatenation.map_or([0; 4], rows::encode_concatenation);
         let length = (piece.bytes.len() as u64).to_be_bytes();
-        (MARKER, self.host.hash(&[sender.as_bytes(), &place, &length, &content[..2]]))
+        (MARKER_ROW, self.host.hash(&[sender.as_bytes(), &concatenation, &length, &content[..2]]))
     }
 
     async fn recent_marker(&self, prefix: Prefix) -> Result<Option<Key>, Unavailable> {

@@ -7,7 +7,7 @@ use crate::{Concatenation, Piece};
 pub(super) const HOUR_MS: u64 = 3_600_000;
 /// The kinds of row.
 pub(super) const PART_ROW: u8 = 1;
-pub(super) const MARKER: u8 = 2;
+pub(super) const MARKER_ROW: u8 = 2;
 const VERSION: u8 = 1;
 
 /// The kind and the hash, which related rows share.
@@ -24,9 +24,9 @@ pub(super) fn encode_prefix((kind, hash): Prefix) -> Vec<u8> {
     [&[kind][..], &hash.to_be_bytes()].concat()
 }
 
-pub(super) const fn encode_place(place: Concatenation) -> [u8; 4] {
-    let [high, low] = place.reference.to_be_bytes();
-    [high, low, place.total, place.number]
+pub(super) const fn encode_concatenation(concatenation: Concatenation) -> [u8; 4] {
+    let [high, low] = concatenation.reference.to_be_bytes();
+    [high, low, concatenation.total, concatenation.number]
 }
 
 impl Key {
@@ -67,15 +67,21 @@ impl Key {
 pub(super) struct StoredPart {
     pub(super) key: Key,
     pub(super) sender: String,
-    pub(super) place: Concatenation,
+    pub(super) concatenation: Concatenation,
     pub(super) piece: Piece,
 }
 
 impl StoredPart {
     /// An address in a PDU never contains a zero byte.
-    pub(super) fn encode(sender: &str, piece: &Piece, place: Concatenation) -> Vec<u8> {
-        [&[VERSION, piece.data_coding][..], &encode_place(place), sender.as_bytes(), &[0], &piece.bytes]
-            .concat()
+    pub(super) fn encode(sender: &str, piece: &Piece, concatenation: Concatenation) -> Vec<u8> {
+        [
+            &[VERSION, piece.data_coding][..],
+            &encode_concatenation(concatenation),
+            sender.as_bytes(),
+            &[0],
+            &piece.bytes,
+        ]
+        .concat()
     }
 
     pub(super) fn decode(key: Key, value: &[u8]) -> Option<Self> {
@@ -83,8 +89,9 @@ impl StoredPart {
             return None;
         };
         let end = rest.iter().position(|byte| *byte == 0)?;
-        let place = Concatenation { reference: u16::from_be_bytes([high, low]), total, number };
-        let piece = Piece { data_coding, bytes: rest[end + 1..].to_vec(), concatenation: Some(place) };
-        Some(Self { key, sender: String::from_utf8(rest[..end].to_vec()).ok()?, place, piece })
+        let concatenation = Concatenation { reference: u16::from_be_bytes([high, low]), total, number };
+        let piece =
+            Piece { data_coding, bytes: rest[end + 1..].to_vec(), concatenation: Some(concatenation) };
+        Some(Self { key, sender: String::from_utf8(rest[..end].to_vec()).ok()?, concatenation, piece })
     }
 }

@@ -21,7 +21,7 @@ impl PartSet {
 
     /// One entry for each part of the message, in order.
     pub(super) fn pieces(&self) -> Vec<Option<&Piece>> {
-        (1..=self.oldest().place.total).map(|number| self.piece(number)).collect()
+        (1..=self.oldest().concatenation.total).map(|number| self.piece(number)).collect()
     }
 
     pub(super) fn is_complete(&self) -> bool {
@@ -29,20 +29,20 @@ impl PartSet {
     }
 
     fn piece(&self, number: u8) -> Option<&Piece> {
-        self.0.iter().find(|part| part.place.number == number).map(|part| &part.piece)
+        self.0.iter().find(|part| part.concatenation.number == number).map(|part| &part.piece)
     }
 }
 
 /// Groups the parts with one sender, reference and total. Senders reuse references, so a part starts the next
-/// message if its place is taken by other content, or if it arrived `within` milliseconds or more after the
+/// message if its place is taken by other content, or if it arrived `within_ms` milliseconds or more after the
 /// first.
-pub(super) fn group(mut parts: Vec<StoredPart>, within: u64) -> Vec<PartSet> {
+pub(super) fn group(mut parts: Vec<StoredPart>, within_ms: u64) -> Vec<PartSet> {
     parts.sort_by_key(|part| part.key);
     let mut sets: Vec<PartSet> = Vec::new();
     for part in parts {
         let fits = |set: &&mut PartSet| {
-            part.key.arrived_at_ms - set.oldest().key.arrived_at_ms < within
-                && set.piece(part.place.number).is_none_or(|known| *known == part.piece)
+            part.key.arrived_at_ms - set.oldest().key.arrived_at_ms < within_ms
+                && set.piece(part.concatenation.number).is_none_or(|known| *known == part.piece)
         };
         match sets.last_mut().filter(fits) {
             Some(set) => set.0.push(part),

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::{SinkExt as _, StreamExt as _};
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use holdfast_smpp::{Bind, Concatenation, Content, Incoming, Listener, Settings, Timing, Unavailable};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{mpsc, oneshot};
@@ -14,7 +14,7 @@ use tokio_util::codec::{Framed, LengthDelimitedCodec};
 
 use super::{BUSINESS, CUSTOMER, account};
 
-const RESPONSE: u32 = 0x8000_0000;
+const RESPONSE_BIT: u32 = 0x8000_0000;
 const SUBMIT: u32 = 4;
 const DELIVER: u32 = 5;
 const UNBIND: u32 = 6;
@@ -39,10 +39,10 @@ impl Listener for ScriptedListener {
 
     fn on_unreadable(&self) {}
 
-    fn on_bind_changed(&self, _: Result<(), &Reason>) {}
+    fn on_bind_changed(&self, _: Result<(), &FailureReason>) {}
 }
 
-struct Center {
+struct FakeSmsCenter {
     socket: TcpListener,
     bind: Arc<Bind>,
     deliveries: mpsc::UnboundedReceiver<Delivery>,
@@ -60,11 +60,11 @@ struct Pdu {
     body: Vec<u8>,
 }
 
-async fn soon<T>(future: impl Future<Output = T>) -> T {
+async fn with_timeout<T>(future: impl Future<Output = T>) -> T {
     tokio::time::timeout(Duration::from_secs(20), future).await.expect("it happens in time")
 }
 
-fn patient() -> Timing {
+fn long_timing() -> Timing {
     let long = Duration::from_secs(600);
     let first_backoff = Duration::from_millis(1);
     Timing {
@@ -77,7 +77,7 @@ fn patient() -> Timing {
     }
 }
 
-impl Center {
+impl FakeSmsCenter {
     async fn start(timing: Timing) -> Self {
         let socket = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let bind = Arc::new(Bind::new(Settings {
@@ -97,7 +97,7 @@ impl Center {
     }
 
     async fn accept(&self, status: u32) -> Peer {
-        let (stream, _) = soon(self.socket.accept()).await.expect("a connection");
+        let (stream, _) = with_timeout(self.socket.accept()).await.expect("a connection");
         stream.set_nodelay(true).expect("a socket");
         let mut peer = Peer(LengthDelimitedCodec::builder().length_adjustment(-4).new_framed(stream));
         let bind = peer.expect(BIND).await;
@@ -106,7 +106,7 @@ impl Center {
         peer
     }
 
-    fn submit(&self, to: &'static str) -> JoinHandle<Result<String, Reason>> {
+    fn submit(&self, to: &'static str) -> JoinHandle<Result<String, FailureReason>> {
         let bind = self.bind.clone();
         let account = account();
         tokio::spawn(async move {
@@ -115,13 +115,13 @@ impl Center {
     }
 
     async fn delivery(&mut self) -> Delivery {
-        soon(self.deliveries.recv()).await.expect("the bind runs")
+        with_timeout(self.deliveries.recv()).await.expect("the bind runs")
     }
 }
 
 impl Peer {
     async fn expect(&mut self, id: u32) -> Pdu {
-        let bytes = soon(self.0.next()).await.expect("an open connection").expect("a frame");
+        let bytes = with_timeout(self.0.next()).await.expect("an open connection").expect("a frame");
         let number = |at: usize| u32::from_be_bytes(bytes[at..at + 4].try_into().expect("a header"));
         let pdu = Pdu { id: number(0), status: number(4), sequence: number(8), body: bytes[12..].to_vec() };
         assert_eq!(pdu.id, id, "{pdu:?}");
@@ -134,18 +134,18 @@ impl Peer {
     }
 
     async fn respond(&mut self, request: &Pdu, status: u32, body: &[u8]) {
-        self.send([request.id | RESPONSE, status, request.sequence], body).await;
+        self.send([request.id | RESPONSE_BIT, status, request.sequence], body).await;
     }
 
     /// Sends `enquire_link` and expects its response as the next PDU, which proves that the client wrote
     /// nothing else first.
     async fn ping(&mut self) {
         self.send([ENQUIRE, 0, 999], b"").await;
-        assert_eq!(self.expect(ENQUIRE | RESPONSE).await.sequence, 999);
+        assert_eq!(self.expect(ENQUIRE | RESPONSE_BIT).await.sequence, 999);
     }
 
     async fn acknowledgement(&mut self) -> (u32, u32) {
-        let response = self.expect(DELIVER | RESPONSE).await;
+        let response = self.expect(DELIVER | RESPONSE_BIT).await;
         (response.sequence, response.status)
     }
 }
@@ -155,13 +155,13 @@ fn deliver_sm(source: &str, esm_class: u8, message: &[u8], tlvs: &[u8]) -> Vec<u
     [addresses.as_bytes(), &[esm_class, 0, 0, 0, 0, 0, 0, 0, 0, message.len() as u8], message, tlvs].concat()
 }
 
-async fn class(submission: JoinHandle<Result<String, Reason>>) -> ErrorClass {
-    soon(submission).await.expect("no panic").expect_err("it fails").class
+async fn error_class(submission: JoinHandle<Result<String, FailureReason>>) -> ErrorClass {
+    with_timeout(submission).await.expect("no panic").expect_err("it fails").class
 }
 
 #[tokio::test]
 async fn submissions_wait_for_the_window_and_responses_may_be_reordered() {
-    let center = Center::start(patient()).await;
+    let center = FakeSmsCenter::start(long_timing()).await;
     let mut peer = center.accept(0).await;
     // Concurrent submissions have no order, so each starts when the previous one is written.
     let first = center.submit(CUSTOMER);
@@ -178,13 +178,13 @@ async fn submissions_wait_for_the_window_and_responses_may_be_reordered() {
     peer.respond(&three, 0, b"").await;
     peer.respond(&one, 0, b"one\0").await;
     for (submission, id) in [(first, "one"), (second, "two"), (third, "")] {
-        assert_eq!(soon(submission).await.unwrap().unwrap(), id);
+        assert_eq!(with_timeout(submission).await.unwrap().unwrap(), id);
     }
 }
 
 #[tokio::test]
 async fn rejections_are_classified() {
-    let center = Center::start(patient()).await;
+    let center = FakeSmsCenter::start(long_timing()).await;
     let mut peer = center.accept(0).await;
     for (status, expected) in [
         (0x58, ErrorClass::RateLimited),
@@ -197,49 +197,51 @@ async fn rejections_are_classified() {
         let submission = center.submit(CUSTOMER);
         let request = peer.expect(SUBMIT).await;
         peer.respond(&request, status, b"").await;
-        assert_eq!(class(submission).await, expected);
+        assert_eq!(error_class(submission).await, expected);
     }
-    assert_eq!(class(center.submit("123456789012345678901")).await, ErrorClass::RecipientUnreachable);
+    assert_eq!(error_class(center.submit("123456789012345678901")).await, ErrorClass::RecipientUnreachable);
 }
 
 #[tokio::test]
 async fn a_lost_connection_makes_a_written_submission_unknown_and_is_reopened() {
-    let center = Center::start(patient()).await;
+    let center = FakeSmsCenter::start(long_timing()).await;
     drop(center.accept(0x0D).await);
     let mut peer = center.accept(0).await;
     let written = center.submit(CUSTOMER);
     peer.expect(SUBMIT).await;
     drop(peer);
-    assert_eq!(class(written).await, ErrorClass::UnknownOutcome);
+    assert_eq!(error_class(written).await, ErrorClass::UnknownOutcome);
     assert!(center.bind.failure().is_some());
     let waiting = center.submit(CUSTOMER);
     let mut peer = center.accept(0).await;
     let request = peer.expect(SUBMIT).await;
     peer.respond(&request, 0, b"id\0").await;
-    assert_eq!(soon(waiting).await.unwrap().unwrap(), "id");
+    assert_eq!(with_timeout(waiting).await.unwrap().unwrap(), "id");
     assert_eq!(center.bind.failure(), None);
     peer.send([UNBIND, 0, 5], b"").await;
-    peer.expect(UNBIND | RESPONSE).await;
+    peer.expect(UNBIND | RESPONSE_BIT).await;
     center.accept(0).await.ping().await;
 }
 
 #[tokio::test]
 async fn rejected_credentials_are_reported_and_messages_wait() {
-    let center = Center::start(Timing { admission_timeout: Duration::from_millis(1), ..patient() }).await;
+    let center =
+        FakeSmsCenter::start(Timing { admission_timeout: Duration::from_millis(1), ..long_timing() }).await;
     let _peer = center.accept(0x0E).await;
-    let reason = soon(center.bind.await_bound()).await.unwrap_err();
+    let reason = with_timeout(center.bind.await_bound()).await.unwrap_err();
     assert_eq!(reason.to_string(), "The SMS center rejected the credentials. (0x0000000E)");
-    assert_eq!(class(center.submit(CUSTOMER)).await, ErrorClass::AuthExpired);
-    soon(center.bind.stop()).await;
+    assert_eq!(error_class(center.submit(CUSTOMER)).await, ErrorClass::AuthExpired);
+    with_timeout(center.bind.stop()).await;
 }
 
 #[tokio::test]
 async fn a_silent_connection_is_checked_and_replaced() {
-    let center = Center::start(Timing { response_timeout: Duration::from_millis(500), ..patient() }).await;
+    let center =
+        FakeSmsCenter::start(Timing { response_timeout: Duration::from_millis(500), ..long_timing() }).await;
     let mut peer = center.accept(0).await;
     let submission = center.submit(CUSTOMER);
     peer.expect(SUBMIT).await;
-    assert_eq!(class(submission).await, ErrorClass::UnknownOutcome);
+    assert_eq!(error_class(submission).await, ErrorClass::UnknownOutcome);
     peer.expect(ENQUIRE).await;
     center.accept(0).await.ping().await;
 }
@@ -249,9 +251,9 @@ async fn an_idle_link_is_checked() {
     let timing = Timing {
         response_timeout: Duration::from_secs(2),
         enquire_interval: Duration::from_millis(1),
-        ..patient()
+        ..long_timing()
     };
-    let center = Center::start(timing).await;
+    let center = FakeSmsCenter::start(timing).await;
     let mut peer = center.accept(0).await;
     for _ in 0..2 {
         let enquiry = peer.expect(ENQUIRE).await;
@@ -261,7 +263,7 @@ async fn an_idle_link_is_checked() {
 
 #[tokio::test]
 async fn a_delivery_is_acknowledged_after_it_is_stored_and_in_order_per_sender() {
-    let mut center = Center::start(patient()).await;
+    let mut center = FakeSmsCenter::start(long_timing()).await;
     let mut peer = center.accept(0).await;
     for (sequence, source) in [(1, CUSTOMER), (2, CUSTOMER), (3, CUSTOMER), (4, "15559990000")] {
         peer.send([DELIVER, 0, sequence], &deliver_sm(source, 0, b"Hi", b"")).await;
@@ -281,7 +283,7 @@ async fn a_delivery_is_acknowledged_after_it_is_stored_and_in_order_per_sender()
 
 #[tokio::test]
 async fn every_form_of_concatenation_and_receipt_is_read() {
-    let mut center = Center::start(patient()).await;
+    let mut center = FakeSmsCenter::start(long_timing()).await;
     let mut peer = center.accept(0).await;
     let mut content = async |esm_class, message: &[u8], tlvs: &[u8]| {
         peer.send([DELIVER, 0, 1], &deliver_sm(CUSTOMER, esm_class, message, tlvs)).await;
@@ -313,7 +315,7 @@ async fn every_form_of_concatenation_and_receipt_is_read() {
 
 #[tokio::test]
 async fn damaged_and_unknown_pdus_are_answered_on_the_same_connection() {
-    let mut center = Center::start(patient()).await;
+    let mut center = FakeSmsCenter::start(long_timing()).await;
     center.deliveries.close();
     let mut peer = center.accept(0).await;
     let valid = deliver_sm(CUSTOMER, 0x40, b"\x05\0\x03\x07\x03\x02Hi", b"\0\x1e\0\x02a\0\x04\x24\0\x02Hi");
@@ -327,12 +329,12 @@ async fn damaged_and_unknown_pdus_are_answered_on_the_same_connection() {
         }
     }
     peer.send([0x77, 0, 3], b"").await;
-    assert_eq!(peer.expect(RESPONSE).await.status, 3);
+    assert_eq!(peer.expect(RESPONSE_BIT).await.status, 3);
 }
 
 #[tokio::test]
 async fn a_stop_finishes_the_requests_in_progress_and_unbinds() {
-    let mut center = Center::start(patient()).await;
+    let mut center = FakeSmsCenter::start(long_timing()).await;
     let mut peer = center.accept(0).await;
     let submission = center.submit(CUSTOMER);
     let request = peer.expect(SUBMIT).await;
@@ -346,14 +348,14 @@ async fn a_stop_finishes_the_requests_in_progress_and_unbinds() {
     assert_eq!(peer.acknowledgement().await, (1, 0));
     let unbind = peer.expect(UNBIND).await;
     peer.respond(&unbind, 0, b"").await;
-    soon(stopped).await.unwrap();
-    assert_eq!(soon(submission).await.unwrap().unwrap(), "id");
-    assert_eq!(class(center.submit(CUSTOMER)).await, ErrorClass::Transient);
+    with_timeout(stopped).await.unwrap();
+    assert_eq!(with_timeout(submission).await.unwrap().unwrap(), "id");
+    assert_eq!(error_class(center.submit(CUSTOMER)).await, ErrorClass::Transient);
 }
 
 #[tokio::test]
 async fn irregular_fields_do_not_cost_the_delivery() {
-    let mut center = Center::start(patient()).await;
+    let mut center = FakeSmsCenter::start(long_timing()).await;
     let mut peer = center.accept(0).await;
     let mut content = async |body: Vec<u8>| {
         peer.send([DELIVER, 0, 1], &body).await;
@@ -383,7 +385,8 @@ async fn irregular_fields_do_not_cost_the_delivery() {
 
 #[tokio::test]
 async fn a_response_counts_as_received_only_once_the_connection_proves_alive() {
-    let mut center = Center::start(Timing { response_timeout: Duration::from_secs(3), ..patient() }).await;
+    let mut center =
+        FakeSmsCenter::start(Timing { response_timeout: Duration::from_secs(3), ..long_timing() }).await;
     let mut peer = center.accept(0).await;
     for is_lost in [true, false] {
         peer.send([DELIVER, 0, 1], &deliver_sm(CUSTOMER, 0, b"1", b"")).await;
@@ -398,5 +401,5 @@ async fn a_response_counts_as_received_only_once_the_connection_proves_alive() {
             peer.respond(&probe, 0, b"").await;
         }
     }
-    assert_eq!(soon(center.acknowledged.recv()).await.unwrap().source, CUSTOMER);
+    assert_eq!(with_timeout(center.acknowledged.recv()).await.unwrap().source, CUSTOMER);
 }

@@ -27,9 +27,9 @@ struct State {
 }
 
 #[derive(Default)]
-struct Memory(Mutex<State>);
+struct MemoryHost(Mutex<State>);
 
-impl Memory {
+impl MemoryHost {
     fn state(&self) -> MutexGuard<'_, State> {
         self.0.lock().expect("no panic")
     }
@@ -51,7 +51,7 @@ impl Memory {
     }
 }
 
-impl Host for Memory {
+impl Host for MemoryHost {
     fn now(&self) -> Time {
         Time(self.state().now)
     }
@@ -112,13 +112,13 @@ impl Host for Memory {
 }
 
 /// It is half a minute before the end of an hour.
-fn inbox() -> Inbox<Memory> {
-    let inbox = Inbox { account: account(), host: Memory::default() };
-    wait(&inbox, 100 * HOUR - MINUTE / 2);
+fn inbox() -> Inbox<MemoryHost> {
+    let inbox = Inbox { account: account(), host: MemoryHost::default() };
+    advance_clock(&inbox, 100 * HOUR - MINUTE / 2);
     inbox
 }
 
-fn wait(inbox: &Inbox<Memory>, milliseconds: u64) {
+fn advance_clock(inbox: &Inbox<MemoryHost>, milliseconds: u64) {
     inbox.host.state().now += milliseconds;
 }
 
@@ -126,7 +126,7 @@ fn incoming(content: Content) -> Incoming {
     Incoming { source: CUSTOMER.to_owned(), destination: BUSINESS.to_owned(), content }
 }
 
-fn whole(data_coding: u8, bytes: &[u8]) -> Incoming {
+fn whole_message(data_coding: u8, bytes: &[u8]) -> Incoming {
     incoming(Content::Message(Piece { data_coding, bytes: bytes.to_vec(), concatenation: None }))
 }
 
@@ -145,10 +145,10 @@ fn ucs2_parts(text: &str) -> Vec<Incoming> {
 async fn an_identical_message_is_a_duplicate_for_sixty_seconds() {
     let inbox = inbox();
     for (delay, text) in [(0, "yes"), (1, "no"), (MINUTE - 2, "yes"), (1, "yes")] {
-        wait(&inbox, delay);
-        inbox.receive(&whole(0, text.as_bytes())).await.unwrap();
+        advance_clock(&inbox, delay);
+        inbox.receive(&whole_message(0, text.as_bytes())).await.unwrap();
     }
-    inbox.receive(&Incoming { source: "15559990000".to_owned(), ..whole(0, b"yes") }).await.unwrap();
+    inbox.receive(&Incoming { source: "15559990000".to_owned(), ..whole_message(0, b"yes") }).await.unwrap();
     assert_eq!(inbox.host.texts(), ["yes", "no", "yes", "yes"]);
     assert!(inbox.host.state().rows.values().all(Vec::is_empty), "a short message is never stored in a row");
 }
@@ -159,7 +159,7 @@ async fn each_data_coding_is_decoded() {
     let cases: [(u8, &[u8]); 6] =
         [(0, b"\0\x1b\x65"), (3, b"\xe9"), (8, b"\x04\x16"), (0xF1, b"\x05"), (4, b"\x01"), (0, b"")];
     for (data_coding, bytes) in cases {
-        inbox.receive(&whole(data_coding, bytes)).await.unwrap();
+        inbox.receive(&whole_message(data_coding, bytes)).await.unwrap();
     }
     assert_eq!(inbox.host.texts(), ["@€", "é", "Ж", "é", "unsupported: data coding 4", "unsupported: empty"]);
 }
@@ -184,9 +184,9 @@ async fn parts_are_joined_in_any_order_and_across_hours_before_decoding() {
     let parts = ucs2_parts("a📦bcd");
     for index in [2, 0, 0, 1, 1, 2] {
         inbox.receive(&parts[index]).await.unwrap();
-        wait(&inbox, MINUTE / 3);
+        advance_clock(&inbox, MINUTE / 3);
     }
-    wait(&inbox, 11 * MINUTE);
+    advance_clock(&inbox, 11 * MINUTE);
     inbox.scan().await.unwrap();
     assert_eq!(inbox.host.texts(), ["a📦bcd"]);
     assert!(inbox.host.state().rows.values().all(Vec::is_empty), "the parts are deleted");
@@ -199,14 +199,14 @@ async fn the_scan_submits_an_incomplete_message_after_ten_minutes_and_deletes_ol
     for part in [&first[0], &first[3]].into_iter().chain(&ucs2_parts("11223344")) {
         inbox.receive(part).await.unwrap();
     }
-    wait(&inbox, 10 * MINUTE - 1);
+    advance_clock(&inbox, 10 * MINUTE - 1);
     inbox.receive(&first[1]).await.unwrap();
     inbox.scan().await.unwrap();
     assert_eq!(inbox.host.texts(), ["11223344"], "the reference was reused");
-    wait(&inbox, 1);
+    advance_clock(&inbox, 1);
     inbox.scan().await.unwrap();
     assert_eq!(inbox.host.texts(), ["11223344", "aa[…]dd"]);
-    wait(&inbox, 30 * HOUR);
+    advance_clock(&inbox, 30 * HOUR);
     inbox.scan().await.unwrap();
     assert_eq!(inbox.host.texts(), ["11223344", "aa[…]dd", "[…]bb[…]"]);
     let state = inbox.host.state();
@@ -217,19 +217,19 @@ async fn the_scan_submits_an_incomplete_message_after_ten_minutes_and_deletes_ol
 #[tokio::test]
 async fn a_crash_at_any_step_neither_loses_nor_duplicates_a_message() {
     let mut deliveries = ucs2_parts("aabbcc");
-    deliveries.push(whole(0, b"short"));
+    deliveries.push(whole_message(0, b"short"));
     for steps in 0..=12 {
         let inbox = inbox();
         inbox.host.state().crash_after = Some(steps);
         for delivery in &deliveries {
             if inbox.receive(delivery).await.is_err() {
                 inbox.host.state().crash_after = None;
-                wait(&inbox, MINUTE - 1);
+                advance_clock(&inbox, MINUTE - 1);
                 inbox.receive(delivery).await.unwrap();
             }
         }
         assert_eq!(inbox.host.state().crash_after.take().is_some(), steps == 12, "every step is covered");
-        wait(&inbox, 11 * MINUTE);
+        advance_clock(&inbox, 11 * MINUTE);
         inbox.scan().await.unwrap();
         assert_eq!(inbox.host.texts(), ["aabbcc", "short"], "after {steps} steps");
     }

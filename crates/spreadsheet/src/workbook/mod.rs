@@ -53,8 +53,8 @@ impl Worksheet {
             .map(|sheet| sheet.name.clone())
             .collect();
         let name = match chosen {
-            Some(chosen) => named(&names, chosen)?,
-            None => best(&mut workbook, &names, score).ok_or(SheetError::UnreadableWorkbook)?,
+            Some(chosen) => find_sheet(&names, chosen)?,
+            None => best_sheet(&mut workbook, &names, score).ok_or(SheetError::UnreadableWorkbook)?,
         };
         let csv = to_csv(&mut workbook, &name, usize::MAX)?;
         Ok(Self { name, sheet_names: names, csv, lacks_formula_results: package.lacks_formula_results })
@@ -71,13 +71,17 @@ fn unreadable(_: XlsxError) -> SheetError {
     SheetError::UnreadableWorkbook
 }
 
-fn named(names: &[String], chosen: &str) -> Result<String, SheetError> {
+fn find_sheet(names: &[String], chosen: &str) -> Result<String, SheetError> {
     let found = names.iter().find(|name| name.trim().to_lowercase() == chosen.trim().to_lowercase());
     let unknown = || SheetError::UnknownSheet { name: shorten(chosen), expected: shorten(&names.join(", ")) };
     found.cloned().ok_or_else(unknown)
 }
 
-fn best(workbook: &mut Workbook<'_>, names: &[String], score: impl Fn(&[String]) -> usize) -> Option<String> {
+fn best_sheet(
+    workbook: &mut Workbook<'_>,
+    names: &[String],
+    score: impl Fn(&[String]) -> usize,
+) -> Option<String> {
     // An empty sheet ranks last. An unreadable one is an error only if no other has a header.
     let rank = |name: &&String| match to_csv(workbook, name, HEADER_SEARCH_ROWS) {
         Ok(start) => {
@@ -89,8 +93,8 @@ fn best(workbook: &mut Workbook<'_>, names: &[String], score: impl Fn(&[String])
     names.iter().take(SEARCHED_SHEETS_MAX).rev().max_by_key(rank).cloned()
 }
 
-/// The sheet, up to `rows` rows that have values.
-fn to_csv(workbook: &mut Workbook<'_>, name: &str, mut rows: usize) -> Result<String, SheetError> {
+/// The sheet, up to `rows_max` rows that have values.
+fn to_csv(workbook: &mut Workbook<'_>, name: &str, mut rows_max: usize) -> Result<String, SheetError> {
     let mut cells = workbook.worksheet_cells_reader(name).map_err(unreadable)?;
     let (mut csv, mut last, mut blanks) = (String::new(), None::<(u32, u32)>, 0);
     while let Some((cell, style)) = cells.next_cell_with_style_id().map_err(unreadable)? {
@@ -114,8 +118,8 @@ fn to_csv(workbook: &mut Workbook<'_>, name: &str, mut rows: usize) -> Result<St
         }
         let (last_row, mut last_column) = last.unwrap_or_default();
         if last.is_none() || row > last_row {
-            let Some(left) = rows.checked_sub(1) else { break };
-            (rows, last_column) = (left, 0);
+            let Some(left) = rows_max.checked_sub(1) else { break };
+            (rows_max, last_column) = (left, 0);
         }
         csv.push_str(&"\n".repeat((row - last_row) as usize));
         csv.push_str(&",".repeat((column - last_column) as usize));

@@ -32,7 +32,7 @@ pub(super) struct Package {
 
 pub(super) fn inspect(file: &[u8]) -> Result<Package, SheetError> {
     let mut archive = ZipArchive::new(Cursor::new(file)).map_err(|_| SheetError::UnreadableWorkbook)?;
-    at_most("parts", archive.len(), PARTS_MAX)?;
+    check_limit("parts", archive.len(), PARTS_MAX)?;
     let mut package = Package::default();
     let mut left = UNPACKED_BYTES_MAX;
     for index in 0..archive.len() {
@@ -48,7 +48,7 @@ pub(super) fn inspect(file: &[u8]) -> Result<Package, SheetError> {
     Ok(package)
 }
 
-fn at_most(what: &'static str, count: usize, limit: usize) -> Result<(), SheetError> {
+fn check_limit(what: &'static str, count: usize, limit: usize) -> Result<(), SheetError> {
     if count > limit { Err(SheetError::WorkbookTooComplex { what, limit }) } else { Ok(()) }
 }
 
@@ -67,8 +67,8 @@ impl Package {
             match xml.read_event_into(&mut buffer) {
                 Ok(Event::Start(tag)) => {
                     depth += 1;
-                    at_most("nested elements", depth, DEPTH_MAX)?;
-                    self.count(&tag)?;
+                    check_limit("nested elements", depth, DEPTH_MAX)?;
+                    self.count_tag(&tag)?;
                     // The result of a cell with a type, such as text, may be empty.
                     if tag.local_name().as_ref() == "c" {
                         (is_number, awaits_result) = (!tag.contains(" t="), false);
@@ -89,12 +89,12 @@ impl Package {
         }
     }
 
-    fn count(&mut self, tag: &BytesStart<'_>) -> Result<(), SheetError> {
+    fn count_tag(&mut self, tag: &BytesStart<'_>) -> Result<(), SheetError> {
         let (what, count, limit) = match tag.local_name().as_ref() {
-            "numFmt" | "name" => return at_most("bytes in a style", tag.len(), STYLE_TAG_BYTES_MAX),
-            "Relationship" => return at_most("bytes in a link", tag.len(), PATH_TAG_BYTES_MAX),
+            "numFmt" | "name" => return check_limit("bytes in a style", tag.len(), STYLE_TAG_BYTES_MAX),
+            "Relationship" => return check_limit("bytes in a link", tag.len(), PATH_TAG_BYTES_MAX),
             "sheet" => {
-                at_most("bytes in a sheet's name", tag.len(), PATH_TAG_BYTES_MAX)?;
+                check_limit("bytes in a sheet's name", tag.len(), PATH_TAG_BYTES_MAX)?;
                 ("sheets", &mut self.sheets, SHEETS_MAX)
             }
             "xf" | "font" | "fill" | "border" | "definedName" => {
@@ -104,6 +104,6 @@ impl Package {
             _ => return Ok(()),
         };
         *count += 1;
-        at_most(what, *count, limit)
+        check_limit(what, *count, limit)
     }
 }

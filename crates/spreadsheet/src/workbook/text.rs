@@ -18,13 +18,13 @@ pub(super) fn cell_text<'a>(value: &'a DataRef<'_>, format: &str) -> Cow<'a, str
         DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => text.into(),
         DataRef::Bool(is_set) => is_set.to_string().into(),
         DataRef::Int(whole) => whole.to_string().into(),
-        DataRef::Float(value) => number(*value, format).into(),
-        DataRef::DateTime(value) => time(value).into(),
+        DataRef::Float(value) => number_text(*value, format).into(),
+        DataRef::DateTime(value) => time_text(value).into(),
         DataRef::Error(error) => error.to_string().into(),
     }
 }
 
-fn number(value: f64, format: &str) -> String {
+fn number_text(value: f64, format: &str) -> String {
     let rounded = format!("{value:.14E}");
     if value.abs() >= EXACT_BELOW {
         return rounded.replace('E', "E+");
@@ -67,7 +67,7 @@ fn apply_digit_format(digits: &str, format: &str) -> Option<String> {
     Some(reversed.into_iter().rev().collect())
 }
 
-fn time(value: &ExcelDateTime) -> String {
+fn time_text(value: &ExcelDateTime) -> String {
     let days = value.as_f64();
     if !(0.0..DATE_SERIAL_MAX).contains(&days) {
         // As a spreadsheet shows it.

@@ -1,6 +1,6 @@
 //! The columns and cells that address books and other help desks export.
 
-use holdfast_spreadsheet::{Kind, addresses};
+use holdfast_spreadsheet::{Kind, split_addresses};
 
 use super::{describe_rows, sheet};
 
@@ -51,7 +51,7 @@ fn a_cell_is_split_only_between_complete_addresses() {
         ("Lind, Ada <a@example.com>", 1),
         ("4,91512E+11", 1),
     ] {
-        assert_eq!(addresses(cell).count(), count, "{cell}");
+        assert_eq!(split_addresses(cell).count(), count, "{cell}");
     }
 }
 

@@ -8,7 +8,7 @@ const PLAIN: &str = "name,nick,queues\nzoe,Zoë Groß,\"sales, support\"\njo,Jö
 const EXPECTED: [&str; 2] =
     ["name=zoe|nick=Zoë Groß|queues=sales, support", "name=jo|nick=Jörg|queues=support"];
 
-fn error(file: impl AsRef<[u8]>) -> String {
+fn read_error(file: impl AsRef<[u8]>) -> String {
     read(file.as_ref(), Kind::Agents, &Options::default()).expect_err("the file is rejected").to_string()
 }
 
@@ -84,7 +84,7 @@ fn rows_in_another_encoding_than_their_file_are_reported() {
         describe_rows(&sheet(Kind::Agents, mostly_legacy)),
         ["name=a|nick=Renée Müller", "WrongEncoding"]
     );
-    assert!(error(utf16(PLAIN, u16::to_le_bytes)).contains("UTF-16 without a byte order mark"));
+    assert!(read_error(utf16(PLAIN, u16::to_le_bytes)).contains("UTF-16 without a byte order mark"));
 }
 
 #[test]
@@ -98,15 +98,15 @@ fn rows_are_numbered_as_in_a_spreadsheet() {
 
 #[test]
 fn an_unreadable_file_is_rejected_with_its_cause() {
-    assert!(error(b"PK\x03\x04\x14\0").contains("save it as .xlsx"));
-    assert!(error("BEGIN:VCARD\r\n").contains("export the address book as CSV"));
-    assert!(error(b"\xd0\xcf\x11\xe0\xa1\xb1").contains("save it as \"CSV UTF-8\""));
-    assert!(error(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").contains("binary data"));
-    assert!(error(" \n\n").contains("empty"));
-    assert!(error("name,nick\n\na,\"Ann\nb,Bob\n").starts_with("row 3 opens a quotation mark"));
-    assert!(error(vec![b'a'; FILE_BYTES_MAX + 1]).contains("larger than 10 MiB"));
-    assert!(error(format!("name\n{}x", ",".repeat(1_000))).contains("row 2 has more than 1000 columns"));
-    assert!(error(format!("a\n{}", "b\n".repeat(ROWS_MAX + 1))).contains("more than 50000 rows"));
+    assert!(read_error(b"PK\x03\x04\x14\0").contains("save it as .xlsx"));
+    assert!(read_error("BEGIN:VCARD\r\n").contains("export the address book as CSV"));
+    assert!(read_error(b"\xd0\xcf\x11\xe0\xa1\xb1").contains("save it as \"CSV UTF-8\""));
+    assert!(read_error(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").contains("binary data"));
+    assert!(read_error(" \n\n").contains("empty"));
+    assert!(read_error("name,nick\n\na,\"Ann\nb,Bob\n").starts_with("row 3 opens a quotation mark"));
+    assert!(read_error(vec![b'a'; FILE_BYTES_MAX + 1]).contains("larger than 10 MiB"));
+    assert!(read_error(format!("name\n{}x", ",".repeat(1_000))).contains("row 2 has more than 1000 columns"));
+    assert!(read_error(format!("a\n{}", "b\n".repeat(ROWS_MAX + 1))).contains("more than 50000 rows"));
 }
 
 #[test]

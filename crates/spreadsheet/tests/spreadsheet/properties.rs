@@ -34,12 +34,12 @@ const PIECES: &[&[u8]] = &[
     b"\xef\xbb\xbf",
 ];
 
-fn seeded() -> Config {
+fn seeded_config() -> Config {
     Config { cases: 200, rng_seed: RngSeed::Fixed(48), failure_persistence: None, ..Config::default() }
 }
 
 proptest! {
-    #![proptest_config(seeded())]
+    #![proptest_config(seeded_config())]
 
     #[test]
     fn any_table_survives_any_way_of_saving(

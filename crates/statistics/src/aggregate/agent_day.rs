@@ -30,9 +30,9 @@ pub struct AgentContext<'a> {
 
 /// Aggregates an agent's journal. `None` if it has no events, belongs to a bot, or has no known unit.
 #[must_use]
-pub fn agent_day(events: &[AgentEvent], context: AgentContext<'_>) -> Option<Aggregate> {
+pub fn aggregate_agent_day(events: &[AgentEvent], context: AgentContext<'_>) -> Option<Aggregate> {
     let first = events.first()?;
-    let AgentEventKind::Opened { agent, .. } = &first.what else { return None };
+    let AgentEventKind::Opened { agent, .. } = &first.kind else { return None };
     let account = context.center.agents.get(agent);
     if account.is_some_and(|account| account.is_bot) {
         return None;
@@ -48,7 +48,7 @@ pub fn agent_day(events: &[AgentEvent], context: AgentContext<'_>) -> Option<Agg
             .chain([NO_ANSWER_REASON])
             .collect(),
         counted_to: first.at,
-        limit: first.at.plus(COUNTED_MS_MAX),
+        count_end: first.at.plus(COUNTED_MS_MAX),
         quarters: BTreeMap::new(),
     };
     let mut day = AgentDay::new(agent.clone(), 0);
@@ -70,14 +70,14 @@ struct Timeline<'a> {
     /// The not-ready reasons that keep their names.
     reasons: Vec<&'a str>,
     counted_to: Time,
-    limit: Time,
+    count_end: Time,
     quarters: BTreeMap<Quarter, Vector>,
 }
 
 impl<'a> Timeline<'a> {
     /// Counts the time up to `until`, during which the agent was in this state.
     fn count_until(&mut self, day: &AgentDay, until: Time) {
-        let until = until.min(self.limit);
+        let until = until.min(self.count_end);
         if until <= self.counted_to {
             return;
         }

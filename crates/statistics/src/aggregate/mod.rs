@@ -11,9 +11,9 @@ mod summary;
 
 use std::collections::BTreeMap;
 
-pub use agent_day::{AgentContext, agent_day};
+pub use agent_day::{AgentContext, aggregate_agent_day};
 pub use conversation::{Breakdown, EntryEnd, PartyTotals, QueueEntry, aggregate_session, breakdown};
-pub(crate) use conversation::{Names, Tracked, tracker};
+pub(crate) use conversation::{Prescan, Tracked, new_tracker};
 pub use settings::CenterVersions;
 pub use summary::{
     AgentDaySummary, Closure, ConversationSummary, Engagement, EngagementKind, Outcome, SessionFacts, Summary,

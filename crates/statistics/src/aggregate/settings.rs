@@ -30,16 +30,18 @@ impl<'a> CenterVersions<'a> {
 /// A duration in milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Elapsed {
-    pub clock: u64,
+    pub clock_ms: u64,
     pub business_ms: u64,
 }
 
 impl Elapsed {
     fn between(from: Time, to: Time, hours: Option<&Hours>) -> Self {
-        let clock = to.since(from);
+        let clock_ms = to.since(from);
         Self {
-            clock,
-            business_ms: hours.filter(|_| clock > 0).map_or(clock, |hours| hours.open_ms_between(from, to)),
+            clock_ms,
+            business_ms: hours
+                .filter(|_| clock_ms > 0)
+                .map_or(clock_ms, |hours| hours.open_ms_between(from, to)),
         }
     }
 }
@@ -116,7 +118,7 @@ impl<'a> Settings<'a> {
     fn step(&self, (flow, step): (&str, &str)) -> Option<&'a Step> {
         self.versions.find(|center| {
             let (_, flow) = center.flow(flow)?;
-            flow.steps.get(flow.find(step)?)
+            flow.steps.get(flow.step_index(step)?)
         })
     }
 

@@ -108,7 +108,7 @@ pub struct Closure {
     #[store(1)]
     pub at: Time,
     #[store(2)]
-    pub why: CloseReason,
+    pub reason: CloseReason,
     #[store(3)]
     pub outcome: Outcome,
 }
@@ -116,8 +116,8 @@ pub struct Closure {
 impl Closure {
     /// The name of the reason in reports and exports.
     #[must_use]
-    pub const fn reason(&self) -> &'static str {
-        match self.why {
+    pub const fn reason_name(&self) -> &'static str {
+        match self.reason {
             CloseReason::Requested => "asked",
             CloseReason::AfterLeave => "after_leave",
             CloseReason::NoPartiesLeft => "empty",
@@ -165,7 +165,7 @@ impl Outcome {
 pub struct SessionFacts {
     /// The number of distinct agents.
     #[store(1, default)]
-    pub agents: u64,
+    pub agent_count: u64,
     /// The time during which at least one agent was in the chat.
     #[store(2, default)]
     pub served_time: u64,

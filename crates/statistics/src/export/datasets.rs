@@ -58,7 +58,7 @@ const SESSION: [EntryField; 4] = [
     ("channel", Kind::Text, |entry| entry.dimensions.channel.as_deref().into()),
 ];
 
-const HANDLERS: [EntryField; 3] = [
+const ROUTING_COLUMNS: [EntryField; 3] = [
     ("queue", Kind::Text, |entry| entry.dimensions.queue.as_deref().into()),
     ("agent", Kind::Text, |entry| entry.dimensions.agent.as_deref().into()),
     ("bot", Kind::Text, |entry| entry.dimensions.bot.as_deref().into()),
@@ -68,7 +68,7 @@ const CONVERSATION: [ClosedField; 9] = [
     ("thread", Kind::Text, thread_cell),
     ("started_at", Kind::Instant, |closed| instant(closed.summary.started)),
     ("closed_at", Kind::Instant, |closed| instant(closed.closure.at)),
-    ("close_reason", Kind::Text, |closed| closed.closure.reason().into()),
+    ("close_reason", Kind::Text, |closed| closed.closure.reason_name().into()),
     ("outcome", Kind::Text, |closed| closed.closure.outcome.name().into()),
     ("disposition", Kind::Text, |closed| closed.summary.disposition.as_deref().into()),
     ("score", Kind::Text, |closed| closed.summary.score.as_deref().into()),
@@ -103,7 +103,7 @@ const INFO_MART_NUMBERS: [ClosedField; 18] = [
     ("END_TS", Kind::Integer, |closed| seconds(closed.closure.at.0)),
     ("SESSION_DURATION", Kind::Integer, |closed| seconds(closed.closure.at.since(closed.summary.started))),
     ("HANDLE_DURATION", Kind::Integer, |closed| seconds(closed.summary.facts.served_time)),
-    ("AGENTS_COUNT", Kind::Integer, |closed| closed.summary.facts.agents.into()),
+    ("AGENTS_COUNT", Kind::Integer, |closed| closed.summary.facts.agent_count.into()),
     ("UNTIL_FIRST_AGENT_DURATION", Kind::Integer, |closed| {
         closed.summary.facts.until_first_agent.map(seconds).into()
     }),
@@ -144,7 +144,7 @@ impl Dataset {
     pub fn columns(self) -> Vec<Column> {
         let date = columns(&LOCAL_DATE);
         let session = columns(&SESSION);
-        let handlers = columns(&HANDLERS);
+        let handlers = columns(&ROUTING_COLUMNS);
         let measures = self.measures().map(|(measure, basis)| match basis {
             TimeBasis::Clock if measure.is_labeled() => Column::new(measure.name(), Kind::Text),
             TimeBasis::Clock => Column::new(measure.name(), Kind::Integer),
@@ -168,7 +168,8 @@ impl Dataset {
         match self {
             Self::Intervals => Vec::new(),
             Self::Conversations => {
-                let described = start().chain(totals.cells(&HANDLERS)).chain(closed.cells(&CONVERSATION));
+                let described =
+                    start().chain(totals.cells(&ROUTING_COLUMNS)).chain(closed.cells(&CONVERSATION));
                 vec![described.chain(totals.measure_cells(self)).collect()]
             }
             Self::Participants => {
@@ -202,7 +203,7 @@ impl IntervalEntry<'_> {
     pub fn row(&self) -> Vec<Cell> {
         let start = std::iter::once(instant(Time(self.quarter.start_millis())));
         let described = start.chain(self.cells(&LOCAL_DATE)).chain(self.cells(&SESSION));
-        described.chain(self.cells(&HANDLERS)).chain(self.measure_cells(Dataset::Intervals)).collect()
+        described.chain(self.cells(&ROUTING_COLUMNS)).chain(self.measure_cells(Dataset::Intervals)).collect()
     }
 
     fn cells(&self, fields: &'static [EntryField]) -> impl Iterator<Item = Cell> {

@@ -30,7 +30,7 @@ const EXPORT_LOCAL_HOUR: i8 = 3;
 const SETTLED_AFTER_MS: u64 = 15 * 60_000;
 /// A file ends with the row group that takes it past this size. It is held in memory until it is written.
 const PART_BYTES_TARGET: usize = 16 << 20;
-const SUCCESS: &str = "_SUCCESS";
+const SUCCESS_MARKER: &str = "_SUCCESS";
 /// The pause between checks starts short, and doubles up to a minute. Failed runs are retried the same way.
 const BACKOFF: Backoff = Backoff::from_millis(250, 60_000);
 const EPOCH: Date = date(1970, 1, 1);
@@ -114,7 +114,7 @@ impl NightlyExport {
             return Ok(());
         }
         let zone = Zone::named(center.report_zone())?;
-        let due = latest_due_date(&zone, now)?;
+        let due_date = latest_due_date(&zone, now)?;
         // A damaged row is replaced, and the export starts again with the day that is due.
         let stored =
             progress::read_job_row(&*rows, JOB).await?.and_then(|value| ExportProgress::decode(&value).ok());
@@ -122,7 +122,7 @@ impl NightlyExport {
             Some(exported) => exported,
             None => {
                 let new = ExportProgress {
-                    first_date: due,
+                    first_date: due_date,
                     completed_date: 0,
                     completed_at: now,
                     fingerprints: BTreeMap::new(),
@@ -132,16 +132,16 @@ impl NightlyExport {
             }
         };
         *completed_at = exported.completed_at;
-        if exported.completed_date == due {
+        if exported.completed_date == due_date {
             return Ok(());
         }
         let status = progress::status(&*rows).await?;
-        let end = period(&zone, due)?.end();
+        let end = period(&zone, due_date)?.end();
         if status.is_backfilling || status.as_of < Some(Time(end.start_millis() + SETTLED_AFTER_MS)) {
             return Ok(());
         }
-        self.catch_up(lease, &zone, due, &mut exported).await?;
-        (exported.completed_date, exported.completed_at) = (due, self.source.runtime().now());
+        self.catch_up(lease, &zone, due_date, &mut exported).await?;
+        (exported.completed_date, exported.completed_at) = (due_date, self.source.runtime().now());
         self.store(lease, &exported).await?;
         *completed_at = exported.completed_at;
         Ok(())
@@ -152,16 +152,16 @@ impl NightlyExport {
         &self,
         lease: &dyn Lease,
         zone: &Zone,
-        due: u32,
+        due_date: u32,
         exported: &mut ExportProgress,
     ) -> Result<(), ExportError> {
-        let first = exported.first_date.clamp(due.saturating_sub(PERIOD_DAYS_MAX), due);
+        let first = exported.first_date.clamp(due_date.saturating_sub(PERIOD_DAYS_MAX), due_date);
         exported.fingerprints.retain(|number, _| *number >= first);
         // A local date overlaps the UTC days before and after it.
         let rows = self.source.rows();
-        let days = (Day(first.saturating_sub(1)), Day(due + 1));
+        let days = (Day(first.saturating_sub(1)), Day(due_date + 1));
         let revisions = progress::day_revisions(&*rows, days.0, days.1).await?;
-        for number in (first..=due).rev() {
+        for number in (first..=due_date).rev() {
             let day = period(zone, number)?;
             let of_day: Vec<_> = day.days().map(|utc| revisions.get(&utc)).collect();
             let inputs = format!("{} {} {of_day:?}", self.location.name(), zone.name());
@@ -189,7 +189,7 @@ impl NightlyExport {
         let mut reader = DatasetReader::new(self.source.rows(), dataset, day.clone(), None);
         let mut stale = self.location.list(&folder).await.map_err(ExportError::Location)?;
         lease.confirm().await;
-        self.location.delete(&format!("{folder}/{SUCCESS}")).await.map_err(ExportError::Location)?;
+        self.location.delete(&format!("{folder}/{SUCCESS_MARKER}")).await.map_err(ExportError::Location)?;
         for number in 0.. {
             let (content, is_last) = next_part(dataset, &mut reader).await?;
             let name = format!("part-{number}.parquet");
@@ -204,7 +204,10 @@ impl NightlyExport {
         for name in stale {
             self.location.delete(&format!("{folder}/{name}")).await.map_err(ExportError::Location)?;
         }
-        self.location.put(&format!("{folder}/{SUCCESS}"), Vec::new()).await.map_err(ExportError::Location)
+        self.location
+            .put(&format!("{folder}/{SUCCESS_MARKER}"), Vec::new())
+            .await
+            .map_err(ExportError::Location)
     }
 
     async fn store(&self, lease: &dyn Lease, exported: &ExportProgress) -> Result<(), ExportError> {

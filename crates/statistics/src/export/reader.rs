@@ -27,13 +27,13 @@ const CONCURRENT_JOURNALS: usize = 32;
 struct Page {
     quarter: Quarter,
     rows: VecDeque<Row>,
-    rest: Option<Range>,
+    unread_range: Option<Range>,
 }
 
 impl Page {
     async fn read(rows: &dyn Rows, quarter: Quarter, range: Range) -> Result<Self, ExportError> {
         let (found, rest) = range.read_page(rows).await?;
-        Ok(Self { quarter, rows: found.into(), rest })
+        Ok(Self { quarter, rows: found.into(), unread_range: rest })
     }
 }
 
@@ -77,7 +77,7 @@ impl DatasetReader {
             self.pages.push_front(page);
             // Converting a large page needs no read, and would otherwise keep the thread for long.
             tokio::task::yield_now().await;
-        } else if let Some(rest) = page.rest {
+        } else if let Some(rest) = page.unread_range {
             self.pages.push_front(Page::read(&*self.rows, page.quarter, rest).await?);
         }
         Ok(Some(converted.into_iter().flatten().collect()))

@@ -24,7 +24,7 @@ use crate::stored::{StoredSummary, interval_hash, read_summary};
 
 /// A page ends after the step that exceeds this many nanoseconds or differences.
 const PAGE_NANOS_MAX: u64 = 1_000_000_000;
-const PAGE_DIFFERENCES: usize = 1_000;
+const PAGE_DIFFERENCES_MAX: usize = 1_000;
 
 /// Milliseconds before `as_of` in which an event may be uncounted: owners announce some only every few minutes.
 const ANNOUNCED_WITHIN_MS: u64 = 900_000;
@@ -54,7 +54,7 @@ impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let name = names::journal;
         match self {
-            Self::Unreadable(id, why) => write!(f, "{} cannot be read: {why}", name(id)),
+            Self::Unreadable(id, reason) => write!(f, "{} cannot be read: {reason}", name(id)),
             Self::Uncounted(id, Seq(0)) => write!(f, "{} is not counted", name(id)),
             Self::Uncounted(id, seq) => write!(f, "{} is counted only up to event {seq}", name(id)),
             Self::Outdated(id, version) => {
@@ -148,7 +148,10 @@ impl CheckCursor {
             differences.extend(found);
             walk = next;
             let is_finished = walk.position == Position::Finished;
-            if is_finished || differences.len() >= PAGE_DIFFERENCES || runtime.monotonic_nanos() >= deadline {
+            if is_finished
+                || differences.len() >= PAGE_DIFFERENCES_MAX
+                || runtime.monotonic_nanos() >= deadline
+            {
                 let progress = walk.progress();
                 return Ok(CheckPage { differences, progress, next: (!is_finished).then_some(Self(walk)) });
             }
@@ -167,7 +170,7 @@ impl Checker {
     /// differences that every attempt finds count.
     async fn confirmed_step(&self, walk: &Walk) -> Result<(BTreeSet<Difference>, Walk), CheckError> {
         let rows = &*self.source.rows();
-        let mut pauses = RETRY_DELAYS.into_iter();
+        let mut delays = RETRY_DELAYS.into_iter();
         let mut earlier = None::<BTreeSet<Difference>>;
         loop {
             let progress = Progress::read(rows).await?.ok_or(CheckError::Backfilling)?;
@@ -183,7 +186,7 @@ impl Checker {
             }
             let revisions = day_revisions(rows, self.days.first, self.days.last).await?;
             let overlapped = revisions.values().any(|revision| revision.abs() > progress.stamp);
-            let Some(pause) = pauses.next().filter(|_| overlapped) else { return Ok((found, next)) };
+            let Some(pause) = delays.next().filter(|_| overlapped) else { return Ok((found, next)) };
             earlier = Some(found);
             self.source.runtime().sleep(pause).await;
         }
@@ -193,8 +196,8 @@ impl Checker {
         let (work, next) = walk.step(&*self.source).await?;
         let differences = match work {
             StepWork::Journals(targets) => {
-                let overdue = Time(as_of.0.saturating_sub(ANNOUNCED_WITHIN_MS)).min(self.days.end());
-                let checks = stream::iter(targets).map(|target| self.check_journal(target, overdue));
+                let overdue_before = Time(as_of.0.saturating_sub(ANNOUNCED_WITHIN_MS)).min(self.days.end());
+                let checks = stream::iter(targets).map(|target| self.check_journal(target, overdue_before));
                 let found: Vec<_> = checks.buffer_unordered(CONCURRENT_JOURNALS).try_concat().await?;
                 found.into_iter().collect()
             }
@@ -209,21 +212,21 @@ impl Checker {
         Ok((differences, next))
     }
 
-    /// Events before `overdue` must have been counted.
+    /// Events before `overdue_before` must have been counted.
     async fn check_journal(
         &self,
         target: TargetJournal,
-        overdue: Time,
+        overdue_before: Time,
     ) -> Result<Vec<Difference>, SourceError> {
         let result = match read_summary(&*self.source.rows(), &target.id).await {
             Ok(Some(summary)) if summary.state == ChangeState::Erased => return Ok(Vec::new()),
-            Ok(Some(summary)) => self.check_counted(&target, &summary, overdue).await,
-            Ok(None) => self.check_uncounted(&target, overdue).await,
+            Ok(Some(summary)) => self.check_counted(&target, &summary, overdue_before).await,
+            Ok(None) => self.check_uncounted(&target, overdue_before).await,
             Err(SourceError::Unreadable(_)) => return Ok(vec![Difference::Summary(target.id)]),
             Err(error @ SourceError::Unavailable(_)) => return Err(error),
         };
         match result {
-            Err(SourceError::Unreadable(why)) => Ok(vec![Difference::Unreadable(target.id, why)]),
+            Err(SourceError::Unreadable(reason)) => Ok(vec![Difference::Unreadable(target.id, reason)]),
             other => other,
         }
     }
@@ -232,13 +235,13 @@ impl Checker {
     async fn check_uncounted(
         &self,
         target: &TargetJournal,
-        overdue: Time,
+        overdue_before: Time,
     ) -> Result<Vec<Difference>, SourceError> {
         if let Some((mut events, _)) = self.deriver.events(&target.id).await? {
             let center = self.deriver.center_for(&events).await?;
             let context = AgentContext { center: &center, previous_unit: None, until: Time(0) };
             if self.deriver.aggregate(&events, context).await?.is_some() {
-                let began = events.truncate(Seq(0)).await?.filter(|at| *at < overdue);
+                let began = events.truncate(Seq(0)).await?.filter(|at| *at < overdue_before);
                 return Ok(began
                     .map(|_| Difference::Uncounted(target.id.clone(), Seq(0)))
                     .into_iter()
@@ -257,7 +260,7 @@ impl Checker {
         &self,
         target: &TargetJournal,
         stored: &StoredSummary,
-        overdue: Time,
+        overdue_before: Time,
     ) -> Result<Vec<Difference>, SourceError> {
         let id = &target.id;
         // A journal that is gone was erased, and its rows stay.
@@ -266,7 +269,7 @@ impl Checker {
             return Ok(vec![Difference::Outdated(id.clone(), stored.definition_version)]);
         }
         let mut differences = Vec::new();
-        if events.truncate(stored.seq).await?.is_some_and(|at| at < overdue) {
+        if events.truncate(stored.seq).await?.is_some_and(|at| at < overdue_before) {
             differences.push(Difference::Uncounted(id.clone(), stored.seq));
         }
         if stored.definition_version != DEFINITION_VERSION {

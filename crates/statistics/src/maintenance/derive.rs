@@ -139,13 +139,13 @@ struct FormerAgents {
 
 pub(super) struct Deriver {
     source: Arc<dyn JournalSource>,
-    former: Mutex<FormerAgents>,
+    former_agents: Mutex<FormerAgents>,
 }
 
 impl Deriver {
     /// It reads earlier configuration versions only when a former agent needs them.
     pub fn new(source: Arc<dyn JournalSource>) -> Self {
-        Self { source, former: Mutex::default() }
+        Self { source, former_agents: Mutex::default() }
     }
 
     /// The writes that bring a journal's rows up to date. The hashes in a summary count only if it was written
@@ -177,12 +177,12 @@ impl Deriver {
             let rows: Vec<_> = stray.iter().map(|quarter| (*quarter, empty.clone())).collect();
             return Ok((!rows.is_empty()).then_some(JournalUpdate { id, rows, summary: None }));
         };
-        let known = previous
+        let known_quarters = previous
             .iter()
             .flat_map(|previous| previous.interval_hashes.keys())
             .chain(target.seen_quarters());
         let obsolete: BTreeSet<_> =
-            known.filter(|quarter| !summary.interval_hashes.contains_key(quarter)).collect();
+            known_quarters.filter(|quarter| !summary.interval_hashes.contains_key(quarter)).collect();
         let is_forced = matches!(target.reason, Reason::Forced(_));
         if let Some(previous) =
             previous.as_ref().filter(|previous| previous.stamp > trusted_after && !is_forced)
@@ -206,8 +206,8 @@ impl Deriver {
         let mut until = previous.map_or(Time(0), |previous| previous.counted_until);
         if let Reason::Changed(change) = &target.reason {
             let is_recent = self.source.runtime().now().since(change.at) < SHORT_JOURNAL_RETRY_MS;
-            let known = previous.map_or(change.seq, |previous| previous.seq.max(change.seq));
-            if events.last_seq() < known && is_recent {
+            let known_seq = previous.map_or(change.seq, |previous| previous.seq.max(change.seq));
+            if events.last_seq() < known_seq && is_recent {
                 return Err(SourceError::Unavailable("its owner lacks announced events".to_owned()));
             }
             if matches!(events, Events::AgentDay(..)) {
@@ -275,7 +275,7 @@ impl Deriver {
             Events::AgentDay(agent, _) if !active.agents.contains_key(agent) => agent,
             Events::AgentDay(..) | Events::Conversation(..) => return Ok(active),
         };
-        let mut former = self.former.lock().await;
+        let mut former = self.former_agents.lock().await;
         if former.active_version != active.version {
             *former = FormerAgents {
                 active_version: active.version,
@@ -304,7 +304,7 @@ impl Deriver {
     ) -> Result<Option<Aggregate>, SourceError> {
         match events {
             Events::AgentDay(_, events) => {
-                catch_panic(async { Ok(aggregate::agent_day(events, context)) }).await
+                catch_panic(async { Ok(aggregate::aggregate_agent_day(events, context)) }).await
             }
             Events::Conversation(scan, last) => {
                 let created = self.source.center_version(scan.state.config_version()).await?;

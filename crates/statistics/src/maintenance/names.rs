@@ -13,13 +13,13 @@ pub(crate) fn journal(id: &JournalId) -> String {
 }
 
 pub(crate) fn date(day: Day) -> String {
-    start(day.quarter(0)).strftime("%Y-%m-%d").to_string()
+    start_timestamp(day.quarter(0)).strftime("%Y-%m-%d").to_string()
 }
 
 pub(crate) fn quarter(quarter: Quarter) -> String {
-    start(quarter).strftime("%Y-%m-%dT%H:%MZ").to_string()
+    start_timestamp(quarter).strftime("%Y-%m-%dT%H:%MZ").to_string()
 }
 
-pub(crate) fn start(quarter: Quarter) -> Timestamp {
+pub(crate) fn start_timestamp(quarter: Quarter) -> Timestamp {
     Timestamp::from_millisecond(quarter.start_millis().cast_signed()).unwrap_or(Timestamp::MAX)
 }

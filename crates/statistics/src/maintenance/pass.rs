@@ -22,11 +22,11 @@ use crate::stored::StoredSummary;
 
 /// The most rows and bytes of one write, and the writes in flight. They leave room for live traffic.
 const BATCH_ROWS_MAX: usize = 256;
-const BATCH_BYTES: usize = 256 << 10;
+const BATCH_BYTES_MAX: usize = 256 << 10;
 const CONCURRENT_WRITES: usize = 4;
 
 const BACKOFF_MIN: Duration = Duration::from_millis(100);
-const LONGEST_PAUSE: Duration = Duration::from_secs(10);
+const BACKOFF_MAX: Duration = Duration::from_secs(10);
 
 /// The pauses between the attempts of one operation.
 pub(super) struct LoggedBackoff(Backoff);
@@ -34,13 +34,13 @@ pub(super) struct LoggedBackoff(Backoff);
 impl LoggedBackoff {
     /// Starts with the shortest pause.
     pub const fn new() -> Self {
-        Self(Backoff::new(BACKOFF_MIN, LONGEST_PAUSE))
+        Self(Backoff::new(BACKOFF_MIN, BACKOFF_MAX))
     }
 
     /// Only a failure that has lasted for some seconds is logged.
     pub fn pause(&mut self, runtime: &dyn Runtime, error: impl Display) -> BoxFuture<()> {
         let pause = self.0.next_delay();
-        if pause == LONGEST_PAUSE {
+        if pause == BACKOFF_MAX {
             tracing::warn!(%error, "statistics are delayed; retrying");
         }
         runtime.sleep(pause)
@@ -82,10 +82,10 @@ impl Writer {
     /// Stores the pass and then the progress. It retries until it succeeds, because interval rows must not be
     /// left without their sums.
     pub async fn commit(&mut self, pass: Pass, progress: &mut Progress) {
-        let Pass { updates, defers_sums: sums_later, rollups, after_fence_check: mut finally } = pass;
+        let Pass { updates, defers_sums, rollups, mut after_fence_check } = pass;
         let stamp = self.lease.stamp().await;
         let days: BTreeSet<Day> = updates.iter().flat_map(JournalUpdate::days).collect();
-        self.store(days.into_iter().map(|day| progress::revise(day, stamp)).collect()).await;
+        self.store(days.into_iter().map(|day| progress::revision_mutation(day, stamp)).collect()).await;
         let mut intervals = Vec::new();
         let mut affected = BTreeMap::<Day, BTreeSet<Quarter>>::new();
         for JournalUpdate { id, rows, summary } in updates {
@@ -94,27 +94,27 @@ impl Writer {
                 self.recent.record_write(quarter, &id, &row);
                 intervals.push(interval_mutation(quarter, &id, row, stamp));
             }
-            finally.extend(summary.map(|summary| StoredSummary { stamp, ..summary }.mutation(&id)));
+            after_fence_check.extend(summary.map(|summary| StoredSummary { stamp, ..summary }.mutation(&id)));
         }
         self.store(intervals).await;
-        if !sums_later {
-            self.sum(affected, stamp).await;
+        if !defers_sums {
+            self.update_rollups(affected, stamp).await;
         }
         if !rollups.is_empty() {
             (self.today, self.recent) = (None, RecentIntervals::default());
             self.store(rollups.iter().map(|change| change.mutation(stamp)).collect()).await;
         }
         self.lease.confirm().await;
-        self.store(finally).await;
+        self.store(after_fence_check).await;
         progress.stamp = stamp;
         self.store(vec![progress.mutation()]).await;
     }
 
-    async fn sum(&mut self, affected: BTreeMap<Day, BTreeSet<Quarter>>, stamp: i64) {
+    async fn update_rollups(&mut self, affected: BTreeMap<Day, BTreeSet<Quarter>>, stamp: i64) {
         let mut changes = Vec::new();
         for (day, quarters) in affected {
             let cached = self.today.take_if(|(cached, _)| *cached == day).map(|(_, rollups)| rollups);
-            let mut rollups = self.refreshed(day, cached, &Vec::from_iter(quarters)).await;
+            let mut rollups = self.refresh_rollups(day, cached, &Vec::from_iter(quarters)).await;
             changes.extend(rollups.take_changes().iter().map(|change| change.mutation(stamp)));
             if day == day_of(self.runtime.now()) {
                 self.today = Some((day, rollups));
@@ -126,7 +126,7 @@ impl Writer {
         self.store(changes).await;
     }
 
-    async fn refreshed(
+    async fn refresh_rollups(
         &mut self,
         day: Day,
         mut cached: Option<DayRollups>,
@@ -170,7 +170,7 @@ impl Writer {
             let rejected = self
                 .rows
                 .input_rejection()
-                .filter(|why| *why != WriteRejection::Full || !self.erasures.any());
+                .filter(|rejection| *rejection != WriteRejection::Full || !self.erasures.any());
             let result = match rejected {
                 Some(rejected) => Err(rejected.to_string()),
                 None => self.rows.write(batch.clone()).await.map_err(|error| error.to_string()),
@@ -191,7 +191,7 @@ fn batches(mutations: Vec<Mutation>) -> Vec<Batch> {
         };
         bytes += size;
         match batches.last_mut() {
-            Some(batch) if batch.mutations.len() < BATCH_ROWS_MAX && bytes <= BATCH_BYTES => {
+            Some(batch) if batch.mutations.len() < BATCH_ROWS_MAX && bytes <= BATCH_BYTES_MAX => {
                 batch.mutations.push(mutation);
             }
             _ => {

@@ -10,7 +10,7 @@ use crate::progress::Progress;
 use crate::reports::Day;
 use crate::rows::Range;
 
-const REQUESTS: Bytes = Bytes::from_static(b"r");
+const PARTITION: Bytes = Bytes::from_static(b"r");
 
 const UNFINISHED_REBUILDS_MAX: usize = 8;
 
@@ -63,7 +63,7 @@ pub async fn request_rebuild(
     let value = [days.first.0.to_be_bytes(), days.last.0.to_be_bytes()].concat().into();
     let put = Mutation::Put {
         table: Table::Statistics,
-        partition: REQUESTS,
+        partition: PARTITION,
         clustering: key(id),
         value,
         timestamp: 1,
@@ -75,7 +75,8 @@ pub async fn request_rebuild(
 /// The backfill and the rebuilds that are unfinished.
 pub async fn backlog(rows: &dyn Rows) -> Result<Backlog, ReadError> {
     // The task deletes a request before it records the end of the rebuild, so they are read in that order.
-    let waiting = requests(rows).await?.into_iter().map(|(id, days)| Rebuild { id, days, progress: None });
+    let waiting =
+        read_requests(rows).await?.into_iter().map(|(id, days)| Rebuild { id, days, progress: None });
     let mut backlog = Backlog { backfill: None, rebuilds: waiting.collect() };
     let Some(walk) = Progress::read(rows).await?.and_then(|progress| progress.walk) else {
         return Ok(backlog);
@@ -91,7 +92,7 @@ pub async fn backlog(rows: &dyn Rows) -> Result<Backlog, ReadError> {
     Ok(backlog)
 }
 
-pub(super) async fn requests(rows: &dyn Rows) -> Result<Vec<(u64, Days)>, ReadError> {
+pub(super) async fn read_requests(rows: &dyn Rows) -> Result<Vec<(u64, Days)>, ReadError> {
     let decode = |row: &Row| {
         let (first, rest) = row.value.split_first_chunk()?;
         let days = Days {
@@ -100,12 +101,12 @@ pub(super) async fn requests(rows: &dyn Rows) -> Result<Vec<(u64, Days)>, ReadEr
         };
         Some((u64::from_be_bytes(*row.clustering.first_chunk()?), days))
     };
-    let found = Range { partition: REQUESTS, from: Bytes::new(), to: None }.read_all(rows).await?;
+    let found = Range { partition: PARTITION, from: Bytes::new(), to: None }.read_all(rows).await?;
     Ok(found.iter().filter_map(decode).collect())
 }
 
-pub(super) fn delete(id: u64) -> Mutation {
-    Mutation::Delete { table: Table::Statistics, partition: REQUESTS, clustering: key(id), timestamp: 2 }
+pub(super) fn delete_mutation(id: u64) -> Mutation {
+    Mutation::Delete { table: Table::Statistics, partition: PARTITION, clustering: key(id), timestamp: 2 }
 }
 
 fn key(id: u64) -> Bytes {

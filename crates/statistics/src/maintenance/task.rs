@@ -31,8 +31,8 @@ const CHANGES_PER_PASS: usize = 10_000;
 /// The pause after a pass over the feed is this multiple of its duration, within these bounds, but never
 /// shorter than the pass.
 const PAUSE_FACTOR: u32 = 20;
-const SHORTEST_PAUSE: Duration = Duration::from_secs(2);
-const LONGEST_PAUSE: Duration = Duration::from_secs(5);
+const PAUSE_MIN: Duration = Duration::from_secs(2);
+const PAUSE_MAX: Duration = Duration::from_secs(5);
 
 /// Milliseconds by which `as_of` must have moved for an idle pass to store it.
 const IDLE_PROGRESS_MIN_MS: u64 = 4_000;
@@ -41,7 +41,7 @@ const YIELD_AFTER_CHANGE_MS: u64 = 15_000;
 /// Milliseconds between two deletions of expired change rows.
 const EXPIRY_INTERVAL_MS: u64 = 3_600_000;
 /// The hour of the nightly work, in the time zone of reports. It precedes the export.
-const NIGHT_HOUR: i8 = 2;
+const NIGHTLY_HOUR: i8 = 2;
 /// The interval of polling for a configuration, and of updating the lag metric.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -93,7 +93,7 @@ impl Lag {
     async fn report(&self, runtime: &dyn Runtime) {
         loop {
             let millis = runtime.now().since(Time(self.0.load(Ordering::Relaxed)));
-            holdfast_metrics::reports().statistics_behind.set((millis / 1_000).cast_signed());
+            holdfast_metrics::reports().statistics_lag.set((millis / 1_000).cast_signed());
             runtime.sleep(POLL_INTERVAL).await;
         }
     }
@@ -101,7 +101,7 @@ impl Lag {
 
 impl Drop for Lag {
     fn drop(&mut self) {
-        holdfast_metrics::reports().statistics_behind.set(0);
+        holdfast_metrics::reports().statistics_lag.set(0);
     }
 }
 
@@ -154,7 +154,7 @@ impl Task {
         let mut backoff = LoggedBackoff::new();
         loop {
             lag.0.store(self.progress.as_of.0, Ordering::Relaxed);
-            let began = self.clock();
+            let began = self.monotonic_now();
             let has_more = match self.follow_feed().await {
                 Ok(has_more) => has_more,
                 Err(error) => {
@@ -164,9 +164,9 @@ impl Task {
             };
             lag.0.store(self.progress.as_of.0, Ordering::Relaxed);
             self.expire_feed().await;
-            let took = self.clock().saturating_sub(began);
-            let pause = (took * PAUSE_FACTOR).clamp(SHORTEST_PAUSE, LONGEST_PAUSE).max(took);
-            let until = self.clock() + if has_more { Duration::ZERO } else { pause };
+            let took = self.monotonic_now().saturating_sub(began);
+            let pause = (took * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX).max(took);
+            let until = self.monotonic_now() + if has_more { Duration::ZERO } else { pause };
             match self.walk_until(until).await {
                 Ok(()) => backoff = LoggedBackoff::new(),
                 Err(error) => backoff.pause(&*self.runtime, error).await,
@@ -178,7 +178,7 @@ impl Task {
     /// Serves erasure for the rest of the pause, and at least one request if any waits.
     async fn finalize_until(&mut self, until: Duration, requests: &mut mpsc::Receiver<Request>) {
         loop {
-            let pause = self.runtime.sleep(until.saturating_sub(self.clock()));
+            let pause = self.runtime.sleep(until.saturating_sub(self.monotonic_now()));
             let request = match select(pin!(requests.recv()), pause).await {
                 Either::Left((Some(request), _)) => request,
                 Either::Left((None, pause)) => return pause.await,
@@ -186,7 +186,7 @@ impl Task {
             };
             // The caller may have stopped waiting; it then asks again.
             request.response.send(self.finalize(request.journals).await).ok();
-            if self.clock() >= until {
+            if self.monotonic_now() >= until {
                 return;
             }
         }
@@ -196,7 +196,7 @@ impl Task {
     async fn finalize(&mut self, journals: Vec<JournalId>) -> BTreeSet<JournalId> {
         let mut finalized: BTreeSet<JournalId> = journals.iter().cloned().collect();
         let targets = journals.into_iter().map(|id| TargetJournal { id, reason: Reason::Listed }).collect();
-        let (updates, failed) = self.derive(targets).await;
+        let (updates, failed) = self.plan_updates(targets).await;
         for (target, _) in failed {
             finalized.remove(&target.id);
         }
@@ -213,7 +213,7 @@ impl Task {
         finalized
     }
 
-    fn clock(&self) -> Duration {
+    fn monotonic_now(&self) -> Duration {
         Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
@@ -222,7 +222,7 @@ impl Task {
         self.source.yield_to_chats().await;
         let batch = self.reader.read(&*self.rows, self.runtime.now(), CHANGES_PER_PASS).await?;
         let targets = batch.changes.into_iter().filter_map(TargetJournal::from_change).collect();
-        let (updates, failed) = self.derive(targets).await;
+        let (updates, failed) = self.plan_updates(targets).await;
         let now = self.runtime.now();
         let mut as_of = batch.as_of;
         for (target, error) in failed {
@@ -244,7 +244,7 @@ impl Task {
     }
 
     /// The updates, and the journals that cannot be read now. Those that can never be read are skipped.
-    async fn derive(
+    async fn plan_updates(
         &self,
         targets: Vec<TargetJournal>,
     ) -> (Vec<JournalUpdate>, Vec<(TargetJournal, SourceError)>) {
@@ -287,12 +287,12 @@ impl Task {
         }
         // A walk must not use the reserve that a waiting erasure opens.
         while let Some(walk) = self.progress.walk.clone().filter(|_| self.rows.input_rejection().is_none()) {
-            let began = self.clock();
+            let began = self.monotonic_now();
             self.step(&walk).await?;
             if self.runtime.now().since(self.last_change) < YIELD_AFTER_CHANGE_MS {
-                self.runtime.sleep(self.clock().saturating_sub(began)).await;
+                self.runtime.sleep(self.monotonic_now().saturating_sub(began)).await;
             }
-            if self.clock() >= until {
+            if self.monotonic_now() >= until {
                 break;
             }
         }
@@ -300,22 +300,24 @@ impl Task {
     }
 
     async fn next_walk(&mut self) -> Result<Option<Walk>, SourceError> {
-        if let Some((id, days)) = rebuild::requests(&*self.rows).await?.into_iter().next() {
+        if let Some((id, days)) = rebuild::read_requests(&*self.rows).await?.into_iter().next() {
             return Ok(Some(Walk::new(WalkPurpose::Rebuild(id), days)));
         }
         let now = self.runtime.now();
         // A day in the future was stored by a node whose clock was wrong.
-        let day =
-            self.progress.next_night.clamp(day_of(Time(now.0.saturating_sub(RETENTION_MS))), day_of(now));
-        self.progress.next_night = day;
-        let is_followed = self.progress.cursor.time() >= Days::one(day).end();
+        let day = self
+            .progress
+            .next_nightly_day
+            .clamp(day_of(Time(now.0.saturating_sub(RETENTION_MS))), day_of(now));
+        self.progress.next_nightly_day = day;
+        let is_followed = self.progress.cursor.time() >= Days::single(day).end();
         if !is_followed
             || night_after(day, self.source.center().report_zone()).is_none_or(|night| now < night)
         {
             return Ok(None);
         }
-        self.progress.next_night = Day(day.0 + 1);
-        Ok(Some(Walk::new(WalkPurpose::Nightly, Days::one(day))))
+        self.progress.next_nightly_day = Day(day.0 + 1);
+        Ok(Some(Walk::new(WalkPurpose::Nightly, Days::single(day))))
     }
 
     /// One pass over a step of a walk. If a journal cannot be read now, the step is repeated later.
@@ -324,7 +326,7 @@ impl Task {
         let mut pass = Pass { defers_sums: walk.defers_sums(), ..Pass::default() };
         match work {
             StepWork::Journals(targets) => {
-                let (updates, mut failed) = self.derive(targets).await;
+                let (updates, mut failed) = self.plan_updates(targets).await;
                 if let Some((target, error)) = failed.pop() {
                     return Err(SourceError::Unavailable(format!("{}: {error}", names::journal(&target.id))));
                 }
@@ -338,7 +340,7 @@ impl Task {
         let is_finished = next.position == Position::Finished;
         let count = next.visited_journals;
         if let (WalkPurpose::Rebuild(id), true) = (walk.purpose, is_finished) {
-            pass.after_fence_check.push(rebuild::delete(id));
+            pass.after_fence_check.push(rebuild::delete_mutation(id));
         }
         let repairs = (pass.updates.len() + pass.rollups.len()) as u64;
         self.progress.walk = (!is_finished).then_some(next);
@@ -368,17 +370,17 @@ fn initial_progress(now: Time) -> Progress {
         stamp: 0,
         cursor,
         as_of: now,
-        next_night: day_of(now),
+        next_nightly_day: day_of(now),
         walk: Some(Walk::new(WalkPurpose::Backfill, days)),
     }
 }
 
-/// The first [`NIGHT_HOUR`] in the zone after the end of a UTC day.
+/// The first [`NIGHTLY_HOUR`] in the zone after the end of a UTC day.
 fn night_after(day: Day, zone: &str) -> Option<Time> {
     // The configuration was checked against the time zone database of the release that applied it.
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
-    let end = names::start(Day(day.0 + 1).quarter(0)).to_zoned_datetime(zone.clone());
-    let date = if end.hour() < NIGHT_HOUR { end.date() } else { end.date().tomorrow().ok()? };
-    let night = date.at(NIGHT_HOUR, 0, 0, 0).to_zoned_datetime(zone).ok()?;
+    let end = names::start_timestamp(Day(day.0 + 1).quarter(0)).to_zoned_datetime(zone.clone());
+    let date = if end.hour() < NIGHTLY_HOUR { end.date() } else { end.date().tomorrow().ok()? };
+    let night = date.at(NIGHTLY_HOUR, 0, 0, 0).to_zoned_datetime(zone).ok()?;
     u64::try_from(night.timestamp().as_millisecond()).ok().map(Time)
 }

@@ -10,7 +10,7 @@ use holdfast_store::rows::Rows;
 use super::reading::RollupReader;
 use super::{INTERVAL_ROWS_MAX, QueryError, Selection};
 use crate::reports::local::Period;
-use crate::reports::metric::{Figure, Options, Subject};
+use crate::reports::metric::{Figure, FigureSource, Options};
 use crate::reports::{Day, IntervalRow, Quarter, Vector};
 use crate::rows::{Range, intervals};
 
@@ -74,7 +74,7 @@ pub struct ContributionPage {
 pub struct DrillDown {
     pub selection: Selection,
     pub period: Period,
-    pub subject: Subject,
+    pub subject: FigureSource,
     pub options: Options,
     /// The most conversations in a page; at least 1.
     pub limit: usize,

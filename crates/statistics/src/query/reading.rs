@@ -19,13 +19,13 @@ const CONCURRENT_ROLLUP_READS: usize = 64;
 /// With more selected values than this, whole partitions are read instead of one range per value and day.
 const VALUE_RANGES_MAX: usize = 4;
 
-type Read<T> = Result<(T, Vec<Row>, Option<Range>), ReadError>;
+type PageResult<T> = Result<(T, Vec<Row>, Option<Range>), ReadError>;
 
 /// The pages of several ranges, in no particular order. Each comes with its range's label.
 pub(super) struct RangePages<'a, T> {
     rows: &'a dyn Rows,
     waiting: Vec<(T, Range)>,
-    running: FuturesUnordered<BoxFuture<'a, Read<T>>>,
+    running: FuturesUnordered<BoxFuture<'a, PageResult<T>>>,
     concurrency: usize,
 }
 
@@ -72,7 +72,7 @@ pub(super) struct RollupReader<'a> {
 impl<'a> RollupReader<'a> {
     /// Chooses the rollups that cover the selection.
     pub fn new(rows: &'a dyn Rows, selection: &'a Selection) -> Self {
-        Self { rows, selection, source: selection.source(), bytes_read: 0 }
+        Self { rows, selection, source: selection.rollup_source(), bytes_read: 0 }
     }
 
     /// `days` are consecutive and ascending.

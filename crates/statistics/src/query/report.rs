@@ -25,7 +25,7 @@ pub struct ReportRow {
 pub struct Report {
     pub period: Period,
     pub step: Option<Step>,
-    pub of: Option<Dimension>,
+    pub group_by: Option<Dimension>,
     /// Sorted by id and time. A grouped report omits empty rows; any other has a row for every interval.
     pub rows: Vec<ReportRow>,
     /// Everything in the rows, counted once.
@@ -40,7 +40,8 @@ pub async fn report(
     step: Option<Step>,
 ) -> Result<Report, QueryError> {
     let intervals = Intervals::new(period, step);
-    let mut sums = Sums { selection, intervals: &intervals, groups: BTreeMap::new(), rows: 0, total: None };
+    let mut sums =
+        Sums { selection, intervals: &intervals, groups: BTreeMap::new(), row_count: 0, total: None };
     if selection.group_by.is_some_and(Dimension::is_multivalued) {
         sums.total = Some(Vector::default());
     }
@@ -56,7 +57,7 @@ pub async fn report(
         sums.scan(rows, &mut reader, period).await?;
     }
     let (rows, total) = sums.finish().await;
-    Ok(Report { period: period.clone(), step, of: selection.group_by, rows, total })
+    Ok(Report { period: period.clone(), step, group_by: selection.group_by, rows, total })
 }
 
 /// The sums of a period for each value of a dimension, and within it for each of these units.
@@ -106,7 +107,7 @@ struct Sums<'a> {
     intervals: &'a Intervals,
     /// By id and position of the interval.
     groups: BTreeMap<String, BTreeMap<usize, Vector>>,
-    rows: usize,
+    row_count: usize,
     /// Kept only if rows overlap. Otherwise it is cheaper to sum the rows at the end.
     total: Option<Vector>,
 }
@@ -115,9 +116,9 @@ impl Sums<'_> {
     fn row(&mut self, id: &str, position: usize) -> Result<&mut Vector, QueryError> {
         match entry_or_default(&mut self.groups, id).entry(position) {
             Entry::Occupied(row) => Ok(row.into_mut()),
-            Entry::Vacant(_) if self.rows == REPORT_ROWS_MAX => Err(QueryError::TooManyRows),
+            Entry::Vacant(_) if self.row_count == REPORT_ROWS_MAX => Err(QueryError::TooManyRows),
             Entry::Vacant(row) => {
-                self.rows += 1;
+                self.row_count += 1;
                 Ok(row.insert(Vector::default()))
             }
         }
@@ -190,7 +191,7 @@ impl Sums<'_> {
     }
 
     async fn finish(self) -> (Vec<ReportRow>, Vector) {
-        let mut rows = Vec::with_capacity(self.rows);
+        let mut rows = Vec::with_capacity(self.row_count);
         let mut sum = Vector::default();
         for (id, vectors) in self.groups {
             for (position, vector) in vectors {

@@ -39,12 +39,12 @@ pub(super) struct RollupSource<'a> {
 }
 
 impl Selection {
-    fn names(&self, dimension: Dimension) -> bool {
+    fn uses_dimension(&self, dimension: Dimension) -> bool {
         self.group_by == Some(dimension) || self.filters.contains_key(&dimension)
     }
 
     fn uses_conversation_totals(&self) -> bool {
-        self.names(Dimension::Tag) || self.names(Dimension::MissedDeadline)
+        self.uses_dimension(Dimension::Tag) || self.uses_dimension(Dimension::MissedDeadline)
     }
 
     fn ids_of(&self, dimension: Dimension) -> Option<&BTreeSet<String>> {
@@ -80,9 +80,10 @@ impl Selection {
         }
     }
 
-    pub(super) fn source(&self) -> RollupSource<'_> {
+    pub(super) fn rollup_source(&self) -> RollupSource<'_> {
         let values = |dimension| self.filters.get(&dimension).or_else(|| self.ids_of(dimension));
-        let named = || DIMENSIONS_BY_SELECTIVITY.into_iter().filter(|dimension| self.names(*dimension));
+        let named =
+            || DIMENSIONS_BY_SELECTIVITY.into_iter().filter(|dimension| self.uses_dimension(*dimension));
         let usable = || named().filter(|each| each.is_multivalued() == self.uses_conversation_totals());
         let narrowed = usable().find(|dimension| values(*dimension).is_some());
         let dimension = narrowed.or_else(|| usable().next()).unwrap_or(Dimension::Unit);

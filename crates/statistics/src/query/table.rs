@@ -85,7 +85,7 @@ impl Report {
                 ("local_date", Kind::Date),
             ],
         };
-        let of = self.of.map(|dimension| (dimension.name(), Kind::Text));
+        let of = self.group_by.map(|dimension| (dimension.name(), Kind::Text));
         let all = of.into_iter().chain(time.iter().copied()).chain([("zone", Kind::Text)]);
         all.map(|(name, kind)| Column::new(name, kind)).collect()
     }

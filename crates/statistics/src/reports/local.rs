@@ -46,7 +46,7 @@ impl PeriodError {
     }
 }
 
-fn shown(text: &str) -> String {
+fn truncate_input(text: &str) -> String {
     text.chars().take(SHOWN_CHARS_MAX).collect()
 }
 
@@ -62,7 +62,7 @@ impl Zone {
     /// Finds a zone by its name, in any case. An offset is not a zone, because it has no daylight saving time.
     pub fn named(name: &str) -> Result<Self, PeriodError> {
         let found = TimeZone::get(name).ok().filter(|zone| zone.iana_name().is_some());
-        found.map(Self).ok_or_else(|| PeriodError::UnknownZone(shown(name)))
+        found.map(Self).ok_or_else(|| PeriodError::UnknownZone(truncate_input(name)))
     }
 
     /// The name as the database spells it.
@@ -102,7 +102,7 @@ impl Zone {
 
     /// Parses `from` or `to`. A date as `to` means the end of that day.
     fn parse_boundary(&self, parameter: &'static str, text: &str) -> Result<Quarter, PeriodError> {
-        let invalid = || PeriodError::InvalidTime { parameter, text: shown(text) };
+        let invalid = || PeriodError::InvalidTime { parameter, text: truncate_input(text) };
         // The parser of dates would also accept a time, and drop it.
         if text.len() == "2026-03-01".len() {
             let date = text.parse::<Date>().map_err(|_| invalid())?;
@@ -149,8 +149,8 @@ impl Period {
 
     /// A quarter hour and some before it, in UTC. The length is cut to [`PERIOD_DAYS_MAX`].
     #[must_use]
-    pub fn recent(last: Quarter, earlier: u32) -> Self {
-        let start = last.0.saturating_sub(earlier.min(PERIOD_DAYS_MAX * Quarter::PER_DAY - 1));
+    pub fn recent(last: Quarter, past_quarters: u32) -> Self {
+        let start = last.0.saturating_sub(past_quarters.min(PERIOD_DAYS_MAX * Quarter::PER_DAY - 1));
         Self { zone: Zone(TimeZone::UTC), start: Quarter(start), end: last.next() }
     }
 

@@ -27,7 +27,7 @@ struct Entry {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Labeled {
+struct LabeledEntry {
     number: u16,
     label: Box<str>,
     value: u64,
@@ -39,7 +39,7 @@ pub struct Vector {
     /// Sorted by key.
     entries: Vec<Entry>,
     /// Sorted by number and label.
-    labeled: Vec<Labeled>,
+    labeled: Vec<LabeledEntry>,
 }
 
 fn key(measure: Measure) -> u32 {
@@ -102,13 +102,13 @@ impl Vector {
             position += 1;
         }
         match self.entries.get_mut(position) {
-            Some(held) if held.key == entry.key && entry.key & 1 == 1 => {
-                held.clock = held.clock.max(entry.clock);
-                held.business = held.business.max(entry.business);
+            Some(existing) if existing.key == entry.key && entry.key & 1 == 1 => {
+                existing.clock = existing.clock.max(entry.clock);
+                existing.business = existing.business.max(entry.business);
             }
-            Some(held) if held.key == entry.key => {
-                held.clock = held.clock.saturating_add(entry.clock);
-                held.business = held.business.saturating_add(entry.business);
+            Some(existing) if existing.key == entry.key => {
+                existing.clock = existing.clock.saturating_add(entry.clock);
+                existing.business = existing.business.saturating_add(entry.business);
             }
             _ => self.entries.insert(position, entry),
         }
@@ -119,27 +119,35 @@ impl Vector {
         if value == 0 {
             return;
         }
-        match self.labeled.binary_search_by(|held| (held.number, &*held.label).cmp(&(number, label))) {
+        match self
+            .labeled
+            .binary_search_by(|existing| (existing.number, &*existing.label).cmp(&(number, label)))
+        {
             Ok(position) => self.labeled[position].value = self.labeled[position].value.saturating_add(value),
-            Err(position) => self.labeled.insert(position, Labeled { number, label: label.into(), value }),
+            Err(position) => {
+                self.labeled.insert(position, LabeledEntry { number, label: label.into(), value })
+            }
         }
     }
 
     /// The measure's value, including all of its labeled parts.
     #[must_use]
     pub fn get(&self, measure: Measure, basis: TimeBasis) -> u64 {
-        let plain = match (self.entries.binary_search_by_key(&key(measure), |entry| entry.key), basis) {
+        let unlabeled = match (self.entries.binary_search_by_key(&key(measure), |entry| entry.key), basis) {
             (Ok(position), TimeBasis::Clock) => self.entries[position].clock,
             (Ok(position), TimeBasis::Business) => self.entries[position].business,
             (Err(_), _) => 0,
         };
-        self.labeled(measure).fold(plain, |sum, (_, value)| sum.saturating_add(value))
+        self.labeled(measure).fold(unlabeled, |sum, (_, value)| sum.saturating_add(value))
     }
 
     /// The measure's labeled parts, sorted by label.
     pub fn labeled(&self, measure: Measure) -> impl Iterator<Item = (&str, u64)> {
         let number = measure.number();
-        self.labeled.iter().filter(move |held| held.number == number).map(|held| (&*held.label, held.value))
+        self.labeled
+            .iter()
+            .filter(move |existing| existing.number == number)
+            .map(|existing| (&*existing.label, existing.value))
     }
 
     /// Whether every value is zero.

@@ -31,8 +31,8 @@ pub async fn read_interval(
     journal: &JournalId,
 ) -> Result<Option<Bytes>, ReadError> {
     let key = keys::journal(journal);
-    let one = Range { to: Some(key_after(&key)), from: key.into(), ..quarter_range(quarter) };
-    Ok(one.read_all(rows).await?.pop().map(|row| row.value))
+    let range = Range { to: Some(key_after(&key)), from: key.into(), ..quarter_range(quarter) };
+    Ok(range.read_all(rows).await?.pop().map(|row| row.value))
 }
 
 /// The encoded interval rows of a quarter hour, including emptied ones. Agents' journals come first.

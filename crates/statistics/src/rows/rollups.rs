@@ -18,7 +18,7 @@ use crate::reports::encoding::{DecodeError, Reader, put_bytes};
 use crate::reports::{Day, Dimension, IntervalRow, Quarter, Vector};
 
 const VERSION: u8 = 1;
-const EMPTY: Bytes = Bytes::from_static(&[VERSION]);
+const EMPTY_BODY: Bytes = Bytes::from_static(&[VERSION]);
 
 /// Reads in flight while a day is read or summed.
 const CONCURRENT_READS: usize = 4;
@@ -117,7 +117,12 @@ struct Series {
 
 impl Default for Series {
     fn default() -> Self {
-        Self { vectors: BTreeMap::new(), stored_quarters: EMPTY, stored_daily: EMPTY, is_verified: false }
+        Self {
+            vectors: BTreeMap::new(),
+            stored_quarters: EMPTY_BODY,
+            stored_daily: EMPTY_BODY,
+            is_verified: false,
+        }
     }
 }
 
@@ -137,22 +142,22 @@ impl Series {
         for vector in self.vectors.values() {
             sum.merge_encoded(vector).expect("the vector was encoded here, or decoded when it was read");
         }
-        if sum.is_empty() { EMPTY } else { encode([(0, &sum.encode()[..])].into_iter()) }
+        if sum.is_empty() { EMPTY_BODY } else { encode([(0, &sum.encode()[..])].into_iter()) }
     }
 }
 
 /// The encoded interval rows of one quarter hour.
-type Intervals = BTreeMap<JournalId, Bytes>;
+type EncodedRows = BTreeMap<JournalId, Bytes>;
 
 /// The only writer's copy of the interval rows of the newest quarter hours. Nearly every pass sums them, and
 /// reading them each time would cost the store the square of the traffic.
 #[derive(Default)]
 pub(crate) struct RecentIntervals {
-    quarters: BTreeMap<Quarter, Intervals>,
+    quarters: BTreeMap<Quarter, EncodedRows>,
 }
 
 impl RecentIntervals {
-    const QUARTERS: usize = 4;
+    const QUARTERS_MAX: usize = 4;
 
     /// Must be called for every interval row that is written.
     pub(crate) fn record_write(&mut self, quarter: Quarter, journal: &JournalId, row: &Bytes) {
@@ -161,21 +166,21 @@ impl RecentIntervals {
         }
     }
 
-    fn keep(&mut self, quarter: Quarter, rows: Intervals) {
+    fn keep(&mut self, quarter: Quarter, rows: EncodedRows) {
         self.quarters.insert(quarter, rows);
-        if self.quarters.len() > Self::QUARTERS {
+        if self.quarters.len() > Self::QUARTERS_MAX {
             self.quarters.pop_first();
         }
     }
 }
 
-async fn known_or_read(
+async fn cached_or_read(
     rows: &dyn Rows,
     quarter: Quarter,
-    known: Option<Intervals>,
-) -> Result<(Quarter, Intervals), ReadError> {
-    match known {
-        Some(known) => Ok((quarter, known)),
+    cached: Option<EncodedRows>,
+) -> Result<(Quarter, EncodedRows), ReadError> {
+    match cached {
+        Some(cached) => Ok((quarter, cached)),
         None => Ok((quarter, read_intervals(rows, quarter).await?.into_iter().collect())),
     }
 }
@@ -248,7 +253,7 @@ impl DayRollups {
     ) -> Result<Vec<(Quarter, JournalId)>, ReadError> {
         let mut reads = Vec::new();
         for quarter in self.day.quarters().filter(|quarter| self.is_damaged || quarters.contains(quarter)) {
-            reads.push(known_or_read(rows, quarter, recent.quarters.remove(&quarter)));
+            reads.push(cached_or_read(rows, quarter, recent.quarters.remove(&quarter)));
         }
         let mut reads = pin!(stream::iter(reads).buffered(CONCURRENT_READS));
         let mut undecodable = Vec::new();

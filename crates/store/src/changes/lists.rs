@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::scan::key_after;
-use super::{DAY, Subject};
+use super::{DAY_MS, Subject};
 use crate::journal::Unreadable;
 use crate::journal::record::index_partition;
 use crate::monthly;
@@ -38,7 +38,7 @@ impl MonthlyList {
             Self::Records => "all",
             Self::Items => "items",
         };
-        let start = at.0 - at.0 % DAY - DAY * u64::from(date.day().unsigned_abs() - 1);
+        let start = at.0 - at.0 % DAY_MS - DAY_MS * u64::from(date.day().unsigned_abs() - 1);
         (index_partition(name, &date.strftime("%Y-%m").to_string()), Time(start))
     }
 }
@@ -91,7 +91,7 @@ impl ListWalk {
     /// The whole list. It starts two days ahead, because an item's time may be in the future.
     #[must_use]
     pub fn all(list: MonthlyList, now: Time) -> Self {
-        Self::between(list, Time(0), now.plus(2 * DAY))
+        Self::between(list, Time(0), now.plus(2 * DAY_MS))
     }
 
     /// The time that the walk has reached, or `None` once it is finished. All newer entries have been

@@ -31,6 +31,6 @@ pub const CONFIRM_WITHIN_MS: u64 = 30_000;
 pub const SETTLED_AFTER_MS: u64 = 120_000;
 
 /// How long rows are kept, in milliseconds.
-pub const RETENTION_MS: u64 = 35 * DAY;
+pub const RETENTION_MS: u64 = 35 * DAY_MS;
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;

@@ -92,7 +92,7 @@ pub struct FeedReader {
     fresh_scan: FeedScan,
     /// The keys of the rows that the first scan has found and the second has not reached.
     seen_keys: BTreeSet<Bytes>,
-    waiting: BTreeMap<Subject, PendingChange>,
+    pending: BTreeMap<Subject, PendingChange>,
     /// The `since` of each change in the last batch, in case the consumer defers it.
     last_batch: BTreeMap<Subject, Time>,
     paused_until: BTreeMap<Subject, Time>,
@@ -107,7 +107,7 @@ impl FeedReader {
             settled_scan: start.clone(),
             fresh_scan: start,
             seen_keys: BTreeSet::new(),
-            waiting: BTreeMap::new(),
+            pending: BTreeMap::new(),
             last_batch: BTreeMap::new(),
             paused_until: BTreeMap::new(),
         }
@@ -117,7 +117,7 @@ impl FeedReader {
     #[must_use]
     pub fn cursor(&self) -> FeedCursor {
         FeedCursor(
-            self.waiting
+            self.pending
                 .values()
                 .map(|waiting| waiting.oldest_row_at)
                 .fold(self.settled_scan.reached(), Time::min),
@@ -129,15 +129,15 @@ impl FeedReader {
     pub async fn read(&mut self, rows: &dyn Rows, now: Time, limit: usize) -> Result<FeedBatch, ReadError> {
         self.paused_until.retain(|_, until| *until > now);
         let mut is_current = false;
-        if self.waiting.len() < PENDING_SUBJECTS_MAX && self.ready_subjects(now).len() < limit {
+        if self.pending.len() < PENDING_SUBJECTS_MAX && self.ready_subjects(now).len() < limit {
             is_current = self.read_settled(rows, now).await? && self.read_fresh(rows, now).await?;
         }
         let mut ready = self.ready_subjects(now);
         ready.sort_unstable();
         let reached =
             if is_current { now } else { self.fresh_scan.reached().max(self.settled_scan.reached()) };
-        let as_of = ready.get(limit).map_or(reached, |(since, _)| reached.min(*since));
-        let has_more = ready.len() > limit || (!is_current && self.waiting.len() < PENDING_SUBJECTS_MAX);
+        let as_of = ready.get(limit).map_or(reached, |(oldest_row_at, _)| reached.min(*oldest_row_at));
+        let has_more = ready.len() > limit || (!is_current && self.pending.len() < PENDING_SUBJECTS_MAX);
         self.last_batch.clear();
         let changes =
             ready.into_iter().take(limit).filter_map(|(_, subject)| self.take(subject, now)).collect();
@@ -147,9 +147,9 @@ impl FeedReader {
     /// Takes back a change that the consumer cannot process now. It is returned again later, and the cursor
     /// stays before it.
     pub fn defer(&mut self, change: Change, now: Time) {
-        let since = self.last_batch.get(&change.subject).copied().unwrap_or(change.at);
+        let oldest_row_at = self.last_batch.get(&change.subject).copied().unwrap_or(change.at);
         self.paused_until.remove(&change.subject);
-        self.add(PendingChange { change, oldest_row_at: since, retry_at: now.plus(RETRY_DELAY_MS) });
+        self.add(PendingChange { change, oldest_row_at, retry_at: now.plus(RETRY_DELAY_MS) });
     }
 
     /// Continues the second scan, and returns whether it has reached the rows that are not yet settled.
@@ -188,7 +188,7 @@ impl FeedReader {
     }
 
     fn add(&mut self, new: PendingChange) {
-        match self.waiting.entry(new.change.subject.clone()) {
+        match self.pending.entry(new.change.subject.clone()) {
             Entry::Vacant(entry) => drop(entry.insert(new)),
             Entry::Occupied(mut entry) => {
                 let known = entry.get_mut();
@@ -205,17 +205,17 @@ impl FeedReader {
             *retry_at <= now
                 && !(change.state == ChangeState::Open && self.paused_until.contains_key(&change.subject))
         };
-        let ready = self.waiting.values().filter(is_ready);
+        let ready = self.pending.values().filter(is_ready);
         ready.map(|waiting| (waiting.oldest_row_at, waiting.change.subject.clone())).collect()
     }
 
     fn take(&mut self, subject: Subject, now: Time) -> Option<Change> {
-        let PendingChange { change, oldest_row_at: since, .. } = self.waiting.remove(&subject)?;
+        let PendingChange { change, oldest_row_at, .. } = self.pending.remove(&subject)?;
         if change.state == ChangeState::Open {
             self.paused_until
                 .insert(subject.clone(), now.plus(change.seq.0.saturating_mul(PAUSE_PER_EVENT_MS)));
         }
-        self.last_batch.insert(subject, since);
+        self.last_batch.insert(subject, oldest_row_at);
         Some(change)
     }
 }

@@ -5,11 +5,11 @@ use holdfast_base::limits;
 use holdfast_base::types::Time;
 
 use super::row::{PARTITION_SPAN_MS, partition, time_key};
-use super::{Change, DAY, FeedCursor, RETENTION_MS};
+use super::{Change, DAY_MS, FeedCursor, RETENTION_MS};
 use crate::journal::keys;
 use crate::rows::{Batch, Mutation, ReadError, Rows, Slice, Table, WriteError};
 
-const PARTITIONS_PER_CALL: u64 = DAY / PARTITION_SPAN_MS;
+const PARTITIONS_PER_CALL: u64 = DAY_MS / PARTITION_SPAN_MS;
 
 /// The partition of the row that records how far the feed has been deleted.
 const EXPIRY_PARTITION: Bytes = Bytes::from_static(b"expiry");
@@ -117,7 +117,7 @@ pub async fn delete_expired(rows: &dyn Rows, cursor: FeedCursor, now: Time) -> R
         reverse: false,
     };
     let Some(first) = rows.read(slice).await?.rows.first().map(|row| keys::parse_number(&row.value)) else {
-        return record_expiry(rows, cursor.time().0.saturating_sub(DAY) / PARTITION_SPAN_MS).await;
+        return record_expiry(rows, cursor.time().0.saturating_sub(DAY_MS) / PARTITION_SPAN_MS).await;
     };
     let end = (now.0.saturating_sub(RETENTION_MS).min(cursor.time().0) / PARTITION_SPAN_MS)
         .min(first + PARTITIONS_PER_CALL);

@@ -23,21 +23,21 @@ fn session(number: u8) -> JournalId {
     JournalId::Session(SessionId([number; 16]))
 }
 
-fn change(after: u64, number: u8, seq: u64, state: ChangeState) -> Change {
+fn change(offset_ms: u64, number: u8, seq: u64, state: ChangeState) -> Change {
     let subject = Subject::Journal(session(number));
-    Change { at: START.plus(after), subject, seq: Seq(seq), state, unit: "demo".into() }
+    Change { at: START.plus(offset_ms), subject, seq: Seq(seq), state, unit: "demo".into() }
 }
 
-fn archived(after: u64, number: u8) -> Change {
-    change(after, number, 9, ChangeState::Archived)
+fn archived(offset_ms: u64, number: u8) -> Change {
+    change(offset_ms, number, 9, ChangeState::Archived)
 }
 
 async fn put(rows: &dyn Rows, changes: &[Change]) {
     rows.write(Batch { mutations: changes.iter().map(Change::put).collect() }).await.unwrap();
 }
 
-async fn read(reader: &mut FeedReader, rows: &dyn Rows, after: u64) -> Vec<Change> {
-    reader.read(rows, START.plus(after), 100).await.unwrap().changes
+async fn read(reader: &mut FeedReader, rows: &dyn Rows, offset_ms: u64) -> Vec<Change> {
+    reader.read(rows, START.plus(offset_ms), 100).await.unwrap().changes
 }
 
 fn restarted(reader: &FeedReader) -> FeedReader {
@@ -146,7 +146,7 @@ async fn a_consumer_that_restarts_after_every_batch_catches_up_over_days() {
     let mut reader = FeedReader::new(FeedCursor::starting_at(START));
     let written: Vec<_> = (0..60).map(|number| archived(u64::from(number) * 3_700_000, number)).collect();
     put(&*rows, &written).await;
-    let now = START.plus(4 * DAY);
+    let now = START.plus(4 * DAY_MS);
     let mut found = Vec::new();
     loop {
         let batch = reader.read(&*rows, now, 7).await.unwrap();
@@ -163,7 +163,7 @@ async fn a_consumer_that_restarts_after_every_batch_catches_up_over_days() {
 #[tokio::test]
 async fn a_cursor_from_a_clock_that_was_ahead_does_not_hide_new_rows() {
     let rows = store();
-    let mut reader = FeedReader::new(FeedCursor::starting_at(START.plus(DAY)));
+    let mut reader = FeedReader::new(FeedCursor::starting_at(START.plus(DAY_MS)));
     put(&*rows, &[archived(0, 1)]).await;
     assert_eq!(read(&mut reader, &*rows, 1_000).await, [archived(0, 1)]);
 }
@@ -171,12 +171,12 @@ async fn a_cursor_from_a_clock_that_was_ahead_does_not_hide_new_rows() {
 #[tokio::test]
 async fn partitions_are_deleted_only_when_expired_and_behind_the_cursor() {
     let rows = store();
-    put(&*rows, &[archived(0, 1), archived(DAY, 2), archived(2 * DAY, 3)]).await;
+    put(&*rows, &[archived(0, 1), archived(DAY_MS, 2), archived(2 * DAY_MS, 3)]).await;
     let steps = [
         (0, 0, 3),
         (RETENTION_MS, RETENTION_MS, 3),
-        (DAY, 2 * RETENTION_MS, 2),
-        (9 * DAY, RETENTION_MS + 2 * DAY, 1),
+        (DAY_MS, 2 * RETENTION_MS, 2),
+        (9 * DAY_MS, RETENTION_MS + 2 * DAY_MS, 1),
     ];
     for (cursor, now, left) in steps {
         for _ in 0..3 {
@@ -184,7 +184,7 @@ async fn partitions_are_deleted_only_when_expired_and_behind_the_cursor() {
                 .await
                 .unwrap();
         }
-        let mut scan = FeedScan::new(START, START.plus(3 * DAY));
+        let mut scan = FeedScan::new(START, START.plus(3 * DAY_MS));
         let mut found = 0;
         while !scan.is_finished() {
             found += scan.next(&*rows, 1).await.unwrap().len();
@@ -212,7 +212,7 @@ async fn lists_are_walked_newest_first_across_months_and_restarts() {
         ("2026-01", february.shifted(-1)),
         ("2023-11", Time(1_700_000_000_000)),
     ];
-    let items = [START.plus(DAY), START, START, Time(1_000_000_000_000), Time(0)];
+    let items = [START.plus(DAY_MS), START, START, Time(1_000_000_000_000), Time(0)];
     let listed = records.iter().map(|(month, at)| record::put_index_row("all", month, *at, &session(1), 1));
     let mutations = listed.chain(items.iter().zip(1..).map(|(at, id)| list_item(EntryId(id), *at))).collect();
     rows.write(Batch { mutations }).await.unwrap();

@@ -46,13 +46,13 @@ impl HistoryRow {
 }
 
 impl ContactReader {
-    /// All history rows of a contact and its members, except those of the conversations in `keep`.
+    /// All history rows of a contact and its members, except those of the conversations in `except`.
     pub async fn whole_history(
         &self,
         contact: &Contact,
-        keep: &[SessionId],
+        except: &[SessionId],
     ) -> Result<Vec<HistoryRow>, ReadError> {
-        let keep = keep.iter().collect::<BTreeSet<_>>();
+        let except = except.iter().collect::<BTreeSet<_>>();
         let mut found = Vec::new();
         let mut partitions = Vec::new();
         for profile in contact.profiles() {
@@ -65,7 +65,7 @@ impl ContactReader {
                 found.push(HistoryRow { profile, at, subject, unit });
             }
         }
-        found.retain(|row| row.session().is_none_or(|session| !keep.contains(&session)));
+        found.retain(|row| row.session().is_none_or(|session| !except.contains(&session)));
         Ok(found)
     }
 
@@ -79,7 +79,7 @@ impl ContactReader {
     pub async fn changed_at(&self, profile: ContactId) -> Result<Option<Time>, ReadError> {
         let page = self.page(Table::Contacts, keys::list(profile), id_key(profile), 1).await?;
         let row = page.rows.first().filter(|row| row.clustering == id_key(profile));
-        row.map(|row| decode(&row.value).map(|ListValue { changed }| changed)).transpose()
+        row.map(|row| decode(&row.value).map(|ListValue { changed_at: changed }| changed)).transpose()
     }
 
     /// One page of the profiles whose id starts with the byte `bucket` and whose last change precedes
@@ -97,7 +97,7 @@ impl ContactReader {
         let mut last = None;
         for row in &page.rows {
             let Ok(id) = row.clustering[..].try_into().map(ContactId) else { continue };
-            let ListValue { changed } = decode(&row.value)?;
+            let ListValue { changed_at: changed } = decode(&row.value)?;
             found.extend((changed < before).then_some(id));
             last = Some(id);
         }
@@ -105,8 +105,8 @@ impl ContactReader {
     }
 
     /// Whether a contact still has rows to erase. Emptied profiles do not count, nor do the history rows of
-    /// the conversations in `keep`.
-    pub async fn has_remnants(&self, id: ContactId, keep: &[SessionId]) -> Result<bool, ReadError> {
+    /// the conversations in `except`.
+    pub async fn has_remnants(&self, id: ContactId, except: &[SessionId]) -> Result<bool, ReadError> {
         let Some(contact) = self.stored_or_erased(id).await? else { return Ok(false) };
         for profile in contact.profiles() {
             let is_listed = self.changed_at(profile.id).await?.is_some();
@@ -117,7 +117,7 @@ impl ContactReader {
                 return Ok(true);
             }
         }
-        Ok(!self.whole_history(&contact, keep).await?.is_empty())
+        Ok(!self.whole_history(&contact, except).await?.is_empty())
     }
 }
 

@@ -88,7 +88,7 @@ impl HistoryEntry {
     fn cursor(&self) -> HistoryCursor {
         match self {
             Self::Conversation { head, .. } => {
-                HistoryCursor { at: head.started, subject: Subject::Conversation(head.id) }
+                HistoryCursor { at: head.started_at, subject: Subject::Conversation(head.id) }
             }
             Self::Item(item) => HistoryCursor { at: item.at, subject: Subject::Item(item.id) },
         }
@@ -110,7 +110,7 @@ impl ContactReader {
             return self.derived_history(contact, query).await;
         }
         let limit = query.limit.clamp(1, limits::HISTORY_ENTRIES_PER_PAGE);
-        let batch = ROWS_PER_READ_MIN.max(limit + 1);
+        let batch_size = ROWS_PER_READ_MIN.max(limit + 1);
         let mut years = Vec::from_iter(contact.history_years());
         years.retain(|year| query.cursor.is_none_or(|cursor| *year <= Year::containing(cursor.at)));
         let mut entries = Vec::new();
@@ -118,8 +118,8 @@ impl ContactReader {
         let mut examined = 0;
         while !years.is_empty() {
             let older = years.len().saturating_sub(CONCURRENT_YEAR_READS);
-            let rows = self.history_rows(contact, &years[older..], after, batch).await?;
-            if rows.len() < batch {
+            let rows = self.history_rows(contact, &years[older..], after, batch_size).await?;
+            if rows.len() < batch_size {
                 years.truncate(older);
             }
             examined += rows.len();
@@ -176,19 +176,24 @@ impl ContactReader {
         Ok(HistoryPage { entries: entry.into_iter().collect(), cursor: None })
     }
 
-    /// The next `batch` history rows of all members in these years, each with its unit.
+    /// The next `batch_size` history rows of all members in these years, each with its unit.
     async fn history_rows(
         &self,
         contact: &Contact,
         years: &[Year],
         after: Option<HistoryCursor>,
-        batch: usize,
+        batch_size: usize,
     ) -> Result<Vec<(HistoryCursor, String)>, ReadError> {
         let from = after.map(HistoryCursor::next_key).unwrap_or_default();
         let mut reads = Vec::new();
         for profile in contact.profiles() {
             for year in years.iter().filter(|year| profile.history_years.contains(year)) {
-                reads.push(self.page(Table::Contacts, keys::history(profile.id, *year), from.clone(), batch));
+                reads.push(self.page(
+                    Table::Contacts,
+                    keys::history(profile.id, *year),
+                    from.clone(),
+                    batch_size,
+                ));
             }
         }
         let mut merged = BTreeMap::new();
@@ -198,7 +203,7 @@ impl ContactReader {
                 merged.insert(row.clustering, (HistoryCursor { at, subject }, unit));
             }
         }
-        Ok(merged.into_values().take(batch).collect())
+        Ok(merged.into_values().take(batch_size).collect())
     }
 
     /// The entry that a history row refers to, if its link or item agrees with the row.

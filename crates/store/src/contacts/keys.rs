@@ -77,7 +77,7 @@ impl Hasher {
             .iter()
             .flat_map(|name| names::index_terms(name))
             .map(|term| self.name_term(&term, digit));
-        let replaced = profile.replaced.iter().map(|it| &it.identifier);
+        let replaced = profile.replaced_identifiers.iter().map(|it| &it.identifier);
         profile
             .identifiers
             .iter()
@@ -87,11 +87,11 @@ impl Hasher {
             .collect()
     }
 
-    /// The id of a contact that is created from an identifier. `n` is the number of contacts that were
+    /// The id of a contact that is created from an identifier. `ordinal` is the number of contacts that were
     /// previously created from the same identifier.
     #[must_use]
-    pub fn contact_id(&self, origin: &Identifier, n: u128) -> ContactId {
-        let parts = [self.identifier_term(origin).to_be_bytes(), n.to_be_bytes()];
+    pub fn contact_id(&self, origin: &Identifier, ordinal: u128) -> ContactId {
+        let parts = [self.identifier_term(origin).to_be_bytes(), ordinal.to_be_bytes()];
         ContactId(self.hash("contact", &[&parts[0], &parts[1]]).to_be_bytes())
     }
 

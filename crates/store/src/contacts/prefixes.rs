@@ -73,7 +73,7 @@ impl PrefixRow {
 
 struct PrefixLocation {
     shortest_prefix_hash: u128,
-    head_chars: usize,
+    shortest_prefix_chars: usize,
     /// No byte is 0 or 255.
     path: Vec<u8>,
 }
@@ -84,12 +84,12 @@ impl PrefixLocation {
             KeyKind::Name => "name prefix",
             KeyKind::Identifier => "identifier prefix",
         };
-        let head_chars = kind.prefix_chars_min(text).min(text.chars().count());
-        let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]).skip(head_chars);
+        let shortest_prefix_chars = kind.prefix_chars_min(text).min(text.chars().count());
+        let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]).skip(shortest_prefix_chars);
         let mut hashes = ends.map(|end| hasher.hash(purpose, &[&text.as_bytes()[..end]]));
         let shortest_prefix_hash = hashes.next().expect("the shortest prefix is never longer than the text");
         let path = hashes.take(PATH_BYTES).map(|hash| hash.to_be_bytes()[0].clamp(1, 254)).collect();
-        Self { shortest_prefix_hash, head_chars, path }
+        Self { shortest_prefix_hash, shortest_prefix_chars, path }
     }
 
     fn partition(&self, part: u8) -> Bytes {
@@ -99,7 +99,7 @@ impl PrefixLocation {
     /// The mask bit for a word that ends after `chars` characters. All words that end beyond the path share
     /// the last bit.
     fn end_bit(&self, chars: usize) -> u16 {
-        chars.checked_sub(self.head_chars).map_or(0, |length| 1 << length.min(PATH_BYTES))
+        chars.checked_sub(self.shortest_prefix_chars).map_or(0, |length| 1 << length.min(PATH_BYTES))
     }
 }
 
@@ -108,12 +108,12 @@ impl Hasher {
     #[must_use]
     pub fn prefix_rows(&self, profile: &Profile) -> BTreeSet<PrefixRow> {
         let row = |key: SearchKey| {
-            let mut place = PrefixLocation::new(self, key.kind, &key.text);
-            place.path.resize(PATH_BYTES, 0);
-            let ends = key.word_ends.iter().fold(0_u16, |bits, end| bits | place.end_bit(*end));
+            let mut location = PrefixLocation::new(self, key.kind, &key.text);
+            location.path.resize(PATH_BYTES, 0);
+            let ends = key.word_ends.iter().fold(0_u16, |bits, end| bits | location.end_bit(*end));
             PrefixRow {
-                partition: place.partition(profile.id.0[0] / PARTITIONS_PER_NAME),
-                clustering: [&place.path[..], &ends.to_be_bytes(), &profile.id.0].concat().into(),
+                partition: location.partition(profile.id.0[0] / PARTITIONS_PER_NAME),
+                clustering: [&location.path[..], &ends.to_be_bytes(), &profile.id.0].concat().into(),
             }
         };
         SearchKey::for_profile(profile).map(row).collect()
@@ -128,27 +128,27 @@ pub(super) struct Candidates {
 impl ContactReader {
     /// Reads the progress of the prefix backfill.
     pub async fn prefix_progress(&self) -> Result<PrefixBackfill, ReadError> {
-        Ok(self.single(BACKFILL_PROGRESS_PARTITION).await?.unwrap_or_default())
+        Ok(self.read_single_row(BACKFILL_PROGRESS_PARTITION).await?.unwrap_or_default())
     }
 
     pub(super) async fn listed_by_prefix(&self, probe: &Probe) -> Result<Candidates, ReadError> {
         if probe.is_initial() {
             return Ok(Candidates { ids: BTreeSet::new(), is_complete: false });
         }
-        let place = PrefixLocation::new(&self.hasher, probe.kind, &probe.text);
+        let location = PrefixLocation::new(&self.hasher, probe.kind, &probe.text);
         let read = |part: u8| {
             self.rows.read(Slice {
                 table: Table::Contacts,
-                partition: place.partition(part),
-                from: place.path.clone().into(),
-                to: Some([&place.path[..], &[u8::MAX]].concat().into()),
+                partition: location.partition(part),
+                from: location.path.clone().into(),
+                to: Some([&location.path[..], &[u8::MAX]].concat().into()),
                 limit: ROWS_PER_PARTITION_MAX,
                 bytes_max: holdfast_base::limits::PAGE_BYTES,
                 reverse: false,
             })
         };
         let pages = try_join_all((0..PARTITIONS_PER_NAME).map(read)).await?;
-        let end = place.end_bit(probe.text.chars().count());
+        let end = location.end_bit(probe.text.chars().count());
         let ids = pages.iter().flat_map(|page| &page.rows).filter_map(|row| {
             let (ends, id) = row.clustering.get(PATH_BYTES..)?.split_first_chunk::<2>()?;
             let is_match = probe.is_prefix || u16::from_be_bytes(*ends) & end != 0;

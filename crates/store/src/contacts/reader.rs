@@ -93,8 +93,8 @@ impl ContactReader {
     /// a member.
     async fn survivor(&self, mut profile: Profile, fetched: &mut ProfileCache) -> Result<Profile, ReadError> {
         for _ in 0..2 * limits::MERGED_MEMBERS_MAX {
-            let Some(named) = profile.merged_into else { break };
-            match self.fetch(&[named], fetched).await?.pop() {
+            let Some(parent_id) = profile.merged_into else { break };
+            match self.fetch(&[parent_id], fetched).await?.pop() {
                 Some(parent) if parent.has_member(profile.id) => profile = parent,
                 Some(_) | None => break,
             }
@@ -104,7 +104,7 @@ impl ContactReader {
 
     /// One profile row.
     pub async fn profile(&self, id: ContactId) -> Result<Option<Profile>, ReadError> {
-        self.single(keys::profile(id)).await
+        self.read_single_row(keys::profile(id)).await
     }
 
     /// A conversation's link row, which names the profile that was selected.
@@ -172,7 +172,7 @@ impl ContactReader {
         policy.session_facts(
             head.id,
             &head.unit,
-            head.started,
+            head.started_at,
             &head.contact_attributes,
             head.signed_subject.as_deref(),
         )
@@ -202,24 +202,28 @@ impl ContactReader {
 
     /// An item.
     pub async fn item(&self, id: EntryId) -> Result<Option<ExternalItem>, ReadError> {
-        self.single(keys::item(id)).await
+        self.read_single_row(keys::item(id)).await
     }
 
     /// The backfill's progress; `None` before it has begun.
     pub async fn backfill(&self) -> Result<Option<Backfill>, ReadError> {
-        self.single(keys::BACKFILL_PARTITION).await
+        self.read_single_row(keys::BACKFILL_PARTITION).await
     }
 
     /// The two lists in `record_index` that hold the records with an attribute value. The backfill moves rows
     /// from the first list to the second, so the lists must be read in that order.
     pub async fn record_lists(
         &self,
-        clear: String,
+        unhashed_list: String,
         key: &str,
         value: &str,
     ) -> Result<Vec<String>, ReadError> {
         let is_running = self.backfill().await?.is_none_or(|backfill| !backfill.has_linked_all());
-        Ok(is_running.then_some(clear).into_iter().chain([self.hasher.record_list(key, value)]).collect())
+        Ok(is_running
+            .then_some(unhashed_list)
+            .into_iter()
+            .chain([self.hasher.record_list(key, value)])
+            .collect())
     }
 
     /// The first `limit` contacts that are listed under a search term. A listed profile does not necessarily
@@ -229,7 +233,7 @@ impl ContactReader {
         Ok(page.rows.iter().filter_map(|row| row.clustering[..].try_into().ok()).map(ContactId).collect())
     }
 
-    pub(super) async fn single<T: codec::Row<Store>>(
+    pub(super) async fn read_single_row<T: codec::Row<Store>>(
         &self,
         partition: Bytes,
     ) -> Result<Option<T>, ReadError> {

@@ -14,7 +14,7 @@ pub(super) const VERSION: u8 = 1;
 
 /// A note's key is never reused, so its timestamps are constant and its deletion is final.
 const NOTE_TIMESTAMP: u64 = 1;
-const NOTE_DELETED: u64 = 2;
+const NOTE_DELETE_TIMESTAMP: u64 = 2;
 
 /// The progress of the backfill, which links records from before feature level 3 to their contacts.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -64,7 +64,7 @@ pub(super) struct HistoryValue {
 #[derive(Row)]
 pub(super) struct ListValue {
     #[store(1)]
-    pub(super) changed: Time,
+    pub(super) changed_at: Time,
 }
 
 pub(super) fn encode(value: &impl Row<Store>) -> Bytes {
@@ -103,8 +103,8 @@ pub fn put_profile(profile: &Profile) -> Mutation {
 
 /// Records the time of a profile's last change in the list of all contacts.
 #[must_use]
-pub fn put_list_row(profile: &Profile, changed: Time) -> Mutation {
-    put(keys::list(profile.id), id_key(profile.id), encode(&ListValue { changed }), profile.stamp)
+pub fn put_list_row(profile: &Profile, changed_at: Time) -> Mutation {
+    put(keys::list(profile.id), id_key(profile.id), encode(&ListValue { changed_at }), profile.stamp)
 }
 
 /// Lists a profile under a search term.
@@ -138,16 +138,16 @@ fn put_history(contact: ContactId, (at, subject): (Time, Subject), unit: &str, s
 
 /// Adds a conversation to the history of the contact that it is linked to.
 #[must_use]
-pub fn put_session(conversation: &SessionFacts, link: &Link) -> Mutation {
-    let entry = (conversation.started_at, Subject::Conversation(conversation.session));
-    put_history(link.contact, entry, &conversation.unit, link.stamp)
+pub fn put_session(facts: &SessionFacts, link: &Link) -> Mutation {
+    let entry = (facts.started_at, Subject::Conversation(facts.session));
+    put_history(link.contact, entry, &facts.unit, link.stamp)
 }
 
 /// Removes a conversation from the history of a contact that it was linked to.
 #[must_use]
-pub fn delete_session(conversation: &SessionFacts, contact: ContactId, stamp: u64) -> Mutation {
-    let entry = keys::history_entry(conversation.started_at, Subject::Conversation(conversation.session));
-    delete(keys::history(contact, Year::containing(conversation.started_at)), entry, stamp)
+pub fn delete_session(facts: &SessionFacts, contact: ContactId, stamp: u64) -> Mutation {
+    let entry = keys::history_entry(facts.started_at, Subject::Conversation(facts.session));
+    delete(keys::history(contact, Year::containing(facts.started_at)), entry, stamp)
 }
 
 /// The history row of an item, its row in the list of all items, and the item. They are written in this order.
@@ -169,7 +169,7 @@ pub fn put_note(contact: ContactId, note: &Note) -> Mutation {
 /// Deletes a note.
 #[must_use]
 pub fn delete_note(contact: ContactId, note: EntryId) -> Mutation {
-    delete(keys::notes(contact), note_key(note), NOTE_DELETED)
+    delete(keys::notes(contact), note_key(note), NOTE_DELETE_TIMESTAMP)
 }
 
 /// Writes the backfill's progress with its stamp.

@@ -13,7 +13,7 @@ use super::prefixes::Candidates;
 use crate::rows::ReadError;
 
 const CONTACTS_PER_TERM_MAX: usize = 200;
-const LISTED_TOTAL: usize = 600;
+const CANDIDATES_TOTAL_MAX: usize = 600;
 /// Until all profiles have prefix rows, a search scans all profiles, provided that there are at most this
 /// many.
 const FULL_SCAN_PROFILES_MAX: usize = 2_000;
@@ -37,7 +37,8 @@ impl ContactReader {
         let is_former_holder =
             |contact: &Contact| is_in_scope(contact, units) && contact.has_replaced(identifiers);
         let former = async {
-            self.collect(self.listed_under(identifiers, CONTACTS_PER_TERM_MAX).await?, is_former_holder).await
+            self.load_matching(self.listed_under(identifiers, CONTACTS_PER_TERM_MAX).await?, is_former_holder)
+                .await
         };
         let (found, former) = try_join(self.search_current(identifiers, name, units), former).await?;
         Ok(if found.is_empty() { former } else { found })
@@ -53,7 +54,7 @@ impl ContactReader {
         let is_holder = |contact: &Contact| identifiers.iter().any(|one| contact.has_identifier(one));
         let Some(name) = name else {
             return self
-                .collect(listed.await?, |contact| is_in_scope(contact, units) && is_holder(contact))
+                .load_matching(listed.await?, |contact| is_in_scope(contact, units) && is_holder(contact))
                 .await;
         };
         let whole = SearchTerm::new(name, Vec::new());
@@ -68,7 +69,7 @@ impl ContactReader {
         let (mut listed, (mut listings, is_indexed)) = try_join(listed, self.candidates(&terms)).await?;
         listed.extend(listings.pop().into_iter().flat_map(|of_whole| of_whole.ids));
         let is_possible = |id: &ContactId| listings.iter().all(|it| !it.is_complete || it.ids.contains(id));
-        listed.extend(ranked(&listings).into_iter().filter(is_possible));
+        listed.extend(rank_candidates(&listings).into_iter().filter(is_possible));
         let has_prefix = words.iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial());
         let is_named = |held: &String| {
             names::matches(held, name) || (has_prefix && words.iter().all(|word| word.matches_name(held)))
@@ -77,7 +78,7 @@ impl ContactReader {
             is_in_scope(contact, units)
                 && (is_holder(contact) || whole.matches(contact) || contact.names().iter().any(is_named))
         };
-        self.collect_or_scan(listed, is_indexed, is_wanted).await
+        self.load_or_scan(listed, is_indexed, is_wanted).await
     }
 
     /// Searches the given units for contacts that hold one of the `readings` (possible interpretations) of a
@@ -93,9 +94,9 @@ impl ContactReader {
             return Ok(exact);
         };
         let (listings, is_indexed) = self.candidates(&[&term]).await?;
-        let listed = ranked(&listings);
+        let listed = rank_candidates(&listings);
         let is_wanted = |contact: &Contact| is_in_scope(contact, units) && term.matches_phone(contact);
-        self.collect_or_scan(listed, is_indexed, is_wanted).await
+        self.load_or_scan(listed, is_indexed, is_wanted).await
     }
 
     /// The contacts of these units that match any of the terms. Those that match more or rarer terms come first.
@@ -114,13 +115,13 @@ impl ContactReader {
         }
         let is_wanted =
             |contact: &Contact| is_in_scope(contact, units) && terms.iter().any(|term| term.matches(contact));
-        self.collect_or_scan(ranked(&listings), is_indexed, is_wanted).await
+        self.load_or_scan(rank_candidates(&listings), is_indexed, is_wanted).await
     }
 
     /// Finds each term's candidate profiles in two rounds of reads. Also returns whether all profiles have
     /// prefix rows.
     async fn candidates(&self, terms: &[&SearchTerm]) -> Result<(Vec<Candidates>, bool), ReadError> {
-        let reads: Vec<_> = terms.iter().map(|term| self.listing(term)).collect();
+        let reads: Vec<_> = terms.iter().map(|term| self.term_candidates(term)).collect();
         let (progress, mut listings) = try_join(self.prefix_progress(), try_join_all(reads)).await?;
         let mut reads = Vec::new();
         for (term, listing) in terms.iter().zip(&mut listings) {
@@ -131,7 +132,7 @@ impl ContactReader {
         Ok((listings, progress.is_finished()))
     }
 
-    async fn listing(&self, term: &SearchTerm) -> Result<Candidates, ReadError> {
+    async fn term_candidates(&self, term: &SearchTerm) -> Result<Candidates, ReadError> {
         let probes: Vec<_> = term.probes.iter().map(|probe| self.listed_by_prefix(probe)).collect();
         let (holders, listings) =
             try_join(self.listed_under(&term.identifiers, CONTACTS_PER_TERM_MAX), try_join_all(probes))
@@ -157,16 +158,16 @@ impl ContactReader {
         Ok(())
     }
 
-    async fn collect_or_scan(
+    async fn load_or_scan(
         &self,
         mut listed: Vec<ContactId>,
         is_indexed: bool,
         is_wanted: impl Fn(&Contact) -> bool,
     ) -> Result<Vec<Contact>, ReadError> {
         let all = if is_indexed { Vec::new() } else { self.all_if_few().await? };
-        let limit = LISTED_TOTAL.max(all.len());
+        let limit = CANDIDATES_TOTAL_MAX.max(all.len());
         listed.extend(all);
-        self.collect_first(listed, limit, is_wanted).await
+        self.load_first_matching(listed, limit, is_wanted).await
     }
 
     /// Every profile, or none if there are more than [`FULL_SCAN_PROFILES_MAX`].
@@ -189,7 +190,7 @@ impl ContactReader {
     /// The contacts of any unit that hold one of the identifiers.
     pub async fn holders(&self, identifiers: &[Identifier]) -> Result<Vec<Contact>, ReadError> {
         let listed = self.listed_under(identifiers, limits::CANDIDATES_MAX).await?;
-        self.collect(listed, |contact| identifiers.iter().any(|one| contact.has_identifier(one))).await
+        self.load_matching(listed, |contact| identifiers.iter().any(|one| contact.has_identifier(one))).await
     }
 
     /// The contacts of any unit that share a current or replaced identifier with this one, including itself.
@@ -200,7 +201,7 @@ impl ContactReader {
         let is_related = |other: &Contact| {
             other.has_replaced(&identifiers) || identifiers.iter().any(|one| other.has_identifier(one))
         };
-        self.collect(listed, is_related).await
+        self.load_matching(listed, is_related).await
     }
 
     /// Other contacts of these units that share an identifier with this one.
@@ -214,32 +215,33 @@ impl ContactReader {
                 && other.is_visible_in(units)
                 && identifiers.iter().any(|one| other.has_identifier(one))
         };
-        self.collect(listed, is_wanted).await
+        self.load_matching(listed, is_wanted).await
     }
 
     async fn listed_under(
         &self,
         identifiers: &[Identifier],
-        per_term: usize,
+        limit_per_term: usize,
     ) -> Result<Vec<ContactId>, ReadError> {
         let terms: Vec<u128> = identifiers.iter().flat_map(|one| self.hasher.lookup_terms(one)).collect();
         let mut listed = Vec::new();
-        for terms in terms.chunks(LISTED_TOTAL) {
-            let ids = try_join_all(terms.iter().map(|term| self.ids_under_term(*term, per_term))).await?;
+        for terms in terms.chunks(CANDIDATES_TOTAL_MAX) {
+            let ids =
+                try_join_all(terms.iter().map(|term| self.ids_under_term(*term, limit_per_term))).await?;
             listed.extend(ids.into_iter().flatten());
         }
         Ok(listed)
     }
 
-    async fn collect(
+    async fn load_matching(
         &self,
         listed: Vec<ContactId>,
         is_wanted: impl Fn(&Contact) -> bool,
     ) -> Result<Vec<Contact>, ReadError> {
-        self.collect_first(listed, LISTED_TOTAL, is_wanted).await
+        self.load_first_matching(listed, CANDIDATES_TOTAL_MAX, is_wanted).await
     }
 
-    async fn collect_first(
+    async fn load_first_matching(
         &self,
         mut listed: Vec<ContactId>,
         limit: usize,
@@ -252,7 +254,7 @@ impl ContactReader {
         let mut survivors = BTreeSet::new();
         let (first, rest) = listed.split_at(listed.len().min(CONCURRENT_READS));
         let mut rounds = vec![first];
-        rounds.extend(rest.chunks(LISTED_TOTAL));
+        rounds.extend(rest.chunks(CANDIDATES_TOTAL_MAX));
         for ids in rounds {
             let contacts = try_join_all(ids.iter().map(|id| self.stored_contact(*id))).await?;
             found.extend(
@@ -269,7 +271,7 @@ impl ContactReader {
 
 /// Ranks the listed profiles by total weight, highest first. Each listing divides the same weight among its
 /// profiles, so a match on a rare term counts for more.
-fn ranked(listings: &[Candidates]) -> Vec<ContactId> {
+fn rank_candidates(listings: &[Candidates]) -> Vec<ContactId> {
     const WEIGHT: usize = 1 << 20;
     let mut weights: BTreeMap<ContactId, usize> = BTreeMap::new();
     for listing in listings {

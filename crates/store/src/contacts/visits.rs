@@ -18,7 +18,7 @@ const CONCURRENT_READS: usize = 32;
 
 impl ContactReader {
     /// The newest [`limits::SEARCHED_SESSIONS_MAX`] conversations of a contact that are not in `except`, newest first.
-    pub async fn visits(
+    pub async fn linked_sessions(
         &self,
         contact: &Contact,
         except: &[SessionId],
@@ -28,8 +28,8 @@ impl ContactReader {
         let sessions: Vec<SessionId> =
             rows.iter().filter_map(HistoryRow::session).take(limits::SEARCHED_SESSIONS_MAX).collect();
         let mut visits = Vec::new();
-        for some in sessions.chunks(CONCURRENT_READS) {
-            let reads: Vec<_> = some.iter().map(|session| self.visit(contact, *session)).collect();
+        for batch in sessions.chunks(CONCURRENT_READS) {
+            let reads: Vec<_> = batch.iter().map(|session| self.linked_session(contact, *session)).collect();
             visits.extend(try_join_all(reads).await?.into_iter().flatten().map(|(_, visit)| visit));
         }
         Ok(visits)
@@ -37,7 +37,7 @@ impl ContactReader {
 
     /// The id of a conversation's profile and the values that the conversation supplied, or `None` if the
     /// conversation does not belong to this contact.
-    pub async fn visit(
+    pub async fn linked_session(
         &self,
         contact: &Contact,
         session: SessionId,
@@ -60,19 +60,18 @@ impl ContactReader {
         for address in &profile.identifiers {
             if address.kind == IdentifierKind::Channel && Some(&address.scope) == head.channel.as_ref() {
                 let forms = profile.identifiers.iter().filter(|held| held.value == address.value);
-                let unproven = |held| Identifier { verified: false, ..held };
-                supplied.identifiers.extend(forms.cloned().map(unproven));
+                let unverified = |held| Identifier { verified: false, ..held };
+                supplied.identifiers.extend(forms.cloned().map(unverified));
             }
         }
         supplied
     }
 
     /// Describes the removal of a conversation from its linked profile.
-    pub fn departure(&self, conversation: &SessionFacts, link: &Link) -> DepartingSession {
-        let is_untracked =
-            link.supplied_values.is_none() || link.contact == ContactId::from(conversation.session);
-        let untracked = is_untracked.then(|| self.hasher.identify_request_id(conversation.session));
-        DepartingSession { visit: link.visit(conversation), untracked_request_id: untracked }
+    pub fn departure(&self, facts: &SessionFacts, link: &Link) -> DepartingSession {
+        let is_untracked = link.supplied_values.is_none() || link.contact == ContactId::from(facts.session);
+        let untracked = is_untracked.then(|| self.hasher.identify_request_id(facts.session));
+        DepartingSession { linked: link.linked_session(facts), untracked_request_id: untracked }
     }
 
     /// Computes the contact without the values that these conversations supplied. Nothing is written.
@@ -81,16 +80,16 @@ impl ContactReader {
         mut contact: Contact,
         excluded: &[SessionFacts],
     ) -> Result<Contact, ReadError> {
-        let sessions: Vec<SessionId> = excluded.iter().map(|conversation| conversation.session).collect();
+        let sessions: Vec<SessionId> = excluded.iter().map(|facts| facts.session).collect();
         let mut departures: BTreeMap<ContactId, Vec<DepartingSession>> = BTreeMap::new();
-        for conversation in excluded {
-            let own = || Link::new(conversation.session.into(), false, 0);
-            let link = self.link(conversation.session).await?.unwrap_or_else(own);
-            departures.entry(link.contact).or_default().push(self.departure(conversation, &link));
+        for facts in excluded {
+            let own = || Link::new(facts.session.into(), false, 0);
+            let link = self.link(facts.session).await?.unwrap_or_else(own);
+            departures.entry(link.contact).or_default().push(self.departure(facts, &link));
         }
         for (id, departures) in departures {
             let Some(profile) = contact.profile(id) else { continue };
-            let remaining = self.visits(&Contact::single(profile.clone()), &sessions).await?;
+            let remaining = self.linked_sessions(&Contact::single(profile.clone()), &sessions).await?;
             for departure in &departures {
                 let mut taken = BTreeMap::new();
                 contact
@@ -109,7 +108,7 @@ impl ContactReader {
         };
         let request = self.hasher.identify_request_id(head.id);
         let mut ids: Vec<ContactId> = link.original_contact.into_iter().chain([head.id.into()]).collect();
-        let certain = ids.len();
+        let certain_count = ids.len();
         if link.original_contact.is_none()
             && let Some(strongest) = self.session_facts(head).identifiers.first()
         {
@@ -126,7 +125,7 @@ impl ContactReader {
             }
             let Some(contact) = self.stored_contact(id).await? else { continue };
             let profile = contact.survivor();
-            if (index < certain || profile.applied_request(request).is_some())
+            if (index < certain_count || profile.applied_request(request).is_some())
                 && contact.members().is_empty()
                 && profile.describes_only(head.id, request)
                 && self.whole_history(&contact, &[head.id]).await?.is_empty()

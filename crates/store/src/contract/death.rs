@@ -18,10 +18,10 @@ pub async fn archiving_is_final(case: &Case) {
     for body in [&b"a"[..], &big, &big, b"end"] {
         assert_eq!(owner.commit(&id, &[body]).await, Ok(true));
     }
-    let late: Vec<_> = owner.writes(&id).iter().flat_map(|write| write.mutations.clone()).collect();
+    let late_writes: Vec<_> = owner.writes(&id).iter().flat_map(|write| write.mutations.clone()).collect();
     let proof = owner.write_record(&id).await.expect_ok();
     assert_eq!((proof.part_count, proof.last_seq), (2, Seq(4)));
-    assert_eq!(events(case, &id, proof.part_count).await, [&b"a"[..], &big, &big, b"end"]);
+    assert_eq!(record_events(case, &id, proof.part_count).await, [&b"a"[..], &big, &big, b"end"]);
     owner.delete_journal(&id, proof.last_seq).await;
     assert!(owner.unlist_archived(&id).await);
     let mut next = case.owner(2);
@@ -32,7 +32,7 @@ pub async fn archiving_is_final(case: &Case) {
     assert!(read.epoch_starts.is_empty() && read.checkpoint.is_none(), "only the record remains");
     // A retry that arrives after archiving. The store may keep its rows, but the record takes precedence
     // (rule 17).
-    assert!(try_deliver(&*case.rows, late).await);
+    assert!(try_deliver(&*case.rows, late_writes).await);
     assert_eq!(next.open(&id).await, Ok(Opened::Archived(proof)));
 }
 
@@ -43,9 +43,9 @@ pub async fn rewritten_part(case: &Case) {
     owner.open(&id).await.expect_ok();
     assert_eq!(owner.commit(&id, &[b"secret"]).await, Ok(true));
     let proof = owner.write_record(&id).await.expect_ok();
-    for (k, body) in [(1, b"***ret"), (2, b"******")] {
-        rewrite(case, &id, 1, k, body).await;
-        assert_eq!(events(case, &id, proof.part_count).await, [body]);
+    for (counter, body) in [(1, b"***ret"), (2, b"******")] {
+        rewrite(case, &id, 1, counter, body).await;
+        assert_eq!(record_events(case, &id, proof.part_count).await, [body]);
     }
 }
 
@@ -59,14 +59,14 @@ pub async fn late_writes_lose_to_a_rewrite(case: &Case) {
     assert_eq!(owner.commit(&id, &[b"secret"]).await, Ok(true));
     rewrite(case, &id, 2, 1, b"***ret").await;
     owner.write_record(&id).await.expect_ok();
-    assert_eq!(events(case, &id, 1).await, [b"***ret"], "the archiver must not undo the rewrite");
+    assert_eq!(record_events(case, &id, 1).await, [b"***ret"], "the archiver must not undo the rewrite");
     rewrite(case, &id, 3, 1, b"******").await;
     rewrite(case, &id, 2, 9, b"***re*").await;
-    assert_eq!(events(case, &id, 1).await, [b"******"], "an evicted owner must not undo the rewrite");
+    assert_eq!(record_events(case, &id, 1).await, [b"******"], "an evicted owner must not undo the rewrite");
 }
 
-async fn rewrite(case: &Case, id: &JournalId, epoch: u32, k: u32, body: &[u8]) {
-    let stamp = lists::stamp(Epoch::new(case.first_generation, epoch), k);
+async fn rewrite(case: &Case, id: &JournalId, epoch: u32, counter: u32, body: &[u8]) {
+    let stamp = lists::stamp(Epoch::new(case.first_generation, epoch), counter);
     let part = record::rewrite_part(id, 1, &[(Seq(1), body.to_vec().into())], stamp);
     assert!(try_deliver(&*case.rows, vec![part]).await);
 }
@@ -96,15 +96,15 @@ pub async fn resumes_deletion(case: &Case) {
         assert!(next.unlist_archived(&id).await);
         assert!(!next.read_active().await.expect_ok().contains(&id));
         assert_eq!(next.open(&id).await, Ok(Opened::Archived(proof.clone())));
-        assert_eq!(events(case, &id, proof.part_count).await, bodies(&["a", "end"]));
+        assert_eq!(record_events(case, &id, proof.part_count).await, bodies(&["a", "end"]));
     }
 }
 
 /// Erased is a final state: once the marker is stored, every owner finds it, despite deletes and late writes.
 pub async fn erasure_is_final(case: &Case) {
-    let (id, late) = erase_in_steps(case).await;
+    let (id, late_writes) = erase_in_steps(case).await;
     let marker = Marker { event_count: 2, file_count: 0 };
-    assert!(try_deliver(&*case.rows, late).await);
+    assert!(try_deliver(&*case.rows, late_writes).await);
     assert_eq!(case.owner(3).open(&id).await, Ok(Opened::Erased(marker)));
     let inventory = Inventory::read(&*case.rows, &id).await.expect_ok();
     assert!(try_deliver(&*case.rows, inventory.deletes()).await);
@@ -113,8 +113,8 @@ pub async fn erasure_is_final(case: &Case) {
 
 /// An evicted owner's late writes restore no row. This is required only of a store that several nodes share.
 pub async fn late_writes_lose_to_an_erasure(case: &Case) {
-    let (id, late) = erase_in_steps(case).await;
-    assert!(try_deliver(&*case.rows, late).await);
+    let (id, late_writes) = erase_in_steps(case).await;
+    assert!(try_deliver(&*case.rows, late_writes).await);
     assert_eq!(Inventory::read(&*case.rows, &id).await.expect_ok().remnants(), []);
 }
 
@@ -129,10 +129,11 @@ async fn erase_in_steps(case: &Case) -> (JournalId, Vec<Mutation>) {
     assert_eq!(owner.commit(&id, &[b"end"]).await, Ok(true));
     let proof = owner.write_record(&id).await.expect_ok();
     let stamp = lists::stamp(Epoch::new(case.first_generation, 1), 1);
-    let mut late: Vec<_> = owner.writes(&id).iter().flat_map(|write| write.mutations.clone()).collect();
-    late.retain(|write| matches!(write, Mutation::Put { table: Table::Journal | Table::Heads, .. }));
-    late.push(record::rewrite_part(&id, 1, &[(Seq(1), "secret".into())], stamp));
-    late.extend([proof.put(&id), record::put_head(&id, b"secret".to_vec(), stamp)]);
+    let mut late_writes: Vec<_> =
+        owner.writes(&id).iter().flat_map(|write| write.mutations.clone()).collect();
+    late_writes.retain(|write| matches!(write, Mutation::Put { table: Table::Journal | Table::Heads, .. }));
+    late_writes.push(record::rewrite_part(&id, 1, &[(Seq(1), "secret".into())], stamp));
+    late_writes.extend([proof.put(&id), record::put_head(&id, b"secret".to_vec(), stamp)]);
 
     let inventory = Inventory::read(&*case.rows, &id).await.expect_ok();
     let marker = inventory.record_marker.expect("the record should be stored");
@@ -141,10 +142,10 @@ async fn erase_in_steps(case: &Case) -> (JournalId, Vec<Mutation>) {
         assert_eq!(case.owner(2).open(&id).await, Ok(Opened::Erased(marker)));
     }
     assert_eq!(Inventory::read(&*case.rows, &id).await.expect_ok().remnants(), []);
-    (id, late)
+    (id, late_writes)
 }
 
-async fn events(case: &Case, id: &JournalId, parts: u32) -> Vec<Vec<u8>> {
+async fn record_events(case: &Case, id: &JournalId, parts: u32) -> Vec<Vec<u8>> {
     let mut all = Vec::new();
     for part in 1..=parts {
         let slice = Slice {

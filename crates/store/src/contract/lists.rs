@@ -106,8 +106,8 @@ pub async fn wake_up_marks(case: &Case) {
 
 /// After many journals have ended, a read of the active list skips their tombstones, and still returns every
 /// open journal exactly once.
-pub async fn skips_tombstones(case: &Case, full: bool) {
-    let ends: u64 = if full { 100_000 } else { 4_000 };
+pub async fn skips_tombstones(case: &Case, is_full_size: bool) {
+    let ended_count: u64 = if is_full_size { 100_000 } else { 4_000 };
     let mut owner = case.owner(1);
     assert_eq!(owner.read_active().await, Ok(vec![]));
     let old: Vec<_> = (1..=30).map(|number| case.session(number)).collect();
@@ -116,15 +116,15 @@ pub async fn skips_tombstones(case: &Case, full: bool) {
         assert_eq!(owner.commit(id, &[b"a"]).await, Ok(true));
     }
     let mut marks = 0;
-    for chunk in 0..ends / 100 {
+    for chunk in 0..ended_count / 100 {
         let ids: Vec<JournalId> = (0..100).map(|n| case.session(1_000 + chunk * 100 + n)).collect();
         owner.leave_tombstones(&ids).await;
         for _ in 0..100 {
-            let (anew, rows) = owner.relist_oldest();
+            let (relisted, rows) = owner.relist_oldest();
             assert!(try_deliver(&*case.rows, rows).await);
             assert_eq!(owner.check_fence().await, Ok(true));
-            let none = anew.is_empty();
-            owner.finish_relisting(anew).await;
+            let none = relisted.is_empty();
+            owner.finish_relisting(relisted).await;
             if none {
                 break;
             }
@@ -137,10 +137,10 @@ pub async fn skips_tombstones(case: &Case, full: bool) {
     let tombstones =
         u64::try_from(limits::ACTIVE_LIST_TOMBSTONES_MAX).expect("the limit should fit in a u64");
     assert!(
-        marks >= (ends - tombstones) / tombstones / 2,
-        "the mark moved only {marks} times for {ends} journals"
+        marks >= (ended_count - tombstones) / tombstones / 2,
+        "the mark moved only {marks} times for {ended_count} journals"
     );
-    let active = reading::active(&*case.rows, case.shard).await.expect_ok();
+    let active = reading::active_list(&*case.rows, case.shard).await.expect_ok();
     assert!(active.mark.counter > 0, "the read should start after the tombstones");
     let mut next = case.owner(2);
     next.fence(owner.incarnation()).await.expect_ok();

@@ -83,7 +83,7 @@ impl Fixture {
     ///
     /// # Panics
     /// If the store does not respond.
-    pub async fn reserve(rows: Arc<dyn Rows>, full: bool) -> Self {
+    pub async fn reserve(rows: Arc<dyn Rows>, is_full_size: bool) -> Self {
         let key = || (Bytes::from_static(b"journal contract"), Bytes::from_static(b"run"));
         let mut known: Option<Bytes> = None;
         loop {
@@ -92,7 +92,7 @@ impl Fixture {
                 .map_or(0, |bytes| u32::from_be_bytes(bytes[..4].try_into().expect("the slice has 4 bytes")));
             let next = Bytes::copy_from_slice(&(last + 1).to_be_bytes());
             match rows.compare_and_set(Table::Config, key(), known.clone(), next).await {
-                Ok(SwapOutcome::Won) => return Self { rows, run_number: last + 1, is_full_size: full },
+                Ok(SwapOutcome::Won) => return Self { rows, run_number: last + 1, is_full_size },
                 Ok(SwapOutcome::Lost(found)) => known = found,
                 Err(error) => panic!("compare-and-set failed on a healthy store: {error}"),
             }
@@ -134,10 +134,10 @@ impl Case {
         Owner::new(self.rows.clone(), self.shard, self.first_generation + generation, number)
     }
 
-    /// Takes over: creates an owner that fences `deposed` and then opens the journal.
-    pub async fn take_over(&self, deposed: &Owner, number: u32, id: &JournalId) -> (Owner, Opened) {
+    /// Takes over: creates an owner that fences `evicted` and then opens the journal.
+    pub async fn take_over(&self, evicted: &Owner, number: u32, id: &JournalId) -> (Owner, Opened) {
         let mut owner = self.owner(number);
-        owner.fence(deposed.incarnation()).await.expect_ok();
+        owner.fence(evicted.incarnation()).await.expect_ok();
         let opened = owner.open(id).await.expect_ok();
         (owner, opened)
     }

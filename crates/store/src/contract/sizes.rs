@@ -26,13 +26,13 @@ pub async fn across_segments(case: &Case) {
         append_up_to(&mut owner, &id, last).await;
         let (mut next, opened) = case.take_over(&owner, base + 3, &id).await;
         assert_eq!(opened, Opened::Adopted(Seq(last)));
-        let texts: Vec<_> = (1..=last).map(text).collect();
+        let texts: Vec<_> = (1..=last).map(event_body).collect();
         assert!(next.known_events(&id) == texts, "without a checkpoint, all events should be read");
         next.prepare_claim(&id);
         next.store(&id).await;
         assert_eq!(next.check_fence().await, Ok(true));
         assert!(try_deliver(&*case.rows, vec![next.checkpoint(&id)]).await);
-        assert_eq!(next.commit(&id, &[&text(last + 1)]).await, Ok(true));
+        assert_eq!(next.commit(&id, &[&event_body(last + 1)]).await, Ok(true));
         let (last_owner, opened) = case.take_over(&next, base + 4, &id).await;
         assert_eq!(opened, Opened::Adopted(Seq(last + 1)));
         assert_eq!((last_owner.checkpoint_seq(&id), last_owner.rows_read(&id)), (Some(Seq(last)), 1));
@@ -63,8 +63,8 @@ pub async fn big_events(case: &Case) {
 }
 
 /// A long journal is opened from its checkpoint, and read back page by page.
-pub async fn long_journal(case: &Case, full: bool) {
-    let last = if full { 100_000 } else { 5_000 };
+pub async fn long_journal(case: &Case, is_full_size: bool) {
+    let last = if is_full_size { 100_000 } else { 5_000 };
     let id = case.session(1);
     let mut owner = case.owner(1);
     owner.open(&id).await.expect_ok();
@@ -79,7 +79,11 @@ pub async fn long_journal(case: &Case, full: bool) {
         let page =
             reading::published_events(&*case.rows, &id, &chain, (at, Seq(last)), 500).await.expect_ok();
         for (seq, stored) in page {
-            assert_eq!((seq, &stored.body[..]), (at.next(), &text(seq.0)[..]), "wrong or missing event");
+            assert_eq!(
+                (seq, &stored.body[..]),
+                (at.next(), &event_body(seq.0)[..]),
+                "wrong or missing event"
+            );
             at = seq;
         }
     }
@@ -88,12 +92,12 @@ pub async fn long_journal(case: &Case, full: bool) {
 /// Writes a journal of `bytes` in events of 32 KiB, takes it over from its checkpoint, reads it back and
 /// archives it.
 pub async fn large_journal(case: &Case, bytes: u64) {
-    const EVENT: usize = 32 * 1024;
+    const EVENT_BYTES: usize = 32 * 1024;
     let id = case.session(1);
-    let last = bytes.div_ceil(EVENT as u64);
+    let last = bytes.div_ceil(EVENT_BYTES as u64);
     let mut owner = case.owner(1);
     owner.open(&id).await.expect_ok();
-    let body = |seq: u64| [&seq.to_be_bytes()[..], &vec![b'x'; EVENT - 8]].concat();
+    let body = |seq: u64| [&seq.to_be_bytes()[..], &vec![b'x'; EVENT_BYTES - 8]].concat();
     while owner.last_seq(&id).0 < last {
         let at = owner.last_seq(&id).0;
         let bodies: Vec<_> = (at + 1..=last.min(at + 8)).map(body).collect();
@@ -116,12 +120,12 @@ pub async fn large_journal(case: &Case, bytes: u64) {
 async fn append_up_to(owner: &mut Owner, id: &JournalId, last: u64) {
     while owner.last_seq(id).0 < last {
         let from = owner.last_seq(id).0;
-        let texts: Vec<_> = (from + 1..=last.min(from + 100)).map(text).collect();
+        let texts: Vec<_> = (from + 1..=last.min(from + 100)).map(event_body).collect();
         let bodies: Vec<&[u8]> = texts.iter().map(Vec::as_slice).collect();
         assert_eq!(owner.commit(id, &bodies).await, Ok(true));
     }
 }
 
-fn text(seq: u64) -> Vec<u8> {
+fn event_body(seq: u64) -> Vec<u8> {
     format!("event {seq}").into_bytes()
 }

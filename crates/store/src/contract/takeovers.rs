@@ -14,9 +14,9 @@ pub async fn first_claim(case: &Case) {
     assert_eq!(owner.open(&id).await, Ok(Opened::Empty));
     owner.append(&id, &[b"a"]);
     let parts: [fn(&WriteKind) -> bool; 3] = [
-        |what| matches!(what, WriteKind::Events(..)),
-        |what| matches!(what, WriteKind::ActiveRow(_)),
-        |what| matches!(what, WriteKind::EpochStart),
+        |kind| matches!(kind, WriteKind::Events(..)),
+        |kind| matches!(kind, WriteKind::ActiveRow(_)),
+        |kind| matches!(kind, WriteKind::EpochStart),
     ];
     for part in parts {
         assert_eq!(owner.check_fence().await, Ok(true));
@@ -87,7 +87,7 @@ pub async fn ignores_ghost_row(case: &Case) {
 /// A partly stored claim publishes nothing, and does not obstruct the next owner.
 pub async fn torn_claim(case: &Case) {
     let only: [fn(&WriteKind) -> bool; 3] =
-        [|what| matches!(what, WriteKind::EpochStart), |what| matches!(what, WriteKind::Tail(_)), |_| false];
+        [|kind| matches!(kind, WriteKind::EpochStart), |kind| matches!(kind, WriteKind::Tail(_)), |_| false];
     for (number, part) in (0_u32..).zip(only) {
         let id = case.session(u64::from(number));
         let base = number * 4;
@@ -101,7 +101,7 @@ pub async fn torn_claim(case: &Case) {
         assert_eq!(opened, Opened::Adopted(Seq(2)));
         torn.append(&id, &[b"c"]);
         torn.send(&id, part).await;
-        torn.send(&id, |what| matches!(what, WriteKind::ActiveRow(_) | WriteKind::Events(..))).await;
+        torn.send(&id, |kind| matches!(kind, WriteKind::ActiveRow(_) | WriteKind::Events(..))).await;
         assert_eq!(torn.check_fence().await, Ok(true));
         assert_eq!(torn.published(&id), bodies(&["a"]), "a partial claim publishes no adopted event");
         let (mut next, _) = case.take_over(&torn, base + 3, &id).await;
@@ -149,7 +149,7 @@ pub async fn one_claim_per_epoch(case: &Case) {
         second
             .writes(&id)
             .iter()
-            .all(|write| !matches!(write.what, WriteKind::EpochStart | WriteKind::Tail(_))),
+            .all(|write| !matches!(write.kind, WriteKind::EpochStart | WriteKind::Tail(_))),
         "the journal must not be claimed twice in one epoch"
     );
     let (third, _) = case.take_over(&second, 3, &id).await;

@@ -79,11 +79,11 @@ impl Inventory {
             leftover_tables: BTreeSet::new(),
         };
         let partition = Bytes::from(keys::journal(id));
-        scan(read, Table::Records, partition.clone(), |row| found.note_part(&row)).await?;
+        scan(read, Table::Records, partition.clone(), |row| found.record_part(&row)).await?;
         if let Some(recorded) = &mut found.record_marker {
             recorded.file_count = found.files.len() as u64;
         }
-        scan(read, Table::RecordHeads, partition.clone(), |row| found.note_head(&row)).await?;
+        scan(read, Table::RecordHeads, partition.clone(), |row| found.record_head(&row)).await?;
         if scan(read, Table::Heads, partition, drop).await? {
             found.leftover_tables.insert(Table::Heads);
         }
@@ -97,7 +97,7 @@ impl Inventory {
         let last = counted.chain(self.heads.iter().map(|head| head.seq)).max().unwrap_or_default();
         loop {
             let partition = keys::segment_partition(&self.id, self.end_segment);
-            if scan(read, Table::Journal, partition, |row| self.note_row(row)).await? {
+            if scan(read, Table::Journal, partition, |row| self.record_row(row)).await? {
                 self.leftover_tables.insert(Table::Journal);
             } else if self.end_segment > keys::segment(last) {
                 return Ok(());
@@ -106,7 +106,7 @@ impl Inventory {
         }
     }
 
-    fn note_part(&mut self, row: &Row) {
+    fn record_part(&mut self, row: &Row) {
         if row.clustering.is_empty() {
             self.stored_marker = Marker::read(&row.value).ok();
             return;
@@ -115,7 +115,7 @@ impl Inventory {
         if row.clustering != part_key(0) {
             self.parts.insert(row.clustering.clone());
             for (seq, body) in read_part(&row.value).unwrap_or_default() {
-                self.note_event(seq, &body);
+                self.record_event(seq, &body);
             }
         } else if let Ok(record) = RecordHead::read(&row.value) {
             // An evicted owner may still be adding a part (rule A5).
@@ -127,7 +127,7 @@ impl Inventory {
         }
     }
 
-    fn note_head(&mut self, row: &Row) {
+    fn record_head(&mut self, row: &Row) {
         let JournalId::Session(session) = self.id else { return };
         let head = row.clustering.is_empty().then(|| decode_head(session, &row.value).ok()).flatten();
         match head {
@@ -139,12 +139,12 @@ impl Inventory {
         }
     }
 
-    fn note_row(&mut self, row: Row) {
+    fn record_row(&mut self, row: Row) {
         let (Ok((_, seq)), Ok(stored)) = (keys::parse_event(&row.clustering), StoredEvent::read(row.value))
         else {
             return;
         };
-        self.note_event(seq, &stored.body);
+        self.record_event(seq, &stored.body);
         if let (JournalId::Session(id), Seq(1)) = (&self.id, seq)
             && let Ok(created) = decode_event(seq, &stored.body)
         {
@@ -154,10 +154,10 @@ impl Inventory {
         }
     }
 
-    fn note_event(&mut self, seq: Seq, body: &[u8]) {
+    fn record_event(&mut self, seq: Seq, body: &[u8]) {
         let JournalId::Session(_) = self.id else { return };
         let Ok(event) = decode_event(seq, body) else { return };
-        if let EventKind::Notice(Notice::File { file, .. }) = &event.what {
+        if let EventKind::Notice(Notice::File { file_id: file, .. }) = &event.kind {
             self.files.extend(FileId::parse(file).map(|id| id.key));
         }
         self.quotable.visit(&event);

@@ -59,7 +59,7 @@ impl Marker {
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn marker(rows: &dyn Rows, id: &JournalId) -> Result<Option<Marker>, ReadError> {
+pub async fn read_marker(rows: &dyn Rows, id: &JournalId) -> Result<Option<Marker>, ReadError> {
     Ok(reading::end_proof(rows, id).await?.and_then(|proof| match proof {
         EndProof::Erased(marker) => Some(marker),
         EndProof::Record(_) => None,

@@ -52,13 +52,13 @@ pub struct Stub {
     #[peer(3)]
     unit: String,
     #[peer(4)]
-    config: u64,
+    config_version: u64,
     #[peer(5)]
     started: Time,
     #[peer(6)]
-    ended: Time,
+    ended_at: Time,
     #[peer(7)]
-    last_at: Time,
+    last_event_at: Time,
     #[peer(8)]
     thread: Option<SessionId>,
     #[peer(9)]
@@ -73,10 +73,10 @@ impl Stub {
             seq: head.seq,
             service: head.service.clone(),
             unit: head.unit.clone(),
-            config: head.config_version,
-            started: head.started,
-            ended: head.closed_at.unwrap_or(head.last_event_at),
-            last_at: head.last_event_at,
+            config_version: head.config_version,
+            started: head.started_at,
+            ended_at: head.closed_at.unwrap_or(head.last_event_at),
+            last_event_at: head.last_event_at,
             thread: head.thread,
             channel: head.channel.clone(),
         }
@@ -84,13 +84,23 @@ impl Stub {
 
     /// Moves the time of the last event back to `latest`, if it is later.
     pub fn cap_last_event(&mut self, latest: Time) {
-        self.last_at = self.last_at.min(latest);
+        self.last_event_at = self.last_event_at.min(latest);
     }
 
     /// Converts the stub to a `Head`, the form in which it is stored.
     #[must_use]
     pub fn into_head(self, id: SessionId) -> Head {
-        let Self { seq, service, unit, config, started, ended, last_at, thread, channel } = self;
+        let Self {
+            seq,
+            service,
+            unit,
+            config_version: config,
+            started,
+            ended_at: ended,
+            last_event_at: last_at,
+            thread,
+            channel,
+        } = self;
         Head {
             id,
             seq,
@@ -102,11 +112,11 @@ impl Stub {
             signed_subject: None,
             email_links: None,
             agents: Vec::new(),
-            started,
+            started_at: started,
             closed_at: Some(ended),
             last_event_at: last_at,
             disposition: None,
-            messages: 0,
+            message_count: 0,
             queue: None,
             last_agent: None,
             contact_id: None,

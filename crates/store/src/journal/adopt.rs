@@ -58,36 +58,36 @@ pub enum AdoptOutcome {
 }
 
 /// Rule 6: follows the chain of the highest epoch start, then that epoch's own events up to the first gap.
-/// `mine` is the reader's epoch.
+/// `own_epoch` is the reader's epoch.
 #[must_use]
-pub fn adopt(read: &JournalRows, mine: Epoch) -> AdoptOutcome {
-    if has_later_epoch(read, mine) {
+pub fn adopt(journal: &JournalRows, own_epoch: Epoch) -> AdoptOutcome {
+    if has_later_epoch(journal, own_epoch) {
         return AdoptOutcome::Evicted;
     }
-    let Some((&highest, epoch_start)) = read.epoch_starts.last_key_value() else {
+    let Some((&highest, epoch_start)) = journal.epoch_starts.last_key_value() else {
         return AdoptOutcome::Empty;
     };
-    let base = read.checkpoint.as_ref().map_or(Seq(0), |c| c.seq);
-    let mut rows = follow_chain(read, epoch_start, base);
+    let base = journal.checkpoint.as_ref().map_or(Seq(0), |c| c.seq);
+    let mut rows = follow_chain(journal, epoch_start, base);
     let mut last = rows.last().map_or(base, |(_, seq, _)| *seq);
     if last >= epoch_start.last_seq() {
-        while let Some(stored) = read.rows.get(&(highest, last.next())) {
+        while let Some(stored) = journal.rows.get(&(highest, last.next())) {
             last = last.next();
             rows.push((highest, last, stored.clone()));
         }
     }
-    let finals = read.rows.values().map(|row| row.watermark).max().unwrap_or_default();
-    let watermark = finals.max(base).max(epoch_start.watermark);
+    let row_watermark = journal.rows.values().map(|row| row.watermark).max().unwrap_or_default();
+    let watermark = row_watermark.max(base).max(epoch_start.watermark);
     if watermark > last {
         return AdoptOutcome::Damaged { last_seq: last, watermark };
     }
-    let is_claimed = highest == mine;
+    let is_claimed = highest == own_epoch;
     if !is_claimed {
         // This epoch's own rows are never dropped, because their keys must not be reused for other events
         // (trace F7).
         last = drop_incomplete_decision(&mut rows, watermark).max(base);
     }
-    let chain = chain_of(read, &rows);
+    let chain = chain_of(journal, &rows);
     debug_assert!(base == Seq(0) || epoch_of(&chain, base).is_some());
     AdoptOutcome::Adopted(Adopted { chain, rows, last_seq: last, watermark, is_claimed })
 }
@@ -101,19 +101,23 @@ fn drop_incomplete_decision(rows: &mut Vec<(Epoch, Seq, StoredEvent)>, watermark
     rows.last().map_or(Seq(0), |(_, seq, _)| *seq)
 }
 
-fn has_later_epoch(read: &JournalRows, mine: Epoch) -> bool {
-    read.epoch_starts.keys().any(|epoch| *epoch > mine)
-        || read.rows.keys().any(|(epoch, _)| *epoch > mine)
-        || read.checkpoint.as_ref().is_some_and(|c| c.writer_epoch > mine)
+fn has_later_epoch(journal: &JournalRows, own_epoch: Epoch) -> bool {
+    journal.epoch_starts.keys().any(|epoch| *epoch > own_epoch)
+        || journal.rows.keys().any(|(epoch, _)| *epoch > own_epoch)
+        || journal.checkpoint.as_ref().is_some_and(|c| c.writer_epoch > own_epoch)
 }
 
 /// The rows of the epoch start's chain, from the checkpoint to the first gap.
-fn follow_chain(read: &JournalRows, epoch_start: &EpochStart, base: Seq) -> Vec<(Epoch, Seq, StoredEvent)> {
+fn follow_chain(
+    journal: &JournalRows,
+    epoch_start: &EpochStart,
+    base: Seq,
+) -> Vec<(Epoch, Seq, StoredEvent)> {
     let mut rows = Vec::new();
     let mut at = base;
     for &(epoch, last) in &epoch_start.chain {
         while at < last {
-            let Some(stored) = read.rows.get(&(epoch, at.next())) else {
+            let Some(stored) = journal.rows.get(&(epoch, at.next())) else {
                 return rows;
             };
             at = at.next();
@@ -124,8 +128,8 @@ fn follow_chain(read: &JournalRows, epoch_start: &EpochStart, base: Seq) -> Vec<
 }
 
 /// The checkpoint's chain, extended by `rows`.
-fn chain_of(read: &JournalRows, rows: &[(Epoch, Seq, StoredEvent)]) -> Chain {
-    let mut chain = read.checkpoint.as_ref().map(|c| c.chain.clone()).unwrap_or_default();
+fn chain_of(journal: &JournalRows, rows: &[(Epoch, Seq, StoredEvent)]) -> Chain {
+    let mut chain = journal.checkpoint.as_ref().map(|c| c.chain.clone()).unwrap_or_default();
     for &(epoch, seq, _) in rows {
         extend(&mut chain, epoch, seq);
     }

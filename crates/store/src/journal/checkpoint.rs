@@ -32,12 +32,12 @@ impl Checkpoint {
             table: Table::Heads,
             partition: Bytes::from(keys::journal(id)),
             clustering: Bytes::new(),
-            value: Bytes::from(self.bytes()),
+            value: Bytes::from(self.to_bytes()),
             timestamp: i64::try_from(self.seq.0).unwrap_or(i64::MAX),
         }
     }
 
-    fn bytes(&self) -> Vec<u8> {
+    fn to_bytes(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(self.state.len() + 8 * self.id_hashes.len() + 64);
         out.push(VERSION);
         let ids: Vec<u8> = self.id_hashes.iter().flat_map(|hash| hash.to_be_bytes()).collect();
@@ -65,26 +65,31 @@ impl Checkpoint {
         let writer = Epoch(0);
         let ids = Vec::new();
         let state = Vec::new();
-        let mut read = Self { seq, writer_epoch: writer, chain: Vec::new(), id_hashes: ids, state };
-        let mut whole = true;
+        let mut checkpoint = Self { seq, writer_epoch: writer, chain: Vec::new(), id_hashes: ids, state };
+        let mut is_complete = true;
         decode_fields("checkpoint", VERSION, value, 0..5, |key, from| {
             match key {
-                0 => read.seq = Seq(from.u64()?),
-                1 => read.writer_epoch = Epoch(from.u64()?),
+                0 => checkpoint.seq = Seq(from.u64()?),
+                1 => checkpoint.writer_epoch = Epoch(from.u64()?),
                 2 => {
-                    whole &=
-                        unflatten_chain(&from.decode::<Vec<u64>>()?).map(|chain| read.chain = chain).is_some()
+                    is_complete &= unflatten_chain(&from.decode::<Vec<u64>>()?)
+                        .map(|chain| checkpoint.chain = chain)
+                        .is_some()
                 }
                 3 => {
                     let (ids, rest) = from.bytes()?.as_chunks::<8>();
-                    whole &= rest.is_empty();
-                    read.id_hashes = ids.iter().map(|id| keys::parse_number(id)).collect();
+                    is_complete &= rest.is_empty();
+                    checkpoint.id_hashes = ids.iter().map(|id| keys::parse_number(id)).collect();
                 }
-                4 => read.state = from.bytes()?.to_vec(),
+                4 => checkpoint.state = from.bytes()?.to_vec(),
                 _ => return Ok(false),
             }
             Ok(true)
         })?;
-        if whole { Ok(read) } else { Err(Unreadable::new("checkpoint", "a list in it is truncated")) }
+        if is_complete {
+            Ok(checkpoint)
+        } else {
+            Err(Unreadable::new("checkpoint", "a list in it is truncated"))
+        }
     }
 }

@@ -44,12 +44,12 @@ impl EpochStart {
     /// The value is damaged or has a newer version.
     pub fn read(value: &[u8]) -> Result<Self, Unreadable> {
         let mut epoch_start = Self::default();
-        let mut whole = true;
+        let mut is_complete = true;
         decode_fields("cut", VERSION, value, 0..2, |key, from| {
             match key {
                 0 => epoch_start.watermark = Seq(from.u64()?),
                 1 => {
-                    whole = unflatten_chain(&from.decode::<Vec<u64>>()?)
+                    is_complete = unflatten_chain(&from.decode::<Vec<u64>>()?)
                         .map(|chain| epoch_start.chain = chain)
                         .is_some()
                 }
@@ -57,7 +57,11 @@ impl EpochStart {
             }
             Ok(true)
         })?;
-        if whole { Ok(epoch_start) } else { Err(Unreadable::new("cut", "its chain is not a list of pairs")) }
+        if is_complete {
+            Ok(epoch_start)
+        } else {
+            Err(Unreadable::new("cut", "its chain is not a list of pairs"))
+        }
     }
 }
 

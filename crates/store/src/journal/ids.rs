@@ -74,8 +74,8 @@ impl RecentIds {
     #[must_use]
     pub fn look_up(&self, hash: u64, after: Option<Seq>) -> IdLookup {
         let is_possible = self.tags.contains(&(hash as u16));
-        let place = is_possible.then(|| self.hashes.iter().rposition(|known| *known == hash)).flatten();
-        match (place, after) {
+        let index = is_possible.then(|| self.hashes.iter().rposition(|known| *known == hash)).flatten();
+        match (index, after) {
             (Some(at), _) => IdLookup::HashMatch(Seq(self.first_seq().0 + at as u64)),
             (None, Some(after)) if after.0 + 1 < self.first_seq().0 => IdLookup::OutsideWindow(after),
             (None, _) => IdLookup::New,

@@ -86,8 +86,8 @@ pub fn shard(shard: u16) -> Bytes {
 
 /// The clustering key prefix of an active-list position.
 #[must_use]
-pub fn position(place: ListPosition) -> Bytes {
-    [&place.epoch.0.to_be_bytes()[..], &place.counter.to_be_bytes()].concat().into()
+pub fn position(position: ListPosition) -> Bytes {
+    [&position.epoch.0.to_be_bytes()[..], &position.counter.to_be_bytes()].concat().into()
 }
 
 /// Reverses [`position`].
@@ -96,9 +96,9 @@ pub fn position(place: ListPosition) -> Bytes {
 /// The key is malformed.
 pub fn parse_position(key: &[u8]) -> Result<ListPosition, Unreadable> {
     let bad = || Unreadable::new("place", "not 12 bytes");
-    let (epoch, k) = key.split_at_checked(8).ok_or_else(bad)?;
-    let k = u32::from_be_bytes(k.try_into().map_err(|_| bad())?);
-    Ok(ListPosition { epoch: Epoch(parse_number(epoch)), counter: k })
+    let (epoch, counter) = key.split_at_checked(8).ok_or_else(bad)?;
+    let counter = u32::from_be_bytes(counter.try_into().map_err(|_| bad())?);
+    Ok(ListPosition { epoch: Epoch(parse_number(epoch)), counter })
 }
 
 /// Clustering key of an active-list row. The empty key, which sorts first, is reserved for the list's *mark*:
@@ -113,8 +113,9 @@ pub fn active(at: ListPosition, id: &JournalId) -> Bytes {
 /// # Errors
 /// The key is malformed.
 pub fn parse_active(key: &[u8]) -> Result<(ListPosition, JournalId), Unreadable> {
-    let (place, id) = key.split_at_checked(12).ok_or_else(|| Unreadable::new("active row", "too short"))?;
-    Ok((parse_position(place)?, parse_journal(id)?))
+    let (position, id) =
+        key.split_at_checked(12).ok_or_else(|| Unreadable::new("active row", "too short"))?;
+    Ok((parse_position(position)?, parse_journal(id)?))
 }
 
 /// Clustering key of a wake-up. As in the active list, the empty key is reserved for the mark.

@@ -46,10 +46,10 @@ const POSITIONS_PER_CHUNK: u32 = 64;
 
 /// A write timestamp: `generation (20 bits) | epoch counter (21) | k (22)`.
 #[must_use]
-pub fn stamp(epoch: Epoch, k: u32) -> i64 {
+pub fn stamp(epoch: Epoch, list_counter: u32) -> i64 {
     let generation = i64::from(epoch.generation() & 0xf_ffff);
     let counter = i64::from(epoch.counter() & 0x1f_ffff);
-    (generation << 43) | (counter << 22) | i64::from(k.min(COUNTER_MAX))
+    (generation << 43) | (counter << 22) | i64::from(list_counter.min(COUNTER_MAX))
 }
 
 /// The position of an active-list row.
@@ -63,61 +63,61 @@ pub struct ListPosition {
 #[derive(Clone, Debug)]
 pub struct ListClock {
     epoch: Epoch,
-    k: u32,
+    counter: u32,
 }
 
 impl ListClock {
     /// A new worker's counter.
     #[must_use]
     pub fn new(epoch: Epoch) -> Self {
-        Self { epoch, k: 0 }
+        Self { epoch, counter: 0 }
     }
 
     /// The next timestamp; grows with every insert or delete of this epoch.
     pub fn next_stamp(&mut self) -> i64 {
-        self.k += 1;
-        stamp(self.epoch, self.k)
+        self.counter += 1;
+        stamp(self.epoch, self.counter)
     }
 
     /// The timestamp for an amended record's head. Like [`Self::next_stamp`], it grows with each call. It
     /// comes from the upper half of the epoch's counter range, so it is higher than the timestamps of earlier
     /// heads, which use a seq as their counter.
     pub fn next_high_stamp(&mut self) -> i64 {
-        self.k += 2;
-        stamp(self.epoch, COUNTER_MAX / 2 + self.k / 2)
+        self.counter += 2;
+        stamp(self.epoch, COUNTER_MAX / 2 + self.counter / 2)
     }
 
     /// Allocates the position and timestamp of a new active-list row.
     pub fn allocate_position(&mut self) -> (ListPosition, i64) {
         let timestamp = self.next_stamp();
-        (ListPosition { epoch: self.epoch, counter: self.k }, timestamp)
+        (ListPosition { epoch: self.epoch, counter: self.counter }, timestamp)
     }
 
     /// The lowest position that has not been allocated.
     #[must_use]
-    pub fn next(&self) -> ListPosition {
-        ListPosition { epoch: self.epoch, counter: self.k + 1 }
+    pub fn next_position(&self) -> ListPosition {
+        ListPosition { epoch: self.epoch, counter: self.counter + 1 }
     }
 
     /// Whether the counter is almost exhausted, so that the shard needs a new epoch.
     #[must_use]
     pub fn is_nearly_exhausted(&self) -> bool {
-        self.k > COUNTER_MAX - 4096
+        self.counter > COUNTER_MAX - 4096
     }
 
     /// Skips ahead until [`Self::is_nearly_exhausted`] holds.
     pub fn exhaust(&mut self) {
-        self.k = self.k.max(COUNTER_MAX - 4095);
+        self.counter = self.counter.max(COUNTER_MAX - 4095);
     }
 }
 
 /// Lists a journal as active.
 #[must_use]
-pub fn list(shard: u16, id: &JournalId, (place, timestamp): (ListPosition, i64)) -> Mutation {
+pub fn list(shard: u16, id: &JournalId, (position, timestamp): (ListPosition, i64)) -> Mutation {
     Mutation::Put {
         table: Table::ActiveSessions,
         partition: keys::shard(shard),
-        clustering: keys::active(place, id),
+        clustering: keys::active(position, id),
         value: Bytes::from_static(&[1]),
         timestamp,
     }
@@ -125,11 +125,11 @@ pub fn list(shard: u16, id: &JournalId, (place, timestamp): (ListPosition, i64))
 
 /// Deletes one of a journal's active-list rows.
 #[must_use]
-pub fn unlist(shard: u16, id: &JournalId, place: ListPosition, timestamp: i64) -> Mutation {
+pub fn unlist(shard: u16, id: &JournalId, position: ListPosition, timestamp: i64) -> Mutation {
     Mutation::Delete {
         table: Table::ActiveSessions,
         partition: keys::shard(shard),
-        clustering: keys::active(place, id),
+        clustering: keys::active(position, id),
         timestamp,
     }
 }
@@ -247,21 +247,23 @@ impl ActiveList {
         self.mark = mark;
         self.is_complete = is_complete;
         let own = self.epoch;
-        rows.iter().filter(|(place, _)| place.epoch < own).for_each(|(place, id)| self.insert(*place, id));
+        rows.iter()
+            .filter(|(position, _)| position.epoch < own)
+            .for_each(|(position, id)| self.insert(*position, id));
     }
 
     /// Records a row that is stored or about to be sent.
-    pub fn insert(&mut self, place: ListPosition, id: &JournalId) {
-        if self.rows.insert(place, ActiveRow { id: id.clone(), is_ending: false }).is_none() {
-            let places = self.positions.entry(id.clone()).or_default();
-            places.insert(places.partition_point(|known| *known < place), place);
+    pub fn insert(&mut self, position: ListPosition, id: &JournalId) {
+        if self.rows.insert(position, ActiveRow { id: id.clone(), is_ending: false }).is_none() {
+            let positions = self.positions.entry(id.clone()).or_default();
+            positions.insert(positions.partition_point(|known| *known < position), position);
         }
     }
 
     /// The journal's latest position in this epoch, if it has one.
     #[must_use]
     pub fn own_position(&self, id: &JournalId) -> Option<ListPosition> {
-        self.positions(id).last().copied().filter(|place| place.epoch == self.epoch)
+        self.positions(id).last().copied().filter(|position| position.epoch == self.epoch)
     }
 
     /// The journal's positions, in ascending order.
@@ -270,11 +272,11 @@ impl ActiveList {
         self.positions.get(id).map_or(&[], Vec::as_slice)
     }
 
-    /// Removes the journal's rows below `by`, and returns them for deletion. The row at `by` must be stored
+    /// Removes the journal's rows below `replacement`, and returns them for deletion. The row at `replacement` must be stored
     /// and covered by a fence check.
-    pub fn remove_replaced(&mut self, id: &JournalId, by: ListPosition) -> Vec<ListPosition> {
-        let places = self.positions(id);
-        let old = places[..places.partition_point(|known| *known < by)].to_vec();
+    pub fn remove_replaced(&mut self, id: &JournalId, replacement: ListPosition) -> Vec<ListPosition> {
+        let positions = self.positions(id);
+        let old = positions[..positions.partition_point(|known| *known < replacement)].to_vec();
         self.remove_rows(id, &old);
         old
     }
@@ -291,16 +293,16 @@ impl ActiveList {
     /// called.
     #[must_use]
     pub fn unended_rows(&self, id: &JournalId) -> Vec<ListPosition> {
-        let ends = |place: &ListPosition| self.rows.get(place).is_some_and(|row| row.is_ending);
-        self.positions(id).iter().copied().filter(|place| !ends(place)).collect()
+        let ends = |position: &ListPosition| self.rows.get(position).is_some_and(|row| row.is_ending);
+        self.positions(id).iter().copied().filter(|position| !ends(position)).collect()
     }
 
     /// Excludes the rows of an ending journal from relisting, and returns them. The mark cannot advance past
     /// them until they are removed.
     pub fn flag_ending(&mut self, id: &JournalId) -> Vec<ListPosition> {
         let all = self.positions(id).to_vec();
-        for place in &all {
-            self.rows.entry(*place).and_modify(|row| row.is_ending = true);
+        for position in &all {
+            self.rows.entry(*position).and_modify(|row| row.is_ending = true);
         }
         all
     }
@@ -311,8 +313,8 @@ impl ActiveList {
     pub fn entries_to_relist(&self, count: usize) -> Vec<JournalId> {
         let tombstone_count: usize = self.tombstones.values().sum();
         let crowded = tombstone_count > limits::ACTIVE_LIST_TOMBSTONES_MAX.max(2 * self.rows.len());
-        let lowest = self.rows.iter().take(limits::RELIST_CANDIDATES).filter(|(place, row)| {
-            (crowded || place.epoch < self.epoch) && !row.is_ending && self.positions(&row.id).len() == 1
+        let lowest = self.rows.iter().take(limits::RELIST_CANDIDATES).filter(|(position, row)| {
+            (crowded || position.epoch < self.epoch) && !row.is_ending && self.positions(&row.id).len() == 1
         });
         let ids = lowest.map(|(_, row)| row.id.clone()).take(count);
         if self.is_complete { ids.collect() } else { Vec::new() }
@@ -325,31 +327,34 @@ impl ActiveList {
             return None;
         }
         self.recent_deletes = 0;
-        let low = self.rows.first_key_value().map_or(next, |(place, _)| *place);
-        let behind: usize = self.tombstones.range(..chunk(low)).map(|(_, count)| count).sum();
+        let low = self.rows.first_key_value().map_or(next, |(position, _)| *position);
+        let behind: usize = self.tombstones.range(..chunk_start(low)).map(|(_, count)| count).sum();
         if behind < limits::ACTIVE_LIST_MARK_STEP_MIN || low <= self.mark {
             return None;
         }
-        self.tombstones = self.tombstones.split_off(&chunk(low));
+        self.tombstones = self.tombstones.split_off(&chunk_start(low));
         self.mark = low;
         Some(low)
     }
 
-    fn remove_rows(&mut self, id: &JournalId, dead: &[ListPosition]) {
-        for place in dead {
-            self.rows.remove(place);
-            *self.tombstones.entry(chunk(*place)).or_default() += 1;
+    fn remove_rows(&mut self, id: &JournalId, deleted: &[ListPosition]) {
+        for position in deleted {
+            self.rows.remove(position);
+            *self.tombstones.entry(chunk_start(*position)).or_default() += 1;
             self.recent_deletes += 1;
         }
-        if let Some(places) = self.positions.get_mut(id) {
-            places.retain(|known| !dead.contains(known));
-            if places.is_empty() {
+        if let Some(positions) = self.positions.get_mut(id) {
+            positions.retain(|known| !deleted.contains(known));
+            if positions.is_empty() {
                 self.positions.remove(id);
             }
         }
     }
 }
 
-const fn chunk(place: ListPosition) -> ListPosition {
-    ListPosition { epoch: place.epoch, counter: place.counter / POSITIONS_PER_CHUNK * POSITIONS_PER_CHUNK }
+const fn chunk_start(position: ListPosition) -> ListPosition {
+    ListPosition {
+        epoch: position.epoch,
+        counter: position.counter / POSITIONS_PER_CHUNK * POSITIONS_PER_CHUNK,
+    }
 }

@@ -53,33 +53,31 @@ impl Epoch {
 
 /// Stored bytes that this release cannot read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a stored {what} cannot be read: {why}")]
+#[error("a stored {kind} cannot be read: {reason}")]
 pub struct Unreadable {
-    /// Which kind of value.
-    pub what: &'static str,
-    /// What is wrong with it.
-    pub why: String,
+    pub kind: &'static str,
+    pub reason: String,
 }
 
 impl Unreadable {
     /// An error about one kind of value.
     #[must_use]
-    pub fn new(what: &'static str, why: impl ToString) -> Self {
-        Self { what, why: why.to_string() }
+    pub fn new(kind: &'static str, reason: impl ToString) -> Self {
+        Self { kind, reason: reason.to_string() }
     }
 }
 
-/// Visits the fields of a versioned CBOR map. `each` decodes a known key's value and returns true; other keys
-/// come from a later release and are skipped. A missing key in `needed` is an error, because a default such
+/// Visits the fields of a versioned CBOR map. `decode_field` decodes a known key's value and returns true; other keys
+/// come from a later release and are skipped. A missing key in `required_keys` is an error, because a default such
 /// as an empty chain would be mistaken for real data.
 pub(crate) fn decode_fields<'b>(
-    what: &'static str,
+    kind: &'static str,
     version: u8,
     value: &'b [u8],
-    needed: std::ops::Range<u64>,
-    mut each: impl FnMut(u64, &mut Decoder<'b>) -> Result<bool, decode::Error>,
+    required_keys: std::ops::Range<u64>,
+    mut decode_field: impl FnMut(u64, &mut Decoder<'b>) -> Result<bool, decode::Error>,
 ) -> Result<(), Unreadable> {
-    let map = strip_version(what, version, value)?;
+    let map = strip_version(kind, version, value)?;
     let mut seen = 0_u64;
     let mut fields = || -> Result<(), decode::Error> {
         let mut from = Decoder::new(map);
@@ -89,7 +87,7 @@ pub(crate) fn decode_fields<'b>(
                 break;
             }
             let key = from.u64()?;
-            if each(key, &mut from)? {
+            if decode_field(key, &mut from)? {
                 seen |= 1 << key.min(63);
             } else {
                 from.skip()?;
@@ -98,15 +96,15 @@ pub(crate) fn decode_fields<'b>(
         }
         Ok(())
     };
-    fields().map_err(|e| Unreadable::new(what, e))?;
-    match needed.into_iter().find(|key| seen & (1 << key) == 0) {
+    fields().map_err(|e| Unreadable::new(kind, e))?;
+    match required_keys.into_iter().find(|key| seen & (1 << key) == 0) {
         None => Ok(()),
-        Some(key) => Err(Unreadable::new(what, format!("field {key} is missing"))),
+        Some(key) => Err(Unreadable::new(kind, format!("field {key} is missing"))),
     }
 }
 
 pub(crate) fn strip_version<'b>(
-    what: &'static str,
+    kind: &'static str,
     version: u8,
     value: &'b [u8],
 ) -> Result<&'b [u8], Unreadable> {
@@ -114,7 +112,7 @@ pub(crate) fn strip_version<'b>(
         Some((found, rest)) if *found == version => Ok(rest),
         found => {
             let found = found.map(|(found, _)| *found);
-            Err(Unreadable::new(what, format!("version {found:?}, this release reads {version}")))
+            Err(Unreadable::new(kind, format!("version {found:?}, this release reads {version}")))
         }
     }
 }

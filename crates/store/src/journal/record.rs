@@ -9,7 +9,7 @@ use super::{Unreadable, decode_fields, keys, strip_version};
 use crate::rows::{Mutation, Table};
 
 /// The size limit of a part. A single larger event gets a part of its own.
-pub const PART_BYTES: usize = 1 << 20;
+pub const PART_BYTES_MAX: usize = 1 << 20;
 
 const VERSION: u8 = 1;
 
@@ -29,14 +29,14 @@ pub struct RecordHead {
 pub struct PartBuilder {
     events: Vec<(Seq, Bytes)>,
     bytes: usize,
-    closed: u32,
+    closed_parts: u32,
 }
 
 impl PartBuilder {
     /// Adds the next event. If it does not fit, returns the write of the completed part.
     pub fn push(&mut self, id: &JournalId, seq: Seq, body: Bytes) -> Option<Mutation> {
         let grown = self.bytes + body.len() + 16;
-        let full = (!self.events.is_empty() && grown > PART_BYTES).then(|| self.close(id)).flatten();
+        let full = (!self.events.is_empty() && grown > PART_BYTES_MAX).then(|| self.close(id)).flatten();
         self.bytes += body.len() + 16;
         self.events.push((seq, body));
         full
@@ -50,14 +50,14 @@ impl PartBuilder {
         let value = encode_part(&self.events);
         self.events.clear();
         self.bytes = 0;
-        self.closed += 1;
-        Some(put(id, self.closed, value))
+        self.closed_parts += 1;
+        Some(put(id, self.closed_parts, value))
     }
 
     /// How many parts were closed.
     #[must_use]
     pub fn count(&self) -> u32 {
-        self.closed
+        self.closed_parts
     }
 }
 

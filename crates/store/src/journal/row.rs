@@ -39,20 +39,20 @@ impl From<Seq> for WriterState {
 }
 
 impl StoredEvent {
-    /// Encodes a row. `more` is the number of later rows in the same decision.
+    /// Encodes a row. `rows_left` is the number of later rows in the same decision.
     #[must_use]
-    pub fn new(known: impl Into<WriterState>, more: u32, body: &[u8]) -> Self {
-        let WriterState { watermark, is_indexed: is_listed } = known.into();
+    pub fn new(writer: impl Into<WriterState>, rows_left: u32, body: &[u8]) -> Self {
+        let WriterState { watermark, is_indexed } = writer.into();
         let mut value = Vec::with_capacity(body.len() + 16);
         value.push(VERSION);
         let mut to = Encoder::new(&mut value);
         // The body comes last, so that it can be sliced from the end. Default values are omitted.
         let mut fields = || {
-            to.map(2 + u64::from(more > 0) + u64::from(is_listed))?;
-            if more > 0 {
-                to.u8(2)?.u32(more)?;
+            to.map(2 + u64::from(rows_left > 0) + u64::from(is_indexed))?;
+            if rows_left > 0 {
+                to.u8(2)?.u32(rows_left)?;
             }
-            if is_listed {
+            if is_indexed {
                 to.u8(3)?.bool(true)?;
             }
             to.u8(0)?.u64(watermark.0)?.u8(1)?.bytes(body).map(drop)
@@ -60,7 +60,7 @@ impl StoredEvent {
         fields().expect("writing to a Vec cannot fail");
         let value = Bytes::from(value);
         let body = value.slice(value.len() - body.len()..);
-        Self { value, watermark, is_indexed: is_listed, body, rows_left: more }
+        Self { value, watermark, is_indexed, body, rows_left }
     }
 
     /// Decodes a row, ignoring unknown fields.
@@ -70,8 +70,8 @@ impl StoredEvent {
     pub fn read(value: Bytes) -> Result<Self, Unreadable> {
         let mut watermark = 0;
         let mut at = (0, 0);
-        let mut more = 0;
-        let mut is_listed = false;
+        let mut rows_left = 0;
+        let mut is_indexed = false;
         decode_fields("journal row", VERSION, &value, 0..2, |key, from| {
             match key {
                 0 => watermark = from.u64()?,
@@ -79,14 +79,14 @@ impl StoredEvent {
                     let len = from.bytes()?.len();
                     at = (from.position() - len, len);
                 }
-                2 => more = from.u32()?,
-                3 => is_listed = from.bool()?,
+                2 => rows_left = from.u32()?,
+                3 => is_indexed = from.bool()?,
                 _ => return Ok(false),
             }
             Ok(true)
         })?;
         let (from, len) = at;
         let body = value.slice(1 + from..1 + from + len);
-        Ok(Self { watermark: Seq(watermark), is_indexed: is_listed, body, value, rows_left: more })
+        Ok(Self { watermark: Seq(watermark), is_indexed, body, value, rows_left })
     }
 }

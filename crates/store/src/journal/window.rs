@@ -15,16 +15,16 @@ pub const UNPUBLISHED_BYTES_MAX: usize = 256 * 1024;
 #[derive(Clone, Debug, Default)]
 pub struct PublishWindow {
     published: Seq,
-    waiting: VecDeque<Slot>,
+    unpublished: VecDeque<Slot>,
     bytes: usize,
     claim: WriteProgress,
-    listed: WriteProgress,
+    listing: WriteProgress,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Slot {
     bytes: usize,
-    stored: bool,
+    is_stored: bool,
     ends_decision: bool,
     /// The event was adopted, so an earlier owner may have published it.
     is_adopted: bool,
@@ -50,9 +50,9 @@ impl PublishWindow {
             return Self { published: last, claim: WriteProgress::Stored, ..Self::default() };
         }
         let slots = usize::try_from(last.0 - watermark.0).unwrap_or(usize::MAX);
-        let found = Slot { bytes: 0, stored: false, ends_decision: true, is_adopted: true };
+        let found = Slot { bytes: 0, is_stored: false, ends_decision: true, is_adopted: true };
         let adopted = std::iter::repeat_n(found, slots).collect();
-        Self { published: watermark, waiting: adopted, ..Self::default() }
+        Self { published: watermark, unpublished: adopted, ..Self::default() }
     }
 
     /// The last published seq.
@@ -64,26 +64,28 @@ impl PublishWindow {
     /// The last seq, published or not.
     #[must_use]
     pub fn last_seq(&self) -> Seq {
-        Seq(self.published.0 + self.waiting.len() as u64)
+        Seq(self.published.0 + self.unpublished.len() as u64)
     }
 
     /// Whether a former owner may have published more than this one has.
     #[must_use]
     pub fn is_behind(&self) -> bool {
-        self.waiting.front().is_some_and(|slot| slot.is_adopted)
+        self.unpublished.front().is_some_and(|slot| slot.is_adopted)
     }
 
     /// Whether another input is allowed. One input may exceed the limits, so that a large one cannot get
     /// stuck.
     #[must_use]
-    pub fn has_room(&self) -> bool {
-        self.waiting.len() < UNPUBLISHED_EVENTS_MAX && self.bytes < UNPUBLISHED_BYTES_MAX
+    pub fn has_capacity(&self) -> bool {
+        self.unpublished.len() < UNPUBLISHED_EVENTS_MAX && self.bytes < UNPUBLISHED_BYTES_MAX
     }
 
     /// Whether everything is published and no write is in flight, so that the journal may be unloaded.
     #[must_use]
     pub fn is_idle(&self) -> bool {
-        self.waiting.is_empty() && self.claim != WriteProgress::Sent && self.listed != WriteProgress::Sent
+        self.unpublished.is_empty()
+            && self.claim != WriteProgress::Sent
+            && self.listing != WriteProgress::Sent
     }
 
     /// The progress of the claim.
@@ -95,7 +97,7 @@ impl PublishWindow {
     /// The progress of this epoch's active-list row.
     #[must_use]
     pub fn listing_progress(&self) -> WriteProgress {
-        self.listed
+        self.listing
     }
 
     /// Records that the claim was sent.
@@ -111,32 +113,32 @@ impl PublishWindow {
 
     /// Records that this epoch's active-list row was sent.
     pub fn mark_listing_sent(&mut self) {
-        self.listed = WriteProgress::Sent;
+        self.listing = WriteProgress::Sent;
     }
 
     /// Records that this epoch's active-list row is stored.
     pub fn mark_listing_stored(&mut self) {
-        self.listed = WriteProgress::Stored;
+        self.listing = WriteProgress::Stored;
     }
 
     /// Records that the active-list row is being deleted. Publishing then requires a new one (rule 20).
     pub fn mark_unlisted(&mut self) {
-        self.listed = WriteProgress::Missing;
+        self.listing = WriteProgress::Missing;
     }
 
-    /// Adds a new event, and returns its seq. `ends` marks the last event of a decision.
-    pub fn push(&mut self, bytes: usize, ends: bool) -> Seq {
+    /// Adds a new event, and returns its seq. `ends_decision` marks the last event of a decision.
+    pub fn push(&mut self, bytes: usize, ends_decision: bool) -> Seq {
         self.bytes += bytes;
-        self.waiting.push_back(Slot { bytes, stored: false, ends_decision: ends, is_adopted: false });
+        self.unpublished.push_back(Slot { bytes, is_stored: false, ends_decision, is_adopted: false });
         self.last_seq()
     }
 
     /// Records that the events from `first` to `last` are stored.
     pub fn mark_stored(&mut self, first: Seq, last: Seq) {
         for seq in first.0..=last.0 {
-            let place = seq.checked_sub(self.published.0 + 1).and_then(|n| usize::try_from(n).ok());
-            if let Some(slot) = place.and_then(|n| self.waiting.get_mut(n)) {
-                slot.stored = true;
+            let index = seq.checked_sub(self.published.0 + 1).and_then(|n| usize::try_from(n).ok());
+            if let Some(slot) = index.and_then(|n| self.unpublished.get_mut(n)) {
+                slot.is_stored = true;
             }
         }
     }
@@ -147,9 +149,9 @@ impl PublishWindow {
     pub fn publishable(&self) -> Option<Seq> {
         publishable(
             self.claim,
-            self.listed,
+            self.listing,
             self.published,
-            self.waiting.iter().map(|slot| (slot.stored, slot.ends_decision)),
+            self.unpublished.iter().map(|slot| (slot.is_stored, slot.ends_decision)),
         )
     }
 
@@ -157,7 +159,7 @@ impl PublishWindow {
     /// publishable.
     pub fn publish(&mut self, upto: Seq) {
         while self.published < upto {
-            let Some(slot) = self.waiting.pop_front() else { return };
+            let Some(slot) = self.unpublished.pop_front() else { return };
             self.bytes -= slot.bytes;
             self.published = self.published.next();
         }
@@ -170,13 +172,13 @@ impl PublishWindow {
 #[must_use]
 pub fn publishable(
     claim: WriteProgress,
-    listed: WriteProgress,
+    listing: WriteProgress,
     published: Seq,
     events: impl Iterator<Item = (bool, bool)>,
 ) -> Option<Seq> {
-    if claim != WriteProgress::Stored || listed != WriteProgress::Stored {
+    if claim != WriteProgress::Stored || listing != WriteProgress::Stored {
         return None;
     }
     let ready = events.take_while(|(stored, _)| *stored).zip(1..);
-    ready.filter(|((_, ends), _)| *ends).last().map(|(_, count)| Seq(published.0 + count))
+    ready.filter(|((_, ends_decision), _)| *ends_decision).last().map(|(_, count)| Seq(published.0 + count))
 }

@@ -36,7 +36,7 @@ fn bucket_pointer(key: &[u8]) -> BucketPointer {
     (!(time - time % BUCKET_SPAN_MS).saturating_add(BUCKET_SPAN_MS - 1)).to_be_bytes()
 }
 
-fn bucket(month: &[u8], pointer: BucketPointer) -> Bytes {
+fn bucket_partition(month: &[u8], pointer: BucketPointer) -> Bytes {
     [month, &[0], &pointer].concat().into()
 }
 
@@ -93,13 +93,14 @@ async fn read_buckets(
     let start = |pointer: BucketPointer| month.from.clone().max(Bytes::copy_from_slice(&pointer));
     let mut found = Vec::<Row>::new();
     let mut done = 0;
-    let most = pointers.len().min(BUCKETS_PER_PAGE);
-    while done < most && found.len() < month.limit {
+    let max_buckets = pointers.len().min(BUCKETS_PER_PAGE);
+    while done < max_buckets && found.len() < month.limit {
         let limit = month.limit - found.len();
-        let width = (limit.saturating_mul(done) / found.len().max(1)).saturating_add(2).min(most - done);
+        let width =
+            (limit.saturating_mul(done) / found.len().max(1)).saturating_add(2).min(max_buckets - done);
         let mut reads = Vec::new();
         for &pointer in &pointers[done..done + width] {
-            let partition = bucket(&month.partition, pointer);
+            let partition = bucket_partition(&month.partition, pointer);
             let from = start(pointer);
             reads.push(read_partition(rows, Slice { partition, from, limit, ..month.clone() }));
         }
@@ -123,7 +124,7 @@ async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadE
     Ok(ListPage { rows: page.rows, next_key: next })
 }
 
-/// Builds the mutations that delete an entry from its month's partition and from its bucket. `clear` is the
+/// Builds the mutations that delete an entry from its month's partition and from its bucket. `unhashed` is the
 /// same list's partition under its older, unhashed key, if there is one.
 ///
 /// If the quarter hour has a bucket, the entry is deleted from a month's partition only if it exists there.
@@ -132,21 +133,21 @@ async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadE
 pub async fn deletes(
     rows: &dyn Rows,
     month: Bytes,
-    clear: Option<Bytes>,
+    unhashed: Option<Bytes>,
     key: Bytes,
     timestamp: i64,
 ) -> Result<Vec<Mutation>, ReadError> {
     let has_bucket = exists(rows, &month, &bucket_pointer(&key)).await?;
-    let mut partitions = vec![bucket(&month, bucket_pointer(&key))];
+    let mut partitions = vec![bucket_partition(&month, bucket_pointer(&key))];
     if !has_bucket || exists(rows, &month, &key).await? {
         partitions.push(month);
     }
     // The clear-text list's partition key contains the value being erased, and a tombstone would store that
     // key. Delete from that list only if the entry exists.
-    if let Some(clear) = clear
-        && exists(rows, &clear, &key).await?
+    if let Some(unhashed) = unhashed
+        && exists(rows, &unhashed, &key).await?
     {
-        partitions.push(clear);
+        partitions.push(unhashed);
     }
     let table = Table::RecordIndex;
     let delete = |partition| Mutation::Delete { table, partition, clustering: key.clone(), timestamp };
@@ -159,7 +160,7 @@ pub async fn deletes(
 pub fn deletes_in_both_partitions(month: Bytes, key: &Bytes, timestamp: i64) -> Vec<Mutation> {
     let table = Table::RecordIndex;
     let delete = |partition| Mutation::Delete { table, partition, clustering: key.clone(), timestamp };
-    [bucket(&month, bucket_pointer(key)), month].map(delete).into()
+    [bucket_partition(&month, bucket_pointer(key)), month].map(delete).into()
 }
 
 async fn exists(rows: &dyn Rows, partition: &Bytes, key: &[u8]) -> Result<bool, ReadError> {

@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{bucket, bucket_pointer};
+use super::{bucket_partition, bucket_pointer};
 use crate::rows::{Mutation, Table};
 
 /// Once a process has written this many entries for one list and day, it uses buckets for that day. Counting
@@ -17,7 +17,7 @@ pub const BUSY_WRITES_PER_DAY: u32 = 4_000;
 /// How many times [`BUSY_WRITES_PER_DAY`] may be halved. This keeps the threshold far above one customer's writes.
 const THRESHOLD_HALVINGS_MAX: u32 = 3;
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 /// The maximum number of (list, day) pairs whose writes are counted at once.
 pub const TRACKED_LISTS_MAX: usize = 4_096;
@@ -37,7 +37,7 @@ pub struct ListWriter {
 impl ListWriter {
     /// Halves the threshold [`BUSY_WRITES_PER_DAY`] at 8, 16 and 32 nodes. Each node counts only its own writes, so
     /// with a fixed threshold the month's partition would grow with the number of nodes.
-    pub fn set_nodes(&self, nodes: usize) {
+    pub fn set_node_count(&self, nodes: usize) {
         self.halvings.store((nodes / 4).max(1).ilog2().min(THRESHOLD_HALVINGS_MAX), Relaxed);
     }
 
@@ -48,9 +48,10 @@ impl ListWriter {
         let threshold = BUSY_WRITES_PER_DAY >> self.halvings.load(Relaxed);
         for mut mutation in mutations {
             if let Mutation::Put { table: Table::RecordIndex, partition, clustering, .. } = &mut mutation
-                && self
-                    .count_write((partition.clone(), !u64::from_be_bytes(bucket_pointer(clustering)) / DAY))
-                    > threshold
+                && self.count_write((
+                    partition.clone(),
+                    !u64::from_be_bytes(bucket_pointer(clustering)) / DAY_MS,
+                )) > threshold
             {
                 let pointer = bucket_pointer(clustering);
                 placed.push(Mutation::Put {
@@ -60,7 +61,7 @@ impl ListWriter {
                     value: Bytes::from_static(&[1]),
                     timestamp: 1,
                 });
-                *partition = bucket(partition, pointer);
+                *partition = bucket_partition(partition, pointer);
             }
             placed.push(mutation);
         }
@@ -68,15 +69,15 @@ impl ListWriter {
     }
 
     /// Counts a write, and returns the count of its list and day.
-    fn count_write(&self, day: (Bytes, u64)) -> u32 {
+    fn count_write(&self, list_day: (Bytes, u64)) -> u32 {
         let mut counts = self.counts.lock();
-        if let Some(count) = counts.get_mut(&day) {
+        if let Some(count) = counts.get_mut(&list_day) {
             // Cap the count, so that the counts of past days can decay to zero and be removed.
             *count = (*count + 1).min(2 * BUSY_WRITES_PER_DAY);
             return *count;
         }
         if counts.len() < TRACKED_LISTS_MAX {
-            counts.insert(day, 1);
+            counts.insert(list_day, 1);
             return 1;
         }
         counts.retain(|_, count| {

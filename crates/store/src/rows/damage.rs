@@ -4,7 +4,7 @@ use bytes::Bytes;
 
 use super::{BoxFuture, Page, ReadError, Row, Slice, Table};
 
-const DAMAGED: &str = "a row failed authentication";
+const DAMAGE_PREFIX: &str = "a row failed authentication";
 
 impl ReadError {
     /// The error for such a row. It names the row as CQL does.
@@ -12,17 +12,20 @@ impl ReadError {
     pub fn damaged(table: Table, partition: &[u8], clustering: &[u8]) -> Self {
         let partition = Bytes::copy_from_slice(partition);
         let clustering = Bytes::copy_from_slice(clustering);
-        Self(format!("{DAMAGED}: table {}, partition 0x{partition:x}, key 0x{clustering:x}", table.name()))
+        Self(format!(
+            "{DAMAGE_PREFIX}: table {}, partition 0x{partition:x}, key 0x{clustering:x}",
+            table.name()
+        ))
     }
 
     /// Whether it was made by [`Self::damaged`].
     #[must_use]
     pub fn is_damage(&self) -> bool {
-        self.0.starts_with(DAMAGED)
+        self.0.starts_with(DAMAGE_PREFIX)
     }
 
     fn damaged_clustering(&self) -> Option<Bytes> {
-        let (_, hex) = self.0.strip_prefix(DAMAGED)?.rsplit_once("0x")?;
+        let (_, hex) = self.0.strip_prefix(DAMAGE_PREFIX)?.rsplit_once("0x")?;
         hex::decode(hex).ok().map(Bytes::from)
     }
 }

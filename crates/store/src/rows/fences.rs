@@ -16,8 +16,8 @@ const TIMESTAMP: i64 = 1;
 
 /// The partition of an incarnation's fence.
 #[must_use]
-pub fn partition(of: FenceKey) -> Bytes {
-    bucket_partition(of.generation, of.number % PARTITIONS_PER_GENERATION)
+pub fn partition(key: FenceKey) -> Bytes {
+    bucket_partition(key.generation, key.number % PARTITIONS_PER_GENERATION)
 }
 
 /// The clustering key of a fence within its partition; `clustering(0)` is the row of the whole generation.
@@ -28,18 +28,18 @@ pub fn clustering(number: u64) -> Bytes {
 
 /// The rows that fence an incarnation: one, or one per bucket for number 0.
 #[must_use]
-pub fn mutations(of: FenceKey) -> Vec<Mutation> {
+pub fn mutations(key: FenceKey) -> Vec<Mutation> {
     let put = |partition| Mutation::Put {
         table: Table::Fences,
         partition,
-        clustering: clustering(of.number),
+        clustering: clustering(key.number),
         value: Bytes::new(),
         timestamp: TIMESTAMP,
     };
-    if of.number == 0 {
-        (0..PARTITIONS_PER_GENERATION).map(|bucket| put(bucket_partition(of.generation, bucket))).collect()
+    if key.number == 0 {
+        (0..PARTITIONS_PER_GENERATION).map(|bucket| put(bucket_partition(key.generation, bucket))).collect()
     } else {
-        vec![put(partition(of))]
+        vec![put(partition(key))]
     }
 }
 

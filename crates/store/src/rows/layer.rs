@@ -28,12 +28,12 @@ pub trait RowsLayer: Send + Sync + 'static {
         read(self.inner(), slice)
     }
 
-    fn on_check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.inner().check_fence(of)
+    fn on_check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        self.inner().check_fence(key)
     }
 
-    fn on_fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.inner().fence(of)
+    fn on_fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.inner().fence(key)
     }
 
     fn on_compare_and_set(
@@ -72,12 +72,12 @@ impl<L: RowsLayer> Rows for L {
         self.on_read(slice, |rows, slice| rows.read_committed(slice))
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        self.on_check_fence(of)
+    fn check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        self.on_check_fence(key)
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.on_fence(of)
+    fn fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.on_fence(key)
     }
 
     fn compare_and_set(

@@ -285,10 +285,10 @@ pub trait Rows: Send + Sync + 'static {
 
     /// Protocol rule 10: reads the fences of the incarnation and its generation. An error does not count as
     /// clean.
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>>;
+    fn check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>>;
 
     /// Protocol rule 4: stores the fence of an incarnation; number 0 fences the whole generation.
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>>;
+    fn fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>>;
 
     /// Atomically replaces a row if it has the `expected` value, where `None` means absent. It is never used
     /// on the message path.

@@ -56,10 +56,10 @@ pub fn find_java() -> Option<PathBuf> {
     let home = std::env::var_os("JAVA_HOME").map(|home| PathBuf::from(home).join("bin/java"));
     let installed = std::fs::read_dir("/usr/lib/jvm").into_iter().flatten().filter_map(Result::ok);
     let debian = installed.map(|entry| entry.path().join("bin/java"));
-    home.into_iter().chain([PathBuf::from("java")]).chain(debian).find(|java| is_17(java))
+    home.into_iter().chain([PathBuf::from("java")]).chain(debian).find(|java| is_java_17(java))
 }
 
-fn is_17(java: &Path) -> bool {
+fn is_java_17(java: &Path) -> bool {
     let result = Command::new(java).arg("-version").stdin(Stdio::null()).output();
     result.is_ok_and(|version| String::from_utf8_lossy(&version.stderr).contains("version \"17."))
 }
@@ -80,12 +80,12 @@ pub fn ensure_installed(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> 
         apt_install(&["openjdk-17-jdk-headless", "maven"]).context(INSTALL_INSTRUCTIONS)?;
     }
     let java = find_java().context(INSTALL_INSTRUCTIONS)?;
-    let library = jar_folder(version);
-    if !library.is_dir() {
-        fetch(version, &library)
+    let jar_dir = jar_folder(version);
+    if !jar_dir.is_dir() {
+        fetch(version, &jar_dir)
             .with_context(|| format!("Apache Cassandra {} cannot be fetched", version.patch_release()))?;
     }
-    Ok((java, library))
+    Ok((java, jar_dir))
 }
 
 /// The folder of the jars: under `HOLDFAST_CACHE` if that variable is set, and otherwise under Cargo's target
@@ -97,8 +97,8 @@ fn jar_folder(version: Version) -> PathBuf {
 
 /// Downloads into a temporary folder and then renames that folder, so that an interrupted download never
 /// looks complete.
-fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
-    let partial = library.with_extension(format!("partial-{}", std::process::id()));
+fn fetch(version: Version, jar_dir: &Path) -> anyhow::Result<()> {
+    let partial = jar_dir.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(&partial)?;
     write(&partial.join("pom.xml"), &POM.replace("%PATCH%", version.patch_release()))?;
     let mut maven = Command::new("mvn");
@@ -112,7 +112,7 @@ fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
     ]);
     let name = format!("fetch Apache Cassandra {} (70 MB)", version.patch_release());
     step::run(&name, maven.current_dir(&partial).stdin(Stdio::null()))?;
-    if std::fs::rename(&partial, library).is_err() {
+    if std::fs::rename(&partial, jar_dir).is_err() {
         // A concurrent download finished first.
         std::fs::remove_dir_all(&partial)?;
     }
@@ -120,8 +120,8 @@ fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
 }
 
 /// The jars in a folder, sorted by name.
-pub fn jars(library: &Path) -> anyhow::Result<Vec<PathBuf>> {
-    let entries = std::fs::read_dir(library).with_context(|| format!("no jars in {}", library.display()))?;
+pub fn jars(jar_dir: &Path) -> anyhow::Result<Vec<PathBuf>> {
+    let entries = std::fs::read_dir(jar_dir).with_context(|| format!("no jars in {}", jar_dir.display()))?;
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
     let mut jars: Vec<_> = paths.filter(|path| path.extension().is_some_and(|end| end == "jar")).collect();
     jars.sort();

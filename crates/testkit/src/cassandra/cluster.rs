@@ -24,45 +24,44 @@ pub const CREDENTIALS: (&str, &str) = ("cassandra", "cassandra");
 pub struct Cluster {
     pub layout: ClusterLayout,
     pub settings: Settings,
-    ours: bool,
+    dies_with_thread: bool,
 }
 
 impl Cluster {
     /// Starts the servers that are not running, and waits until the cluster is ready. The data of the
     /// previous run is kept, unless `fresh` is set or the settings are incompatible.
     pub fn up(layout: ClusterLayout, settings: Settings, fresh: bool) -> anyhow::Result<Self> {
-        let cluster = Self { layout, settings, ours: false };
+        let cluster = Self { layout, settings, dies_with_thread: false };
         if cluster.test_marker_file().exists() {
             std::fs::remove_file(cluster.test_marker_file())?;
         }
-        cluster.begin(fresh)
+        cluster.launch(fresh)
     }
 
     /// Starts an empty cluster for this process. Dropping the returned guard kills the cluster's servers.
     pub fn start_guarded(layout: ClusterLayout, settings: Settings) -> anyhow::Result<KillGuard> {
         // Kill the servers that an aborted test run left behind. A cluster that was started by hand has no
         // marker file and is not killed. If such a cluster is running, `prepare_folder` fails.
-        if let Some(previous) = Self::stored(layout)?.filter(|previous| previous.test_marker_file().exists())
-        {
+        if let Some(previous) = Self::load(layout)?.filter(|previous| previous.test_marker_file().exists()) {
             previous.kill_all()?;
         }
-        let cluster = Self { layout, settings, ours: true };
+        let cluster = Self { layout, settings, dies_with_thread: true };
         cluster.prepare_folder(true)?;
         std::fs::create_dir_all(layout.folder())?;
         write(&cluster.test_marker_file(), "")?;
         let guard = KillGuard(cluster);
-        guard.0.clone().begin(false)?;
+        guard.0.clone().launch(false)?;
         Ok(guard)
     }
 
     /// The cluster that was last started with this layout, whether or not it is running.
     pub fn find(layout: ClusterLayout) -> anyhow::Result<Self> {
-        let found = Self::stored(layout)?;
+        let found = Self::load(layout)?;
         found.with_context(|| format!("there is no cluster at {}: `cargo xtask cassandra up`", layout.ip(1)))
     }
 
-    fn stored(layout: ClusterLayout) -> anyhow::Result<Option<Self>> {
-        Ok(layout.load_settings()?.map(|settings| Self { layout, settings, ours: false }))
+    fn load(layout: ClusterLayout) -> anyhow::Result<Option<Self>> {
+        Ok(layout.load_settings()?.map(|settings| Self { layout, settings, dies_with_thread: false }))
     }
 
     /// The file that marks a cluster as belonging to a test run, rather than started by hand.
@@ -70,7 +69,7 @@ impl Cluster {
         self.layout.folder().join("of-a-run")
     }
 
-    fn begin(self, fresh: bool) -> anyhow::Result<Self> {
+    fn launch(self, fresh: bool) -> anyhow::Result<Self> {
         self.prepare_folder(fresh)?;
         self.layout.save_settings(&self.settings)?;
         self.clear_faults()?;
@@ -93,7 +92,7 @@ impl Cluster {
     /// running cluster is never erased. For such a cluster, this method fails if the settings differ or
     /// `fresh` is set.
     fn prepare_folder(&self, fresh: bool) -> anyhow::Result<()> {
-        let Some(previous) = Self::stored(self.layout)? else { return Ok(()) };
+        let Some(previous) = Self::load(self.layout)? else { return Ok(()) };
         let is_running = previous.nodes().any(|node| previous.server(node).state() != State::Gone);
         if is_running {
             ensure!(
@@ -160,13 +159,13 @@ impl Cluster {
     /// Like [`Self::start_and_wait`], but does not wait.
     pub fn start(&self, nodes: &[u8]) -> anyhow::Result<()> {
         nodes.iter().try_for_each(|node| self.server(*node).check_ports_free())?;
-        nodes.iter().try_for_each(|node| self.server(*node).start(&self.settings, self.ours))
+        nodes.iter().try_for_each(|node| self.server(*node).start(&self.settings, self.dies_with_thread))
     }
 
     /// Whether all nodes currently serve requests and reach each other. The cluster must have been ready once
     /// before, because the first readiness check creates the table for the test writes.
     pub fn is_healthy(&self) -> bool {
-        ready::is_whole(self)
+        ready::is_healthy(self)
     }
 
     /// Waits until the servers have delivered all hints (the writes that a node missed while it was down).

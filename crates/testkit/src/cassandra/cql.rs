@@ -58,8 +58,8 @@ impl Client {
     /// Connects and authenticates.
     pub fn connect(address: SocketAddr, options: ConnectOptions<'_>) -> anyhow::Result<Self> {
         let stream = match options.certificate {
-            Some(certificate) => tls(address, certificate)?,
-            None => plain(address)?,
+            Some(certificate) => connect_tls(address, certificate)?,
+            None => connect_plain(address)?,
         };
         let mut client = Self { stream };
         // The body of STARTUP is a map with one option, the CQL version.
@@ -93,7 +93,7 @@ impl Client {
         let (opcode, body) = self.request(0x07, &body).with_context(|| statement.to_owned())?;
         ensure!(opcode == 0x08, "{statement} returned opcode {opcode:#x}");
         let mut bytes = ResponseReader(&body);
-        if bytes.int()? == 2 { rows(&mut bytes) } else { Ok(Vec::new()) }
+        if bytes.int()? == 2 { read_rows(&mut bytes) } else { Ok(Vec::new()) }
     }
 
     fn request(&mut self, opcode: u8, body: &[u8]) -> anyhow::Result<(u8, Vec<u8>)> {
@@ -140,14 +140,14 @@ impl Client {
     }
 }
 
-fn plain(address: SocketAddr) -> anyhow::Result<Stream> {
+fn connect_plain(address: SocketAddr) -> anyhow::Result<Stream> {
     let stream = TcpStream::connect_timeout(&address, TIMEOUT)?;
     stream.set_read_timeout(Some(TIMEOUT))?;
     stream.set_write_timeout(Some(TIMEOUT))?;
     Ok(Stream::Plain(stream))
 }
 
-fn tls(address: SocketAddr, certificate: &Path) -> anyhow::Result<Stream> {
+fn connect_tls(address: SocketAddr, certificate: &Path) -> anyhow::Result<Stream> {
     let mut openssl = Command::new("timeout");
     openssl.arg(TIMEOUT.as_secs().to_string()).args([
         "openssl",
@@ -191,32 +191,32 @@ impl<'a> ResponseReader<'a> {
     }
 }
 
-fn rows(bytes: &mut ResponseReader<'_>) -> anyhow::Result<Vec<Vec<String>>> {
-    let flags = bytes.int()?;
-    let columns = bytes.int()?;
+fn read_rows(reader: &mut ResponseReader<'_>) -> anyhow::Result<Vec<Vec<String>>> {
+    let flags = reader.int()?;
+    let columns = reader.int()?;
     ensure!(flags & 0b110 == 0, "paged responses are not supported");
     let global = flags & 1 != 0;
     if global {
-        bytes.skip_table_spec()?;
+        reader.skip_table_spec()?;
     }
     let mut kinds = Vec::new();
     for _ in 0..columns {
         if !global {
-            bytes.skip_table_spec()?;
+            reader.skip_table_spec()?;
         }
-        let name = bytes.string()?;
-        let kind = bytes.short()?;
+        let name = reader.string()?;
+        let kind = reader.short()?;
         // Collection types are followed by further metadata, which this client does not parse.
         ensure!((1..0x20).contains(&kind), "column {name} has a type that this client does not support");
         kinds.push(kind);
     }
-    let count = bytes.int()?;
-    (0..count).map(|_| kinds.iter().map(|kind| cell(bytes, *kind)).collect()).collect()
+    let count = reader.int()?;
+    (0..count).map(|_| kinds.iter().map(|kind| read_cell(reader, *kind)).collect()).collect()
 }
 
-fn cell(bytes: &mut ResponseReader<'_>, kind: u16) -> anyhow::Result<String> {
-    let Ok(length) = usize::try_from(bytes.int()?) else { return Ok(String::new()) };
-    let value = bytes.take(length)?;
+fn read_cell(reader: &mut ResponseReader<'_>, kind: u16) -> anyhow::Result<String> {
+    let Ok(length) = usize::try_from(reader.int()?) else { return Ok(String::new()) };
+    let value = reader.take(length)?;
     Ok(match (kind, value.len()) {
         (0x01 | 0x0a | 0x0d, _) => String::from_utf8_lossy(value).into_owned(),
         (0x09, 4) => i32::from_be_bytes(value.try_into()?).to_string(),

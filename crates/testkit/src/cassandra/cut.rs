@@ -42,12 +42,12 @@ pub struct Cut {
 }
 
 impl Cut {
-    /// The nftables rules that cut the selected links of `node`. `nodes` is the number of servers in the
+    /// The nftables rules that cut the selected links of `node`. `node_count` is the number of servers in the
     /// cluster.
-    fn rules(&self, layout: ClusterLayout, node: u8, nodes: u8) -> String {
+    fn rules(&self, layout: ClusterLayout, node: u8, node_count: u8) -> String {
         let mut rules = String::new();
         let verdict = if self.refuse { "reject with tcp reset" } else { "drop" };
-        let others = (1..=nodes).filter(|other| *other != node && !self.only_clients);
+        let others = (1..=node_count).filter(|other| *other != node && !self.only_clients);
         for other in others.filter(|other| self.from.is_empty() || self.from.contains(other)) {
             for (sender, receiver, way) in [(node, other, Direction::Out), (other, node, Direction::In)] {
                 if self.one_way.is_none_or(|only| only == way) {
@@ -69,11 +69,11 @@ impl Cut {
     }
 
     /// Cuts the selected links. The new rules atomically replace any earlier rules for this node.
-    pub fn apply(&self, layout: ClusterLayout, node: u8, nodes: u8) -> anyhow::Result<()> {
+    pub fn apply(&self, layout: ClusterLayout, node: u8, node_count: u8) -> anyhow::Result<()> {
         // Only root can start servers with the group ids that the rules match.
         ensure!(self.only_clients || is_root(), "cutting links between servers needs root");
-        let table = table(layout, node);
-        let rules = self.rules(layout, node, nodes);
+        let table = table_name(layout, node);
+        let rules = self.rules(layout, node, node_count);
         let chain = format!("  chain out {{\n    type filter hook output priority 0;\n{rules}  }}\n");
         nft::run(&format!(
             "table inet {table}\ndelete table inet {table}\ntable inet {table} {{\n{chain}}}\n"
@@ -81,13 +81,13 @@ impl Cut {
     }
 }
 
-fn table(layout: ClusterLayout, node: u8) -> String {
+fn table_name(layout: ClusterLayout, node: u8) -> String {
     format!("holdfast_cassandra_{}", layout.ip(node).octets()[3])
 }
 
 /// Whether any link of a node is cut.
 pub fn is_cut(layout: ClusterLayout, node: u8) -> bool {
-    nft::has_table(&table(layout, node))
+    nft::has_table(&table_name(layout, node))
 }
 
 /// Restores all links of a node.
@@ -95,7 +95,7 @@ pub fn heal(layout: ClusterLayout, node: u8) -> anyhow::Result<()> {
     if !is_cut(layout, node) {
         return Ok(());
     }
-    nft::run(&format!("delete table inet {}\n", table(layout, node)))
+    nft::run(&format!("delete table inet {}\n", table_name(layout, node)))
 }
 
 #[cfg(test)]

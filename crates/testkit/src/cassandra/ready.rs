@@ -26,11 +26,11 @@ const PROBE_KEYSPACE: &str = "holdfast_probe";
 pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
     let began = now();
     let mut last_progress = began;
-    let mut silent = nodes.to_vec();
+    let mut not_listening = nodes.to_vec();
     let mut has_table = false;
     loop {
-        silent.retain(|node| {
-            let listens = listens(cluster, *node);
+        not_listening.retain(|node| {
+            let listens = is_listening(cluster, *node);
             if listens {
                 eprintln!("    node {node} listens after {:.1} s", began.elapsed().as_secs_f64());
             }
@@ -52,7 +52,7 @@ pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
 
 /// Probes all nodes once. The cluster must have been ready once before, because only [`wait`] creates the
 /// probe's table.
-pub fn is_whole(cluster: &Cluster) -> bool {
+pub fn is_healthy(cluster: &Cluster) -> bool {
     let nodes: Vec<u8> = cluster.nodes().collect();
     probe(cluster, &nodes, &mut true).is_ok()
 }
@@ -71,7 +71,7 @@ pub fn wait_for_hints(cluster: &Cluster) -> anyhow::Result<Duration> {
     Ok(began.elapsed())
 }
 
-fn listens(cluster: &Cluster, node: u8) -> bool {
+fn is_listening(cluster: &Cluster, node: u8) -> bool {
     TcpStream::connect_timeout(&cluster.layout.cql(node), POLL_INTERVAL).is_ok()
 }
 
@@ -104,9 +104,13 @@ fn probe(cluster: &Cluster, nodes: &[u8], has_table: &mut bool) -> anyhow::Resul
 }
 
 /// Checks that a node knows all other nodes, and that the whole cluster has the same schema.
-fn check_peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
+fn check_peers(client: &mut Client, node_count: u8) -> anyhow::Result<()> {
     let others = agreeing_peers(client)?;
-    ensure!(others + 1 == usize::from(nodes), "the server knows only {others} of its {} peers", nodes - 1);
+    ensure!(
+        others + 1 == usize::from(node_count),
+        "the server knows only {others} of its {} peers",
+        node_count - 1
+    );
     Ok(())
 }
 
@@ -126,13 +130,13 @@ fn agreeing_peers(client: &mut Client) -> anyhow::Result<usize> {
     Ok(others.len())
 }
 
-fn create_probe_table(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
+fn create_probe_table(client: &mut Client, node_count: u8) -> anyhow::Result<()> {
     let query =
         format!("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '{PROBE_KEYSPACE}'");
     if !client.run(&query, Consistency::One)?.is_empty() {
         return Ok(());
     }
-    let strategy = format!("{{'class': 'NetworkTopologyStrategy', 'datacenter1': {nodes}}}");
+    let strategy = format!("{{'class': 'NetworkTopologyStrategy', 'datacenter1': {node_count}}}");
     client.run(
         &format!("CREATE KEYSPACE IF NOT EXISTS {PROBE_KEYSPACE} WITH replication = {strategy}"),
         Consistency::One,

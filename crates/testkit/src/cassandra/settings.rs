@@ -200,21 +200,21 @@ impl ClusterLayout {
         self.folder().join(format!("node-{node}"))
     }
 
-    fn file(self) -> PathBuf {
+    fn settings_file(self) -> PathBuf {
         self.folder().join("settings")
     }
 
     /// The settings with which the cluster was last started; `None` if the cluster was never started.
     pub fn load_settings(self) -> anyhow::Result<Option<Settings>> {
-        let Ok(text) = std::fs::read_to_string(self.file()) else { return Ok(None) };
+        let Ok(text) = std::fs::read_to_string(self.settings_file()) else { return Ok(None) };
         let settings = Settings::parse(text.split_whitespace());
-        settings.map(Some).with_context(|| format!("{} cannot be read", self.file().display()))
+        settings.map(Some).with_context(|| format!("{} cannot be read", self.settings_file().display()))
     }
 
     /// Saves the settings for later commands.
     pub fn save_settings(self, settings: &Settings) -> anyhow::Result<()> {
         std::fs::create_dir_all(self.folder())?;
-        write(&self.file(), &settings.flags())
+        write(&self.settings_file(), &settings.flags())
     }
 }
 

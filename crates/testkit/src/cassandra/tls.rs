@@ -22,7 +22,7 @@ fn keystore(layout: ClusterLayout) -> PathBuf {
 
 /// Generates the key and a certificate for all addresses of the cluster. Does nothing if the certificate
 /// exists.
-pub fn ensure(layout: ClusterLayout) -> anyhow::Result<()> {
+pub fn ensure_certificate(layout: ClusterLayout) -> anyhow::Result<()> {
     if certificate(layout).is_file() {
         return Ok(());
     }

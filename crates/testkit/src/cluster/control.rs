@@ -19,10 +19,10 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// A cluster with this plan. With `ours`, its processes are killed when the thread that started them
+    /// A cluster with this plan. With `dies_with_thread`, its processes are killed when the thread that started them
     /// ends.
-    pub fn from_plan(plan: Plan, ours: bool) -> Self {
-        Self { plan, dies_with_thread: ours }
+    pub fn from_plan(plan: Plan, dies_with_thread: bool) -> Self {
+        Self { plan, dies_with_thread }
     }
 
     /// The cluster that was last started in a folder, whether or not it is running.
@@ -64,12 +64,12 @@ impl Cluster {
     /// Starts the processes that are not running, and waits until the cluster has settled.
     pub fn up(&self) -> anyhow::Result<Duration> {
         if self.nodes().all(|node| !node.has_joined()) {
-            let founder = self.nodes().next().context("a cluster has a node")?;
-            founder.start(true, self.dies_with_thread)?;
-            let took = ready::wait_for_node(self, founder.slot.number)?;
+            let bootstrapper = self.nodes().next().context("a cluster has a node")?;
+            bootstrapper.start(true, self.dies_with_thread)?;
+            let took = ready::wait_for_node(self, bootstrapper.slot.number)?;
             eprintln!(
                 "    node {} bootstrapped the cluster after {:.1} s",
-                founder.slot.number,
+                bootstrapper.slot.number,
                 took.as_secs_f64()
             );
         }

@@ -29,9 +29,9 @@ pub fn write_with_admin_key(binary: &Path, mut center: String, file: &Path) -> a
 
 /// A new API key and its hash.
 pub fn generate(binary: &Path) -> anyhow::Result<(String, String)> {
-    let made = Command::new(binary).arg("hash-key").output().context("holdfast hash-key cannot be run")?;
-    ensure!(made.status.success(), "holdfast hash-key failed ({})", made.status);
-    let made = String::from_utf8(made.stdout)?;
-    let (key, hash) = made.trim().split_once('\n').context("expected a key and its hash on two lines")?;
+    let output = Command::new(binary).arg("hash-key").output().context("holdfast hash-key cannot be run")?;
+    ensure!(output.status.success(), "holdfast hash-key failed ({})", output.status);
+    let output = String::from_utf8(output.stdout)?;
+    let (key, hash) = output.trim().split_once('\n').context("expected a key and its hash on two lines")?;
     Ok((key.trim().to_owned(), hash.trim().to_owned()))
 }

@@ -93,10 +93,10 @@ impl Node<'_> {
         Snapshot::fetch(self.slot.ops())
     }
 
-    /// Starts the process unless it is running. If `founds` is true, the node may bootstrap the cluster.
-    /// Otherwise the node joins through the other nodes. If `ours` is true, the process is killed when the
+    /// Starts the process unless it is running. If `may_bootstrap` is true, the node may bootstrap the cluster.
+    /// Otherwise the node joins through the other nodes. If `dies_with_thread` is true, the process is killed when the
     /// calling thread ends.
-    pub fn start(self, founds: bool, ours: bool) -> anyhow::Result<()> {
+    pub fn start(self, may_bootstrap: bool, dies_with_thread: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());
         }
@@ -106,9 +106,9 @@ impl Node<'_> {
         if self.plan.has_own_group_ids {
             command.args(["--regid", &self.slot.group_id().to_string(), "--clear-groups"]);
         }
-        command.args(["--pdeathsig", if ours { "KILL" } else { "clear" }]).arg(&self.plan.binary);
+        command.args(["--pdeathsig", if dies_with_thread { "KILL" } else { "clear" }]).arg(&self.plan.binary);
         match self.slot.role {
-            Role::Node => self.add_node_arguments(&mut command, founds),
+            Role::Node => self.add_node_arguments(&mut command, may_bootstrap),
             Role::Edge => self.add_edge_arguments(&mut command),
         }
         if !self.plan.edges.is_empty() {
@@ -122,7 +122,7 @@ impl Node<'_> {
         Process::from_pid(child.id())?.save(&self.pid_file())
     }
 
-    fn add_node_arguments(self, command: &mut Command, founds: bool) {
+    fn add_node_arguments(self, command: &mut Command, may_bootstrap: bool) {
         let Self { plan, slot } = self;
         command.args(["serve", "--log-format", "json", "--log-level", LOG_LEVEL, "--name", &slot.name()]);
         let listeners =
@@ -133,12 +133,12 @@ impl Node<'_> {
         command.envs(slot.site.map(|site| ("HOLDFAST_NODE__ZONE", sites::name(site))));
         let others = plan.nodes.iter().filter(|other| other.number != slot.number);
         let others: Vec<_> = others.map(|other| other.peer().to_string()).collect();
-        if !founds && !others.is_empty() {
+        if !may_bootstrap && !others.is_empty() {
             command.args(["--join", &others.join(",")]);
         }
-        if founds && plan.sample_options.is_empty() {
+        if may_bootstrap && plan.sample_options.is_empty() {
             command.arg("--center").arg(&plan.center_file);
-        } else if founds {
+        } else if may_bootstrap {
             command.args(&plan.sample_options);
         } else if !plan.sample_options.is_empty() {
             command.arg("--demo");
@@ -158,7 +158,7 @@ impl Node<'_> {
     pub fn kill(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("KILL")?;
-        self.gone_within(SIGNAL_TIMEOUT)
+        self.wait_for_exit(SIGNAL_TIMEOUT)
     }
 
     /// Sends SIGTERM, and waits for the process to exit. Only the node's log shows whether the shutdown was
@@ -170,7 +170,7 @@ impl Node<'_> {
 
     /// Waits for the exit after [`Self::request_stop`].
     pub fn wait_until_stopped(self) -> anyhow::Result<()> {
-        self.gone_within(STOP_TIMEOUT)
+        self.wait_for_exit(STOP_TIMEOUT)
     }
 
     /// Sends SIGTERM without waiting. Call this method only once, because a second signal forces an immediate
@@ -182,8 +182,8 @@ impl Node<'_> {
         process.signal("CONT")
     }
 
-    fn gone_within(self, time: Duration) -> anyhow::Result<()> {
-        self.wait_for_state(State::Gone, time)?;
+    fn wait_for_exit(self, timeout: Duration) -> anyhow::Result<()> {
+        self.wait_for_state(State::Gone, timeout)?;
         // Without its pid file, the node no longer counts as started.
         match std::fs::remove_file(self.pid_file()) {
             Err(error) if error.kind() != ErrorKind::NotFound => {

@@ -49,29 +49,29 @@ pub struct NodeSlot {
 }
 
 impl NodeSlot {
-    fn at(self, listener: u16) -> SocketAddr {
+    fn address(self, listener: u16) -> SocketAddr {
         (self.site.map_or(Ipv4Addr::LOCALHOST, |site| sites::CASSANDRA_LAYOUT.ip(site)), self.port + listener)
             .into()
     }
 
     /// The address of the public listener.
     pub fn public(self) -> SocketAddr {
-        self.at(0)
+        self.address(0)
     }
 
     /// The address of the staff listener.
     pub fn staff(self) -> SocketAddr {
-        self.at(1)
+        self.address(1)
     }
 
     /// The address of the ops listener.
     pub fn ops(self) -> SocketAddr {
-        self.at(2)
+        self.address(2)
     }
 
     /// The address of the peer listener.
     pub fn peer(self) -> SocketAddr {
-        self.at(3)
+        self.address(3)
     }
 
     /// The Unix group id by which firewall rules identify the node's process. The id is unique on this
@@ -89,7 +89,7 @@ impl NodeSlot {
     }
 
     fn is_free(self) -> bool {
-        (0..4).all(|listener| TcpListener::bind(self.at(listener)).is_ok())
+        (0..4).all(|listener| TcpListener::bind(self.address(listener)).is_ok())
     }
 }
 
@@ -159,7 +159,7 @@ impl Plan {
 
     /// Sets the number of edges.
     pub fn set_edges(&mut self, edges: u8) {
-        self.edges = (1..=edges.min(EDGES_MAX)).map(|number| edge(self.first_port, number)).collect();
+        self.edges = (1..=edges.min(EDGES_MAX)).map(|number| edge_slot(self.first_port, number)).collect();
     }
 
     /// The first port of the cluster's block of ports. No other running cluster has the same block.
@@ -175,7 +175,7 @@ impl Plan {
 
     /// Every slot that a node or edge could have, including those of removed nodes.
     pub fn slots(&self) -> impl Iterator<Item = NodeSlot> + '_ {
-        let edges = (1..=EDGES_MAX).map(|number| edge(self.first_port, number));
+        let edges = (1..=EDGES_MAX).map(|number| edge_slot(self.first_port, number));
         (1..=NODES_MAX).map(|number| slot(self.first_port, number)).chain(edges)
     }
 
@@ -193,7 +193,7 @@ impl Plan {
         self.nodes.retain(|slot| slot.number != number);
     }
 
-    fn file(folder: &Path) -> PathBuf {
+    fn file_path(folder: &Path) -> PathBuf {
         folder.join("cluster.json")
     }
 
@@ -205,20 +205,20 @@ impl Plan {
     /// Saves the plan for later commands.
     pub fn save(&self) -> anyhow::Result<()> {
         std::fs::create_dir_all(&self.folder)?;
-        let file = Self::file(&self.folder);
-        std::fs::write(&file, format!("{:#}\n", self.json()))
+        let file = Self::file_path(&self.folder);
+        std::fs::write(&file, format!("{:#}\n", self.to_json()))
             .with_context(|| format!("cannot write {}", file.display()))
     }
 
     /// Loads the plan that was saved in a folder. Returns `None` if the folder has no plan.
     pub fn load(folder: &Path) -> anyhow::Result<Option<Self>> {
-        let file = Self::file(folder);
+        let file = Self::file_path(folder);
         let Ok(text) = std::fs::read_to_string(&file) else { return Ok(None) };
-        let read = serde_json::from_str(&text).ok().and_then(|value| Self::of(folder, &value));
+        let read = serde_json::from_str(&text).ok().and_then(|value| Self::from_json(folder, &value));
         read.map(Some).with_context(|| format!("{} cannot be read; remove it", file.display()))
     }
 
-    fn json(&self) -> Value {
+    fn to_json(&self) -> Value {
         let nodes: Vec<_> = self.nodes.iter().map(|slot| slot.number).collect();
         let edges = self.edges.len();
         json!({
@@ -227,7 +227,7 @@ impl Plan {
         })
     }
 
-    fn of(folder: &Path, value: &Value) -> Option<Self> {
+    fn from_json(folder: &Path, value: &Value) -> Option<Self> {
         let first_port = u16::try_from(value["first_port"].as_u64()?).ok()?;
         let number = |value: &Value| Some(slot(first_port, u8::try_from(value.as_u64()?).ok()?));
         let edges = u8::try_from(value["edges"].as_u64().unwrap_or(0)).ok()?;
@@ -241,7 +241,7 @@ impl Plan {
             admin_key: value["key"].as_str().map(Into::into),
             has_peer_tls: value["tls"].as_bool().unwrap_or_default(),
             nodes: value["nodes"].as_array()?.iter().map(number).collect::<Option<_>>()?,
-            edges: edges.map(|number| edge(first_port, number)).collect(),
+            edges: edges.map(|number| edge_slot(first_port, number)).collect(),
             has_own_group_ids: value["apart"].as_bool().unwrap_or(false),
             env_vars: Vec::new(),
             sample_options: Vec::new(),
@@ -254,7 +254,7 @@ fn slot(first_port: u16, number: u8) -> NodeSlot {
     NodeSlot { role: Role::Node, number, site: None, port: first_port + PORTS_PER_NODE * u16::from(number) }
 }
 
-fn edge(first_port: u16, number: u8) -> NodeSlot {
+fn edge_slot(first_port: u16, number: u8) -> NodeSlot {
     let port = slot(first_port, NODES_MAX + 1 + number).port;
     NodeSlot { role: Role::Edge, number, site: None, port }
 }
@@ -272,7 +272,7 @@ mod tests {
     fn a_saved_plan_round_trips() {
         let mut plan = plan();
         plan.set_edges(2);
-        assert_eq!(Plan::of(&plan.folder, &plan.json()), Some(plan));
+        assert_eq!(Plan::from_json(&plan.folder, &plan.to_json()), Some(plan));
     }
 
     #[test]

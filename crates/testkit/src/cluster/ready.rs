@@ -18,17 +18,21 @@ const READY_WAIT: Wait = Wait::within(Duration::from_secs(240));
 
 /// Waits until the cluster has settled. All of its nodes must be running.
 pub fn wait_until_settled(cluster: &Cluster) -> anyhow::Result<Duration> {
-    until(cluster, "the cluster to settle", || check_settled(cluster))
+    wait_until(cluster, "the cluster to settle", || check_settled(cluster))
 }
 
 /// Waits until the cluster is serving, even if shards are still being handed over.
 pub fn wait_until_serving(cluster: &Cluster) -> anyhow::Result<Duration> {
-    until(cluster, "the cluster to serve", || snapshots(cluster).map(drop))
+    wait_until(cluster, "the cluster to serve", || serving_snapshots(cluster).map(drop))
 }
 
-fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) -> anyhow::Result<Duration> {
+fn wait_until(
+    cluster: &Cluster,
+    description: &str,
+    check: impl Fn() -> anyhow::Result<()>,
+) -> anyhow::Result<Duration> {
     let began = now();
-    let waited = READY_WAIT.poll(what, || match check() {
+    let waited = READY_WAIT.poll(description, || match check() {
         Ok(()) => Ok(Ok(began.elapsed())),
         Err(missing) => check_alive(cluster).map(|()| Err(missing)),
     });
@@ -38,7 +42,7 @@ fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) 
 /// Waits until the given node is ready, regardless of the other nodes.
 pub fn wait_for_node(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
     let node = cluster.node(number)?;
-    until(cluster, &format!("node {number}"), || {
+    wait_until(cluster, &format!("node {number}"), || {
         ensure!(node.snapshot()?.is_ready, "node {number} is not ready");
         Ok(())
     })
@@ -80,7 +84,7 @@ fn check_alive(cluster: &Cluster) -> anyhow::Result<()> {
 
 /// Checks once whether the cluster has settled. The error names the condition that is not met yet.
 pub fn check_settled(cluster: &Cluster) -> anyhow::Result<()> {
-    let snapshots = snapshots(cluster)?;
+    let snapshots = serving_snapshots(cluster)?;
     let share = SHARDS / snapshots.len();
     for (number, own) in snapshots.iter().map(|(number, snapshot)| (number, snapshot.owned_shards())) {
         ensure!(
@@ -93,7 +97,7 @@ pub fn check_settled(cluster: &Cluster) -> anyhow::Result<()> {
 
 /// Returns a snapshot of each node. Fails unless the cluster is serving. The error names the condition that
 /// is not met yet.
-fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
+fn serving_snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
     let mut snapshots = Vec::new();
     for number in cluster.node_numbers() {
         let snapshot = cluster
@@ -103,18 +107,18 @@ fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
         ensure!(snapshot.is_ready, "node {number} is not ready yet");
         snapshots.push((number, snapshot));
     }
-    linked(&snapshots)?;
+    check_links(&snapshots)?;
     let owned: usize = snapshots.iter().map(|(_, snapshot)| snapshot.owned_shards()).sum();
     ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are served");
     let leaders = snapshots.iter().filter(|(_, snapshot)| snapshot.is_leader()).count();
     ensure!(leaders == 1, "expected one Raft leader, found {leaders}");
     let votes = snapshots.iter().filter(|(_, snapshot)| snapshot.count("holdfast_raft_votes") == 1).count();
-    let least = expected_voters(cluster.plan.voters, snapshots.len());
-    ensure!(votes >= least, "expected at least {least} Raft voters, found {votes}");
+    let min_voters = expected_voters(cluster.plan.voters, snapshots.len());
+    ensure!(votes >= min_voters, "expected at least {min_voters} Raft voters, found {votes}");
     Ok(snapshots)
 }
 
-fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
+fn check_links(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
     let nodes = snapshots.len();
     for (number, snapshot) in snapshots {
         ensure!(snapshot.nodes_up() == nodes, "node {number} knows {} of {nodes} nodes", snapshot.nodes_up());
@@ -126,8 +130,8 @@ fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
 
 /// The number of Raft voters to wait for: the largest odd number that exceeds neither `wanted` nor `nodes`.
 fn expected_voters(wanted: usize, nodes: usize) -> usize {
-    let most = wanted.min(nodes);
-    if most.is_multiple_of(2) { most.saturating_sub(1) } else { most }
+    let max_voters = wanted.min(nodes);
+    if max_voters.is_multiple_of(2) { max_voters.saturating_sub(1) } else { max_voters }
 }
 
 #[cfg(test)]
@@ -136,9 +140,16 @@ mod tests {
 
     #[test]
     fn the_number_of_voters_is_odd() {
-        let least = |wanted, nodes| expected_voters(wanted, nodes);
+        let min_voters = |wanted, nodes| expected_voters(wanted, nodes);
         assert_eq!(
-            [least(3, 1), least(3, 2), least(3, 3), least(3, 4), least(5, 4), least(5, 5)],
+            [
+                min_voters(3, 1),
+                min_voters(3, 2),
+                min_voters(3, 3),
+                min_voters(3, 4),
+                min_voters(5, 4),
+                min_voters(5, 5)
+            ],
             [1, 1, 3, 3, 3, 5]
         );
     }

@@ -11,7 +11,7 @@ use crate::http::{Response, probe};
 #[derive(Debug, Clone, PartialEq)]
 pub struct Snapshot {
     pub is_ready: bool,
-    page: Vec<(String, f64)>,
+    metrics: Vec<(String, f64)>,
 }
 
 impl Snapshot {
@@ -24,7 +24,7 @@ impl Snapshot {
 
     /// Builds a snapshot from a metrics page that the caller has fetched.
     pub fn from_metrics(page: &str, is_ready: bool) -> Self {
-        Self { is_ready, page: read(page) }
+        Self { is_ready, metrics: parse_metrics(page) }
     }
 
     /// The sum of a metric's series whose labels contain the text `label`.
@@ -33,7 +33,7 @@ impl Snapshot {
             let (metric, labels) = line.split_once('{').unwrap_or((line, ""));
             metric == name && labels.contains(label)
         };
-        self.page.iter().filter(|(line, _)| is_selected(line)).map(|(_, value)| value).sum()
+        self.metrics.iter().filter(|(line, _)| is_selected(line)).map(|(_, value)| value).sum()
     }
 
     /// The sum of all series of a metric, as an integer.
@@ -58,14 +58,14 @@ impl Snapshot {
 
     /// The name, labels and value of every series that starts with `prefix`.
     pub fn series<'a>(&'a self, prefix: &'a str) -> impl Iterator<Item = (&'a str, f64)> + 'a {
-        self.page
+        self.metrics
             .iter()
             .filter(move |(line, _)| line.starts_with(prefix))
             .map(|(line, value)| (line.as_str(), *value))
     }
 }
 
-fn read(page: &str) -> Vec<(String, f64)> {
+fn parse_metrics(page: &str) -> Vec<(String, f64)> {
     let lines = page.lines().filter(|line| !line.starts_with('#'));
     lines
         .filter_map(|line| line.rsplit_once(' '))

@@ -33,11 +33,11 @@ pub struct Store {
 
 impl Store {
     /// Describes a keyspace on servers that are already running.
-    pub fn on_servers(points: String, servers: u8, name: &str) -> Self {
+    pub fn on_servers(contact_points: String, servers: u8, name: &str) -> Self {
         let datacenter = std::env::var("HOLDFAST_CASSANDRA_DATACENTER");
         let datacenter = datacenter.unwrap_or_else(|_| "datacenter1".to_owned());
         Self {
-            contact_points: points,
+            contact_points,
             datacenter,
             keyspace: format!("{KEYSPACE_PREFIX}{name}"),
             replication_factor: servers,
@@ -167,13 +167,13 @@ impl Store {
     /// Parses the result of [`Self::to_json`].
     pub fn from_json(value: &Value) -> Option<Self> {
         let text = |name: &str| Some(value[name].as_str()?.to_owned());
-        let small = |name: &str| u8::try_from(value[name].as_u64()?).ok();
+        let read_u8 = |name: &str| u8::try_from(value[name].as_u64()?).ok();
         Some(Self {
             contact_points: text("points")?,
             datacenter: text("datacenter")?,
             keyspace: text("keyspace")?,
-            replication_factor: small("servers")?,
-            started_octet: small("started"),
+            replication_factor: read_u8("servers")?,
+            started_octet: read_u8("started"),
         })
     }
 }

@@ -17,7 +17,7 @@ pub struct TlsFiles {
 }
 
 impl TlsFiles {
-    fn of(folder: &Path, name: &str) -> Self {
+    fn new(folder: &Path, name: &str) -> Self {
         let file = |name: String| folder.join(name);
         Self {
             certificate: file(format!("{name}.pem")),
@@ -44,7 +44,7 @@ pub fn ensure(folder: &Path, name: &str) -> anyhow::Result<TlsFiles> {
 /// Like [`ensure`], but issues the certificate for `hosts`, which are host names or IP addresses.
 pub fn ensure_for(folder: &Path, name: &str, hosts: &[&str]) -> anyhow::Result<TlsFiles> {
     std::fs::create_dir_all(folder)?;
-    let files = TlsFiles::of(folder, name);
+    let files = TlsFiles::new(folder, name);
     let ca_key = folder.join("ca.key");
     if !files.ca.is_file() {
         let authority = Authority::generate()?;

@@ -9,7 +9,7 @@ use super::fold::{self, Folded};
 use super::labels::Label;
 use super::numbers::{self, Scan};
 use super::{
-    CARD_VISIBLE_DIGITS, FEWEST_CODE_DIGITS, Hit, MASK_CHAR, MaskStyle, Masked, Masks, Rule, count_digits,
+    CARD_VISIBLE_DIGITS, CODE_DIGITS_MIN, Hit, MASK_CHAR, MaskStyle, Masked, Masks, Rule, count_digits,
 };
 
 /// The most messages for which a card number stays the context of a security code.
@@ -51,7 +51,7 @@ fn is_digit(c: char) -> bool {
 
 fn with_scan<T>(text: &str, read: impl FnOnce(Scan<'_>, &Folded<'_>) -> T) -> T {
     let folded = Folded::new(text, Interpretation::Literal);
-    read(Scan { text: &folded.text, pieces: &numbers::pieces(&folded.text), field_name: "" }, &folded)
+    read(Scan { text: &folded.text, pieces: &numbers::split_pieces(&folded.text), field_name: "" }, &folded)
 }
 
 /// Each run of stars, with the separators in and after it, and the text that follows it.
@@ -116,10 +116,10 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
 impl EarlierMessages<'_> {
     /// Whether the message at `at` has stars that may complete a card number of the messages before it.
     fn has_rest_of_card(&self, at: usize) -> bool {
-        let begun = || number_parts(&self.same_side[at + 1..]).map(count_digits).sum::<usize>();
+        let earlier_digits = || number_parts(&self.same_side[at + 1..]).map(count_digits).sum::<usize>();
         let runs = star_runs(self.same_side[at]).map(|(run, _)| count_stars(run));
-        let longest = runs.filter(|stars| (FEWEST_CODE_DIGITS..IBAN_CHARACTERS_MIN).contains(stars)).max();
-        longest.is_some_and(|stars| begun() >= NUMBER_DIGITS_MIN.saturating_sub(stars).max(1))
+        let longest = runs.filter(|stars| (CODE_DIGITS_MIN..IBAN_CHARACTERS_MIN).contains(stars)).max();
+        longest.is_some_and(|stars| earlier_digits() >= NUMBER_DIGITS_MIN.saturating_sub(stars).max(1))
     }
 
     /// Whether the sender has sent only an expiry date and short numbers since a card number.
@@ -162,7 +162,7 @@ impl EarlierMessages<'_> {
             {
                 found.push(scan.byte_range(at, at));
             }
-            found.iter().map(|place| folded.original_range(place)).collect()
+            found.iter().map(|range| folded.original_range(range)).collect()
         })
     }
 }
@@ -173,12 +173,12 @@ impl Masks {
     pub fn mask_after<'a>(&self, earlier: &EarlierMessages<'_>, text: &'a str) -> Masked<'a> {
         let mut found = Vec::from_iter(self.rest_of_number(earlier, text));
         if let Some(card) = self.rules.iter().position(|named| matches!(named.rule, Rule::Card)) {
-            found.extend(earlier.security_codes(text).into_iter().map(|place| whole(place, card)));
+            found.extend(earlier.security_codes(text).into_iter().map(|range| fully_masked_hit(range, card)));
         }
         if found.is_empty() {
             self.mask(text)
         } else {
-            self.covering(text, &self.merged_with(text, "", found))
+            self.mask_hits(text, &self.merged_hits_with(text, "", found))
         }
     }
 
@@ -198,13 +198,13 @@ impl Masks {
             let boundary = joined.len() - new.len();
             let spans = |hit: &Hit| {
                 let is_account = matches!(self.rules[hit.rule].rule, Rule::Card | Rule::Iban);
-                is_account && hit.place.start < tail.len() && hit.place.end > boundary
+                is_account && hit.range.start < tail.len() && hit.range.end > boundary
             };
             if let Some(hit) = self.merged_hits(&joined, "").into_iter().find(spans) {
-                let rest = whole(start..start + hit.place.end - boundary, hit.rule);
-                let is_long = count_digits(&text[rest.place.clone()]) > HIDDEN_REST_DIGITS_MAX;
+                let rest = fully_masked_hit(start..start + hit.range.end - boundary, hit.rule);
+                let is_long = count_digits(&text[rest.range.clone()]) > HIDDEN_REST_DIGITS_MAX;
                 return Some(if is_long {
-                    Hit { cover: self.rules[hit.rule].rule.cover(), ..rest }
+                    Hit { style: self.rules[hit.rule].rule.style(), ..rest }
                 } else {
                     rest
                 });
@@ -215,6 +215,11 @@ impl Masks {
     }
 }
 
-const fn whole(place: Range<usize>, rule: usize) -> Hit {
-    Hit { place, reading: Interpretation::Literal, cover: MaskStyle::Stars { visible_digits: 0 }, rule }
+const fn fully_masked_hit(range: Range<usize>, rule: usize) -> Hit {
+    Hit {
+        range,
+        interpretation: Interpretation::Literal,
+        style: MaskStyle::Stars { visible_digits: 0 },
+        rule,
+    }
 }

@@ -105,7 +105,7 @@ fn decode_percent(text: &[u8]) -> Option<(usize, char)> {
 
 fn percent_byte(text: &[u8]) -> Option<(usize, u8)> {
     let digits = text.strip_prefix(b"%")?;
-    let pair = |level: usize| hex(digits.get(level * 2..level * 2 + 2)?).map(|byte| byte as u8);
+    let pair = |level: usize| parse_hex(digits.get(level * 2..level * 2 + 2)?).map(|byte| byte as u8);
     // Encoders escape punctuation and non-ASCII bytes only: `%2541` is a percent sign followed by 41.
     let is_escape = |byte: u8| !byte.is_ascii_alphanumeric() && (byte >= b' ' || byte.is_ascii_whitespace());
     let is_wrapper = |level: &usize| pair(*level) == Some(b'%') && pair(level + 1).is_some_and(is_escape);
@@ -115,7 +115,7 @@ fn percent_byte(text: &[u8]) -> Option<(usize, u8)> {
 
 /// One JSON escape that stands for a line break, a tab, a slash or a code point.
 pub(super) fn decode_backslash(text: &[u8]) -> Option<(usize, char)> {
-    let unit = |at: usize| hex(text.get(at..at + 6)?.strip_prefix(b"\\u")?);
+    let unit = |at: usize| parse_hex(text.get(at..at + 6)?.strip_prefix(b"\\u")?);
     match text.get(1)? {
         b'n' => Some((2, '\n')),
         b'r' => Some((2, '\r')),
@@ -130,6 +130,6 @@ pub(super) fn decode_backslash(text: &[u8]) -> Option<(usize, char)> {
     }
 }
 
-fn hex(digits: &[u8]) -> Option<u16> {
+fn parse_hex(digits: &[u8]) -> Option<u16> {
     digits.iter().try_fold(0, |sum, digit| Some(sum * 16 + char::from(*digit).to_digit(16)? as u16))
 }

@@ -9,7 +9,7 @@ impl Masks {
     #[must_use]
     pub fn only_cards(mut self) -> Self {
         self.rules.retain(|named| {
-            matches!(named.rule, Rule::Card) || matches!(named.rule.cover(), MaskStyle::Keep)
+            matches!(named.rule, Rule::Card) || matches!(named.rule.style(), MaskStyle::Keep)
         });
         self
     }
@@ -30,8 +30,9 @@ impl Masks {
         let units = bytes.as_chunks_mut::<2>().0;
         for star in [[STAR, 0], [0, STAR]] {
             let decode = if star[0] == STAR { u16::from_le_bytes } else { u16::from_be_bytes };
-            let ascii =
-                |unit: &[u8; 2]| fold::folded(char::from_u32(decode(*unit).into())?).filter(char::is_ascii);
+            let ascii = |unit: &[u8; 2]| {
+                fold::fold_char(char::from_u32(decode(*unit).into())?).filter(char::is_ascii)
+            };
             let text: String = units.iter().map(|unit| ascii(unit).unwrap_or('?')).collect();
             self.for_each_masked_char(&text, |at, _| units[at] = star);
         }
@@ -44,11 +45,11 @@ impl Masks {
         }
         for hit in self.merged_hits(text, "") {
             let visible =
-                if let MaskStyle::Stars { visible_digits } = hit.cover { visible_digits } else { 0 };
-            let characters = super::chars_to_star(&text[hit.place.clone()], hit.reading, visible);
-            for (place, _) in characters.filter(|(_, is_hidden)| *is_hidden) {
-                let start = hit.place.start + place.start;
-                text[start..start + place.len()].char_indices().for_each(|(at, c)| visit(start + at, c));
+                if let MaskStyle::Stars { visible_digits } = hit.style { visible_digits } else { 0 };
+            let characters = super::chars_to_star(&text[hit.range.clone()], hit.interpretation, visible);
+            for (range, _) in characters.filter(|(_, is_hidden)| *is_hidden) {
+                let start = hit.range.start + range.start;
+                text[start..start + range.len()].char_indices().for_each(|(at, c)| visit(start + at, c));
             }
         }
     }

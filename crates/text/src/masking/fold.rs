@@ -34,7 +34,7 @@ pub(super) fn digit_value(c: char) -> Option<u8> {
 pub(super) const DASH_LETTERS: [char; 4] = ['\u{30fc}', '\u{ff70}', '\u{3161}', '\u{640}'];
 
 /// The normalized form of a character; `None` if the character is ignored.
-pub(super) fn folded(c: char) -> Option<char> {
+pub(super) fn fold_char(c: char) -> Option<char> {
     match c {
         '\u{b}' | '\u{c}' => Some('\n'),
         _ if c.is_ascii() => Some(c),
@@ -69,19 +69,19 @@ pub(super) struct Folded<'a> {
 }
 
 impl<'a> Folded<'a> {
-    pub(super) fn new(original: &'a str, reading: Interpretation) -> Self {
-        if reading == Interpretation::Literal && original.is_ascii() {
+    pub(super) fn new(original: &'a str, interpretation: Interpretation) -> Self {
+        if interpretation == Interpretation::Literal && original.is_ascii() {
             return Self { text: Cow::Borrowed(original), original_spans: Vec::new() };
         }
         let mut text = String::with_capacity(original.len());
-        let mut places = Vec::with_capacity(original.len());
-        for (place, c) in reading.characters(original) {
-            if let Some(shown) = folded(c) {
+        let mut spans = Vec::with_capacity(original.len());
+        for (range, c) in interpretation.characters(original) {
+            if let Some(shown) = fold_char(c) {
                 text.push(shown);
-                places.resize(text.len(), (place.start as u32, place.len() as u32));
+                spans.resize(text.len(), (range.start as u32, range.len() as u32));
             }
         }
-        Self { text: Cow::Owned(text), original_spans: places }
+        Self { text: Cow::Owned(text), original_spans: spans }
     }
 
     pub(super) fn original_range(&self, part: &Range<usize>) -> Range<usize> {

@@ -13,7 +13,7 @@ pub(super) const NESTING_MAX: usize = 3;
 
 /// A string, with its quotes, or a number.
 pub(super) struct Token {
-    place: Range<usize>,
+    range: Range<usize>,
     is_key: bool,
 }
 
@@ -42,14 +42,14 @@ pub(super) fn tokens(text: &str) -> Option<Vec<Token>> {
             b'}' | b']' => (after_value, depth) = (true, depth.checked_sub(1)?),
             b',' if after_value && depth > 0 => after_value = false,
             b':' if after_value && depth > 0 => {
-                tokens.last_mut().filter(|key| bytes[key.place.start] == b'"')?.is_key = true;
+                tokens.last_mut().filter(|key| bytes[key.range.start] == b'"')?.is_key = true;
                 after_value = false;
             }
             _ if after_value => return None,
             _ => {
                 at = start + value_width(&bytes[start..])?;
                 tokens.extend(
-                    (!byte.is_ascii_alphabetic()).then_some(Token { place: start..at, is_key: false }),
+                    (!byte.is_ascii_alphabetic()).then_some(Token { range: start..at, is_key: false }),
                 );
                 after_value = true;
             }
@@ -67,7 +67,7 @@ fn value_width(text: &[u8]) -> Option<usize> {
         loop {
             match text.get(at)? {
                 b'"' => return Some(at + 1),
-                b'\\' => at += escape(&text[at..])?.0,
+                b'\\' => at += decode_escape(&text[at..])?.0,
                 ..0x20 => return None,
                 _ => at += 1,
             }
@@ -87,7 +87,7 @@ fn value_width(text: &[u8]) -> Option<usize> {
     Some(at)
 }
 
-fn escape(text: &[u8]) -> Option<(usize, char)> {
+fn decode_escape(text: &[u8]) -> Option<(usize, char)> {
     match text.get(1)? {
         b'"' => Some((2, '"')),
         b'\\' => Some((2, '\\')),
@@ -99,15 +99,15 @@ fn escape(text: &[u8]) -> Option<(usize, char)> {
 
 impl Token {
     fn unquoted_range(&self, text: &str) -> Range<usize> {
-        let quote = usize::from(text.as_bytes()[self.place.start] == b'"');
-        self.place.start + quote..self.place.end - quote
+        let quote = usize::from(text.as_bytes()[self.range.start] == b'"');
+        self.range.start + quote..self.range.end - quote
     }
 
     fn decode<'a>(&self, text: &'a str) -> Cow<'a, str> {
         let mut rest = &text[self.unquoted_range(text)];
         let mut decoded = String::new();
         while let Some(at) = rest.find('\\') {
-            let (width, c) = escape(&rest.as_bytes()[at..]).unwrap_or((1, '\\'));
+            let (width, c) = decode_escape(&rest.as_bytes()[at..]).unwrap_or((1, '\\'));
             decoded.push_str(&rest[..at]);
             decoded.push(c);
             rest = &rest[at + width..];
@@ -139,33 +139,33 @@ impl Masks {
     pub(super) fn mask_json<'a>(&self, text: &'a str, tokens: &[Token], depth: usize) -> Masked<'a> {
         let spanning = self.spanning_hits(text);
         let mut shown = String::new();
-        let mut live = String::new();
+        let mut revealable = String::new();
         let mut hits = Vec::new();
         let mut copied = 0;
-        let mut has_live = false;
+        let mut has_revealable = false;
         let mut keys = DistinctKeys::default();
         let mut key = Cow::Borrowed("");
         for token in tokens {
             let value = token.decode(text);
             let content = token.unquoted_range(text);
-            let hit = spanning.get(spanning.partition_point(|hit| hit.place.end <= content.start));
-            let masked = match hit.filter(|hit| hit.place.start < content.end) {
-                Some(hit) if !matches!(hit.cover, MaskStyle::Keep) => hide_whole(&value, hit.rule),
-                Some(hit) if hit.place.start <= content.start && content.end <= hit.place.end => {
+            let hit = spanning.get(spanning.partition_point(|hit| hit.range.end <= content.start));
+            let masked = match hit.filter(|hit| hit.range.start < content.end) {
+                Some(hit) if !matches!(hit.style, MaskStyle::Keep) => mask_whole(&value, hit.rule),
+                Some(hit) if hit.range.start <= content.start && content.end <= hit.range.end => {
                     Masked::unchanged(&value)
                 }
-                _ => self.hide_nested(&value, if token.is_key { "" } else { &key }, depth + 1),
+                _ => self.mask_nested(&value, if token.is_key { "" } else { &key }, depth + 1),
             };
             if let Cow::Owned(new) = masked.text {
                 let new = if token.is_key { keys.distinct(&value, new) } else { new };
-                has_live |= masked.revealable_text.is_some();
+                has_revealable |= masked.revealable_text.is_some();
                 for (out, value) in
-                    [(&mut shown, &new), (&mut live, masked.revealable_text.as_ref().unwrap_or(&new))]
+                    [(&mut shown, &new), (&mut revealable, masked.revealable_text.as_ref().unwrap_or(&new))]
                 {
-                    out.push_str(&text[copied..token.place.start]);
+                    out.push_str(&text[copied..token.range.start]);
                     push_quoted(out, value);
                 }
-                copied = token.place.end;
+                copied = token.range.end;
                 hits.extend(masked.matched_rules);
             }
             if token.is_key {
@@ -179,7 +179,7 @@ impl Masks {
         Masked {
             text: Cow::Owned(shown + rest),
             matched_rules: hits,
-            revealable_text: has_live.then(|| live + rest),
+            revealable_text: has_revealable.then(|| revealable + rest),
         }
     }
 
@@ -190,12 +190,12 @@ impl Masks {
             return Vec::new();
         }
         let mut hits = self.hits(text, Interpretation::Literal, "");
-        hits.retain(|hit| text[hit.place.clone()].contains('"'));
-        hits.sort_by_key(|hit| hit.place.start);
+        hits.retain(|hit| text[hit.range.clone()].contains('"'));
+        hits.sort_by_key(|hit| hit.range.start);
         hits.dedup_by(|hit, earlier| {
-            let overlaps = hit.place.start < earlier.place.end;
+            let overlaps = hit.range.start < earlier.range.end;
             if overlaps {
-                earlier.place.end = earlier.place.end.max(hit.place.end);
+                earlier.range.end = earlier.range.end.max(hit.range.end);
             }
             overlaps
         });
@@ -203,8 +203,8 @@ impl Masks {
     }
 }
 
-fn hide_whole(value: &str, rule: usize) -> Masked<'static> {
+fn mask_whole(value: &str, rule: usize) -> Masked<'static> {
     let mut shown = String::new();
-    MaskStyle::Stars { visible_digits: 0 }.put(value, Interpretation::Literal, &mut shown);
+    MaskStyle::Stars { visible_digits: 0 }.write_masked(value, Interpretation::Literal, &mut shown);
     Masked { text: Cow::Owned(shown), matched_rules: vec![rule], revealable_text: None }
 }

@@ -7,9 +7,9 @@ const LOOKBACK_WORDS: usize = 5;
 /// A leading `=` requires the whole word; other entries match inside compounds and scripts without spaces.
 const CARD_LABELS: &str = "card =cc =pan =visa =amex maestro diners =jcb unionpay rupay =elo karte carte =carta \
     cartão cartao tarjeta kaart =kart =karta =karty =kartu =kort карт κάρτα بطاق کارت כרטיס कार्ड บัตร =thẻ 卡 カード 카드";
-const PHONE: &str = "phone =tel telef teléf téléph =call =cell celular mobil móvil =handy whatsapp =sms =fax \
+const PHONE_LABELS: &str = "phone =tel telef teléf téléph =call =cell celular mobil móvil =handy whatsapp =sms =fax \
     телефон هاتف 电话 電話 手机 전화";
-const REFERENCE: &str = "order tracking parcel package shipment invoice receipt ticket booking serial =imei \
+const REFERENCE_LABELS: &str = "order tracking parcel package shipment invoice receipt ticket booking serial =imei \
     =iccid =isbn =ean =sku =ref reference transaction bestell auftrag sendung paket rechnung commande colis \
     facture factura fattura pedido ordine заказ 订单 注文 주문";
 /// Words that may stand between a reference label and its number.
@@ -39,11 +39,11 @@ impl Label {
             if is_listed(CARD_LABELS, word) {
                 return Self::Card;
             }
-            if is_near && is_listed(PHONE, word) {
+            if is_near && is_listed(PHONE_LABELS, word) {
                 return Self::Phone;
             }
             // "Order no. 123" names the number; "pay the order with 123" does not.
-            if is_adjacent && is_listed(REFERENCE, word) {
+            if is_adjacent && is_listed(REFERENCE_LABELS, word) {
                 return Self::Reference;
             }
             is_adjacent &= is_listed(REFERENCE_FILLERS, word);

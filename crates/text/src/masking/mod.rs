@@ -41,7 +41,7 @@ const MASK_CHAR: char = '*';
 const CARD_VISIBLE_DIGITS: usize = 4;
 /// No built-in rule matches a number with fewer digits, except for a security code.
 const NUMBER_DIGITS_MIN: usize = 5;
-const FEWEST_CODE_DIGITS: usize = 3;
+const CODE_DIGITS_MIN: usize = 3;
 
 /// The rules that apply if a service's configuration names no rules.
 pub const DEFAULT_RULES: [&str; 2] = ["card", "iban"];
@@ -53,7 +53,7 @@ enum Rule {
     Email,
     Phone,
     National(&'static IdFormat),
-    Custom(patterns::Compiled),
+    Custom(patterns::CompiledPattern),
 }
 
 #[derive(Clone, Debug)]
@@ -130,9 +130,9 @@ enum MaskStyle {
 }
 
 struct Hit {
-    place: Range<usize>,
-    reading: Interpretation,
-    cover: MaskStyle,
+    range: Range<usize>,
+    interpretation: Interpretation,
+    style: MaskStyle,
     rule: usize,
 }
 
@@ -166,18 +166,26 @@ fn builtin_rule(name: &str) -> Option<Rule> {
 }
 
 impl Masks {
-    /// The rules with these names; `own` looks up custom patterns. Unknown names and invalid patterns are
+    /// The rules with these names; `custom_pattern` looks up custom patterns. Unknown names and invalid patterns are
     /// ignored, because the configuration has already been [checked](Pattern::check).
     #[must_use]
     pub fn new<'p>(
         names: impl IntoIterator<Item = &'p str>,
-        own: impl Fn(&str) -> Option<&'p Pattern>,
+        custom_pattern: impl Fn(&str) -> Option<&'p Pattern>,
     ) -> Self {
         let named = |name: &'p str| {
-            let own = own(name);
-            let compiled = || own.and_then(|own| patterns::Compiled::new(own).ok()).map(Rule::Custom);
+            let custom_pattern = custom_pattern(name);
+            let compiled = || {
+                custom_pattern
+                    .and_then(|custom_pattern| patterns::CompiledPattern::new(custom_pattern).ok())
+                    .map(Rule::Custom)
+            };
             let rule = builtin_rule(name).or_else(compiled)?;
-            Some(NamedRule { name: name.to_owned(), rule, is_revealable: own.is_some_and(|own| own.live) })
+            Some(NamedRule {
+                name: name.to_owned(),
+                rule,
+                is_revealable: custom_pattern.is_some_and(|custom_pattern| custom_pattern.live),
+            })
         };
         Self { rules: names.into_iter().filter_map(named).collect() }
     }
@@ -197,17 +205,17 @@ impl Masks {
     /// The text with every match masked. JSON stays valid.
     #[must_use]
     pub fn mask<'a>(&self, text: &'a str) -> Masked<'a> {
-        self.hide_nested(text, "", 0)
+        self.mask_nested(text, "", 0)
     }
 
     /// Like [`Self::mask`], for the value of a key-value pair. A key such as `card_number` helps to identify
     /// the value.
     #[must_use]
     pub fn mask_value<'a>(&self, key: &str, text: &'a str) -> Masked<'a> {
-        self.hide_nested(text, key, 0)
+        self.mask_nested(text, key, 0)
     }
 
-    fn hide_nested<'a>(&self, text: &'a str, key: &str, depth: usize) -> Masked<'a> {
+    fn mask_nested<'a>(&self, text: &'a str, key: &str, depth: usize) -> Masked<'a> {
         if !self.may_match(text, key) {
             return Masked::unchanged(text);
         }
@@ -216,32 +224,32 @@ impl Masks {
         {
             return self.mask_json(text, &tokens, depth);
         }
-        self.covering(text, &self.merged_hits(text, key))
+        self.mask_hits(text, &self.merged_hits(text, key))
     }
 
     /// A check without allocations, which most texts fail.
     fn may_match(&self, text: &str, key: &str) -> bool {
         let has_number = || match count_digits(text) {
             NUMBER_DIGITS_MIN.. => true,
-            FEWEST_CODE_DIGITS.. => security_code::mentions_code(text) || security_code::mentions_code(key),
+            CODE_DIGITS_MIN.. => security_code::mentions_code(text) || security_code::mentions_code(key),
             _ => false,
         };
         !self.rules.is_empty()
             && (self.has_custom() || has_number() || text.contains(['@', '\u{ff20}', '%', '\\']))
     }
 
-    fn covering<'a>(&self, text: &'a str, hits: &[Hit]) -> Masked<'a> {
+    fn mask_hits<'a>(&self, text: &'a str, hits: &[Hit]) -> Masked<'a> {
         if hits.is_empty() {
             return Masked::unchanged(text);
         }
-        let is_live = |hit: &&Hit| self.rules[hit.rule].is_revealable;
-        let live = hits.iter().any(|hit| is_live(&hit));
-        let live = live.then(|| apply_hits(text, hits.iter().filter(|hit| !is_live(hit))));
+        let is_revealable = |hit: &&Hit| self.rules[hit.rule].is_revealable;
+        let revealable = hits.iter().any(|hit| is_revealable(&hit));
+        let revealable = revealable.then(|| apply_hits(text, hits.iter().filter(|hit| !is_revealable(hit))));
         let shown = apply_hits(text, hits.iter());
         Masked {
             text: Cow::Owned(shown),
             matched_rules: hits.iter().map(|hit| hit.rule).collect(),
-            revealable_text: live,
+            revealable_text: revealable,
         }
     }
 
@@ -262,14 +270,14 @@ impl Masks {
     /// The byte ranges that the rules match, in order. The text is not parsed as JSON.
     #[must_use]
     pub fn matches(&self, text: &str) -> Vec<Range<usize>> {
-        self.merged_hits(text, "").into_iter().map(|hit| hit.place).collect()
+        self.merged_hits(text, "").into_iter().map(|hit| hit.range).collect()
     }
 
     fn merged_hits(&self, text: &str, key: &str) -> Vec<Hit> {
-        self.merged_with(text, key, Vec::new())
+        self.merged_hits_with(text, key, Vec::new())
     }
 
-    fn merged_with(&self, text: &str, key: &str, found: Vec<Hit>) -> Vec<Hit> {
+    fn merged_hits_with(&self, text: &str, key: &str, found: Vec<Hit>) -> Vec<Hit> {
         let mut hits = self.hits(text, Interpretation::Literal, key);
         if escapes::has_escapes(text) {
             hits.extend(self.hits(text, Interpretation::Decoded, key));
@@ -277,7 +285,7 @@ impl Masks {
         if escapes::has_markup(text) {
             // The target of a link within a match is masked too, because it may hold another match.
             let formatted = self.hits(text, Interpretation::Formatted, key).into_iter();
-            hits.extend(formatted.map(|hit| Hit { reading: Interpretation::Literal, ..hit }));
+            hits.extend(formatted.map(|hit| Hit { interpretation: Interpretation::Literal, ..hit }));
         }
         hits.extend(found);
         merge_hits(hits, |rule| self.rules[rule].is_revealable)
@@ -287,13 +295,14 @@ impl Masks {
         self.rules.iter().any(|named| matches!(named.rule, Rule::Custom(_)))
     }
 
-    fn hits(&self, text: &str, reading: Interpretation, key: &str) -> Vec<Hit> {
-        let folded = Folded::new(text, reading);
-        let pieces = numbers::pieces(&folded.text);
+    fn hits(&self, text: &str, interpretation: Interpretation, key: &str) -> Vec<Hit> {
+        let folded = Folded::new(text, interpretation);
+        let pieces = numbers::split_pieces(&folded.text);
         let scan = Scan { text: &folded.text, pieces: &pieces, field_name: key };
         let mut hits = Vec::new();
         for (at, NamedRule { rule, .. }) in self.rules.iter().enumerate() {
-            let hit = |place, cover| Hit { place: folded.original_range(place), reading, cover, rule: at };
+            let hit =
+                |range, style| Hit { range: folded.original_range(range), interpretation, style, rule: at };
             let found = rule.find(scan);
             let is_card = matches!(rule, Rule::Card);
             let codes = is_card.then(|| security_code::find(scan, found.first().map(|card| card.end)));
@@ -303,9 +312,9 @@ impl Masks {
                     .get(found.partition_point(|card| card.end < code.end))
                     .is_none_or(|card| card.start > code.start)
             };
-            hits.extend(found.iter().map(|place| hit(place, rule.cover())));
+            hits.extend(found.iter().map(|range| hit(range, rule.style())));
             let codes = codes.iter().flatten().filter(is_apart);
-            hits.extend(codes.map(|place| hit(place, MaskStyle::Stars { visible_digits: 0 })));
+            hits.extend(codes.map(|range| hit(range, MaskStyle::Stars { visible_digits: 0 })));
         }
         hits
     }
@@ -317,18 +326,22 @@ impl Rule {
             Self::Card => card::find(scan),
             Self::Iban => iban::find(scan),
             Self::Phone => phone::find(scan),
-            Self::National(one) => {
-                numbers::find(scan.text, scan.pieces, one.made, one.length..one.length + 1, one.is_valid)
-            }
+            Self::National(format) => numbers::find(
+                scan.text,
+                scan.pieces,
+                format.charset,
+                format.length..format.length + 1,
+                format.is_valid,
+            ),
             Self::Email => patterns::find_emails(scan.text),
             Self::Custom(pattern) => pattern.find(scan.text),
         }
     }
 
-    fn cover(&self) -> MaskStyle {
+    fn style(&self) -> MaskStyle {
         match self {
             Self::Card => MaskStyle::Stars { visible_digits: CARD_VISIBLE_DIGITS },
-            Self::Custom(pattern) => pattern.cover(),
+            Self::Custom(pattern) => pattern.style(),
             Self::Iban | Self::Email | Self::Phone | Self::National(_) => {
                 MaskStyle::Stars { visible_digits: 0 }
             }
@@ -337,14 +350,14 @@ impl Rule {
 }
 
 impl MaskStyle {
-    fn put(&self, hit: &str, reading: Interpretation, shown: &mut String) {
+    fn write_masked(&self, hit: &str, interpretation: Interpretation, shown: &mut String) {
         let visible_digits = match self {
             Self::Replacement(word) => return shown.push_str(word),
             Self::Keep => return shown.push_str(hit),
             Self::Stars { visible_digits } => *visible_digits,
         };
-        for (place, is_hidden) in chars_to_star(hit, reading, visible_digits) {
-            if is_hidden { shown.push(MASK_CHAR) } else { shown.push_str(&hit[place]) }
+        for (range, is_hidden) in chars_to_star(hit, interpretation, visible_digits) {
+            if is_hidden { shown.push(MASK_CHAR) } else { shown.push_str(&hit[range]) }
         }
     }
 }
@@ -352,11 +365,12 @@ impl MaskStyle {
 /// The characters of a match, and whether a star replaces each.
 fn chars_to_star(
     hit: &str,
-    reading: Interpretation,
+    interpretation: Interpretation,
     visible_digits: usize,
 ) -> impl Iterator<Item = (Range<usize>, bool)> {
-    let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit_value(*c).is_some()).count();
-    reading.characters(hit).map(move |(place, c)| {
+    let mut digits_left =
+        interpretation.characters(hit).filter(|(_, c)| fold::digit_value(*c).is_some()).count();
+    interpretation.characters(hit).map(move |(range, c)| {
         let is_digit = fold::digit_value(c).is_some();
         let is_hidden = if is_digit {
             digits_left > visible_digits
@@ -364,7 +378,7 @@ fn chars_to_star(
             c.is_alphanumeric() && !fold::DASH_LETTERS.contains(&c)
         };
         digits_left -= usize::from(is_digit);
-        (place, is_hidden)
+        (range, is_hidden)
     })
 }
 
@@ -372,9 +386,9 @@ fn apply_hits<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     let mut shown = String::with_capacity(text.len());
     let mut upto = 0;
     for hit in hits {
-        shown.push_str(&text[upto..hit.place.start]);
-        hit.cover.put(&text[hit.place.clone()], hit.reading, &mut shown);
-        upto = hit.place.end;
+        shown.push_str(&text[upto..hit.range.start]);
+        hit.style.write_masked(&text[hit.range.clone()], hit.interpretation, &mut shown);
+        upto = hit.range.end;
     }
     shown.push_str(&text[upto..]);
     shown
@@ -382,31 +396,31 @@ fn apply_hits<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
 
 /// Sorts the matches, drops those that overlap an exception ([`MaskStyle::Keep`]), and merges those that
 /// overlap each other.
-fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
+fn merge_hits(mut hits: Vec<Hit>, is_revealable: impl Fn(usize) -> bool) -> Vec<Hit> {
     let overlap = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
     // If a literal and a decoded match start at the same offset, prefer the decoded match. Masking the
     // decoded match keeps the escapes intact.
-    hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Interpretation::Literal));
+    hits.sort_by_key(|hit| (hit.range.start, hit.rule, hit.interpretation == Interpretation::Literal));
     let mut kept: Vec<Range<usize>> = Vec::new();
-    for hit in hits.iter().filter(|hit| matches!(hit.cover, MaskStyle::Keep)) {
+    for hit in hits.iter().filter(|hit| matches!(hit.style, MaskStyle::Keep)) {
         // Keep the end offsets in ascending order, so that a binary search works on the list.
-        let end = kept.last().map_or(0, |last| last.end).max(hit.place.end);
-        kept.push(hit.place.start..end);
+        let end = kept.last().map_or(0, |last| last.end).max(hit.range.end);
+        kept.push(hit.range.start..end);
     }
     hits.retain(|hit| {
-        let nearest = kept.get(kept.partition_point(|place| place.end <= hit.place.start));
-        !nearest.is_some_and(|place| overlap(place, &hit.place))
+        let nearest = kept.get(kept.partition_point(|range| range.end <= hit.range.start));
+        !nearest.is_some_and(|range| overlap(range, &hit.range))
     });
     let mut merged: Vec<Hit> = Vec::new();
     for hit in hits {
-        match merged.last_mut().filter(|last| overlap(&last.place, &hit.place)) {
-            Some(last) if last.place.end < hit.place.end => {
-                last.place.end = hit.place.end;
-                last.cover = MaskStyle::Stars { visible_digits: 0 };
-                last.rule = if live(last.rule) { hit.rule } else { last.rule };
+        match merged.last_mut().filter(|last| overlap(&last.range, &hit.range)) {
+            Some(last) if last.range.end < hit.range.end => {
+                last.range.end = hit.range.end;
+                last.style = MaskStyle::Stars { visible_digits: 0 };
+                last.rule = if is_revealable(last.rule) { hit.rule } else { last.rule };
             }
-            // Staff may see a merged match unmasked only if all of its rules are `live`.
-            Some(last) => last.rule = if live(last.rule) { hit.rule } else { last.rule },
+            // Staff may see a merged match unmasked only if all of its rules are `is_revealable`.
+            Some(last) => last.rule = if is_revealable(last.rule) { hit.rule } else { last.rule },
             None => merged.push(hit),
         }
     }

@@ -9,9 +9,9 @@ use super::labels::Label;
 /// A run of digits, or of Latin letters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Piece {
-    pub(super) place: Range<usize>,
+    pub(super) range: Range<usize>,
     pub(super) is_digits: bool,
-    pub(super) before: Gap,
+    pub(super) gap_before: Gap,
 }
 
 /// What separates a piece from the previous one.
@@ -41,7 +41,7 @@ const GAP_BYTES_MAX: usize = 12;
 const GAP_PUNCTUATION_MAX: usize = 3;
 
 /// All pieces of a text that the `fold` module has normalized.
-pub(super) fn pieces(text: &str) -> Vec<Piece> {
+pub(super) fn split_pieces(text: &str) -> Vec<Piece> {
     let bytes = text.as_bytes();
     let mut found: Vec<Piece> = Vec::new();
     let mut at = 0;
@@ -49,13 +49,13 @@ pub(super) fn pieces(text: &str) -> Vec<Piece> {
         let is_digits = bytes[start].is_ascii_digit();
         let alike = |byte: &u8| byte.is_ascii_alphanumeric() && byte.is_ascii_digit() == is_digits;
         at = start + bytes[start..].iter().take_while(|byte| alike(byte)).count();
-        let before = found.last().map_or(Gap::Text, |last| gap(&text[last.place.end..start]));
-        found.push(Piece { place: start..at, is_digits, before });
+        let before = found.last().map_or(Gap::Text, |last| classify_gap(&text[last.range.end..start]));
+        found.push(Piece { range: start..at, is_digits, gap_before: before });
     }
     found
 }
 
-fn gap(text: &str) -> Gap {
+fn classify_gap(text: &str) -> Gap {
     let between = text.as_bytes();
     let symbol = text.trim_matches(' ');
     if between.len() > GAP_BYTES_MAX {
@@ -89,7 +89,7 @@ pub(super) struct Scan<'a> {
 impl<'a> Scan<'a> {
     /// The text of a piece; empty if `at` is out of range.
     pub(super) fn piece(&self, at: usize) -> &'a str {
-        self.pieces.get(at).map_or("", |piece| &self.text[piece.place.clone()])
+        self.pieces.get(at).map_or("", |piece| &self.text[piece.range.clone()])
     }
 
     /// The digits of a piece; empty if the piece consists of letters or `at` is out of range.
@@ -103,29 +103,29 @@ impl<'a> Scan<'a> {
     }
 
     pub(super) fn gap_before(&self, at: usize) -> Gap {
-        self.pieces.get(at).map_or(Gap::Text, |piece| piece.before)
+        self.pieces.get(at).map_or(Gap::Text, |piece| piece.gap_before)
     }
 
     /// The text between a piece and the previous piece; empty if `at` is out of range.
     pub(super) fn text_before(&self, at: usize) -> &'a str {
-        let from = at.checked_sub(1).and_then(|at| self.pieces.get(at)).map_or(0, |piece| piece.place.end);
-        self.pieces.get(at).map_or("", |piece| &self.text[from..piece.place.start])
+        let from = at.checked_sub(1).and_then(|at| self.pieces.get(at)).map_or(0, |piece| piece.range.end);
+        self.pieces.get(at).map_or("", |piece| &self.text[from..piece.range.start])
     }
 
     pub(super) fn byte_range(&self, first: usize, last: usize) -> Range<usize> {
-        self.pieces[first].place.start..self.pieces[last].place.end
+        self.pieces[first].range.start..self.pieces[last].range.end
     }
 
     pub(super) fn label_before(&self, at: usize) -> Label {
-        match Label::nearest_at_end(&self.text[..self.pieces[at].place.start]) {
+        match Label::nearest_at_end(&self.text[..self.pieces[at].range.start]) {
             Label::None if at == 0 => Label::nearest_at_end(self.field_name),
             label => label,
         }
     }
 }
 
-pub(super) fn has_lengths(pieces: &[Piece], form: &[usize]) -> bool {
-    pieces.iter().map(|piece| piece.place.len()).eq(form.iter().copied())
+pub(super) fn has_lengths(pieces: &[Piece], lengths: &[usize]) -> bool {
+    pieces.iter().map(|piece| piece.range.len()).eq(lengths.iter().copied())
 }
 
 /// Finds the byte ranges of all valid numbers whose length is in `lengths`. `is_valid` receives a candidate's
@@ -134,7 +134,7 @@ pub(super) fn has_lengths(pieces: &[Piece], form: &[usize]) -> bool {
 pub(super) fn find(
     text: &str,
     pieces: &[Piece],
-    made: CharacterSet,
+    charset: CharacterSet,
     lengths: Range<usize>,
     is_valid: impl Fn(&[u8], &[Piece]) -> bool,
 ) -> Vec<Range<usize>> {
@@ -142,9 +142,9 @@ pub(super) fn find(
     let mut first = 0;
     let mut characters = Vec::with_capacity(lengths.end);
     while first < pieces.len() {
-        let end = longest_number_end(text, &pieces[first..], made, &lengths, &is_valid, &mut characters);
+        let end = longest_number_end(text, &pieces[first..], charset, &lengths, &is_valid, &mut characters);
         if let Some(end) = end {
-            found.push(pieces[first].place.start..pieces[first + end].place.end);
+            found.push(pieces[first].range.start..pieces[first + end].range.end);
         }
         first += end.unwrap_or(0) + 1;
     }
@@ -155,25 +155,25 @@ pub(super) fn find(
 fn longest_number_end(
     text: &str,
     pieces: &[Piece],
-    made: CharacterSet,
+    charset: CharacterSet,
     lengths: &Range<usize>,
     is_valid: impl Fn(&[u8], &[Piece]) -> bool,
     characters: &mut Vec<u8>,
 ) -> Option<usize> {
-    if made == CharacterSet::Alphanumeric && pieces[0].before == Gap::Joined {
+    if charset == CharacterSet::Alphanumeric && pieces[0].gap_before == Gap::Joined {
         return None;
     }
     characters.clear();
     let mut last = None;
     for (at, piece) in pieces.iter().enumerate() {
-        let is_adjacent = at == 0 || !matches!(piece.before, Gap::Text | Gap::ListMark);
-        let fits = characters.len() + piece.place.len() < lengths.end;
-        if !is_adjacent || !fits || (made == CharacterSet::Digits && !piece.is_digits) {
+        let is_adjacent = at == 0 || !matches!(piece.gap_before, Gap::Text | Gap::ListMark);
+        let fits = characters.len() + piece.range.len() < lengths.end;
+        if !is_adjacent || !fits || (charset == CharacterSet::Digits && !piece.is_digits) {
             break;
         }
-        characters.extend(text.as_bytes()[piece.place.clone()].iter().map(u8::to_ascii_uppercase));
-        let ends =
-            made == CharacterSet::Digits || pieces.get(at + 1).is_none_or(|next| next.before != Gap::Joined);
+        characters.extend(text.as_bytes()[piece.range.clone()].iter().map(u8::to_ascii_uppercase));
+        let ends = charset == CharacterSet::Digits
+            || pieces.get(at + 1).is_none_or(|next| next.gap_before != Gap::Joined);
         if ends && lengths.contains(&characters.len()) && is_valid(characters, &pieces[..=at]) {
             last = Some(at);
         }

@@ -29,7 +29,7 @@ impl Pattern {
     /// # Errors
     /// A description of the problem for the rule's author.
     pub fn check(&self) -> Result<(), BadPattern> {
-        Compiled::new(self).map(drop)
+        CompiledPattern::new(self).map(drop)
     }
 }
 
@@ -39,19 +39,19 @@ impl Pattern {
 pub struct BadPattern(String);
 
 #[derive(Clone, Debug)]
-pub(super) struct Compiled {
+pub(super) struct CompiledPattern {
     regex: Arc<Regex>,
     replace: Option<String>,
     keep: bool,
 }
 
-impl PartialEq for Compiled {
+impl PartialEq for CompiledPattern {
     fn eq(&self, other: &Self) -> bool {
         (self.regex.as_str(), &self.replace, self.keep) == (other.regex.as_str(), &other.replace, other.keep)
     }
 }
 
-impl Compiled {
+impl CompiledPattern {
     pub(super) fn new(pattern: &Pattern) -> Result<Self, BadPattern> {
         let regex =
             RegexBuilder::new(&pattern.pattern).size_limit(COMPILED_BYTES_MAX).build().map_err(|error| {
@@ -80,10 +80,10 @@ impl Compiled {
     }
 
     pub(super) fn find(&self, text: &str) -> Vec<Range<usize>> {
-        self.regex.find_iter(text).map(|found| found.range()).filter(|place| !place.is_empty()).collect()
+        self.regex.find_iter(text).map(|found| found.range()).filter(|range| !range.is_empty()).collect()
     }
 
-    pub(super) fn cover(&self) -> MaskStyle {
+    pub(super) fn style(&self) -> MaskStyle {
         match (&self.replace, self.keep) {
             (_, true) => MaskStyle::Keep,
             (Some(replacement), false) => MaskStyle::Replacement(replacement.clone()),

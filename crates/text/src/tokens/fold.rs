@@ -15,7 +15,8 @@ const NFKD: DecomposingNormalizerBorrowed<'static> = DecomposingNormalizerBorrow
 const CASES: CaseMapperBorrowed<'static> = CaseMapper::new();
 const CATEGORIES: CodePointMapDataBorrowed<'static, GeneralCategory> = CodePointMapDataBorrowed::new();
 const SCRIPTS: CodePointMapDataBorrowed<'static, Script> = CodePointMapDataBorrowed::new();
-const CHANGING: CodePointSetDataBorrowed<'static> = CodePointSetData::new::<ChangesWhenNfkcCasefolded>();
+const CHANGES_WHEN_FOLDED: CodePointSetDataBorrowed<'static> =
+    CodePointSetData::new::<ChangesWhenNfkcCasefolded>();
 const IGNORABLE: CodePointSetDataBorrowed<'static> = CodePointSetData::new::<DefaultIgnorableCodePoint>();
 
 const TATWEEL: char = '\u{640}';
@@ -85,7 +86,10 @@ pub fn to_ascii_digit(c: char) -> Option<char> {
 
 /// Whether normalizing would leave a single character as it is.
 fn is_folded(c: char, text: &str) -> bool {
-    c != TATWEEL && !CHANGING.contains(c) && !is_mark(c) && (keeps_marks(c) || NFKD.is_normalized(text))
+    c != TATWEEL
+        && !CHANGES_WHEN_FOLDED.contains(c)
+        && !is_mark(c)
+        && (keeps_marks(c) || NFKD.is_normalized(text))
 }
 
 fn without_accents(decomposed: &str) -> String {
@@ -111,7 +115,7 @@ fn classify(c: char, previous: Class) -> (char, Class) {
         (true, _) => Class::Letter,
         (false, true) => previous,
     };
-    let plain = match c {
+    let base = match c {
         // Russian is often written without these dots. Other Cyrillic marks distinguish letters.
         'ё' => 'е',
         // Unicode has no decomposition for these letters.
@@ -122,7 +126,7 @@ fn classify(c: char, previous: Class) -> (char, Class) {
         'ħ' => 'h',
         other => other,
     };
-    (plain, class)
+    (base, class)
 }
 
 fn keeps_marks(base: char) -> bool {

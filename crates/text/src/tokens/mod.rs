@@ -86,7 +86,7 @@ impl Tokens {
         let continues = std::mem::replace(&mut self.previous_class, class) == class;
         match (class, self.list.last_mut().filter(|_| continues)) {
             (Class::Separator, _) => {}
-            (Class::Letter | Class::Digit, None) => self.start(Kind::Word, c, source),
+            (Class::Letter | Class::Digit, None) => self.start_token(Kind::Word, c, source),
             (Class::Letter | Class::Digit, Some(word)) => {
                 word.source_range.end = source.end;
                 if word.folded_range.len() < WORD_BYTES_MAX {
@@ -102,12 +102,12 @@ impl Tokens {
                     folded_range: first.folded_range.start..first.folded_range.end + c.len_utf8(),
                 });
                 self.list.extend(pair);
-                self.start(Kind::Character, c, source);
+                self.start_token(Kind::Character, c, source);
             }
         }
     }
 
-    fn start(&mut self, kind: Kind, c: char, source: Range<usize>) {
+    fn start_token(&mut self, kind: Kind, c: char, source: Range<usize>) {
         let position = self.list.last().map_or(0, |last| last.position + 1);
         let from = self.folded.len();
         self.folded.push(c);

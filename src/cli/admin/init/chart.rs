@@ -44,7 +44,7 @@ pub enum Command {
 #[derive(Debug, Args)]
 pub struct Secrets {
     /// The labels and annotations of each Secret
-    #[arg(long, value_name = "JSON", value_parser = object)]
+    #[arg(long, value_name = "JSON", value_parser = parse_object)]
     metadata: Map<String, Value>,
     /// A Secret with the password of the demo's agents
     #[arg(long, value_name = "SECRET")]
@@ -56,15 +56,15 @@ pub struct Secrets {
     #[arg(long, value_name = "SECRET")]
     accounts_key: Option<String>,
     /// A Secret with a certificate for this host name, from a new CA that signs nothing else
-    #[arg(long, value_name = "SECRET=HOST", value_parser = pair)]
+    #[arg(long, value_name = "SECRET=HOST", value_parser = parse_secret_host)]
     certificate: Vec<(String, String)>,
 }
 
-fn object(typed: &str) -> Result<Map<String, Value>, serde_json::Error> {
+fn parse_object(typed: &str) -> Result<Map<String, Value>, serde_json::Error> {
     serde_json::from_str(typed)
 }
 
-fn pair(typed: &str) -> Result<(String, String), &'static str> {
+fn parse_secret_host(typed: &str) -> Result<(String, String), &'static str> {
     let (secret, host) = typed.split_once('=').ok_or("expected SECRET=HOST")?;
     Ok((secret.to_owned(), host.to_owned()))
 }

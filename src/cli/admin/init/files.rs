@@ -7,38 +7,38 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-pub(super) const PRIVATE: u32 = 0o600;
-pub(super) const PUBLIC: u32 = 0o644;
+pub(super) const PRIVATE_MODE: u32 = 0o600;
+pub(super) const PUBLIC_MODE: u32 = 0o644;
 
 /// The files and directories that were created. Unless they are kept, they are removed on drop.
 #[derive(Default)]
 pub(super) struct CreatedFiles(Vec<PathBuf>);
 
 impl CreatedFiles {
-    pub(super) fn private_directory(&mut self, path: &Path) -> anyhow::Result<()> {
-        self.directory(path, 0o700)
+    pub(super) fn create_private_dir(&mut self, path: &Path) -> anyhow::Result<()> {
+        self.create_dir(path, 0o700)
     }
 
-    fn directory(&mut self, path: &Path, mode: u32) -> anyhow::Result<()> {
-        self.parent(path)?;
+    fn create_dir(&mut self, path: &Path, mode: u32) -> anyhow::Result<()> {
+        self.create_parent(path)?;
         let created = DirBuilder::new().mode(mode).create(path);
         created.with_context(|| format!("cannot create {}", path.display()))?;
         self.0.push(path.to_owned());
         Ok(())
     }
 
-    fn parent(&mut self, path: &Path) -> anyhow::Result<()> {
+    fn create_parent(&mut self, path: &Path) -> anyhow::Result<()> {
         let missing = path.parent().filter(|parent| !parent.exists());
-        missing.map_or(Ok(()), |parent| self.directory(parent, 0o755))
+        missing.map_or(Ok(()), |parent| self.create_dir(parent, 0o755))
     }
 
     pub(super) fn write_new(&mut self, path: &Path, mode: u32, text: &str) -> anyhow::Result<()> {
-        self.parent(path)?;
-        let cannot = || format!("cannot write {}", path.display());
+        self.create_parent(path)?;
+        let context = || format!("cannot write {}", path.display());
         let mut file =
-            OpenOptions::new().write(true).create_new(true).mode(mode).open(path).with_context(cannot)?;
+            OpenOptions::new().write(true).create_new(true).mode(mode).open(path).with_context(context)?;
         self.0.push(path.to_owned());
-        file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).with_context(cannot)
+        file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).with_context(context)
     }
 
     pub(super) fn keep(mut self) {

@@ -18,7 +18,7 @@ use secrecy::ExposeSecret as _;
 
 use self::cluster::Cluster;
 pub use self::cluster::renewal::Renewal;
-use self::files::{CreatedFiles, PRIVATE};
+use self::files::{CreatedFiles, PRIVATE_MODE};
 use super::secrets;
 use crate::cli::UsageError;
 use crate::exit::Exit;
@@ -27,7 +27,7 @@ use crate::settings::{DEFAULT_FILE, Flags, Sources, load};
 const SETTINGS: &str = include_str!("holdfast.toml");
 const DATA_DIRECTORY: &str = "holdfast-data";
 const CENTER_FILE: &str = "center.toml";
-const KEY_FILE: &str = "admin.key";
+const ADMIN_KEY_FILE: &str = "admin.key";
 const SECRET_DIRECTORY: &str = "holdfast-secrets";
 const ENCRYPTION_KEY_FILE: &str = "accounts-key";
 /// It is outside the secrets directory, whose files a configuration can send to other systems.
@@ -55,7 +55,7 @@ pub struct Init {
     #[arg(long, value_name = "FILE")]
     password_file: Option<PathBuf>,
     /// Country of the phone numbers that customers write without a country code, such as DE
-    #[arg(long, value_name = "COUNTRY", value_parser = region)]
+    #[arg(long, value_name = "COUNTRY", value_parser = parse_region)]
     phone_region: Option<String>,
     /// Also write a key for authenticator secrets to holdfast-secrets/; the default if it asks for the password
     #[arg(long)]
@@ -73,9 +73,10 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let cluster = options.cluster.cluster()?;
     // An existing script may copy the three files elsewhere, or have a secrets directory of its own.
     let is_interactive = options.password_file.is_none() && std::io::stdin().is_terminal();
-    let has_key = options.encryption_key || cluster.is_some() || (is_interactive && !options.encrypt);
-    let mut names = vec![DEFAULT_FILE, CENTER_FILE, KEY_FILE, DATA_DIRECTORY];
-    names.extend(has_key.then_some(SECRET_DIRECTORY));
+    let has_accounts_key =
+        options.encryption_key || cluster.is_some() || (is_interactive && !options.encrypt);
+    let mut names = vec![DEFAULT_FILE, CENTER_FILE, ADMIN_KEY_FILE, DATA_DIRECTORY];
+    names.extend(has_accounts_key.then_some(SECRET_DIRECTORY));
     names.extend(options.encrypt.then_some(STORE_KEY_FILE));
     let names =
         cluster.as_ref().map_or_else(|| names.into_iter().map(String::from).collect(), Cluster::output_names);
@@ -90,14 +91,18 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let admin = admin_name(options)?;
     let (key, key_hash) = secrets::new_key()?;
     // The name is checked before the password is typed, with a hash that is never written.
-    check(&center_text(&admin, &derive_temporary(0).hash, &key_hash, has_key))?;
+    check(&center_text(&admin, &derive_temporary(0).hash, &key_hash, has_accounts_key))?;
     let contacts = contacts_text(phone_region(options)?.as_deref());
-    let mut center =
-        center_text(&admin, &secrets::check_and_hash(&password(options)?)?, &key_hash, has_key) + &contacts;
+    let mut center = center_text(
+        &admin,
+        &secrets::check_and_hash(&read_admin_password(options)?)?,
+        &key_hash,
+        has_accounts_key,
+    ) + &contacts;
     let maintenance_key = cluster.is_some().then(|| cluster::add_maintenance_key(&mut center)).transpose()?;
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
-    let mut common = vec![(CENTER_FILE.into(), center), (KEY_FILE.into(), format!("{key}\n"))];
+    let mut common = vec![(CENTER_FILE.into(), center), (ADMIN_KEY_FILE.into(), format!("{key}\n"))];
     common.extend(maintenance_key);
     if options.encrypt {
         common.push((STORE_KEY_FILE.into(), format!("{}\n", Key::generate().to_base64().expose_secret())));
@@ -107,7 +112,7 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
             cluster.write(directory, common, options.encrypt)?;
             cluster.print_next_steps(directory, &admin);
         }
-        None => write_single(options, common, has_key, &admin)?,
+        None => write_single(options, common, has_accounts_key, &admin)?,
     }
     Ok(Exit::Success)
 }
@@ -115,43 +120,43 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
 fn write_single(
     options: &Init,
     mut common: Vec<(PathBuf, String)>,
-    has_key: bool,
+    has_accounts_key: bool,
     admin: &str,
 ) -> anyhow::Result<()> {
     let directory = &options.directory;
     let secret_directory = directory.canonicalize()?.join(SECRET_DIRECTORY);
-    let mut settings = if has_key { settings_text(&secret_directory) } else { SETTINGS.to_owned() };
+    let mut settings = if has_accounts_key { settings_text(&secret_directory) } else { SETTINGS.to_owned() };
     if options.encrypt {
         settings += &encryption_text(&secret_directory.with_file_name(STORE_KEY_FILE));
     }
     common.push((DEFAULT_FILE.into(), settings));
     let mut files = CreatedFiles::default();
-    if has_key {
-        files.private_directory(&secret_directory)?;
+    if has_accounts_key {
+        files.create_private_dir(&secret_directory)?;
         common.push((secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)));
     }
     for (name, text) in &common {
-        files.write_new(&directory.join(name), PRIVATE, text)?;
+        files.write_new(&directory.join(name), PRIVATE_MODE, text)?;
     }
     let sources = Sources::with_process_env(Some(directory.join(DEFAULT_FILE)), Flags::new());
     let settings =
         load(&sources).map_err(|findings| UsageError(format!("the settings are invalid\n{findings}")))?;
     files.keep();
-    println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {KEY_FILE}. Start the server:\n");
+    println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {ADMIN_KEY_FILE}. Start the server:\n");
     if directory != Path::new(".") {
         println!("  cd {}", shell_quote(directory));
     }
     println!("  holdfast serve --center {CENTER_FILE}\n");
     println!("Then open http://{}/admin and sign in as {admin}.", settings.listen.staff.address);
-    print_key_advice(options, has_key);
+    print_key_advice(options, has_accounts_key);
     Ok(())
 }
 
-fn print_key_advice(options: &Init, has_key: bool) {
+fn print_key_advice(options: &Init, has_accounts_key: bool) {
     println!(
-        "Keep {KEY_FILE} safe. It authorizes commands, such as `holdfast export --key-file {KEY_FILE}`."
+        "Keep {ADMIN_KEY_FILE} safe. It authorizes commands, such as `holdfast export --key-file {ADMIN_KEY_FILE}`."
     );
-    if has_key {
+    if has_accounts_key {
         println!("Back up {SECRET_DIRECTORY}/ apart from the data. Authenticator apps need its key.");
     }
     if options.encrypt {
@@ -187,7 +192,7 @@ fn admin_name(options: &Init) -> anyhow::Result<String> {
     Ok(if name.is_empty() && options.admin.is_none() { DEFAULT_ADMIN } else { name }.to_owned())
 }
 
-fn region(typed: &str) -> Result<String, &'static str> {
+fn parse_region(typed: &str) -> Result<String, &'static str> {
     let code = typed.trim().to_ascii_uppercase();
     if phone::is_region(&code) {
         Ok(code)
@@ -203,17 +208,17 @@ fn phone_region(options: &Init) -> anyhow::Result<Option<String>> {
     }
     let suggested = ["LC_ALL", "LC_TELEPHONE", "LANG"]
         .into_iter()
-        .find_map(|name| region(std::env::var(name).ok()?.split(['_', '.', '@']).nth(1)?).ok());
+        .find_map(|name| parse_region(std::env::var(name).ok()?.split(['_', '.', '@']).nth(1)?).ok());
     loop {
         let shown = suggested.as_deref().unwrap_or("none");
         let mut typed = String::new();
         eprint!("Country of your customers' phone numbers, such as DE, or none [{shown}]: ");
         std::io::stdin().read_line(&mut typed)?;
-        match (typed.trim(), region(&typed)) {
+        match (typed.trim(), parse_region(&typed)) {
             ("", _) => return Ok(suggested),
             ("none", _) => return Ok(None),
             (_, Ok(code)) => return Ok(Some(code)),
-            (_, Err(why)) => eprintln!("The country {why}."),
+            (_, Err(reason)) => eprintln!("The country {reason}."),
         }
     }
 }
@@ -227,7 +232,7 @@ fn contacts_text(region: Option<&str>) -> String {
     }
 }
 
-fn password(options: &Init) -> anyhow::Result<String> {
+fn read_admin_password(options: &Init) -> anyhow::Result<String> {
     let Some(file) = &options.password_file else {
         let password = secrets::read_password("Password: ")?;
         if std::io::stdin().is_terminal() && secrets::read_password("Repeat the password: ")? != password {
@@ -235,19 +240,20 @@ fn password(options: &Init) -> anyhow::Result<String> {
         }
         return Ok(password);
     };
-    let wrong = |why: String| UsageError(format!("--password-file {}: {why}", file.display()));
-    let bytes = std::fs::read(file).map_err(|error| wrong(error.to_string()))?;
-    let text = encoding::decode(&bytes).map_err(|_| wrong("must be text; save it as UTF-8".to_owned()))?;
+    let usage_error = |reason: String| UsageError(format!("--password-file {}: {reason}", file.display()));
+    let bytes = std::fs::read(file).map_err(|error| usage_error(error.to_string()))?;
+    let text =
+        encoding::decode(&bytes).map_err(|_| usage_error("must be text; save it as UTF-8".to_owned()))?;
     let mut lines = text.lines().filter(|line| !line.trim().is_empty());
     let password = lines.next().unwrap_or_default();
     if lines.next().is_some() {
-        bail!(wrong("must have only one line".to_owned()));
+        bail!(usage_error("must have only one line".to_owned()));
     }
     Ok(password.to_owned())
 }
 
-fn center_text(admin: &str, password_hash: &str, key_hash: &str, has_key: bool) -> String {
-    let disabled = if has_key { "" } else { "# " };
+fn center_text(admin: &str, password_hash: &str, key_hash: &str, has_accounts_key: bool) -> String {
+    let disabled = if has_accounts_key { "" } else { "# " };
     let nick = toml::Value::from(admin.split('@').next().unwrap_or(admin));
     format!(
         r#"# The contact center. This file only seeds an empty store; afterwards, make changes in the console at
@@ -264,7 +270,7 @@ units = ["main"]
 roles = ["agent", "supervisor", "admin"]
 password_hash = "{password_hash}"
 
-# The API key in {KEY_FILE}, for commands and for when no admin can sign in.
+# The API key in {ADMIN_KEY_FILE}, for commands and for when no admin can sign in.
 [key.admin]
 key_sha256 = "{key_hash}"
 roles = ["admin"]

@@ -57,10 +57,10 @@ pub struct Chats {
     #[arg(value_name = "FILE", required = true)]
     inputs: Vec<PathBuf>,
     /// A name for the other system. Use the same one in every run, or conversations are imported twice
-    #[arg(long, value_name = "NAME", value_parser = text)]
+    #[arg(long, value_name = "NAME", value_parser = parse_name)]
     source: String,
     /// The service of the conversations that name none
-    #[arg(long, value_name = "NAME", value_parser = text)]
+    #[arg(long, value_name = "NAME", value_parser = parse_name)]
     service: String,
     /// The archive to write; it replaces an earlier conversion
     #[arg(long, value_name = "DIR")]
@@ -72,7 +72,7 @@ pub struct Chats {
     #[arg(long, value_name = "DIR")]
     files: Option<PathBuf>,
     /// Also drop userdata whose key contains this text; keys that contain "token" are always dropped
-    #[arg(long, value_name = "TEXT", value_delimiter = ',', value_parser = text)]
+    #[arg(long, value_name = "TEXT", value_delimiter = ',', value_parser = parse_name)]
     drop_data: Vec<String>,
 }
 
@@ -86,20 +86,20 @@ pub struct Ucs {
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
     /// The service that the conversations will belong to
-    #[arg(long, value_name = "NAME", value_parser = text)]
+    #[arg(long, value_name = "NAME", value_parser = parse_name)]
     service: String,
     /// A CSV or .xlsx file with the columns personId and name, which gives agents their sign-in names
     #[arg(long, value_name = "CSV")]
     agents: Option<PathBuf>,
     /// Also drop userdata whose key contains this text; keys that contain "token" are always dropped
-    #[arg(long, value_name = "TEXT", value_delimiter = ',', value_parser = text)]
+    #[arg(long, value_name = "TEXT", value_delimiter = ',', value_parser = parse_name)]
     drop_data: Vec<String>,
     /// The encoding of the CSV export, or of XML files that declare none [default: detected; UTF-8]
     #[arg(long, value_name = "NAME", value_parser = Encoding::named)]
     encoding: Option<Encoding>,
 }
 
-fn text(typed: &str) -> Result<String, &'static str> {
+fn parse_name(typed: &str) -> Result<String, &'static str> {
     Some(holdfast_text::normalize::fold_name(typed))
         .filter(|text| !text.is_empty())
         .ok_or("must not be empty")
@@ -110,7 +110,7 @@ pub(super) fn run(command: &Convert) -> anyhow::Result<Exit> {
         Convert::Chats(options) => run_chats(options),
         Convert::Schema => print_schema(&chats::schema()),
         Convert::Ucs(options) => {
-            let summary = convert_ucs(options).map_err(fatal)?;
+            let summary = convert_ucs(options).map_err(to_cli_error)?;
             let (Summary { converted, failed, .. }, out) = (&summary, options.out.display());
             println!("Transcripts: {converted} converted, {failed} failed. The archive is in {out}.");
             Ok(print_details(summary, "Transcripts"))
@@ -118,7 +118,7 @@ pub(super) fn run(command: &Convert) -> anyhow::Result<Exit> {
     }
 }
 
-fn fatal(error: ConvertError) -> anyhow::Error {
+fn to_cli_error(error: ConvertError) -> anyhow::Error {
     match error {
         ConvertError::Archive(error @ ArchiveError::Io { .. }) => error.into(),
         error => UsageError(error.to_string()).into(),
@@ -134,7 +134,7 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
         missing_files,
         truncated_texts: cut_texts,
         unmapped,
-    } = convert_chats(options).map_err(fatal)?;
+    } = convert_chats(options).map_err(to_cli_error)?;
     let (Summary { converted, failed, .. }, out) = (&summary, options.out.display());
     if skipped > 0 {
         println!("Skipped conversations: {skipped}. Export open ones again after they are closed.");
@@ -150,7 +150,7 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
         ("Files that are missing or empty, and appear as deleted", missing_files),
         ("HTML messages whose text was cut at 640 KiB", cut_texts),
     ];
-    totals.iter().filter(|(_, count)| *count > 0).for_each(|(what, count)| println!("{what}: {count}"));
+    totals.iter().filter(|(_, count)| *count > 0).for_each(|(label, count)| println!("{label}: {count}"));
     for (kind, (count, first)) in unmapped {
         let line = format!("Not mapped: {kind}: {count}, first in conversation {first}");
         println!("{}", holdfast_text::normalize::single_line(&line));
@@ -184,9 +184,9 @@ fn convert_chats(options: &Chats) -> Result<Report, ConvertError> {
         render: Some(super::to_staff_json),
     };
     let terminal = Terminal::new(None, "conversations read");
-    chats::convert(&options.inputs, &options.out, &settings, |place, error| {
+    chats::convert(&options.inputs, &options.out, &settings, |location, error| {
         if let Some(error) = error {
-            terminal.report_problem(&holdfast_text::normalize::single_line(&format!("{place}: {error}")));
+            terminal.report_problem(&holdfast_text::normalize::single_line(&format!("{location}: {error}")));
         }
         terminal.add(1);
     })
@@ -202,8 +202,8 @@ fn detect_type(name: &str, path: &Path) -> io::Result<&'static str> {
     Ok(detector.media_types(name)[0])
 }
 
-/// Prints what was dropped or is doubtful, and returns the exit code. `units` names what was converted.
-fn print_details(summary: Summary, units: &str) -> Exit {
+/// Prints what was dropped or is doubtful, and returns the exit code. `noun` names what was converted.
+fn print_details(summary: Summary, noun: &str) -> Exit {
     let Summary {
         converted: _,
         failed,
@@ -212,9 +212,9 @@ fn print_details(summary: Summary, units: &str) -> Exit {
         doubtful_identifiers: doubts,
         shared_numbers,
     } = summary;
-    dropped.iter().for_each(|(what, count)| println!("Dropped {what}: {count}"));
+    dropped.iter().for_each(|(label, count)| println!("Dropped {label}: {count}"));
     for ((kind, doubt), count) in doubts {
-        println!("Warning: `{}` {doubt}. {units}: {count}", kind.name());
+        println!("Warning: `{}` {doubt}. {noun}: {count}", kind.name());
     }
     for number in shared_numbers {
         println!(
@@ -223,10 +223,8 @@ fn print_details(summary: Summary, units: &str) -> Exit {
         );
     }
     if !unmapped_agents.is_empty() {
-        let people = unmapped_agents.into_iter().collect::<Vec<_>>().join(", ");
-        println!(
-            "Agents who keep only their nickname; to name them, use --agents before importing: {people}"
-        );
+        let names = unmapped_agents.into_iter().collect::<Vec<_>>().join(", ");
+        println!("Agents who keep only their nickname; to name them, use --agents before importing: {names}");
     }
     if failed == 0 { Exit::Success } else { Exit::Failed }
 }
@@ -240,11 +238,11 @@ fn convert_ucs(options: &Ucs) -> Result<Summary, ConvertError> {
         render: Some(super::to_staff_json),
     };
     let bar = progress_bar(None, "transcripts read");
-    let report = |place: &str, error: Option<&TranscriptError>| {
+    let report = |location: &str, error: Option<&TranscriptError>| {
         bar.inc(1);
         if let Some(error) = error {
             bar.suspend(|| {
-                eprintln!("{}", holdfast_text::normalize::single_line(&format!("{place}: {error}")))
+                eprintln!("{}", holdfast_text::normalize::single_line(&format!("{location}: {error}")))
             });
         }
     };

@@ -21,11 +21,11 @@ use http_body::Frame;
 use reqwest::{Method, RequestBuilder, header};
 
 use crate::cli::Remote;
-use crate::cli::admin::retry::{code, is_temporary, with_retries};
+use crate::cli::admin::retry::{error_code, is_temporary, with_retries};
 use crate::cli::remote::{ErrorResponse, NodeClient};
 use crate::exit::Exit;
 
-const RECORDS: &str = "/v1/admin/records";
+const RECORDS_PATH: &str = "/v1/admin/records";
 
 const READ_CHUNK_BYTES: u64 = 256 << 10;
 
@@ -41,7 +41,7 @@ impl Run {
     /// A node that cannot be reached at the start is an error at once.
     pub async fn start(remote: &Remote, action: Action, mask: bool) -> anyhow::Result<Self> {
         let node = NodeClient::for_downloads(&remote.ops, remote.key_file.as_deref())?;
-        let path = format!("{RECORDS}/runs");
+        let path = format!("{RECORDS_PATH}/runs");
         let request = NewRecordsRun { action };
         let is_waiting = |error: &anyhow::Error| error.is::<ErrorResponse>() && is_temporary(error);
         let started = with_retries(is_waiting, || node.post(&path, &request)).await?;
@@ -65,18 +65,18 @@ impl Run {
 
     fn request(&self, method: Method, path: &str, query: &[(&str, &str)]) -> RequestBuilder {
         let query = [query, &[("run", self.started.run.as_str())]].concat();
-        self.node.request(method, &format!("{RECORDS}/{path}"), &query)
+        self.node.request(method, &format!("{RECORDS_PATH}/{path}"), &query)
     }
 
-    async fn save(&self, (session, file): (SessionId, FileId), to: &Path) -> anyhow::Result<()> {
+    async fn download_to(&self, (session, file): (SessionId, FileId), to: &Path) -> anyhow::Result<()> {
         let mut response =
             self.node.send(self.request(Method::GET, &format!("files/{session}/{file}"), &[])).await?;
-        let cannot = || format!("cannot write {}", to.display());
-        let mut out = File::create(to).with_context(cannot)?;
+        let context = || format!("cannot write {}", to.display());
+        let mut out = File::create(to).with_context(context)?;
         let mut hash = digest::Context::new(&digest::SHA256);
         while let Some(chunk) = response.chunk().await? {
             hash.update(&chunk);
-            out.write_all(&chunk).with_context(cannot)?;
+            out.write_all(&chunk).with_context(context)?;
         }
         if hash.finish().as_ref() != file.sha256 {
             eprintln!(
@@ -84,7 +84,7 @@ impl Run {
                 to.display()
             );
         }
-        out.sync_all().with_context(cannot)
+        out.sync_all().with_context(context)
     }
 }
 
@@ -106,25 +106,25 @@ impl client::Node for Run {
         let path = format!("sections/{}", section.name());
         let get =
             || async { Ok(self.node.send(self.request(Method::GET, &path, &query)).await?.json().await?) };
-        with_retries(is_temporary, get).await.map_err(failed)
+        with_retries(is_temporary, get).await.map_err(node_error)
     }
 
     async fn import(&self, batch: &Batch) -> Result<Vec<EntryResult>, TransferError> {
-        let body = Bytes::from(serde_json::to_vec(batch).map_err(|error| failed(error.into()))?);
+        let body = Bytes::from(serde_json::to_vec(batch).map_err(|error| node_error(error.into()))?);
         let post = || async {
             let request =
                 self.request(Method::POST, "entries", &[("mask", if self.mask { "true" } else { "false" })]);
             let request = request.header(header::CONTENT_TYPE, "application/json").body(body.clone());
             Ok(self.node.send(request).await?.json::<BatchResults>().await?.results)
         };
-        with_retries(is_temporary, post).await.map_err(failed)
+        with_retries(is_temporary, post).await.map_err(node_error)
     }
 
     async fn download(&self, file: (SessionId, FileId), to: &Path) -> Result<bool, TransferError> {
-        match with_retries(is_temporary, || self.save(file, to)).await {
+        match with_retries(is_temporary, || self.download_to(file, to)).await {
             Ok(()) => Ok(true),
-            Err(error) if code(&error) == "no_file" => Ok(false),
-            Err(error) => Err(failed(error)),
+            Err(error) if error_code(&error) == "no_file" => Ok(false),
+            Err(error) => Err(node_error(error)),
         }
     }
 
@@ -141,13 +141,15 @@ impl client::Node for Run {
         };
         match with_retries(is_temporary, put).await {
             Ok(_) => Ok(None),
-            Err(error) if is_temporary(&error) || code(&error) == "store_full" => Err(failed(error)),
+            Err(error) if is_temporary(&error) || error_code(&error) == "store_full" => {
+                Err(node_error(error))
+            }
             Err(error) => Ok(Some(format!("{error:#}"))),
         }
     }
 }
 
-fn failed(error: anyhow::Error) -> TransferError {
+fn node_error(error: anyhow::Error) -> TransferError {
     TransferError::Node(format!("{error:#}"))
 }
 

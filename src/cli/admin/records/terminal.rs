@@ -8,9 +8,9 @@ use indicatif::ProgressBar;
 
 use crate::cli::routing::progress_bar;
 
-/// The count at which a log gets its first line, unless `LINE_EVERY` passes before.
+/// The count at which a log gets its first line, unless `LOG_INTERVAL` passes before.
 const FIRST_LINE_COUNT: u64 = 1_000;
-const LINE_EVERY: Duration = Duration::from_secs(5);
+const LOG_INTERVAL: Duration = Duration::from_secs(5);
 
 pub(super) struct Terminal {
     bar: ProgressBar,
@@ -19,9 +19,9 @@ pub(super) struct Terminal {
 }
 
 impl Terminal {
-    /// `what` names the things that are counted.
-    pub fn new(total: Option<usize>, what: &'static str) -> Self {
-        Self { bar: progress_bar(total, what), last_line_elapsed: Cell::default() }
+    /// `noun` names the things that are counted.
+    pub fn new(total: Option<usize>, noun: &'static str) -> Self {
+        Self { bar: progress_bar(total, noun), last_line_elapsed: Cell::default() }
     }
 
     /// Advances the bar, or prints a line if one is due.
@@ -30,7 +30,7 @@ impl Terminal {
         let done = self.bar.position();
         let elapsed = self.bar.elapsed();
         let logged = self.last_line_elapsed.get();
-        let is_due = elapsed >= logged + LINE_EVERY || (logged.is_zero() && done >= FIRST_LINE_COUNT);
+        let is_due = elapsed >= logged + LOG_INTERVAL || (logged.is_zero() && done >= FIRST_LINE_COUNT);
         if is_due && self.bar.is_hidden() {
             self.last_line_elapsed.set(elapsed);
             let total = self.bar.length().map(|total| format!("/{total}")).unwrap_or_default();

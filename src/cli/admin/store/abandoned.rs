@@ -120,14 +120,14 @@ pub(super) async fn print_omitted(abandoned: &Backlog, rows: &dyn Rows) {
         Moment(oldest),
         Moment(newest)
     );
-    for (table, what) in [
+    for (table, label) in [
         (LoggedTable::Config, "changes of the configuration, passwords, second factors, keys and articles"),
         (LoggedTable::ChannelAddresses, "opt-outs and blocks of addresses that the store has changed too"),
         (LoggedTable::Privacy, "changes of holds and erasure requests that conflict with the store's"),
     ] {
         match changes.iter().filter(|change| change.table == table).count() {
             0 => {}
-            count => eprintln!("  {what}: {count}"),
+            count => eprintln!("  {label}: {count}"),
         }
     }
     for path in revoked_access(&changes, rows).await.unwrap_or_default() {

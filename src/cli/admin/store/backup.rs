@@ -14,7 +14,7 @@ use holdfast_store::status::PROPAGATION_MS;
 use scylla::statement::{Consistency, Statement};
 use serde_json::{Value, json};
 
-use super::{ROUTE, print_status};
+use super::{STORE_PATH, print_status};
 use crate::cli::Remote;
 use crate::cli::remote::NodeClient;
 use crate::exit::Exit;
@@ -43,7 +43,7 @@ pub enum Backup {
 
 impl Backup {
     pub(super) async fn run(self) -> anyhow::Result<Exit> {
-        let pause = format!("{ROUTE}/backup-pause");
+        let pause = format!("{STORE_PATH}/backup-pause");
         let status: Value = match self {
             Self::Begin { expires, node } => {
                 let status =
@@ -54,11 +54,11 @@ impl Backup {
             Self::End(node) => {
                 let node = NodeClient::from_options(&node)?;
                 ensure!(
-                    node.get::<Value>(ROUTE, &[]).await?["backup_pause_ends_at"].is_string(),
+                    node.get::<Value>(STORE_PATH, &[]).await?["backup_pause_ends_at"].is_string(),
                     "no backup pause is active, so the backup may be inconsistent; repeat it after \
                      `holdfast store backup begin`, with an --expires that outlasts it"
                 );
-                node.post::<Value>(&format!("{ROUTE}/maintenance"), &json!({"task": "backup"})).await?;
+                node.post::<Value>(&format!("{STORE_PATH}/maintenance"), &json!({"task": "backup"})).await?;
                 node.post(&pause, &json!({"expires": "0s"})).await?
             }
         };
@@ -74,19 +74,20 @@ pub(super) fn token_ranges(count: i64) -> impl Iterator<Item = (i64, i64)> {
 
 /// Reconciles every journal on Cassandra. It scans the tables, because the lists may be incomplete.
 pub(super) async fn reconcile(settings: &Settings, reconciler: &Reconciler<'_>) -> anyhow::Result<()> {
-    const FAILED: &str = "cannot reconcile the backup; run this again when every Cassandra server is up";
+    const FAILURE_HINT: &str =
+        "cannot reconcile the backup; run this again when every Cassandra server is up";
     let options = options(settings);
     let session = connect::maintenance_session(&options).await?;
     let mut journals = BTreeSet::new();
     for (table, key) in [(Table::Heads, "journal"), (Table::Journal, "segment")] {
         let name = format!("{}.{}", options.keyspace, table.name());
         let text = format!("SELECT DISTINCT {key} FROM {name} WHERE token({key}) >= ? AND token({key}) <= ?");
-        let mut query = session.prepare(Statement::new(text)).await.context(FAILED)?;
+        let mut query = session.prepare(Statement::new(text)).await.context(FAILURE_HINT)?;
         query.set_consistency(Consistency::All);
         for range in token_ranges(TOKEN_RANGE_COUNT) {
             let pages = session.execute_iter(query.clone(), range).await;
-            let mut partitions = pages.context(FAILED)?.rows_stream::<(Vec<u8>,)>()?;
-            while let Some((partition,)) = partitions.try_next().await.context(FAILED)? {
+            let mut partitions = pages.context(FAILURE_HINT)?.rows_stream::<(Vec<u8>,)>()?;
+            while let Some((partition,)) = partitions.try_next().await.context(FAILURE_HINT)? {
                 // No owner reads a partition whose key names no journal.
                 journals.extend(journal_of(table, &partition).ok());
             }
@@ -94,7 +95,8 @@ pub(super) async fn reconcile(settings: &Settings, reconciler: &Reconciler<'_>) 
     }
     let results =
         stream::iter(&journals).map(|id| reconciler.reconcile(id)).buffer_unordered(CONCURRENT_JOURNALS);
-    let torn = results.try_collect::<Vec<bool>>().await.context(FAILED)?.into_iter().filter(|it| *it).count();
+    let torn =
+        results.try_collect::<Vec<bool>>().await.context(FAILURE_HINT)?.into_iter().filter(|it| *it).count();
     println!("Journals in the backup: {}; cut back to a consistent state: {torn}", journals.len());
     Ok(())
 }

@@ -106,17 +106,17 @@ impl Encryption {
 impl Action {
     async fn run(self, settings: &Settings, OpenStore { rows, keys }: OpenStore) -> anyhow::Result<()> {
         let unencrypted = "the store is empty or not encrypted; see docs/runbook/encryption.md";
-        let StoreKeys { data_key, wrapped_key_name: used, mut row, key_row_bytes: stored } =
+        let StoreKeys { data_key, wrapped_key_name: used_key, mut row, key_row_bytes: stored } =
             keys.ok_or_else(|| UsageError(unencrypted.into()))?;
         let log = AuditLog::start(rows.clone(), SystemRuntime::start(), &settings.node.name);
         let event = |action| {
-            Event::new("system", action).detail(format!("with {used} on {}", lease_holder_name(settings)))
+            Event::new("system", action).detail(format!("with {used_key} on {}", lease_holder_name(settings)))
         };
         let is_removal = matches!(self, Self::Remove { .. });
         let event = match self {
             Self::List => {
                 log.record(Class::Access, &event("encryption_keys_list"), Outcome::Done);
-                print_keys(&row, &used);
+                print_keys(&row, &used_key);
                 return with_retries(|_| true, || async { anyhow::Ok(log.flush().await?) }).await;
             }
             Self::Add(new) => {
@@ -131,7 +131,7 @@ impl Action {
             Self::Remove { name } => {
                 let in_use =
                     format!("this command opened the store with {name}; switch to another key first");
-                ensure!(name != used, UsageError(in_use));
+                ensure!(name != used_key, UsageError(in_use));
                 let index = row.copies.iter().position(|copy| copy.name == name);
                 let index =
                     index.ok_or_else(|| UsageError(format!("no such key; the store has {}", row.names())))?;
@@ -149,7 +149,7 @@ impl Action {
             .finish(is_done.as_ref().map_or(Outcome::Unknown, |is_done| Outcome::done_if(*is_done)), None)
             .await;
         ensure!(is_done?, "another command has changed the keys; list them and try again");
-        print_keys(&row, &used);
+        print_keys(&row, &used_key);
         if is_removal {
             println!(
                 "Keep the removed key as long as its backups: keys that were added later do not open them."
@@ -159,8 +159,8 @@ impl Action {
     }
 }
 
-fn print_keys(row: &KeyRow, used: &str) {
+fn print_keys(row: &KeyRow, used_key: &str) {
     for copy in &row.copies {
-        println!("{}{}", copy.name, if copy.name == used { " (used by this command)" } else { "" });
+        println!("{}{}", copy.name, if copy.name == used_key { " (used by this command)" } else { "" });
     }
 }

@@ -25,7 +25,7 @@ use crate::exit::Exit;
 use crate::settings::{Settings, Sources, StoreKind, load};
 use crate::startup::cassandra::options;
 
-const ROUTE: &str = "/v1/admin/store";
+const STORE_PATH: &str = "/v1/admin/store";
 
 /// Subcommands of `store`.
 #[derive(Debug, Subcommand)]
@@ -149,18 +149,20 @@ pub fn run(command: Command) -> anyhow::Result<Exit> {
         Command::Encryption(command) => block_on(command.run()),
         Command::Verify { repair, node } => block_on(verify::run(&node, repair)),
         Command::Status(node) => block_on(async {
-            Ok(print_status(&NodeClient::from_options(&node)?.get::<Value>(ROUTE, &[]).await?))
+            Ok(print_status(&NodeClient::from_options(&node)?.get::<Value>(STORE_PATH, &[]).await?))
         }),
-        Command::Release(node) => change(&node, "release", &json!({})),
-        Command::RotateKeys { overlap, node } => change(&node, "key-rotations", &json!({"overlap": overlap})),
-        Command::Record { task, node } => change(&node, "maintenance", &json!({"task": task})),
+        Command::Release(node) => post_action(&node, "release", &json!({})),
+        Command::RotateKeys { overlap, node } => {
+            post_action(&node, "key-rotations", &json!({"overlap": overlap}))
+        }
+        Command::Record { task, node } => post_action(&node, "maintenance", &json!({"task": task})),
     }
 }
 
-fn change(node: &Remote, action: &str, body: &Value) -> anyhow::Result<Exit> {
+fn post_action(node: &Remote, action: &str, body: &Value) -> anyhow::Result<Exit> {
     block_on(async {
         Ok(print_status(
-            &NodeClient::from_options(node)?.post::<Value>(&format!("{ROUTE}/{action}"), body).await?,
+            &NodeClient::from_options(node)?.post::<Value>(&format!("{STORE_PATH}/{action}"), body).await?,
         ))
     })
 }

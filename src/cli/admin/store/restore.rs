@@ -60,9 +60,9 @@ impl Restore {
         let location =
             if self.without_log { None } else { Some(existing_location(&settings)?.with_context(missing)?) };
         let prepare = async |OpenStore { rows, .. }: OpenStore| {
-            let founded = self.prepare(&settings, &*rows, location).await?;
+            let backup_generation = self.prepare(&settings, &*rows, location).await?;
             if settings.store.kind == StoreKind::Cassandra {
-                generation::abandon(&*rows, founded).await?;
+                generation::abandon(&*rows, backup_generation).await?;
                 // On the embedded store, the node does it.
                 if let Some(found) = Upgrade::find(&*rows).await?.filter(|found| !found.links_contacts()) {
                     upgrade::commit(found, &settings, rows).await?;

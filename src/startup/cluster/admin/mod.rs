@@ -29,7 +29,7 @@ const STORE_OUTAGE_RUNBOOK: &str = "docs/runbook/alerts.md#holdfaststoreaway";
 
 #[derive(Clone)]
 pub(super) struct RaftAdmin {
-    pub name: String,
+    pub cluster_name: String,
     pub keyspace: String,
     pub cluster: Cluster,
     pub links: Arc<Links>,
@@ -53,7 +53,7 @@ impl ClusterAdmin for RaftAdmin {
             links,
         };
         let report = report::build(view, &self.takeover_log.entries());
-        Report { cluster: self.name.clone(), store: Some(self.store()), ..report }
+        Report { cluster: self.cluster_name.clone(), store: Some(self.store_status()), ..report }
     }
 
     fn probe(&self) -> BoxFuture<Report> {
@@ -63,7 +63,7 @@ impl ClusterAdmin for RaftAdmin {
                 read = generation::read_cluster(&*admin.rows) => read.map_err(|error| error.to_string()),
                 () = admin.runtime.sleep(PROBE_TIMEOUT) => Err(format!("no response within {PROBE_TIMEOUT:?}")),
             };
-            let mut store = admin.store();
+            let mut store = admin.store_status();
             match read {
                 Ok(row) => store.replication = row.and_then(|row| row.replication),
                 Err(error) => {
@@ -86,12 +86,12 @@ impl ClusterAdmin for RaftAdmin {
         })
     }
 
-    fn change_node(&self, act: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>> {
+    fn change_node(&self, operation: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>> {
         let admin = self.clone();
         let node = NodeName::from(node);
         Box::pin(async move {
             let map = admin.cluster.map().map.clone();
-            match act {
+            match operation {
                 NodeOperation::Promote => admin.promote(&node).await,
                 NodeOperation::Drain => admin.drain(plan::drain(&map, &node)?, &node).await,
                 NodeOperation::Undrain => admin.propose_if_needed(plan::undrain(&map, &node)?).await,
@@ -102,12 +102,12 @@ impl ClusterAdmin for RaftAdmin {
 }
 
 impl RaftAdmin {
-    fn store(&self) -> Store {
-        let error = self.rows.input_rejection().map(|why| match why {
+    fn store_status(&self) -> Store {
+        let error = self.rows.input_rejection().map(|rejection| match rejection {
             WriteRejection::Busy => {
                 format!("Cassandra is unreachable or overloaded (see {STORE_OUTAGE_RUNBOOK})")
             }
-            WriteRejection::Full | WriteRejection::Closing => why.to_string(),
+            WriteRejection::Full | WriteRejection::Closing => rejection.to_string(),
         });
         Store { keyspace: self.keyspace.clone(), replication: None, error }
     }
@@ -172,25 +172,27 @@ impl RaftAdmin {
 
     async fn propose(&self, command: Command) -> Result<bool, OperationError> {
         match self.cluster.propose(command, TIMEOUT).await {
-            Ok(answer) => Ok(answer != Outcome::Unchanged),
+            Ok(outcome) => Ok(outcome != Outcome::Unchanged),
             // The map has changed since the plan was made.
             Err(ProposeError::Rejected(Rejection::NotGone)) => {
-                Err(not_now("the node has rejoined in the meantime"))
+                Err(wrong_state("the node has rejoined in the meantime"))
             }
-            Err(ProposeError::Rejected(rejection)) => Err(not_now(&rejection.to_string())),
-            Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => Err(not_now(&error.to_string())),
+            Err(ProposeError::Rejected(rejection)) => Err(wrong_state(&rejection.to_string())),
+            Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => {
+                Err(wrong_state(&error.to_string()))
+            }
             Err(error @ ProposeError::Unknown) => Err(OperationError::UnknownOutcome(error.to_string())),
         }
     }
 }
 
-fn not_now(reason: &str) -> OperationError {
+fn wrong_state(reason: &str) -> OperationError {
     OperationError::WrongState(reason.to_owned())
 }
 
 fn membership_result(result: Result<(), MembershipError>) -> Result<bool, OperationError> {
     result.map(|()| true).map_err(|error| match error {
-        MembershipError::Rejected(_) | MembershipError::NoLeader => not_now(&error.to_string()),
+        MembershipError::Rejected(_) | MembershipError::NoLeader => wrong_state(&error.to_string()),
         MembershipError::Unknown => OperationError::UnknownOutcome(error.to_string()),
     })
 }

@@ -3,7 +3,7 @@
 
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
 
-use super::not_now;
+use super::wrong_state;
 use crate::ops::cluster::OperationError;
 
 /// The command that drains a node; `None` if it is already draining.
@@ -11,9 +11,11 @@ pub(super) fn drain(map: &Map, node: &NodeName) -> Result<Option<Command>, Opera
     let (incarnation, state) = latest_incarnation(map, node)?;
     match state {
         State::Draining => Ok(None),
-        State::Deposed | State::Gone => Err(not_now("the node is not up, so it has no shards to hand over")),
+        State::Deposed | State::Gone => {
+            Err(wrong_state("the node is not up, so it has no shards to hand over"))
+        }
         State::Up if map.in_state(State::Up).all(|up| up == incarnation) => {
-            Err(not_now("no other node is up to take over its shards"))
+            Err(wrong_state("no other node is up to take over its shards"))
         }
         State::Up => Ok(Some(Command::Drain { incarnation })),
     }
@@ -26,7 +28,7 @@ pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, Ope
     match state {
         State::Up => Ok(None),
         State::Deposed | State::Gone => {
-            Err(not_now("the node is not up; start it and it will accept shards again"))
+            Err(wrong_state("the node is not up; start it and it will accept shards again"))
         }
         State::Draining => Ok(Some(Command::Evict { incarnation, reason: Reason::Operator })),
     }
@@ -43,7 +45,7 @@ pub(super) struct RemovalPlan {
 /// without receiving updates to the ownership map.
 pub(super) fn remove(
     map: &Map,
-    me: &NodeName,
+    own_name: &NodeName,
     node: &NodeName,
     is_member: bool,
 ) -> Result<RemovalPlan, OperationError> {
@@ -51,8 +53,8 @@ pub(super) fn remove(
     if !is_member && known.is_none() {
         return Err(OperationError::NoSuchNode);
     }
-    if node == me || known.is_some_and(|(_, state)| state.can_own_shards()) {
-        return Err(not_now("the node is up; stop it first so that it hands over its shards"));
+    if node == own_name || known.is_some_and(|(_, state)| state.can_own_shards()) {
+        return Err(wrong_state("the node is up; stop it first so that it hands over its shards"));
     }
     let fence = known.filter(|(_, state)| *state == State::Deposed).map(|(incarnation, _)| incarnation);
     Ok(RemovalPlan { incarnation_to_fence: fence, remove_from_map: known.is_some() })

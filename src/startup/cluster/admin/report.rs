@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_cluster::Status;
 use holdfast_cluster::ownership::{self, Incarnation, Map, NodeName, ShardOwnership, State};
-use holdfast_shard::takeovers::{SeenTakeover, TakeoverKind, reason_label};
+use holdfast_shard::takeovers::{TakeoverEntry, TakeoverKind, reason_label};
 
 use crate::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
 
@@ -20,7 +20,7 @@ pub(super) struct NodeView<'a> {
     pub links: BTreeMap<String, &'static str>,
 }
 
-pub(super) fn build(view: NodeView<'_>, entries: &[SeenTakeover]) -> Report {
+pub(super) fn build(view: NodeView<'_>, entries: &[TakeoverEntry]) -> Report {
     Report {
         node: view.node.0.clone(),
         release: env!("CARGO_PKG_VERSION").to_owned(),
@@ -68,7 +68,7 @@ fn mapped_node(map: &Map, node: &ownership::Node) -> Node {
     Node {
         incarnation: node.incarnation.0,
         state: state.to_owned(),
-        ended: ended.map(|why| reason_label(why).to_owned()),
+        ended: ended.map(|reason| reason_label(reason).to_owned()),
         zone: node.zone.clone(),
         peer: node.addresses.peer.clone(),
         doors: node.addresses.listeners.iter().map(|(name, address)| format!("{name}={address}")).collect(),
@@ -102,7 +102,7 @@ fn raft(status: Status) -> Raft {
     }
 }
 
-fn takeover(entry: &SeenTakeover) -> Takeover {
+fn takeover(entry: &TakeoverEntry) -> Takeover {
     let rounded_ms = |elapsed: Duration| (elapsed.as_secs_f64() * 1e4).round() / 10.0;
     let phase =
         |(phase, elapsed): (&str, Duration)| Phase { phase: phase.to_owned(), ms: rounded_ms(elapsed) };
@@ -118,7 +118,7 @@ fn takeover(entry: &SeenTakeover) -> Takeover {
         .to_owned(),
         node: entry.former_owner.0.clone(),
         incarnation: entry.incarnation.0,
-        why: entry.reason.map(|why| reason_label(why).to_owned()),
+        why: entry.reason.map(|reason| reason_label(reason).to_owned()),
         found_here: entry.is_detected_here,
         at: entry.began_at.0,
         shards: entry.moved_shards,

@@ -51,7 +51,7 @@ impl Fixture {
         self.session.execute_unpaged(&self.insert, (self.salted(key), "v")).await.map(|_| ())
     }
 
-    async fn is_there(&self, key: &str) -> bool {
+    async fn has_row(&self, key: &str) -> bool {
         let found = self
             .session
             .execute_unpaged(&self.select, (self.salted(key),))
@@ -80,20 +80,20 @@ async fn injects_errors_before_or_after_the_write() {
     fixture.write("0").await.expect("the write should succeed");
     fixture.proxy.once(Matcher::statement("INSERT INTO errors"), Action::Fail(Fault::Overloaded));
     let result = fixture.write("1").await;
-    assert!(matches!(db(&result), Some(DbError::Overloaded)), "{result:?}");
+    assert!(matches!(db_error(&result), Some(DbError::Overloaded)), "{result:?}");
     fixture
         .proxy
         .once(Matcher::statement("INSERT INTO errors"), Action::ForwardThenFail(Fault::WriteTimeout));
     let result = fixture.write("2").await;
     assert!(
-        matches!(db(&result), Some(DbError::WriteTimeout { received: 1, required: 2, .. })),
+        matches!(db_error(&result), Some(DbError::WriteTimeout { received: 1, required: 2, .. })),
         "{result:?}"
     );
-    assert!(!fixture.is_there("1").await, "the request was not forwarded");
-    assert!(fixture.is_there("2").await, "the write is stored despite the error");
+    assert!(!fixture.has_row("1").await, "the request was not forwarded");
+    assert!(fixture.has_row("2").await, "the write is stored despite the error");
     fixture.proxy.once(Matcher::statement("SELECT v"), Action::Fail(Fault::ReadFailure));
     let result = fixture.session.execute_unpaged(&fixture.select, ("0",)).await.map(|_| ());
-    assert!(matches!(db(&result), Some(DbError::ReadFailure { numfailures: 1, .. })), "{result:?}");
+    assert!(matches!(db_error(&result), Some(DbError::ReadFailure { numfailures: 1, .. })), "{result:?}");
 }
 
 #[tokio::test]
@@ -103,7 +103,7 @@ async fn driver_reprepares_after_unprepared_error() {
     let prepared = fixture.proxy.always(Matcher::prepare("INSERT INTO forgotten"), Action::CountOnly);
     fixture.write("1").await.expect("the write should succeed");
     assert_eq!(prepared.count(), 1, "the driver prepared the statement again");
-    assert!(fixture.is_there("1").await);
+    assert!(fixture.has_row("1").await);
 }
 
 #[tokio::test]
@@ -124,8 +124,8 @@ async fn driver_sees_timeouts_and_disconnects() {
     let result = fixture.write("4").await;
     assert!(broken(&result), "{result:?}");
     wait_for_reconnect(&fixture).await;
-    let there = [fixture.is_there("1").await, fixture.is_there("2").await, fixture.is_there("3").await];
-    assert_eq!((there, fixture.is_there("4").await), ([false, true, true], false));
+    let there = [fixture.has_row("1").await, fixture.has_row("2").await, fixture.has_row("3").await];
+    assert_eq!((there, fixture.has_row("4").await), ([false, true, true], false));
 }
 
 #[tokio::test]
@@ -136,13 +136,13 @@ async fn late_write_is_delivered_on_demand() {
     fixture.proxy.once(on, Action::DeliverLate(late.clone(), Some(Fault::WriteTimeout)));
     fixture.write("key two").await.expect("a write of another key should succeed");
     let result = fixture.write("key one").await;
-    assert!(matches!(db(&result), Some(DbError::WriteTimeout { .. })), "{result:?}");
-    assert!(!fixture.is_there("key one").await, "the write is not delivered yet");
+    assert!(matches!(db_error(&result), Some(DbError::WriteTimeout { .. })), "{result:?}");
+    assert!(!fixture.has_row("key one").await, "the write is not delivered yet");
     assert_eq!(
         late.deliver(fixture.proxy.server_address()).await.expect("the server should be reachable"),
         1
     );
-    assert!(fixture.is_there("key one").await, "the late write should be stored");
+    assert!(fixture.has_row("key one").await, "the late write should be stored");
 }
 
 #[tokio::test]
@@ -152,11 +152,11 @@ async fn held_write_is_forwarded_when_gate_opens() {
     let mut hits = fixture.proxy.once(Matcher::statement("INSERT INTO held"), Action::HoldUntilGate(held));
     let (written, ()) = tokio::join!(fixture.write("1"), async {
         hits.wait_for(1).await;
-        assert!(!fixture.is_there("1").await, "the write is still held");
+        assert!(!fixture.has_row("1").await, "the write is still held");
         gate.send(true).expect("the proxy is waiting at the gate");
     });
     written.expect("the write should succeed once it is released");
-    assert!(fixture.is_there("1").await);
+    assert!(fixture.has_row("1").await);
 }
 
 #[tokio::test]
@@ -207,7 +207,7 @@ async fn wait_for_reconnect(fixture: &Fixture) {
     tokio::time::timeout(Duration::from_secs(20), again).await.expect("the driver should reconnect");
 }
 
-fn db(result: &Result<(), ExecutionError>) -> Option<&DbError> {
+fn db_error(result: &Result<(), ExecutionError>) -> Option<&DbError> {
     match result {
         Err(ExecutionError::LastAttemptError(RequestAttemptError::DbError(error, _))) => Some(error),
         _ => None,

@@ -22,7 +22,7 @@ fn rules() -> Rules {
     rules
 }
 
-fn hit(rules: &mut Rules, request: &Frame) -> bool {
+fn is_hit(rules: &mut Rules, request: &Frame) -> bool {
     !matches!(rules.decide(request), Action::CountOnly)
 }
 
@@ -36,23 +36,23 @@ fn normalizes_statement_text() {
 fn matches_by_statement_text() {
     let mut rules = rules();
     rules.add(Matcher::statement("INSERT INTO journal"), 0, 9, Action::DropRequest);
-    assert!(hit(&mut rules, &execute("w", "")), "a known prepared id matches");
-    assert!(!hit(&mut rules, &execute("s", "")), "a different statement does not match");
-    assert!(!hit(&mut rules, &execute("x", "")), "an unknown id does not match");
+    assert!(is_hit(&mut rules, &execute("w", "")), "a known prepared id matches");
+    assert!(!is_hit(&mut rules, &execute("s", "")), "a different statement does not match");
+    assert!(!is_hit(&mut rules, &execute("x", "")), "an unknown id does not match");
     let text = b"\x00\x00\x00\x19insert into ks.journal ()".to_vec();
     let query = Frame { opcode: opcode::QUERY, body: text.clone().into(), ..execute("", "") };
-    assert!(hit(&mut rules, &query), "an unprepared query matches");
+    assert!(is_hit(&mut rules, &query), "an unprepared query matches");
     let prepare = Frame { opcode: opcode::PREPARE, body: text.into(), ..execute("", "") };
-    assert!(!hit(&mut rules, &prepare), "a statement rule does not match a PREPARE");
+    assert!(!is_hit(&mut rules, &prepare), "a statement rule does not match a PREPARE");
     rules.add(Matcher::prepare("INSERT INTO journal"), 0, 9, Action::DropRequest);
-    assert!(hit(&mut rules, &prepare), "a prepare rule matches a PREPARE");
+    assert!(is_hit(&mut rules, &prepare), "a prepare rule matches a PREPARE");
 }
 
 #[test]
 fn respects_skip_and_times() {
     let mut rules = rules();
     let seen = rules.add(Matcher::opcodes(&[opcode::EXECUTE]), 1, 2, Action::Fail(Fault::Overloaded));
-    let hits = (0..5).map(|_| hit(&mut rules, &execute("w", ""))).collect::<Vec<_>>();
+    let hits = (0..5).map(|_| is_hit(&mut rules, &execute("w", ""))).collect::<Vec<_>>();
     assert_eq!(hits, [false, true, true, false, false]);
     assert_eq!(*seen.hits.borrow(), 2);
 }
@@ -61,9 +61,9 @@ fn respects_skip_and_times() {
 fn matches_values_and_ignores_system_queries() {
     let mut rules = rules();
     rules.add(Matcher::non_system_statements().carrying(b"row 7"), 0, 9, Action::DropRequest);
-    assert!(hit(&mut rules, &execute("w", "..row 7..")));
-    assert!(!hit(&mut rules, &execute("w", "..row 8..")));
-    assert!(!hit(&mut rules, &execute("s", "..row 7..")), "the driver's system queries do not match");
+    assert!(is_hit(&mut rules, &execute("w", "..row 7..")));
+    assert!(!is_hit(&mut rules, &execute("w", "..row 8..")));
+    assert!(!is_hit(&mut rules, &execute("s", "..row 7..")), "the driver's system queries do not match");
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn counting_rule_does_not_shadow_later_rules() {
     let mut rules = rules();
     let seen = rules.add(Matcher::non_system_statements(), 0, 9, Action::CountOnly);
     rules.add(Matcher::non_system_statements(), 1, 1, Action::DropRequest);
-    let hits = (0..3).map(|_| hit(&mut rules, &execute("w", ""))).collect::<Vec<_>>();
+    let hits = (0..3).map(|_| is_hit(&mut rules, &execute("w", ""))).collect::<Vec<_>>();
     assert_eq!((hits, *seen.hits.borrow()), (vec![false, true, false], 3));
 }
 
@@ -79,9 +79,9 @@ fn counting_rule_does_not_shadow_later_rules() {
 fn removed_rule_is_not_applied() {
     let mut rules = rules();
     let given = rules.add(Matcher::non_system_statements(), 0, 9, Action::DropRequest);
-    assert!(hit(&mut rules, &execute("w", "")));
+    assert!(is_hit(&mut rules, &execute("w", "")));
     given.is_removed.store(true, std::sync::atomic::Ordering::Relaxed);
-    assert!(!hit(&mut rules, &execute("w", "")));
+    assert!(!is_hit(&mut rules, &execute("w", "")));
 }
 
 #[test]

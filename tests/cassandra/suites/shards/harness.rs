@@ -20,7 +20,7 @@ use holdfast_shard::generation::GenerationError;
 use holdfast_shard::{LocalSettings, Shards, StartError};
 use holdfast_shard_api::outbound::NoOutbound;
 use holdfast_shard_api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
-use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
+use holdfast_store::cluster_rows::{ClusterRow, ROW_KEY};
 use holdfast_store::rows::{Rows, Table};
 
 use crate::keyspace;
@@ -87,20 +87,20 @@ impl Run {
         self.start_node_wrapped(fence_checks, |rows| rows).await
     }
 
-    /// Starts a node whose store is wrapped by `over`.
+    /// Starts a node whose store is wrapped by `wrap`.
     pub async fn start_node_wrapped(
         &self,
         fence_checks: CheckPace,
-        over: impl FnOnce(Arc<dyn Rows>) -> Arc<dyn Rows>,
+        wrap: impl FnOnce(Arc<dyn Rows>) -> Arc<dyn Rows>,
     ) -> Node {
         let store = Cassandra::open(SystemRuntime::start(), self.options.clone(), no_check());
         store.wait_until_available().await;
         let rows = Arc::new(SaltedRows { store, salt: self.salt });
         self.bootstrap(&*rows).await;
-        let how = holdfast_shard::Options { shards: Harness::SHARDS, fence_check_pace: fence_checks };
+        let options = holdfast_shard::Options { shards: Harness::SHARDS, fence_check_pace: fence_checks };
         let test_runtime =
-            Arc::new(TestRuntime { real: SystemRuntime::start(), gave_up: AtomicBool::new(false) });
-        let shards = start_shards(&test_runtime, &over(rows.clone()), how).await;
+            Arc::new(TestRuntime { real: SystemRuntime::start(), has_terminated: AtomicBool::new(false) });
+        let shards = start_shards(&test_runtime, &wrap(rows.clone()), options).await;
         let router = shards.router;
         let generation = shards.generation;
         // Retry after an unknown outcome, until some node has applied the configuration.
@@ -121,7 +121,7 @@ impl Run {
         let secret = [7; 32];
         let replication = None;
         let cluster =
-            Cluster { generation, fenced_below: generation, shard_count: shards, secret, replication };
+            ClusterRow { generation, fenced_below: generation, shard_count: shards, secret, replication };
         let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
         // A retry either finds the row or creates it.
         while rows.compare_and_set(Table::Cluster, key.clone(), None, cluster.to_bytes()).await.is_err() {}
@@ -132,11 +132,11 @@ impl Run {
 async fn start_shards(
     test_runtime: &Arc<TestRuntime>,
     rows: &Arc<dyn Rows>,
-    how: holdfast_shard::Options,
+    options: holdfast_shard::Options,
 ) -> Shards {
     loop {
-        let (outside, local) = (Arc::new(NoOutbound), LocalSettings::default());
-        match holdfast_shard::start_with(test_runtime.clone(), rows.clone(), how, outside, local).await {
+        let (outbound, local) = (Arc::new(NoOutbound), LocalSettings::default());
+        match holdfast_shard::start_with(test_runtime.clone(), rows.clone(), options, outbound, local).await {
             Ok(shards) => return shards,
             Err(StartError::Generation(GenerationError::Store(_)) | StartError::Config(_)) => {}
             Err(error) => panic!("the node failed to start: {error}"),
@@ -153,9 +153,15 @@ pub struct Node {
 }
 
 impl Node {
-    pub async fn submit(&self, who: Principal, session: SessionId, id: &str, act: Act) -> CommandResult {
-        let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), known_seq: None, act };
-        self.router.act(who, session, ask).await
+    pub async fn submit(
+        &self,
+        principal: Principal,
+        session: SessionId,
+        id: &str,
+        act: Act,
+    ) -> CommandResult {
+        let request = ActRequest { by: principal.by.clone(), id: MessageId(id.into()), known_seq: None, act };
+        self.router.act(principal, session, request).await
     }
 
     pub async fn create_session(&self, session: SessionId) -> CommandResult {
@@ -183,9 +189,9 @@ impl Node {
     }
 
     /// Runs a query, and retries if a busy server times out.
-    pub async fn query<T>(&self, ask: impl AsyncFn(&dyn StaffRouter) -> Result<T, RequestError>) -> T {
+    pub async fn query<T>(&self, run_query: impl AsyncFn(&dyn StaffRouter) -> Result<T, RequestError>) -> T {
         loop {
-            match ask(self.router.as_ref()).await {
+            match run_query(self.router.as_ref()).await {
                 Ok(answer) => return answer,
                 Err(RequestError::Unknown | RequestError::Busy { .. }) => {
                     self.pause(Duration::from_millis(20)).await
@@ -202,7 +208,7 @@ impl Node {
     pub async fn customer_texts(&self, session: SessionId) -> Vec<String> {
         let page = self.first_page(session).await;
         let messages = page.events.iter().filter(|event| event.request_id.is_some());
-        let messages = messages.filter_map(|event| match &event.what {
+        let messages = messages.filter_map(|event| match &event.kind {
             EventKind::Message { text, .. } => Some(text.clone()),
             _ => None,
         });
@@ -210,7 +216,7 @@ impl Node {
     }
 
     pub fn has_requested_exit(&self) -> bool {
-        self.test_runtime.gave_up.load(Ordering::SeqCst)
+        self.test_runtime.has_terminated.load(Ordering::SeqCst)
     }
 
     pub async fn pause(&self, time: Duration) {
@@ -242,7 +248,7 @@ pub fn runtime() -> tokio::runtime::Runtime {
 /// The real runtime, except that `terminate` sets a flag instead of exiting.
 struct TestRuntime {
     real: Arc<dyn Runtime>,
-    gave_up: AtomicBool,
+    has_terminated: AtomicBool,
 }
 
 impl Runtime for TestRuntime {
@@ -267,7 +273,7 @@ impl Runtime for TestRuntime {
     }
 
     fn terminate(&self, _: &str) {
-        self.gave_up.store(true, Ordering::SeqCst);
+        self.has_terminated.store(true, Ordering::SeqCst);
     }
 
     fn random(&self) -> u128 {

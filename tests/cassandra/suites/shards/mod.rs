@@ -107,12 +107,12 @@ fn measure_concurrent_fence_checks() {
                 let node = run.start_node_with(pace).await;
                 let before = holdfast_metrics::shard().fence_checks.get();
                 let sends = (1..=customers)
-                    .map(|number| sends(&node, run.session_id(number), Duration::from_secs(4)));
-                let mut took: Vec<_> =
+                    .map(|number| measure_sends(&node, run.session_id(number), Duration::from_secs(4)));
+                let mut latencies: Vec<_> =
                     futures_util::future::join_all(sends).await.into_iter().flatten().collect();
-                took.sort_unstable();
+                latencies.sort_unstable();
                 let fence_checks = holdfast_metrics::shard().fence_checks.get() - before;
-                (took.len() / 4, took[took.len() / 2], fence_checks / 4)
+                (latencies.len() / 4, latencies[latencies.len() / 2], fence_checks / 4)
             });
             eprintln!(
                 "round {round}, {in_flight} in flight, {customers} customers: {rate} sends/s, p50 {p50:?}, \
@@ -124,30 +124,30 @@ fn measure_concurrent_fence_checks() {
 
 /// Sends messages sequentially for `time`, and returns their latencies.
 #[expect(clippy::disallowed_methods, reason = "the test measures real elapsed time")]
-async fn sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
+async fn measure_sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
     expect_accepted(&node.create_session(id).await);
     let began = Instant::now();
-    let mut took = Vec::new();
+    let mut latencies = Vec::new();
     while began.elapsed() < time {
         let sent = Instant::now();
         expect_accepted(
             &node
                 .send_text(
                     id,
-                    &format!("m{}", took.len()),
+                    &format!("m{}", latencies.len()),
                     "a message of ordinary length, as people write them",
                 )
                 .await,
         );
-        took.push(sent.elapsed());
+        latencies.push(sent.elapsed());
     }
-    took
+    latencies
 }
 
 /// Expects success. Returns the seq, and whether the command was a duplicate.
 #[track_caller]
-pub fn expect_accepted(answer: &harness::CommandResult) -> (Seq, bool) {
-    let receipt = answer.as_ref().unwrap_or_else(|error| panic!("the command failed: {error}"));
+pub fn expect_accepted(result: &harness::CommandResult) -> (Seq, bool) {
+    let receipt = result.as_ref().unwrap_or_else(|error| panic!("the command failed: {error}"));
     (receipt.seq, receipt.is_duplicate)
 }
 
@@ -155,18 +155,18 @@ pub fn expect_accepted(answer: &harness::CommandResult) -> (Seq, bool) {
 const ATTEMPTS_MAX: usize = 5;
 
 /// Retries with the same id while the outcome is unknown, as a client does.
-pub async fn retry_while_unknown(ask: impl AsyncFn() -> harness::CommandResult) -> harness::CommandResult {
+pub async fn retry_while_unknown(send: impl AsyncFn() -> harness::CommandResult) -> harness::CommandResult {
     for _ in 1..ATTEMPTS_MAX {
-        match ask().await {
+        match send().await {
             Err(RequestError::Unknown) => {}
-            answer => return answer,
+            result => return result,
         }
     }
-    ask().await
+    send().await
 }
 
-pub async fn retry_until_accepted(ask: impl AsyncFn() -> harness::CommandResult) -> (Seq, bool) {
-    expect_accepted(&retry_while_unknown(ask).await)
+pub async fn retry_until_accepted(send: impl AsyncFn() -> harness::CommandResult) -> (Seq, bool) {
+    expect_accepted(&retry_while_unknown(send).await)
 }
 
 /// Waits for the record, and returns its last seq.
@@ -186,7 +186,7 @@ pub async fn wait_until_deleted(node: &Node, id: SessionId) -> bool {
     let shard = holdfast_shard_api::place::shard_of_session(id, Harness::SHARDS);
     for _ in 0..500 {
         let read = reading::open(&*node.rows, &journal).await;
-        let listed = reading::active(&*node.rows, shard).await;
+        let listed = reading::active_list(&*node.rows, shard).await;
         if let (Ok((read, _)), Ok(listed)) = (read, listed) {
             let listed = listed.rows.iter().any(|(_, listed)| *listed == journal);
             if read.epoch_starts.is_empty() && read.rows.is_empty() && !listed {

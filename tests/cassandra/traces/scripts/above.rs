@@ -2,7 +2,7 @@
 //! (F12), unknown outcomes (F13) and agent capacity (F14). Most of these traces run full nodes. Two run the
 //! agent state machine on a scripted journal.
 //!
-//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -35,12 +35,12 @@ use crate::suites::shards::{retry_until_accepted, retry_while_unknown, wait_for_
 
 /// The session id is derived from the idempotency key, so a retry finds the first session even at another
 /// edge or after a takeover.
-pub async fn a_session_is_created_twice(play: &TraceRun<'_>, kept: bool) {
-    let created = play.run_full_nodes(move |run| {
-        [0, 1].map(|_| run.with_running_node(async |node| create_session(&node, kept).await))
+pub async fn a_session_is_created_twice(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let created = trace.run_full_nodes(move |run| {
+        [0, 1].map(|_| run.with_running_node(async |node| create_session(&node, obeys_rule).await))
     });
     let [first, again] = created.await;
-    play.history.require("P3: one creation made two sessions", first == again);
+    trace.history.require("P3: one creation made two sessions", first == again);
 }
 
 /// Creates a session through a new edge, with a fixed idempotency key if `keyed`, or else a random id.
@@ -57,13 +57,13 @@ async fn create_session(node: &Node, keyed: bool) -> SessionId {
 }
 
 /// The record keeps message ids, so a retry after archiving gets the original response.
-pub async fn the_record_forgets_ids(play: &TraceRun<'_>, kept: bool) {
-    let response = play.run_full_nodes(move |run| {
+pub async fn the_record_forgets_ids(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let response = trace.run_full_nodes(move |run| {
         let id = run.session_id(1);
         let first = run.with_running_node(async |_| {
-            let node =
-                run.start_node_wrapped(CheckPace::default(), |rows| {
-                    if kept { rows } else { without_message_ids(rows) }
+            let node = run
+                .start_node_wrapped(CheckPace::default(), |rows| {
+                    if obeys_rule { rows } else { without_message_ids(rows) }
                 })
                 .await;
             retry_until_accepted(async || node.create_session(id).await).await;
@@ -79,7 +79,7 @@ pub async fn the_record_forgets_ids(play: &TraceRun<'_>, kept: bool) {
         (first, again.map(|receipt| receipt.seq).ok())
     });
     let (first, again) = response.await;
-    play.history.require("P3: a retry after archiving got a different response", again == Some(first));
+    trace.history.require("P3: a retry after archiving got a different response", again == Some(first));
 }
 
 fn without_message_ids(rows: Arc<dyn Rows>) -> Arc<dyn Rows> {
@@ -113,17 +113,17 @@ fn without_ids(mutation: &mut Mutation) {
 const TAKEOVER_MESSAGE: &str = "between";
 
 /// A message with an unknown outcome may be stored. Retrying it with a new id duplicates it.
-pub async fn a_refusal_is_taken_for_a_no(play: &TraceRun<'_>, kept: bool) {
-    let texts = play.run_full_nodes(move |run| {
+pub async fn a_refusal_is_taken_for_a_no(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let texts = trace.run_full_nodes(move |run| {
         let id = run.session_id(1);
-        run.with_running_node(async |_| resend_after_adoption(&run, id, kept).await)
+        run.with_running_node(async |_| resend_after_adoption(&run, id, obeys_rule).await)
     });
-    play.history.record_transcript(texts.await);
+    trace.history.record_transcript(texts.await);
 }
 
 /// Delays the store's response to the first owner until the second owner has adopted the message. Then
 /// resends the message to the second owner.
-async fn resend_after_adoption(run: &Run, id: SessionId, kept: bool) -> Vec<String> {
+async fn resend_after_adoption(run: &Run, id: SessionId, obeys_rule: bool) -> Vec<String> {
     let stored = Arc::new(Notify::new());
     let response = Arc::new(Notify::new());
     let old = run
@@ -141,8 +141,10 @@ async fn resend_after_adoption(run: &Run, id: SessionId, kept: bool) -> Vec<Stri
     };
     let (answer, new) = futures_util::future::join(answer, taken_over).await;
     assert_eq!(answer, Err(RequestError::Unknown), "the outcome is reported as unknown");
-    retry_until_accepted(async || new.send_text(id, if kept { "m2" } else { "m3" }, TAKEOVER_MESSAGE).await)
-        .await;
+    retry_until_accepted(async || {
+        new.send_text(id, if obeys_rule { "m2" } else { "m3" }, TAKEOVER_MESSAGE).await
+    })
+    .await;
     new.customer_texts(id).await
 }
 
@@ -152,7 +154,7 @@ fn with_delayed_response(rows: Arc<dyn Rows>, stored: &Arc<Notify>, response: &A
     let response = response.clone();
     Arc::new(InterceptedRows::with_write_hook(rows, move |rows, batch| {
         let write = rows.write(batch.clone());
-        let late = batch.mutations.iter().any(is_second);
+        let late = batch.mutations.iter().any(is_takeover_message);
         let stored = stored.clone();
         let response = response.clone();
         Box::pin(async move {
@@ -166,7 +168,7 @@ fn with_delayed_response(rows: Arc<dyn Rows>, stored: &Arc<Notify>, response: &A
     }))
 }
 
-fn is_second(mutation: &Mutation) -> bool {
+fn is_takeover_message(mutation: &Mutation) -> bool {
     let is_text =
         |value: &[u8]| value.windows(TAKEOVER_MESSAGE.len()).any(|part| part == TAKEOVER_MESSAGE.as_bytes());
     matches!(mutation, Mutation::Put { table: Table::Journal, value, .. } if is_text(value))
@@ -176,49 +178,53 @@ fn is_second(mutation: &Mutation) -> bool {
 
 /// A matchmaker's view of free capacity is only a hint; capacity is granted by the agent's journal. Here the
 /// first matchmaker is unaware that it was evicted.
-pub async fn capacity_is_granted_where_it_is_soft(play: &TraceRun<'_>, kept: bool) {
-    let mut agent = agent_journal_owner(play).await;
+pub async fn capacity_is_granted_where_it_is_soft(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut agent = agent_journal_owner(trace).await;
     let announced = replay_agent_day(&agent.published()).free_capacity();
     let mut granted = 0;
     for reservation in 1..=2 {
         // Both matchmakers rely on the same report of the agent's free capacity.
-        let free = if kept { would_reserve(&agent, reservation) } else { announced > 0 };
-        if free && kept {
+        let free = if obeys_rule { would_reserve(&agent, reservation) } else { announced > 0 };
+        if free && obeys_rule {
             let reserved = agent.append(&format!("reserved {reservation}"));
-            play.deliver(&reserved, &AB).await;
+            trace.deliver(&reserved, &AB).await;
             agent.check_fence(AB).await;
         }
         granted += u32::from(free);
     }
-    play.history.require("P9: an agent's capacity was granted twice", granted <= announced);
+    trace.history.require("P9: an agent's capacity was granted twice", granted <= announced);
 }
 
 /// A reservation counts only once it is published, so an evicted owner cannot grant one.
-pub async fn a_deposed_owner_grants_capacity(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = agent_journal_owner(play).await;
-    let mut e1 = Owner::new(play, 2);
-    play.write_fence(e0.incarnation, AB).await;
+pub async fn a_deposed_owner_grants_capacity(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = agent_journal_owner(trace).await;
+    let mut e1 = Owner::new(trace, 2);
+    trace.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
-    play.deliver_all(&e1.claim(), &AB).await;
+    trace.deliver_all(&e1.claim(), &AB).await;
     e1.check_fence(AB).await;
     let mut granted = 0;
     for (owner, reservation) in [(&mut e0, 1), (&mut e1, 2)] {
         assert!(would_reserve(owner, reservation), "each owner sees free capacity");
         let reserved = owner.append(&format!("reserved {reservation}"));
-        play.deliver(&reserved, &AB).await;
+        trace.deliver(&reserved, &AB).await;
         owner.check_fence(AB).await;
-        granted += u32::from(!kept || owner.published() == owner.known_events());
+        granted += u32::from(!obeys_rule || owner.published() == owner.known_events());
     }
-    play.history.require("P9: an agent's capacity was granted twice", granted <= 1);
+    trace.history.require("P9: an agent's capacity was granted twice", granted <= 1);
 }
 
 /// An evicted node cannot publish, so it makes no offers even if it hosts the agent, the customer and a
 /// matchmaker. Otherwise the agent would get offers from both nodes.
-pub async fn a_deposed_node_goes_on_offering(play: &TraceRun<'_>, kept: bool) {
-    let offers = play.run_full_nodes(move |run| {
+pub async fn a_deposed_node_goes_on_offering(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let offers = trace.run_full_nodes(move |run| {
         run.with_running_node(async |_| {
             let over = |rows| {
-                if kept { rows } else { Arc::new(InterceptedRows::ignoring_fences(rows)) as Arc<dyn Rows> }
+                if obeys_rule {
+                    rows
+                } else {
+                    Arc::new(InterceptedRows::ignoring_fences(rows)) as Arc<dyn Rows>
+                }
             };
             let old = run.start_node_wrapped(CheckPace::default(), over).await;
             submit_as_agent(
@@ -233,7 +239,7 @@ pub async fn a_deposed_node_goes_on_offering(play: &TraceRun<'_>, kept: bool) {
             assert!(agent.ready, "the new node should see the agent as ready");
             let there = run.session_id(1);
             let here = run.session_id(2);
-            let began = if kept {
+            let began = if obeys_rule {
                 old.create_session(there).await.is_ok()
             } else {
                 retry_while_unknown(async || old.create_session(there).await).await.is_ok()
@@ -246,7 +252,7 @@ pub async fn a_deposed_node_goes_on_offering(play: &TraceRun<'_>, kept: bool) {
             1 + u32::from(began)
         })
     });
-    play.history.require("P9: an agent's capacity was granted twice", offers.await <= 1);
+    trace.history.require("P9: an agent's capacity was granted twice", offers.await <= 1);
 }
 
 fn ann() -> AgentId {
@@ -267,7 +273,7 @@ async fn wait_for_offer(node: &Node, id: SessionId) {
             .await
             .events
             .iter()
-            .any(|event| matches!(event.what, EventKind::Offered { .. }))
+            .any(|event| matches!(event.kind, EventKind::Offered { .. }))
         {
             return;
         }
@@ -276,12 +282,12 @@ async fn wait_for_offer(node: &Node, id: SessionId) {
 }
 
 /// The owner of the journal of an agent with capacity 1.
-async fn agent_journal_owner<'p, 's>(play: &'p TraceRun<'s>) -> Owner<'p, 's> {
-    let mut e0 = Owner::new(play, 1);
-    play.deliver_all(&e0.create_session("opened"), &AB).await;
-    for what in ["signed in", "ready"] {
-        let event = e0.append(what);
-        play.deliver(&event, &AB).await;
+async fn agent_journal_owner<'p, 's>(trace: &'p TraceRun<'s>) -> Owner<'p, 's> {
+    let mut e0 = Owner::new(trace, 1);
+    trace.deliver_all(&e0.create_session("opened"), &AB).await;
+    for kind in ["signed in", "ready"] {
+        let event = e0.append(kind);
+        trace.deliver(&event, &AB).await;
     }
     e0.check_fence(AB).await;
     e0
@@ -304,7 +310,7 @@ fn replay_agent_day(events: &[String]) -> AgentDay {
     let mut day = AgentDay::new(AgentId("ann".to_owned()), 1);
     for (at, event) in (1..).zip(events) {
         let (device, queues) = ("desk".to_owned(), vec!["support".to_owned()]);
-        let what = match event.as_str() {
+        let kind = match event.as_str() {
             "opened" => day.open_event(Default::default()),
             "signed in" => AgentEventKind::SignedIn { device, capacity: 1, queues },
             "ready" => AgentEventKind::State { ready: true, reason: None, changed_by: None },
@@ -320,7 +326,7 @@ fn replay_agent_day(events: &[String]) -> AgentDay {
                 }
             }
         };
-        day.apply(&AgentEvent { seq: Seq(at), at: Time(at), request_id: None, what });
+        day.apply(&AgentEvent { seq: Seq(at), at: Time(at), request_id: None, kind });
     }
     day
 }

@@ -2,13 +2,13 @@
 //! grants shards or reads. These traces run the production code, and break the rule by dropping its fence
 //! writes.
 //!
-//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_shard::generation;
-use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
+use holdfast_store::cluster_rows::{ClusterRow, ROW_KEY};
 use holdfast_store::rows::{FenceKey, Rows, Table, WriteError};
 
 use super::super::owner::Owner;
@@ -18,69 +18,71 @@ use super::AB;
 
 /// The second generation raises `fenced_below` and crashes before fencing the first. The third generation
 /// trusts `fenced_below`, and does not fence the first either.
-pub async fn the_mark_is_raised_early(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = Owner::new(play, 1);
+pub async fn the_mark_is_raised_early(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = Owner::new(trace, 1);
     let m = e0.create_session("m");
-    write_cluster_row(play).await;
-    let fenced = if kept { Err(WriteError::Unknown("it dies".to_owned())) } else { Ok(()) };
-    let second = start_generation(play, Some(fenced)).await;
-    assert_eq!(second.is_none(), kept, "a generation must not start before its fences are stored");
-    let third = start_generation(play, None).await.expect("the generation starts");
-    let mut e2 = Owner::in_generation(play, third, 1);
+    write_cluster_row(trace).await;
+    let fenced = if obeys_rule { Err(WriteError::Unknown("it dies".to_owned())) } else { Ok(()) };
+    let second = start_generation(trace, Some(fenced)).await;
+    assert_eq!(second.is_none(), obeys_rule, "a generation must not start before its fences are stored");
+    let third = start_generation(trace, None).await.expect("the generation starts");
+    let mut e2 = Owner::in_generation(trace, third, 1);
     e2.open(AB).await;
-    play.deliver_all(&m, &AB).await;
+    trace.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// A generation opens sessions while its fences are in flight.
-pub async fn a_generation_grants_early(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = Owner::new(play, 1);
+pub async fn a_generation_grants_early(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = Owner::new(trace, 1);
     let m = e0.create_session("m");
-    write_cluster_row(play).await;
-    let second =
-        start_generation(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
-    let mut e1 = Owner::in_generation(play, second, 1);
+    write_cluster_row(trace).await;
+    let second = start_generation(trace, if obeys_rule { None } else { Some(Ok(())) })
+        .await
+        .expect("the generation starts");
+    let mut e1 = Owner::in_generation(trace, second, 1);
     e1.open(AB).await;
-    play.deliver_all(&m, &AB).await;
+    trace.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
-    deliver_fences(play).await;
-    play.deliver_all(&e1.create_session("n"), &AB).await;
+    deliver_fences(trace).await;
+    trace.deliver_all(&e1.create_session("n"), &AB).await;
     e1.check_fence(AB).await;
 }
 
 /// A generation reads, but does not write, while its fences are in flight.
-pub async fn a_generation_reads_early(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = Owner::new(play, 1);
+pub async fn a_generation_reads_early(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = Owner::new(trace, 1);
     let m = e0.create_session("m");
-    write_cluster_row(play).await;
-    let second =
-        start_generation(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
-    let mut e1 = Owner::in_generation(play, second, 1);
+    write_cluster_row(trace).await;
+    let second = start_generation(trace, if obeys_rule { None } else { Some(Ok(())) })
+        .await
+        .expect("the generation starts");
+    let mut e1 = Owner::in_generation(trace, second, 1);
     let heads = e1.read_heads(AB).await;
     let journal = e1.read_journal(AB).await;
-    play.deliver_all(&m, &AB).await;
+    trace.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
-    deliver_fences(play).await;
+    deliver_fences(trace).await;
     e1.adopt(&heads, journal);
 }
 
 /// Writes the cluster row with E0's generation as the latest.
-async fn write_cluster_row(play: &TraceRun<'_>) {
-    let generation = play.generation;
+async fn write_cluster_row(trace: &TraceRun<'_>) {
+    let generation = trace.generation;
     let shards = 1;
     let secret = [7; 32];
     let cluster =
-        Cluster { generation, fenced_below: generation, shard_count: shards, secret, replication: None };
+        ClusterRow { generation, fenced_below: generation, shard_count: shards, secret, replication: None };
     let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
     let found = async |rows: Arc<dyn Rows>| {
         // A retry either finds the row or creates it.
         while rows.compare_and_set(Table::Cluster, key.clone(), None, cluster.to_bytes()).await.is_err() {}
     };
-    play.with_connected_cluster(found).await;
+    trace.with_connected_cluster(found).await;
 }
 
 /// Starts the next generation. If `fences` is set, fence writes are dropped and return that result.
-async fn start_generation(play: &TraceRun<'_>, fences: Option<Result<(), WriteError>>) -> Option<u32> {
+async fn start_generation(trace: &TraceRun<'_>, fences: Option<Result<(), WriteError>>) -> Option<u32> {
     let start = async |rows: Arc<dyn Rows>| {
         let dies = matches!(fences, Some(Err(_)));
         let rows = match fences {
@@ -97,9 +99,9 @@ async fn start_generation(play: &TraceRun<'_>, fences: Option<Result<(), WriteEr
             }
         }
     };
-    play.with_connected_cluster(start).await
+    trace.with_connected_cluster(start).await
 }
 
-async fn deliver_fences(play: &TraceRun<'_>) {
-    play.write_fence(FenceKey { generation: play.generation, number: 0 }, AB).await;
+async fn deliver_fences(trace: &TraceRun<'_>) {
+    trace.write_fence(FenceKey { generation: trace.generation, number: 0 }, AB).await;
 }

@@ -2,7 +2,7 @@
 //! session can be found another way, and an owner never moves the mark beyond a live row, which would hide
 //! that row from readers. The production `ActiveList` computes the marks.
 //!
-//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_store::journal::lists::{ActiveList, ListPosition};
@@ -16,81 +16,85 @@ const DELETED_ROWS: u32 = 256;
 
 /// Rule 20: a finished session's active-list row is deleted only after its last event is published, not
 /// merely stored.
-pub async fn the_last_delete_is_early(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = owner_of_listed_session(play).await;
+pub async fn the_last_delete_is_early(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = owner_of_listed_session(trace).await;
     let close = e0.append("close");
-    play.deliver(&close, &AB).await;
-    if !kept {
-        play.deliver(&e0.unlist(), &AB).await;
+    trace.deliver(&close, &AB).await;
+    if !obeys_rule {
+        trace.deliver(&e0.unlist(), &AB).await;
     }
-    play.write_fence(e0.incarnation, AB).await;
+    trace.write_fence(e0.incarnation, AB).await;
     e0.check_fence(AB).await;
     assert!(e0.is_stopped(), "E0 stops without publishing the closing event");
-    play.history.check_listed(play.is_listed(AB).await || e0.has_record(AB).await);
+    trace.history.check_listed(trace.is_listed(AB).await || e0.has_record(AB).await);
 }
 
 /// A dormant session's active-list row is deleted only after a clean fence check. The check proves that the
 /// wake-up was stored before any later owner read the wake-up list.
-pub async fn a_row_is_deleted_without_a_look(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = owner_of_listed_session(play).await;
-    let wakeup = play.wakeup_write(e0.list_clock.next_stamp());
-    play.write_fence(e0.incarnation, AB).await;
-    let dormant = play.has_wakeup(AB).await;
-    play.deliver(&wakeup, &AB).await;
-    if !kept || e0.is_fence_clean(AB).await {
-        play.deliver(&e0.unlist(), &AB).await;
+pub async fn a_row_is_deleted_without_a_look(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = owner_of_listed_session(trace).await;
+    let wakeup = trace.wakeup_write(e0.list_clock.next_stamp());
+    trace.write_fence(e0.incarnation, AB).await;
+    let dormant = trace.has_wakeup(AB).await;
+    trace.deliver(&wakeup, &AB).await;
+    if !obeys_rule || e0.is_fence_clean(AB).await {
+        trace.deliver(&e0.unlist(), &AB).await;
     }
-    play.history.check_listed(play.is_listed(AB).await || dormant);
+    trace.history.check_listed(trace.is_listed(AB).await || dormant);
 }
 
 /// An owner must not move the mark beyond a row that is still being written.
-pub async fn a_mark_passes_a_row_on_its_way(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = Owner::new(play, 1);
+pub async fn a_mark_passes_a_row_on_its_way(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = Owner::new(trace, 1);
     let m = e0.create_session("m");
     let mut listing = ActiveList::new(e0.epoch);
     listing.add_stored_rows(ListPosition::default(), &[], true);
     list_and_unlist_others(&mut e0, &mut listing);
     let row = e0.add_to_list();
-    if kept {
-        listing.insert(e0.list_position, &play.id);
+    if obeys_rule {
+        listing.insert(e0.list_position, &trace.id);
     }
-    store_mark(play, &mut e0, &mut listing).await;
-    play.deliver_all(&m, &AB).await;
-    play.deliver(&row, &AB).await;
+    store_mark(trace, &mut e0, &mut listing).await;
+    trace.deliver_all(&m, &AB).await;
+    trace.deliver(&row, &AB).await;
     e0.check_fence(AB).await;
-    play.write_fence(e0.incarnation, AB).await;
-    play.history.check_listed(play.is_listed(AB).await);
+    trace.write_fence(e0.incarnation, AB).await;
+    trace.history.check_listed(trace.is_listed(AB).await);
 }
 
 /// An owner must not move the mark beyond an earlier owner's row until that row has been replaced.
-pub async fn a_mark_passes_a_row_that_was_found(play: &TraceRun<'_>, kept: bool) {
-    let e0 = owner_of_listed_session(play).await;
-    let mut e1 = Owner::new(play, 2);
-    play.write_fence(e0.incarnation, AB).await;
-    let found =
-        play.list_positions(AB).await.into_iter().map(|place| (place, play.id.clone())).collect::<Vec<_>>();
+pub async fn a_mark_passes_a_row_that_was_found(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let e0 = owner_of_listed_session(trace).await;
+    let mut e1 = Owner::new(trace, 2);
+    trace.write_fence(e0.incarnation, AB).await;
+    let found = trace
+        .list_positions(AB)
+        .await
+        .into_iter()
+        .map(|position| (position, trace.id.clone()))
+        .collect::<Vec<_>>();
     assert_eq!(found.len(), 1, "the session should have exactly one active-list row");
     let mut listing = ActiveList::new(e1.epoch);
-    listing.add_stored_rows(ListPosition::default(), if kept { &found } else { &[] }, true);
-    marked_and_taken_over(play, &mut e1, &mut listing).await;
+    listing.add_stored_rows(ListPosition::default(), if obeys_rule { &found } else { &[] }, true);
+    mark_and_take_over(trace, &mut e1, &mut listing).await;
 }
 
 /// An owner writes a mark only after reading the whole list.
-pub async fn a_mark_of_an_unread_list(play: &TraceRun<'_>, kept: bool) {
-    let e0 = owner_of_listed_session(play).await;
-    let mut e1 = Owner::new(play, 2);
-    play.write_fence(e0.incarnation, AB).await;
+pub async fn a_mark_of_an_unread_list(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let e0 = owner_of_listed_session(trace).await;
+    let mut e1 = Owner::new(trace, 2);
+    trace.write_fence(e0.incarnation, AB).await;
     let mut listing = ActiveList::new(e1.epoch);
-    listing.add_stored_rows(ListPosition::default(), &[], !kept);
-    marked_and_taken_over(play, &mut e1, &mut listing).await;
+    listing.add_stored_rows(ListPosition::default(), &[], !obeys_rule);
+    mark_and_take_over(trace, &mut e1, &mut listing).await;
 }
 
-async fn owner_of_listed_session<'p, 's>(play: &'p TraceRun<'s>) -> Owner<'p, 's> {
-    let mut e0 = Owner::new(play, 1);
+async fn owner_of_listed_session<'p, 's>(trace: &'p TraceRun<'s>) -> Owner<'p, 's> {
+    let mut e0 = Owner::new(trace, 1);
     let m = e0.create_session("m");
     let row = e0.add_to_list();
-    play.deliver_all(&m, &AB).await;
-    play.deliver(&row, &AB).await;
+    trace.deliver_all(&m, &AB).await;
+    trace.deliver(&row, &AB).await;
     e0.check_fence(AB).await;
     e0
 }
@@ -99,23 +103,23 @@ async fn owner_of_listed_session<'p, 's>(play: &'p TraceRun<'s>) -> Owner<'p, 's
 fn list_and_unlist_others(owner: &mut Owner<'_, '_>, listing: &mut ActiveList) {
     let other = JournalId::Session(SessionId([7; 16]));
     for _ in 0..DELETED_ROWS {
-        let (place, _) = owner.list_clock.allocate_position();
-        listing.insert(place, &other);
+        let (position, _) = owner.list_clock.allocate_position();
+        listing.insert(position, &other);
     }
     listing.remove_all(&other);
 }
 
 /// Stores the mark, if it has advanced.
-async fn store_mark(play: &TraceRun<'_>, owner: &mut Owner<'_, '_>, listing: &mut ActiveList) {
-    if let Some(mark) = listing.advance_mark(owner.list_clock.next()) {
+async fn store_mark(trace: &TraceRun<'_>, owner: &mut Owner<'_, '_>, listing: &mut ActiveList) {
+    if let Some(mark) = listing.advance_mark(owner.list_clock.next_position()) {
         let timestamp = owner.list_clock.next_stamp();
-        play.deliver(&play.mark_write(mark, timestamp), &AB).await;
+        trace.deliver(&trace.mark_write(mark, timestamp), &AB).await;
     }
 }
 
-async fn marked_and_taken_over(play: &TraceRun<'_>, owner: &mut Owner<'_, '_>, listing: &mut ActiveList) {
+async fn mark_and_take_over(trace: &TraceRun<'_>, owner: &mut Owner<'_, '_>, listing: &mut ActiveList) {
     list_and_unlist_others(owner, listing);
-    store_mark(play, owner, listing).await;
-    play.write_fence(owner.incarnation, AB).await;
-    play.history.check_listed(play.is_listed(AB).await);
+    store_mark(trace, owner, listing).await;
+    trace.write_fence(owner.incarnation, AB).await;
+    trace.history.check_listed(trace.is_listed(AB).await);
 }

@@ -1,7 +1,7 @@
 //! Rule 18 and trace F10: *projections* (rows derived from a journal, such as its record head) reflect only
 //! published events. Their timestamps, including those of deletes, are derived from the epoch and seq.
 //!
-//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast_store::journal::lists::stamp;
 use holdfast_store::journal::{keys, record};
@@ -18,85 +18,85 @@ const WALL_CLOCK_TIMESTAMP: i64 = i64::MAX - 4_000;
 
 /// Without the rule, E0 writes a record head that shows an unpublished event. E1's epoch start excludes that
 /// event, but E1 does not overwrite the head.
-pub async fn a_projection_of_what_is_not_published(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = Owner::new(play, 1);
-    let mut e1 = Owner::new(play, 2);
-    play.deliver_all(&e0.create_session("m"), &AB).await;
+pub async fn a_projection_of_what_is_not_published(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = Owner::new(trace, 1);
+    let mut e1 = Owner::new(trace, 2);
+    trace.deliver_all(&e0.create_session("m"), &AB).await;
     e0.check_fence(AB).await;
     let n = e0.append("n");
-    play.write_fence(e0.incarnation, AB).await;
+    trace.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
-    play.deliver_all(&e1.claim(), &AB).await;
+    trace.deliver_all(&e1.claim(), &AB).await;
     let o = e1.append("o");
-    play.deliver(&o, &AB).await;
+    trace.deliver(&o, &AB).await;
     e1.check_fence(AB).await;
-    play.deliver(&n, &AB).await;
-    let shows = if kept {
+    trace.deliver(&n, &AB).await;
+    let shows = if obeys_rule {
         e0.check_fence(AB).await;
         e0.published()
     } else {
         e0.known_events()
     };
-    play.deliver(&write_head(play, &shows, stamp(e0.epoch, 2)), &AB).await;
-    play.history.record_transcript(read_head_messages(play).await.expect("a head was written"));
+    trace.deliver(&write_head(trace, &shows, stamp(e0.epoch, 2)), &AB).await;
+    trace.history.record_transcript(read_head_messages(trace).await.expect("a head was written"));
 }
 
 /// E0's clock is fast, E1's is slow, and E0's last record head arrives late.
-pub async fn projections_by_clocks(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = Owner::new(play, 1);
-    let mut e1 = Owner::new(play, 2);
-    play.deliver_all(&e0.create_session("m"), &AB).await;
+pub async fn projections_by_clocks(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = Owner::new(trace, 1);
+    let mut e1 = Owner::new(trace, 2);
+    trace.deliver_all(&e0.create_session("m"), &AB).await;
     e0.check_fence(AB).await;
     let late = write_head(
-        play,
+        trace,
         &e0.published(),
-        if kept { stamp(e0.epoch, 1) } else { WALL_CLOCK_TIMESTAMP + 2_000 },
+        if obeys_rule { stamp(e0.epoch, 1) } else { WALL_CLOCK_TIMESTAMP + 2_000 },
     );
-    play.write_fence(e0.incarnation, AB).await;
+    trace.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
-    play.deliver_all(&e1.claim(), &AB).await;
+    trace.deliver_all(&e1.claim(), &AB).await;
     let n = e1.append("n");
-    play.deliver(&n, &AB).await;
+    trace.deliver(&n, &AB).await;
     e1.check_fence(AB).await;
     let own = write_head(
-        play,
+        trace,
         &e1.published(),
-        if kept { stamp(e1.epoch, 2) } else { WALL_CLOCK_TIMESTAMP + 1_000 },
+        if obeys_rule { stamp(e1.epoch, 2) } else { WALL_CLOCK_TIMESTAMP + 1_000 },
     );
-    play.deliver(&own, &AB).await;
-    play.deliver(&late, &AB).await;
-    let shows = read_head_messages(play).await;
-    play.history.require("F10: a late write replaced a newer record head", shows == Some(e1.published()));
+    trace.deliver(&own, &AB).await;
+    trace.deliver(&late, &AB).await;
+    let shows = read_head_messages(trace).await;
+    trace.history.require("F10: a late write replaced a newer record head", shows == Some(e1.published()));
 }
 
 /// The record head of an active session is erased. The next event must restore it.
-pub async fn erased_by_a_clock(play: &TraceRun<'_>, kept: bool) {
-    let mut e0 = Owner::new(play, 1);
-    play.deliver_all(&e0.create_session("m"), &AB).await;
+pub async fn erased_by_a_clock(trace: &TraceRun<'_>, obeys_rule: bool) {
+    let mut e0 = Owner::new(trace, 1);
+    trace.deliver_all(&e0.create_session("m"), &AB).await;
     e0.check_fence(AB).await;
-    play.deliver(&write_head(play, &e0.published(), stamp(e0.epoch, 1)), &AB).await;
+    trace.deliver(&write_head(trace, &e0.published(), stamp(e0.epoch, 1)), &AB).await;
     let erased = Mutation::Delete {
         table: Table::RecordHeads,
-        partition: keys::journal(&play.id).into(),
+        partition: keys::journal(&trace.id).into(),
         clustering: bytes::Bytes::new(),
-        timestamp: if kept { stamp(e0.epoch, 1) } else { WALL_CLOCK_TIMESTAMP },
+        timestamp: if obeys_rule { stamp(e0.epoch, 1) } else { WALL_CLOCK_TIMESTAMP },
     };
-    play.deliver(&PendingWrite::new(vec![erased]), &AB).await;
-    assert_eq!(read_head_messages(play).await, None, "the record head should be deleted");
+    trace.deliver(&PendingWrite::new(vec![erased]), &AB).await;
+    assert_eq!(read_head_messages(trace).await, None, "the record head should be deleted");
     let n = e0.append("n");
-    play.deliver(&n, &AB).await;
+    trace.deliver(&n, &AB).await;
     e0.check_fence(AB).await;
-    play.deliver(&write_head(play, &e0.published(), stamp(e0.epoch, 2)), &AB).await;
-    let shows = read_head_messages(play).await;
-    play.history.require("F10: an old delete hides a newer record head", shows == Some(e0.published()));
+    trace.deliver(&write_head(trace, &e0.published(), stamp(e0.epoch, 2)), &AB).await;
+    let shows = read_head_messages(trace).await;
+    trace.history.require("F10: an old delete hides a newer record head", shows == Some(e0.published()));
 }
 
-fn write_head(play: &TraceRun<'_>, messages: &[String], timestamp: i64) -> PendingWrite {
-    PendingWrite::new(vec![record::put_head(&play.id, messages.join("\n").into_bytes(), timestamp)])
+fn write_head(trace: &TraceRun<'_>, messages: &[String], timestamp: i64) -> PendingWrite {
+    PendingWrite::new(vec![record::put_head(&trace.id, messages.join("\n").into_bytes(), timestamp)])
 }
 
-async fn read_head_messages(play: &TraceRun<'_>) -> Option<Vec<String>> {
-    let rows = play.read(Table::RecordHeads, keys::journal(&play.id).into(), AB).await;
+async fn read_head_messages(trace: &TraceRun<'_>) -> Option<Vec<String>> {
+    let rows = trace.read(Table::RecordHeads, keys::journal(&trace.id).into(), AB).await;
     let text = rows.first().map(|row| String::from_utf8_lossy(&row.value).into_owned());
     text.map(|text| text.lines().map(str::to_owned).collect())
 }

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::genesys::COMPACT;
+use super::genesys::COMPACT_XML;
 use super::start;
 use crate::support::Node;
 use crate::support::node::center;
@@ -38,7 +38,7 @@ async fn every_kind_is_imported_from_a_workbook() {
 async fn the_converter_and_the_replay_read_workbooks() {
     let node = start("").await;
     fs::write(node.scratch_dir().join("a.xlsx"), WORKBOOK).unwrap();
-    fs::write(node.scratch_dir().join("a.xml"), COMPACT).unwrap();
+    fs::write(node.scratch_dir().join("a.xml"), COMPACT_XML).unwrap();
     let convert = "records convert ucs a.xml --out archive --service support --agents a.xlsx";
     assert!(!expect_command(&node, convert, 0, "1 converted").await.contains("2001"), "the agent has a name");
     expect_command(&node, "routing replay --csv a.xlsx --agents 1 --customers out.csv", 0, "").await;

@@ -9,9 +9,9 @@ use super::{admin, start};
 use crate::support::wait::until;
 use crate::support::{Node, Shell};
 
-pub(super) const COMPACT: &str =
+pub(super) const COMPACT_XML: &str =
     include_str!("../../../../crates/import-export/tests/records/ucs/compact.xml");
-const MODERN: &str = include_str!("../../../../crates/import-export/tests/records/ucs/modern.xml");
+const MODERN_XML: &str = include_str!("../../../../crates/import-export/tests/records/ucs/modern.xml");
 
 /// The exit code, and the output with the errors.
 async fn run_records(node: &Node, arguments: &str) -> (Option<i32>, String) {
@@ -23,7 +23,7 @@ async fn get(node: &Node, path: &str) -> Value {
     admin(node, "GET", path).send().await.ok_json()
 }
 
-async fn listed(node: &Node, query: &str) -> Vec<Value> {
+async fn listed_sessions(node: &Node, query: &str) -> Vec<Value> {
     let page = get(node, &format!("/v1/records?{query}")).await;
     page["records"].as_array().expect("records").iter().map(|record| record["session"].clone()).collect()
 }
@@ -33,7 +33,7 @@ async fn listed(node: &Node, query: &str) -> Vec<Value> {
 async fn the_converted_archive_stays_the_same_byte_for_byte() {
     let desk = Shell::new();
     for (name, text) in
-        [("a.xml", COMPACT), ("b.xml", MODERN), ("agents.csv", "personId,name\n2001,tom\n2002,ida\n")]
+        [("a.xml", COMPACT_XML), ("b.xml", MODERN_XML), ("agents.csv", "personId,name\n2001,tom\n2002,ida\n")]
     {
         fs::write(desk.folder().join(name), text).unwrap();
     }
@@ -53,8 +53,8 @@ async fn converted_transcripts_appear_in_history_search_contacts_and_reports() {
     let node = start("").await;
     let write = |name: &str, text: &str| fs::write(node.scratch_dir().join(name), text).unwrap();
     fs::create_dir(node.scratch_dir().join("ucs")).unwrap();
-    write("ucs/a.xml", COMPACT);
-    write("ucs/b.xml", &MODERN[..500]);
+    write("ucs/a.xml", COMPACT_XML);
+    write("ucs/b.xml", &MODERN_XML[..500]);
     write("agents.csv", "personId;name\n2001;ann\n");
     let convert = "convert ucs ucs --out archive --service support --agents agents.csv";
     let (code, output) = run_records(&node, convert).await;
@@ -62,7 +62,7 @@ async fn converted_transcripts_appear_in_history_search_contacts_and_reports() {
     assert!(output.contains("1 converted, 1 failed"), "{output}");
     assert_eq!(run_records(&node, "import archive").await.0, Some(0));
 
-    write("ucs/b.xml", MODERN);
+    write("ucs/b.xml", MODERN_XML);
     let (code, output) = run_records(&node, convert).await;
     assert!(
         code == Some(0) && output.contains("Dropped typing notices: 1") && output.contains("2002, 9009"),
@@ -73,8 +73,8 @@ async fn converted_transcripts_appear_in_history_search_contacts_and_reports() {
 
     let [compact, modern] = ["0003BaCOMPACT001", "0007KaMODERN0001"].map(|id| session_id(id).to_string());
     let years = "from=2017-06-01&to=2022-04-01";
-    assert_eq!(listed(&node, years).await, [json!(modern), json!(compact)]);
-    assert_eq!(listed(&node, &format!("{years}&agent=ann")).await, [json!(compact)]);
+    assert_eq!(listed_sessions(&node, years).await, [json!(modern), json!(compact)]);
+    assert_eq!(listed_sessions(&node, &format!("{years}&agent=ann")).await, [json!(compact)]);
     let transcript =
         |id: &str| admin(&node, "GET", &format!("/v1/records/{id}/transcript?format=xml")).send();
     let text = transcript(&compact).await.text;
@@ -115,7 +115,7 @@ async fn the_converter_drops_placeholders_and_warns_of_doubtful_numbers() {
     let node = start("").await;
     let mut export = "CustomerNumber,EmailAddress,PhoneNumber,structured_text\n".to_owned();
     for (index, number) in ["n/a", "n/a", "20577", "20,577", "20577.0"].into_iter().enumerate() {
-        let xml = COMPACT.replace("COMPACT001", &index.to_string()).replace('"', "\"\"");
+        let xml = COMPACT_XML.replace("COMPACT001", &index.to_string()).replace('"', "\"\"");
         export += &format!("\"{number}\",p{index}@example.com,+49171392003{index},\"{xml}\"\n");
     }
     fs::write(node.scratch_dir().join("export.csv"), export).unwrap();

@@ -110,12 +110,12 @@ async fn bad_requests_are_rejected_with_their_cause(node: &Node) {
         ("queues/preview", b"name".to_vec(), 422, "agents, contacts or responses"),
         ("contacts/preview", b"who,where\nAnn,Ulm".to_vec(), 200, "has no column `customer`"),
     ] {
-        let answer = upload(node, path, file).send().await;
+        let response = upload(node, path, file).send().await;
         assert!(
-            answer.status == status && answer.text.contains(expected),
+            response.status == status && response.text.contains(expected),
             "{path}: {} {}",
-            answer.status,
-            answer.text
+            response.status,
+            response.text
         );
     }
 }

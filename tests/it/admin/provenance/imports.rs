@@ -4,24 +4,24 @@ use holdfast_provider_simulator::Kind;
 use serde_json::{Value, json};
 
 use super::{
-    add_item, admin, center, chat, export_text, find, get, identified, import, post, previous_release_toml,
-    released_plan, string, tag,
+    add_item, admin, center, chat, export_text, find, get, import, post, previous_release_plan,
+    previous_release_toml, string, tag, wait_for_link,
 };
 use crate::messaging::support::Harness;
 use crate::support::Node;
 use crate::support::node::NodePlan;
 
-const VERA: &str = "v-1,Vera,vera@example.com,";
+const VERA_ROW: &str = "v-1,Vera,vera@example.com,";
 const OTHER_UNIT: &str = "[unit.other]\ntitle = 'Other'\n";
 
 #[tokio::test]
 async fn an_import_does_not_join_a_signed_in_customer_who_typed_its_address() {
-    for plan in [released_plan(), released_plan().at_level_6()] {
+    for plan in [previous_release_plan(), previous_release_plan().at_level_6()] {
         let node = plan.start().await;
         let typed = json!({"email": "vera@example.com"});
         let eve = chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await;
-        import(&node, VERA).await;
-        import(&node, VERA).await;
+        import(&node, VERA_ROW).await;
+        import(&node, VERA_ROW).await;
         let [vera] = &find(&node, "customer=v-1").await[..] else { panic!("Vera has one contact") };
         tag(&node, vera, None, "vip").await;
         assert_eq!(chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await.greeting, "agent= tags=");
@@ -33,7 +33,7 @@ async fn an_import_does_not_join_a_signed_in_customer_who_typed_its_address() {
 
 #[tokio::test]
 async fn an_import_does_not_join_a_known_customer_through_a_number_that_was_typed_in_their_chat() {
-    let node = released_plan().start().await;
+    let node = previous_release_plan().start().await;
     import(&node, ",Eve,eve@example.com,").await;
     let eve =
         chat(&node, "Eve", Value::Null, json!({"email": "eve@example.com", "phone": "+4930901820"})).await;
@@ -43,9 +43,9 @@ async fn an_import_does_not_join_a_known_customer_through_a_number_that_was_type
 
 #[tokio::test]
 async fn an_import_takes_over_a_profile_that_was_only_typed_and_its_conversations_stay_unverified() {
-    let node = released_plan().start().await;
+    let node = previous_release_plan().start().await;
     let stranger = chat(&node, "Stanley", Value::Null, json!({"email": "vera@example.com"})).await;
-    import(&node, VERA).await;
+    import(&node, VERA_ROW).await;
     assert_eq!(find(&node, "customer=v-1").await, [stranger.contact.as_str()]);
     tag(&node, &stranger.contact, None, "vip").await;
     let again = chat(&node, "Stanley", json!({"sub": "stanley"}), json!({"email": "vera@example.com"})).await;
@@ -95,8 +95,8 @@ async fn separate_units_share_no_contact_through_an_import_or_a_channel() {
         let number = phone.address().trim_start_matches('+').to_owned();
         let file = format!("name,phone,email\nCora,+{number},\nIda,,ida@example.com\n");
         import_file(node, "unit=other", &file).await;
-        phone.text("Hello").await;
-        let contact = string(&identified(node, &harness.wait_session(&phone).await).await["contact_id"]);
+        phone.send_text("Hello").await;
+        let contact = string(&wait_for_link(node, &harness.wait_session(&phone).await).await["contact_id"]);
         let profile = get(node, &format!("/v1/contacts/{contact}")).await;
         assert_eq!(profile["attributes"]["name"] == "Cora", is_shared, "{profile}");
         let status = import_file(node, "", "email,unit\nida@example.com,demo\n").await;
@@ -106,7 +106,7 @@ async fn separate_units_share_no_contact_through_an_import_or_a_channel() {
 
 #[tokio::test]
 async fn a_split_returns_what_was_added_for_the_member_while_it_was_merged() {
-    let node = released_plan().start().await;
+    let node = previous_release_plan().start().await;
     import(&node, ",Anna,anna@example.com,").await;
     import(&node, ",Bert,bert@example.com,").await;
     let [anna, bert] = [find(&node, "q=anna").await.remove(0), find(&node, "q=bert").await.remove(0)];
@@ -131,7 +131,7 @@ async fn a_split_returns_what_was_added_for_the_member_while_it_was_merged() {
 
 #[tokio::test]
 async fn no_request_joins_a_signed_in_customer_who_typed_its_address() {
-    for plan in [released_plan(), released_plan().at_level_6()] {
+    for plan in [previous_release_plan(), previous_release_plan().at_level_6()] {
         let node = plan.start().await;
         let guest = chat(&node, "Vera", Value::Null, json!({"email": "guest@example.com"})).await;
         let identify = format!("/v1/sessions/{}/identify", guest.session);
@@ -166,7 +166,7 @@ async fn an_item_reaches_a_signed_in_customer_by_a_signed_address_or_after_a_mer
 
 #[tokio::test]
 async fn a_link_by_a_typed_address_moves_neither_a_verified_nor_a_held_conversation() {
-    let node = released_plan().start().await;
+    let node = previous_release_plan().start().await;
     let typed = json!({"email": "vera@example.com"});
     let eve = chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await;
     let guest = chat(&node, "Vera", Value::Null, typed).await;
@@ -193,8 +193,8 @@ async fn an_imported_or_signed_number_does_not_join_a_stranger_who_typed_it() {
 
 #[tokio::test]
 async fn a_call_joins_the_chat_that_gave_its_number_but_no_imported_profile_into_which_it_was_typed() {
-    let node = released_plan().start().await;
-    import(&node, VERA).await;
+    let node = previous_release_plan().start().await;
+    import(&node, VERA_ROW).await;
     for (address, phone, joins) in
         [("ida@example.com", "+4930901820", true), ("vera@example.com", "+4930901821", false)]
     {

@@ -59,7 +59,7 @@ fn previous_release_toml() -> String {
     tables().replace(TRUST_CLAIMS, "")
 }
 
-fn released_plan() -> NodePlan {
+fn previous_release_plan() -> NodePlan {
     NodePlan::new().center(&(center() + &previous_release_toml()))
 }
 
@@ -79,7 +79,7 @@ fn string(value: &Value) -> String {
     value.as_str().expect("a string").to_owned()
 }
 
-fn token(mut claims: Value) -> String {
+fn identity_token(mut claims: Value) -> String {
     claims["exp"] = json!(9_999_999_999_u64);
     let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes()).expect("a key");
     jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token")
@@ -97,12 +97,12 @@ struct Chat {
 async fn chat(node: &Node, nick: &str, claims: Value, attributes: Value) -> Chat {
     let mut body = json!({"service": "portal", "nick": nick, "contact": attributes});
     if !claims.is_null() {
-        body["identity"] = json!(token(claims));
+        body["identity"] = json!(identity_token(claims));
     }
     let customer = Customer::create_with(node, &body).await;
     let text = async |start: &str| texts(&customer.events().await).into_iter().find(|t| t.starts_with(start));
     // A flow waits only half a second for the contact, so its question holds the greeting back until the link.
-    let contact = string(&identified(node, &customer.session).await["contact_id"]);
+    let contact = string(&wait_for_link(node, &customer.session).await["contact_id"]);
     until("the question", || text("Ready?")).await;
     customer.send("ready", "Yes").await.ok_json();
     let greeting = until("the greeting", || text("agent=")).await;
@@ -113,7 +113,7 @@ async fn chat(node: &Node, nick: &str, claims: Value, attributes: Value) -> Chat
     Chat { session: customer.session, contact, greeting }
 }
 
-async fn identified(node: &Node, session: &str) -> Value {
+async fn wait_for_link(node: &Node, session: &str) -> Value {
     until("the link", || async {
         let page = get(node, &format!("/v1/sessions/{session}/events")).await;
         page["events"].as_array()?.iter().find(|event| event["type"] == "identified").cloned()

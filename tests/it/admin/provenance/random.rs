@@ -40,7 +40,7 @@ impl Person {
 
 struct World {
     node: Node,
-    random: u64,
+    rng_state: u64,
     people: [Person; 3],
     erased: Vec<Person>,
     chats: Vec<(Person, String)>,
@@ -53,19 +53,19 @@ struct World {
 }
 
 impl World {
-    fn below(&mut self, bound: usize) -> usize {
-        self.random =
-            self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (self.random >> 33) as usize % bound
+    fn random_below(&mut self, bound: usize) -> usize {
+        self.rng_state =
+            self.rng_state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.rng_state >> 33) as usize % bound
     }
 
-    fn person(&mut self) -> Person {
-        let index = self.below(TAGS.len());
+    fn random_person(&mut self) -> Person {
+        let index = self.random_below(TAGS.len());
         self.people[index]
     }
 
-    fn some_chat(&mut self) -> (Person, String) {
-        let index = self.below(self.chats.len());
+    fn random_chat(&mut self) -> (Person, String) {
+        let index = self.random_below(self.chats.len());
         self.chats[index].clone()
     }
 
@@ -79,13 +79,13 @@ impl World {
         sessions
     }
 
-    async fn entries(&self, contact: &str) -> String {
+    async fn history_text(&self, contact: &str) -> String {
         get(&self.node, &format!("/v1/contacts/{contact}/history?limit=100")).await.to_string()
     }
 
     /// Whether staff have given the contact another person's customer number or item.
     async fn is_mixed_by_staff(&self, person: Person, contact: &str) -> bool {
-        let entries = self.entries(contact).await;
+        let entries = self.history_text(contact).await;
         let identifiers =
             get(&self.node, &format!("/v1/contacts/{contact}")).await["identifiers"].to_string();
         let is_theirs = |other: &Person| {
@@ -95,11 +95,11 @@ impl World {
     }
 
     async fn step(&mut self) {
-        let kind = if self.chats.is_empty() { 0 } else { self.below(14) };
+        let kind = if self.chats.is_empty() { 0 } else { self.random_below(14) };
         if kind < 4 {
             return self.chat().await;
         }
-        let (person, session) = self.some_chat();
+        let (person, session) = self.random_chat();
         println!("step {kind} for {person:?}, {session}");
         match kind {
             4 | 5 => drop(link(&self.node, &session, &person.unique_values()[3]).await),
@@ -107,17 +107,17 @@ impl World {
             7 => self.merge(person, &session).await,
             8 => self.split().await,
             9 | 10 => self.add_item(person).await,
-            11 | 12 => self.correct().await,
+            11 | 12 => self.correct_address().await,
             _ => self.check_export(person, &self.contact_of(&session).await).await,
         }
     }
 
     async fn chat(&mut self) {
-        let person = self.person();
-        let owner = if self.below(2) == 0 { self.person() } else { person };
+        let person = self.random_person();
+        let owner = if self.random_below(2) == 0 { self.random_person() } else { person };
         let [_, phone, sub, _] = person.unique_values();
         let claims = [Value::Null, json!({"sub": sub}), json!({"sub": sub, "phone_number": phone})];
-        let claims = claims[self.below(3)].clone();
+        let claims = claims[self.random_below(3)].clone();
         self.chat_as(person, owner, claims).await;
     }
 
@@ -135,7 +135,7 @@ impl World {
         self.chats.push((person, chat.session));
     }
 
-    async fn correct(&mut self) {
+    async fn correct_address(&mut self) {
         self.mistyped_chats.retain(|chat| self.chats.contains(chat));
         if let Some((person, session)) = self.mistyped_chats.pop() {
             println!("{person:?} corrects {session}");
@@ -149,14 +149,14 @@ impl World {
         let [name, _, _, number] = person.unique_values();
         import(&self.node, &format!("{number},{name},{},", person.email())).await;
         for contact in find(&self.node, &format!("customer={number}")).await {
-            self.check_proofs(person, &contact).await;
+            self.check_verified_ids(person, &contact).await;
         }
     }
 
     /// Adds an item by the email address alone.
     async fn add_item(&self, person: Person) {
         let contact = add_item(&self.node, &person.email(), &person.item_title()).await;
-        self.check_proofs(person, &contact).await;
+        self.check_verified_ids(person, &contact).await;
         let identifiers =
             get(&self.node, &format!("/v1/contacts/{contact}")).await["identifiers"].to_string();
         for other in self.people.iter().filter(|other| **other != person) {
@@ -164,7 +164,7 @@ impl World {
         }
     }
 
-    async fn check_proofs(&self, person: Person, contact: &str) {
+    async fn check_verified_ids(&self, person: Person, contact: &str) {
         let profile = get(&self.node, &format!("/v1/contacts/{contact}")).await;
         for held in profile["identifiers"].as_array().expect("identifiers") {
             let is_own = person.unique_values().contains(&string(&held["value"]));
@@ -219,16 +219,20 @@ impl World {
 
     /// Erases one conversation where it is, and the others with the person's contact.
     async fn erase(&mut self) {
-        let (person, single) = self.some_chat();
+        let (person, single) = self.random_chat();
         println!("{person:?} is erased");
         let number = &person.unique_values()[3];
         erase(&self.node, json!({"session": single})).await;
-        for (_, session) in self.chats.iter().filter(|(who, session)| *who == person && *session != single) {
+        for (_, session) in
+            self.chats.iter().filter(|(sender, session)| *sender == person && *session != single)
+        {
             link(&self.node, session, number).await;
         }
         let mut contacts = find(&self.node, &format!("customer={number}")).await;
         for contact in find(&self.node, &format!("email={}", person.email())).await {
-            if !contacts.contains(&contact) && self.entries(&contact).await.contains(&person.item_title()) {
+            if !contacts.contains(&contact)
+                && self.history_text(&contact).await.contains(&person.item_title())
+            {
                 contacts.push(contact);
             }
         }
@@ -237,7 +241,7 @@ impl World {
             erase(&self.node, json!({"contact_id": contact, "exclude": exclude})).await;
             self.merges.retain(|(survivor, _)| *survivor != contact);
         }
-        self.chats.retain(|(who, _)| *who != person);
+        self.chats.retain(|(sender, _)| *sender != person);
         self.people[person.0 % TAGS.len()] = Person(person.0 + TAGS.len());
         self.erased.push(person);
     }
@@ -252,7 +256,8 @@ impl World {
             "the scan finds stored names"
         );
         for person in &self.erased {
-            let is_private = self.typed_addresses.iter().all(|(who, whose)| whose != person || who == person);
+            let is_private =
+                self.typed_addresses.iter().all(|(sender, whose)| whose != person || sender == person);
             for value in person
                 .unique_values()
                 .into_iter()
@@ -270,7 +275,7 @@ async fn run(seed: u64) {
     println!("seed {seed}");
     let mut world = World {
         node: plan().start().await,
-        random: seed,
+        rng_state: seed,
         people: [0, 1, 2].map(Person),
         erased: Vec::new(),
         chats: Vec::new(),

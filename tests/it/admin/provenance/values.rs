@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{
     Chat, admin, chat, erase, export_text, find, get, give_address, history, import, link, post,
-    released_plan, tag,
+    previous_release_plan, tag,
 };
 use crate::support::Node;
 use crate::support::wait::until;
@@ -12,11 +12,11 @@ use crate::support::wait::until;
 const PHONE: &str = "+4930901820";
 const NOBODY: [&str; 0] = [];
 
-async fn cora(node: &Node) -> Chat {
+async fn cora_chat(node: &Node) -> Chat {
     chat(node, "Cora", json!({"sub": "cora"}), json!({"email": "cora@example.com"})).await
 }
 
-async fn stranger(node: &Node) -> Chat {
+async fn stranger_chat(node: &Node) -> Chat {
     chat(node, "Stanley", Value::Null, json!({"email": "cora@example.com", "phone": PHONE})).await
 }
 
@@ -47,8 +47,8 @@ async fn assert_moves(node: &Node, stranger: &Chat) {
 #[tokio::test]
 async fn what_staff_wrote_through_an_unverified_conversation_leaves_with_it() {
     let node = super::plan().start().await;
-    let cora = cora(&node).await;
-    let stranger = stranger(&node).await;
+    let cora = cora_chat(&node).await;
+    let stranger = stranger_chat(&node).await;
     let path = format!("/v1/contacts/{}", cora.contact);
     let through = format!("?through={}", stranger.session);
     for (query, city, text) in [("", "Lyon", "Prefers email"), (through.as_str(), "Bonn", "Is in hospital")] {
@@ -73,9 +73,9 @@ async fn what_staff_wrote_through_an_unverified_conversation_leaves_with_it() {
 
 #[tokio::test]
 async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
-    let node = released_plan().start().await;
-    let cora = cora(&node).await;
-    let stranger = stranger(&node).await;
+    let node = previous_release_plan().start().await;
+    let cora = cora_chat(&node).await;
+    let stranger = stranger_chat(&node).await;
     assert_eq!(contacts_with_stranger(&node).await, [cora.contact]);
     assert_excluded(&node, &stranger).await;
     assert_moves(&node, &stranger).await;
@@ -83,8 +83,8 @@ async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
 
 #[tokio::test]
 async fn a_number_that_an_unverified_customer_tells_the_agent_moves_with_the_conversation() {
-    let node = released_plan().start().await;
-    cora(&node).await;
+    let node = previous_release_plan().start().await;
+    cora_chat(&node).await;
     let stranger = chat(&node, "Stanley", Value::Null, json!({"email": "cora@example.com"})).await;
     let path = format!("/v1/contacts/{}?through={}", stranger.contact, stranger.session);
     let body = json!({"add_identifiers": [{"kind": "phone", "value": PHONE}]});
@@ -95,10 +95,10 @@ async fn a_number_that_an_unverified_customer_tells_the_agent_moves_with_the_con
 
 #[tokio::test]
 async fn a_value_stays_until_its_last_conversation_is_erased() {
-    let node = released_plan().start().await;
+    let node = previous_release_plan().start().await;
     import(&node, "c-1,Cora,cora@example.com,").await;
-    let first = stranger(&node).await;
-    let second = stranger(&node).await;
+    let first = stranger_chat(&node).await;
+    let second = stranger_chat(&node).await;
     erase(&node, json!({"session": first.session})).await;
     assert_eq!(contacts_with_stranger(&node).await, [first.contact.as_str()]);
     erase(&node, json!({"session": second.session})).await;
@@ -108,9 +108,9 @@ async fn a_value_stays_until_its_last_conversation_is_erased() {
 
 #[tokio::test]
 async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_contact() {
-    for plan in [released_plan(), released_plan().at_level_6()] {
+    for plan in [previous_release_plan(), previous_release_plan().at_level_6()] {
         let node = plan.start().await;
-        let moved = stranger(&node).await;
+        let moved = stranger_chat(&node).await;
         let notes = format!("/v1/contacts/{}/notes", moved.contact);
         post(&node, &notes, json!({"text": "Prefers calls"})).await;
         erase(&node, json!({"contact_id": link(&node, &moved.session, "s-1").await})).await;
@@ -122,10 +122,10 @@ async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_co
 
 #[tokio::test]
 async fn sources_survive_a_records_export_and_import() {
-    let source = released_plan().start().await;
-    let target = released_plan().start().await;
-    let own = cora(&source).await;
-    let stranger = stranger(&source).await;
+    let source = previous_release_plan().start().await;
+    let target = previous_release_plan().start().await;
+    let own = cora_chat(&source).await;
+    let stranger = stranger_chat(&source).await;
     for (chat, name) in [(&own, "vip"), (&stranger, "debtor")] {
         tag(&source, &chat.contact, Some(&chat.session), name).await;
         post(&source, &format!("/v1/sessions/{}/close", chat.session), json!({})).await;
@@ -139,7 +139,7 @@ async fn sources_survive_a_records_export_and_import() {
         (super::history(&target, &own.contact).await.len() == 2).then_some(())
     })
     .await;
-    assert_eq!(cora(&target).await.greeting, "agent= tags=vip");
+    assert_eq!(cora_chat(&target).await.greeting, "agent= tags=vip");
     assert_excluded(&target, &stranger).await;
     assert_moves(&target, &stranger).await;
     assert_eq!(get(&target, &format!("/v1/contacts/{}", own.contact)).await["tags"], json!(["vip"]));
@@ -165,8 +165,8 @@ async fn an_address_given_after_the_link_finds_the_contact_and_leaves_with_its_c
 #[tokio::test]
 async fn a_corrected_address_moves_the_conversation_to_its_customer() {
     let node = super::plan().start().await;
-    let own = cora(&node).await;
-    let mistyped = stranger(&node).await;
+    let own = cora_chat(&node).await;
+    let mistyped = stranger_chat(&node).await;
     let earlier = chat(&node, "Stanley", Value::Null, json!({"email": "stan@example.com"})).await;
     for (address, to, from) in [("stan", &earlier, &own), ("cora", &own, &earlier), ("stan", &earlier, &own)]
     {

@@ -20,7 +20,7 @@ use crate::support::{Agent, Customer, Node, Shell};
 
 /// 2020-09-13.
 const START_SECS: u64 = 1_600_000_000;
-const YEAR: u64 = 365 * 86_400;
+const YEAR_SECS: u64 = 365 * 86_400;
 
 /// Converts the lines into `archive`, and returns the exit code and the output.
 async fn convert(node: &Node, lines: &[Value]) -> (Option<i32>, String) {
@@ -48,12 +48,12 @@ fn reopened_ticket(years: u64) -> Value {
             agent(90, true, "canary"),
         ]
     };
-    let messages: Vec<_> = (0..=years).flat_map(|year| exchange(START_SECS + year * YEAR)).collect();
+    let messages: Vec<_> = (0..=years).flat_map(|year| exchange(START_SECS + year * YEAR_SECS)).collect();
     let customer = json!({"name": "Kim", "email": "kim@example.com"});
     json!({"id": 7, "customer": customer, "subject": "canary", "rating": 1, "messages": messages})
 }
 
-fn unanswered(id: u32) -> Value {
+fn unanswered_ticket(id: u32) -> Value {
     let customer = json!({"email": format!("c{id}@example.com")});
     json!({"id": id, "customer": customer, "messages": [{"at": START_SECS, "from": "customer", "text": "Anyone?"}]})
 }
@@ -67,7 +67,7 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
         mock.url
     ))
     .await;
-    let (code, output) = convert(&node, &[reopened_ticket(0), json!({"id": 9}), unanswered(8)]).await;
+    let (code, output) = convert(&node, &[reopened_ticket(0), json!({"id": 9}), unanswered_ticket(8)]).await;
     assert!(code == Some(1) && output.contains("chats.jsonl, line 2: missing field `messages`"), "{output}");
     assert!(output.contains("2 converted, 1 failed") && output.contains("neither masked nor"), "{output}");
     import(&node, 0, &["2 added"]).await;
@@ -120,7 +120,7 @@ async fn no_customer_route_returns_an_imported_note() {
 #[tokio::test]
 async fn a_later_run_adds_only_new_parts_and_restores_nothing_that_was_erased() {
     let node = start("").await;
-    convert(&node, &[reopened_ticket(1), unanswered(8)]).await;
+    convert(&node, &[reopened_ticket(1), unanswered_ticket(8)]).await;
     import(&node, 0, &["Conversations: 3 added\n"]).await;
     import(&node, 0, &["Conversations: 3 unchanged\n"]).await;
     let erasure =
@@ -129,7 +129,7 @@ async fn a_later_run_adds_only_new_parts_and_restores_nothing_that_was_erased() 
     let path = format!("/v1/admin/erasures/{}", id.as_str().unwrap());
     until("the erasure", || async { (get(&node, &path).await["status"] == "complete").then_some(()) }).await;
 
-    convert(&node, &[reopened_ticket(3), unanswered(8)]).await;
+    convert(&node, &[reopened_ticket(3), unanswered_ticket(8)]).await;
     import(&node, 0, &["2 added, 2 unchanged, 1 skipped as erased"]).await;
     let thread = get(&node, &format!("/v1/threads/{}", session_id("old", "7", 3))).await;
     let listed: Vec<_> =
@@ -147,7 +147,7 @@ async fn a_later_run_adds_only_new_parts_and_restores_nothing_that_was_erased() 
 #[tokio::test]
 async fn progress_is_shown_and_an_interrupted_import_continues_without_duplicates() {
     let mut node = start("").await;
-    let lines: Vec<_> = (0..1_000).map(unanswered).collect();
+    let lines: Vec<_> = (0..1_000).map(unanswered_ticket).collect();
     let (_, output) = convert(&node, &lines).await;
     assert!(output.contains("Progress: ") && output.contains(" conversations read"), "{output}");
     expect_records(&node, &node.scratch_dir().join("archive"), "import --dry-run", 0, &["/1000 entries"])
@@ -181,7 +181,7 @@ async fn standard_input_is_read_and_without_a_valid_line_no_archive_is_written()
     for line in ["[]", r#"{"id": 1, "skip": "it is open"}"#] {
         desk.run(&format!("{convert} <<< '{line}' || code=$?; [[ $code == 1 && ! -e archive ]]")).await;
     }
-    desk.run(&format!("{convert} <<< '{}'; [[ -s archive/manifest.json ]]", unanswered(1))).await;
+    desk.run(&format!("{convert} <<< '{}'; [[ -s archive/manifest.json ]]", unanswered_ticket(1))).await;
     desk.run("holdfast records convert schema | grep json-schema.org").await;
 }
 
@@ -190,7 +190,7 @@ async fn a_file_past_its_retention_period_is_counted() {
     let center = center().replace("[service.support]\n", "[service.support]\nfiles.keep = \"30d\"\n");
     let node = NodePlan::new().center(&center).start().await;
     fs::write(node.scratch_dir().join("a.txt"), "A receipt").unwrap();
-    let mut chat = unanswered(1);
+    let mut chat = unanswered_ticket(1);
     chat["messages"][0]["files"] = json!([{"name": "a.txt", "path": "a.txt"}]);
     convert(&node, &[chat]).await;
     for command in ["import --dry-run", "import"] {
@@ -208,7 +208,7 @@ async fn converted_files_are_subject_to_the_file_rules_and_the_scanner() {
         let node = plan.center(&center).start().await;
         let large = vec![b'a'; 3 << 20];
         let contents: [&[u8]; 4] = [b"A receipt", b"A virus", b"MZ\x90\0\x03\0\0\0", &large];
-        let mut chat = unanswered(1);
+        let mut chat = unanswered_ticket(1);
         for (number, content) in contents.iter().enumerate() {
             fs::write(node.scratch_dir().join(number.to_string()), content).unwrap();
         }

@@ -17,7 +17,7 @@ use crate::support::{Customer, Node};
 
 /// 2011-03-13 at 07:06 UTC.
 const LONG_AGO: Time = Time(1_300_000_000_000);
-const CARD: &str = "oldword 4111 1111 1111 1111";
+const CARD_TEXT: &str = "oldword 4111 1111 1111 1111";
 
 fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord {
     let created = EventKind::Created(SessionInit {
@@ -33,8 +33,8 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord 
         has_excerpt: false,
     });
     let end = [
-        EventKind::Closed { why: CloseReason::Requested, verdict: None },
-        EventKind::Stopped { why: StopReason::Done },
+        EventKind::Closed { reason: CloseReason::Requested, verdict: None },
+        EventKind::Stopped { reason: StopReason::Done },
     ];
     let kinds = [created].into_iter().chain(texts.iter().copied().map(EventKind::message)).chain(end);
     let event = |(what, seq)| Event {
@@ -44,7 +44,7 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord 
         audience: Audience::All,
         request_id: None,
         masked_count: 0,
-        what,
+        kind: what,
     };
     ImportedRecord { id, events: kinds.zip(1..).map(event).collect() }
 }
@@ -62,7 +62,7 @@ async fn an_old_conversation_is_masked_listed_found_counted_and_expires() {
     let node = start(tables).await;
     let archive = node.scratch_dir().join("archive");
     let [old, brief] = [1, 2].map(|byte| SessionId([byte; 16]));
-    write(&archive, &[conversation(old, "support", &[CARD]), conversation(brief, "brief", &["Hello"])]);
+    write(&archive, &[conversation(old, "support", &[CARD_TEXT]), conversation(brief, "brief", &["Hello"])]);
     expect_records(
         &node,
         &archive,

@@ -26,7 +26,7 @@ async fn large_session(node: &Node, messages: usize) -> (String, u64) {
 }
 
 /// The first entries of an export. `in_pieces` skips the attempt to fit a large conversation in one entry.
-async fn export(node: &Node, in_pieces: bool, most: usize) -> Vec<Entry> {
+async fn export(node: &Node, in_pieces: bool, max: usize) -> Vec<Entry> {
     let run = node
         .ops_request("POST", "/v1/admin/records/runs")
         .json(&json!({"action": "export"}))
@@ -38,7 +38,7 @@ async fn export(node: &Node, in_pieces: bool, most: usize) -> Vec<Entry> {
     until("the record", || async {
         let mut entries = Vec::new();
         let mut next = Some(String::new());
-        while let Some(cursor) = next.filter(|_| entries.len() < most) {
+        while let Some(cursor) = next.filter(|_| entries.len() < max) {
             let cursor = if in_pieces && cursor.ends_with(".0") { cursor + "1" } else { cursor };
             let page = node.ops_request("GET", &format!("{path}&cursor={cursor}")).send().await.ok_json();
             let page: ExportPage = serde_json::from_value(page).expect("a page");

@@ -28,12 +28,12 @@ const NEW_PASSWORD: &str = "a password of my own";
 struct SourceContent {
     /// Kim's conversation with a file, and the one that continues it.
     thread: [String; 2],
-    secret: Value,
-    file: Value,
-    kim: String,
+    secret_seq: Value,
+    file_seq: Value,
+    kim_contact: String,
     /// Their contacts are erased before the first run and between the runs.
     sessions_to_erase: [String; 2],
-    held: String,
+    held_session: String,
     note: Value,
 }
 
@@ -104,18 +104,26 @@ async fn fill(node: &Node) -> SourceContent {
         .ok_json();
     SourceContent {
         thread: [first.session, second],
-        secret,
-        file,
-        kim,
+        secret_seq: secret,
+        file_seq: file,
+        kim_contact: kim,
         sessions_to_erase: erased,
-        held,
+        held_session: held,
         note,
     }
 }
 
 /// A redaction, an erasure, a merge, a changed link and changed notes.
 async fn change_source(node: &Node, content: &SourceContent) {
-    let SourceContent { thread, secret, kim, sessions_to_erase: erased, held, note, .. } = content;
+    let SourceContent {
+        thread,
+        secret_seq: secret,
+        kim_contact: kim,
+        sessions_to_erase: erased,
+        held_session: held,
+        note,
+        ..
+    } = content;
     let ranges = json!({"ranges": [{"start": 10, "end": 25}]});
     post(node, &format!("/v1/sessions/{}/messages/{secret}/redact", thread[0]), ranges).await;
     erase_contact(node, &erased[1]).await;
@@ -146,7 +154,7 @@ fn without_link_stamps(value: Value) -> Value {
 }
 
 async fn expect_same(source: &Node, target: &Node, content: &SourceContent) {
-    let SourceContent { thread, kim, held, file, .. } = content;
+    let SourceContent { thread, kim_contact: kim, held_session: held, file_seq: file, .. } = content;
     let paths = [
         format!("/v1/sessions/{}/transcript", thread[0]),
         format!("/v1/contacts/{kim}"),
@@ -181,7 +189,7 @@ async fn expect_erased(node: &Node, session: &str, name: &str) {
     expect_hits(node, &format!("{name}word"), 0).await;
 }
 
-async fn first_run(source: &Node, target: &Node, archive: &Path, content: &SourceContent) {
+async fn check_first_run(source: &Node, target: &Node, archive: &Path, content: &SourceContent) {
     let counts = ["Conversations: 4", "Erased journals: 1", "Agents' working days: 1", "Files: 1"];
     export_until(source, archive, &counts).await;
     expect_records(target, archive, "compare", 1, &["Conversations: 4 missing", "the node lacks it"]).await;
@@ -231,7 +239,7 @@ async fn a_center_moves_in_two_runs_while_the_old_node_serves() {
     let source = start(TABLES).await;
     let (content, target) = tokio::join!(fill(&source), new_target_node(&source, API_KEY, ""));
     let [first, second] = ["first", "second"].map(|name| source.scratch_dir().join(name));
-    first_run(&source, &target, &first, &content).await;
+    check_first_run(&source, &target, &first, &content).await;
 
     change_source(&source, &content).await;
     let open = visit(&source, "open").await;
@@ -247,7 +255,8 @@ async fn a_center_moves_in_two_runs_while_the_old_node_serves() {
     expect_hits(&target, "secretword", 0).await;
     assert_eq!(admin(&target, "GET", &format!("/v1/records/{}", open.session)).send().await.status, 404);
 
-    let day = text(&get(&source, &format!("/v1/records/{}", content.held)).await["started"])[..10].to_owned();
+    let day = text(&get(&source, &format!("/v1/records/{}", content.held_session)).await["started"])[..10]
+        .to_owned();
     let to = jiff::civil::Date::strptime("%F", &day).expect("a day").tomorrow().expect("a day");
     let from = to.yesterday().and_then(|day| day.yesterday()).expect("a day");
     expect_totals(
@@ -266,7 +275,7 @@ async fn a_center_moves_in_two_runs_while_the_old_node_serves() {
         &["Agents' working days: 2", "Erased journals: 2"],
     )
     .await;
-    assert_eq!(contact_of(&target, &visit(&target, "kim").await.session).await, content.kim);
+    assert_eq!(contact_of(&target, &visit(&target, "kim").await.session).await, content.kim_contact);
     let imports = audit_entries(&target, "action=records_import").await;
     assert_eq!(imports.iter().filter(|entry| text(&entry["detail"]).starts_with("finished")).count(), 4);
     assert!(!audit_entries(&target, "action=password_change").await.is_empty());
@@ -291,7 +300,7 @@ async fn a_second_factor_moves_with_its_account() {
 async fn an_opt_out_moves_and_the_import_sends_nothing() {
     let harness = Harness::start(&[Kind::Twilio]).await;
     let phone = harness.phone(Kind::Twilio, 1);
-    phone.text("Hello").await;
+    phone.send_text("Hello").await;
     let session = harness.wait_session(&phone).await;
     harness.reply(&session, "Welcome").await;
     harness.wait_received(&phone, |message| message.text == "Welcome").await;

@@ -19,12 +19,12 @@ const PAGE: &str = include_str!("../../../../docs/administration/history-import.
 /// The user id of `nobody`. PostgreSQL does not run as root.
 const NOBODY_UID: u32 = 65_534;
 
-fn desk(node: &Node) -> Shell {
+fn admin_shell(node: &Node) -> Shell {
     Shell::new().env("HOLDFAST_OPS_URL", &node.ops_url()).env("HOLDFAST_KEY", API_KEY)
 }
 
-fn write(desk: &Shell, name: &str, text: &str) {
-    fs::write(desk.folder().join(name), text).expect("written");
+fn write(shell: &Shell, name: &str, text: &str) {
+    fs::write(shell.folder().join(name), text).expect("written");
 }
 
 fn command_block(text: &str) -> &'static str {
@@ -32,24 +32,24 @@ fn command_block(text: &str) -> &'static str {
     blocks.find(|block| block.contains(text)).expect("a block")
 }
 
-fn copy_recipe(desk: &Shell, recipe: &str) {
+fn copy_recipe(shell: &Shell, recipe: &str) {
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/recipes").join(recipe));
     let text = text.expect("the recipe");
     assert!(text.lines().count() <= 130 && PAGE.contains(&format!("{{{{#include ../recipes/{recipe}}}}}")));
-    write(desk, recipe, &text);
+    write(shell, recipe, &text);
 }
 
 /// Runs a recipe, and imports its complete conversations, which must print `texts`. Returns all of its lines.
-async fn run_recipe(desk: &Shell, recipe: &str, texts: &[&str]) -> Vec<Value> {
-    copy_recipe(desk, recipe);
-    copy_recipe(desk, "download.sh");
-    write(desk, "agents.csv", "id,name\n1,ann\n");
-    desk.run(command_block(recipe)).await;
-    let output = fs::read_to_string(desk.folder().join("chats.jsonl")).expect("the output");
+async fn run_recipe(shell: &Shell, recipe: &str, texts: &[&str]) -> Vec<Value> {
+    copy_recipe(shell, recipe);
+    copy_recipe(shell, "download.sh");
+    write(shell, "agents.csv", "id,name\n1,ann\n");
+    shell.run(command_block(recipe)).await;
+    let output = fs::read_to_string(shell.folder().join("chats.jsonl")).expect("the output");
     let complete: Vec<_> = output.lines().filter(|line| !line.contains(r#""error":"#)).collect();
-    write(desk, "chats.jsonl", &complete.join("\n"));
-    desk.run(&format!("{{ {} }} 2>&1 | tee printed", command_block("records import"))).await;
-    let printed = fs::read_to_string(desk.folder().join("printed")).expect("the output");
+    write(shell, "chats.jsonl", &complete.join("\n"));
+    shell.run(&format!("{{ {} }} 2>&1 | tee printed", command_block("records import"))).await;
+    let printed = fs::read_to_string(shell.folder().join("printed")).expect("the output");
     assert!(texts.iter().all(|text| printed.contains(text)), "{texts:?} in {printed}");
     output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
 }
@@ -119,11 +119,11 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
     let Some(server) = Postgres::start() else { return };
     let node = start("").await;
     let url = format!("postgresql:///postgres?user=postgres&host={}", server.directory.path().display());
-    let desk = desk(&node).env("CHATWOOT_DATABASE_URL", &url).env("CHATWOOT_DIRECTORY", "chatwoot");
-    fs::create_dir_all(desk.folder().join("chatwoot/storage/ab/cd")).unwrap();
-    write(&desk, "chatwoot/storage/ab/cd/abcdef", "A receipt");
-    write(&desk, "tables.sql", include_str!("chatwoot.sql"));
-    desk.run("psql -X -v ON_ERROR_STOP=1 -f tables.sql \"$CHATWOOT_DATABASE_URL\"").await;
+    let shell = admin_shell(&node).env("CHATWOOT_DATABASE_URL", &url).env("CHATWOOT_DIRECTORY", "chatwoot");
+    fs::create_dir_all(shell.folder().join("chatwoot/storage/ab/cd")).unwrap();
+    write(&shell, "chatwoot/storage/ab/cd/abcdef", "A receipt");
+    write(&shell, "tables.sql", include_str!("chatwoot.sql"));
+    shell.run("psql -X -v ON_ERROR_STOP=1 -f tables.sql \"$CHATWOOT_DATABASE_URL\"").await;
     let texts = [
         "the conversation 42 is skipped: it is open",
         "the conversation 44 is skipped: it has only activity",
@@ -134,7 +134,7 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
         "Not mapped: the message attribute cc_email: 1, first in conversation 45",
         "Not mapped: the message attribute items: 1",
     ];
-    let [chat, _, anonymous, _, email] = run_recipe(&desk, "chatwoot.sql", &texts).await.try_into().unwrap();
+    let [chat, _, anonymous, _, email] = run_recipe(&shell, "chatwoot.sql", &texts).await.try_into().unwrap();
     let expected = [
         "customer: Grüße,\n\"a\\b\"",
         "system: Welcome",
@@ -171,7 +171,7 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
     assert_eq!(pictures.collect::<Vec<_>>(), [("foreign.txt", false), ("new.txt", true), ("old.txt", true)]);
     assert_eq!(email["subject"], "Error 4711");
     let in_bucket = "psql -X -q -v account=1 -v bucket=1 -f chatwoot.sql \"$CHATWOOT_DATABASE_URL\"";
-    desk.run(&format!(r#"{in_bucket} | grep '"path": "abcdef"'"#)).await;
+    shell.run(&format!(r#"{in_bucket} | grep '"path": "abcdef"'"#)).await;
 }
 
 fn can_download() -> bool {
@@ -209,15 +209,15 @@ async fn the_intercom_recipe_reads_every_part_with_a_body_or_a_file() {
     let long = conversation("3", "closed", vec![parts[0].clone(); 500]);
     let all = [conversation("1", "closed", parts.clone()), conversation("2", "snoozed", parts), long];
     let node = start("").await;
-    let desk = desk(&node);
-    write(&desk, "conversations.json", &all.map(|it| format!("{it:#}")).concat());
+    let shell = admin_shell(&node);
+    write(&shell, "conversations.json", &all.map(|it| format!("{it:#}")).concat());
     let texts = [
         r#"the conversation "2" is skipped: it is snoozed"#,
         "Skipped conversations: 1",
         "Files: 1 added",
         "Not mapped: parts of the type assignment: 1",
     ];
-    let [chat, _, long] = run_recipe(&desk, "intercom.jq", &texts).await.try_into().unwrap();
+    let [chat, _, long] = run_recipe(&shell, "intercom.jq", &texts).await.try_into().unwrap();
     let expected = [
         "agent: Start",
         "customer: Hi",
@@ -235,19 +235,19 @@ async fn the_intercom_recipe_reads_every_part_with_a_body_or_a_file() {
 /// It runs only the filter, so nothing is downloaded.
 #[tokio::test]
 async fn the_intercom_recipe_lists_only_the_pasted_images_that_intercom_hosts() {
-    let desk = Shell::new();
-    copy_recipe(&desk, "intercom.jq");
+    let shell = Shell::new();
+    copy_recipe(&shell, "intercom.jq");
     let body = r#"<img alt="" src="https://downloads.intercomcdn.com/i/a.png?b=1&amp;c=2">
         <img src="https://downloads.intercomcdn.com.example.com/b.png">"#;
     let conversation = json!({"id": "1", "state": "closed", "source": {"id": "5", "body": body},
         "conversation_parts": {"conversation_parts": []}});
-    write(&desk, "one.json", &conversation.to_string());
-    if desk
+    write(&shell, "one.json", &conversation.to_string());
+    if shell
         .run("jq -c -f intercom.jq one.json | jq -c '.messages[0].files[] | [.name, .url, .path]' > listed")
         .await
     {
         let expected = json!(["a.png", "https://downloads.intercomcdn.com/i/a.png?b=1&c=2", "1/source-5/0"]);
-        assert_eq!(fs::read_to_string(desk.folder().join("listed")).unwrap(), format!("{expected}\n"));
+        assert_eq!(fs::read_to_string(shell.folder().join("listed")).unwrap(), format!("{expected}\n"));
     }
 }
 
@@ -265,15 +265,16 @@ async fn a_failed_download_is_named_and_a_second_run_fetches_only_what_is_missin
     let file = |name: &str, mime: Option<&str>| json!({"path": name, "url": format!("{}/{name}", mock.url), "mime": mime});
     let files =
         [file("expired", None), file("private", None), file("good", None), file("page", Some("text/html"))];
-    let desk = Shell::new();
-    copy_recipe(&desk, "download.sh");
-    write(&desk, "chats.jsonl", &json!({"messages": [{"files": files}]}).to_string());
+    let shell = Shell::new();
+    copy_recipe(&shell, "download.sh");
+    write(&shell, "chats.jsonl", &json!({"messages": [{"files": files}]}).to_string());
     for _ in 0..2 {
-        desk.run(
-            "if sh download.sh > printed 2>&1; then exit 1; fi; [[ $(ls files | xargs) == 'good page' ]]",
-        )
-        .await;
-        let printed = fs::read_to_string(desk.folder().join("printed")).unwrap();
+        shell
+            .run(
+                "if sh download.sh > printed 2>&1; then exit 1; fi; [[ $(ls files | xargs) == 'good page' ]]",
+            )
+            .await;
+        let printed = fs::read_to_string(shell.folder().join("printed")).unwrap();
         let texts = ["expired: cannot download", "private: cannot download", "not be downloaded: 2"];
         assert!(texts.iter().all(|text| printed.contains(text)), "{printed}");
     }
@@ -319,16 +320,18 @@ async fn the_zendesk_recipe_keeps_files_and_private_comments() {
     let all =
         [ticket(1, "solved", comments.clone()), ticket(2, "open", comments), ticket(3, "closed", too_large)];
     let node = start("").await;
-    let desk =
-        desk(&node).env("ZENDESK_URL", &mock.url).env("ZENDESK_CLIENT", "c").env("ZENDESK_SECRET", "s");
-    write(&desk, "tickets.json", &all.map(|it| it.to_string()).join("\n"));
+    let shell = admin_shell(&node)
+        .env("ZENDESK_URL", &mock.url)
+        .env("ZENDESK_CLIENT", "c")
+        .env("ZENDESK_SECRET", "s");
+    write(&shell, "tickets.json", &all.map(|it| it.to_string()).join("\n"));
     let texts = [
         "the conversation 2 is skipped: its status is open",
         "Files: 3 added",
         "the archive lacks them: 1",
         "Not mapped: transcripts of calls: 1",
     ];
-    let [chat, _, large] = run_recipe(&desk, "zendesk.jq", &texts).await.try_into().unwrap();
+    let [chat, _, large] = run_recipe(&shell, "zendesk.jq", &texts).await.try_into().unwrap();
     assert_eq!(mock.requests("/attachments").len(), 2);
     assert_eq!(other_host.requests("/")[0].header("authorization"), "");
     let expected = [
@@ -347,21 +350,21 @@ async fn the_zendesk_recipe_keeps_files_and_private_comments() {
 #[tokio::test]
 async fn the_guide_to_moving_in_can_be_followed_and_undone() {
     let node = start("").await;
-    let desk = desk(&node);
-    write(&desk, "team.csv", "name,nick,queues\nmoved,Moved,support\n");
-    write(&desk, "responses.csv", "name,text\nmoved,Hello\n");
-    write(&desk, "contacts.csv", "name,email\nKim,kim@example.com\n");
-    fs::create_dir(desk.folder().join("help")).unwrap();
-    write(&desk, "help/moved.md", "# Returns\n\nSend it back.\n");
-    write(&desk, "first.md", "# Hours\n\nWe open at nine.\n");
-    desk.run("holdfast knowledge import first.md").await;
-    desk.run_document(GUIDE, &[]).await;
+    let shell = admin_shell(&node);
+    write(&shell, "team.csv", "name,nick,queues\nmoved,Moved,support\n");
+    write(&shell, "responses.csv", "name,text\nmoved,Hello\n");
+    write(&shell, "contacts.csv", "name,email\nKim,kim@example.com\n");
+    fs::create_dir(shell.folder().join("help")).unwrap();
+    write(&shell, "help/moved.md", "# Returns\n\nSend it back.\n");
+    write(&shell, "first.md", "# Hours\n\nWe open at nine.\n");
+    shell.run("holdfast knowledge import first.md").await;
+    shell.run_document(GUIDE, &[]).await;
     let ways_back = GUIDE.lines().filter_map(|line| line.strip_prefix("**Way back:** `")?.split('`').next());
     let lists = ["holdfast export", "holdfast responses show"];
     let ways_back: Vec<_> = ways_back.collect();
     assert_eq!(ways_back.len(), lists.len());
     for (undo, list) in ways_back.into_iter().zip(lists) {
-        desk.run(&format!("[[ $({list}) == *moved* ]]; {undo}; {list} > now; ! grep moved now")).await;
+        shell.run(&format!("[[ $({list}) == *moved* ]]; {undo}; {list} > now; ! grep moved now")).await;
     }
     let restore = admin(&node, "POST", "/v1/knowledge/restore").header("If-Match", "*");
     assert_eq!(

@@ -68,7 +68,7 @@ async fn expect_workbin(agent: &Agent, workbin: &str, expected: &[(&Customer, bo
     .await
 }
 
-async fn served(node: &Node, ann: &Agent, desk: &mut Socket) -> Customer {
+async fn served_chat(node: &Node, ann: &Agent, desk: &mut Socket) -> Customer {
     let customer = Customer::create(node, "messages").await;
     ann.accept(desk, &customer.session).await;
     customer
@@ -89,7 +89,7 @@ async fn a_parked_conversation_alerts_its_agent_who_resumes_it_above_capacity() 
     let node = start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.go_ready().await;
-    let first = served(&node, &ann, &mut desk).await;
+    let first = served_chat(&node, &ann, &mut desk).await;
     let seq = first.send("m1", "Where is my parcel?").await.ok_json()["seq"].as_u64().unwrap();
     assert_eq!(act(&ann, &first, "park", json!({"after": seq - 1})).await.error_code(), "unread_messages");
     let body = json!({"id": "p", "after": seq, "note": "Card 4111 1111 1111 1111"});
@@ -104,7 +104,7 @@ async fn a_parked_conversation_alerts_its_agent_who_resumes_it_above_capacity() 
     assert!(transcript.contains("Card ") && !transcript.contains("4111 1111 1111"), "{transcript}");
 
     // Her only capacity is free again.
-    let second = served(&node, &ann, &mut desk).await;
+    let second = served_chat(&node, &ann, &mut desk).await;
     first.send("m2", "Any news?").await.ok_json();
     desk.find(|frame| (frame["alert"]["session"] == first.session).then_some(())).await;
     expect_workbin(&ann, "agent:ann", &[(&first, true)]).await;
@@ -267,7 +267,7 @@ async fn the_examples_of_the_manual_work() {
     let node = start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.go_ready().await;
-    let customer = served(&node, &ann, &mut desk).await;
+    let customer = served_chat(&node, &ann, &mut desk).await;
     let after = format!("\"after\": {}", customer.send("m", "Hello").await.ok_json()["seq"]);
     let shell = Shell::new()
         .env("STAFF", &node.staff_url())

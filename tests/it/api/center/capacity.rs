@@ -70,8 +70,8 @@ async fn wait_for_load(socket: &mut Socket, load: u32) -> Value {
 }
 
 #[track_caller]
-fn assert_error(answer: &HttpResponse, status: u16, code: &str) {
-    assert_eq!((answer.status, answer.error_code().as_str()), (status, code), "{}", answer.text);
+fn assert_error(response: &HttpResponse, status: u16, code: &str) {
+    assert_eq!((response.status, response.error_code().as_str()), (status, code), "{}", response.text);
 }
 
 #[tokio::test]
@@ -187,9 +187,9 @@ async fn external_work_needs_an_api_key_of_the_unit_and_valid_values() {
     ]
     .map(|(work, body, field)| (format!("PUT ann/busy/{work}"), body, field));
     for (request, body, field) in invalid {
-        let answer = send(&node, PHONE_KEY, &request, body).await;
-        assert_error(&answer, 422, "malformed_field");
-        assert_eq!(answer.json()["field"], field);
+        let response = send(&node, PHONE_KEY, &request, body).await;
+        assert_error(&response, 422, "malformed_field");
+        assert_eq!(response.json()["field"], field);
     }
     assert_eq!(status(&ann).await["load"], 0);
     for work in 0..16 {

@@ -26,13 +26,13 @@ async fn start() -> Node {
     NodePlan::new().center(&format!("{center}{OTHER_UNIT}{}", staff.concat())).start().await
 }
 
-async fn changed(caller: &Agent, query: &str) -> HttpResponse {
+async fn get_changes(caller: &Agent, query: &str) -> HttpResponse {
     caller.request("GET", &format!("/v1/records?changed_since={query}")).send().await
 }
 
 /// A time two minutes ago, which a request for the future returns.
 async fn recent_time(caller: &Agent) -> String {
-    let page = changed(caller, "2100-01-01").await.ok_json();
+    let page = get_changes(caller, "2100-01-01").await.ok_json();
     assert_eq!((&page["records"], &page["erased"], &page["cursor"]), (&json!([]), &json!([]), &Value::Null));
     page["next_changed_since"].as_str().expect("a time").to_owned()
 }
@@ -41,7 +41,7 @@ async fn all_records(caller: &Agent, query: &str) -> Vec<Value> {
     let mut records = Vec::new();
     let mut cursor = String::new();
     loop {
-        let page = changed(caller, &format!("{query}&cursor={cursor}")).await.ok_json();
+        let page = get_changes(caller, &format!("{query}&cursor={cursor}")).await.ok_json();
         records.extend(page["records"].as_array().expect("records").iter().cloned());
         assert_eq!(page["next_changed_since"].is_string(), page["cursor"].is_null());
         let Some(next) = page["cursor"].as_str() else { return records };
@@ -55,7 +55,7 @@ async fn sessions(caller: &Agent, query: &str) -> Vec<String> {
     records.iter().map(|record| record["session"].as_str().expect("an id").to_owned()).collect()
 }
 
-async fn listed(caller: &Agent, since: &str, session: &str) {
+async fn wait_until_listed(caller: &Agent, since: &str, session: &str) {
     until("the change", || async {
         sessions(caller, since).await.iter().any(|id| id == session).then_some(())
     })
@@ -72,7 +72,7 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
     let mut socket = ann.go_ready().await;
     let served = Customer::create(&node, "support").await;
     ann.accept(&mut socket, &served.session).await;
-    listed(&ann, &since, &served.session).await;
+    wait_until_listed(&ann, &since, &served.session).await;
     let foreign = Customer::create(&node, "elsewhere").await;
     let left = Customer::create(&node, "support").await;
     left.send("m1", "Hello").await.ok_json();
@@ -83,7 +83,7 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
     let closed = closed.await;
     let summary = key.request("GET", &format!("/v1/sessions/{}", left.session)).send().await.ok_json();
     assert_eq!((&closed["session"], &closed["seq"]), (&json!(left.session), &summary["seq"]));
-    listed(&otto, &since, &foreign.session).await;
+    wait_until_listed(&otto, &since, &foreign.session).await;
 
     let both = [served.session.as_str(), &left.session];
     assert_eq!(sessions(&key, &since).await, both);
@@ -92,17 +92,17 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
     assert_eq!(sessions(&ann, &since).await, [both[0]]);
     assert_eq!(sessions(&otto, &since).await, [foreign.session.as_str()]);
     assert_eq!(sessions(&Agent::sign_in(&node, "ada").await, &since).await, [""; 0]);
-    assert_eq!(changed(&ann, &format!("{since}&agent=ben")).await.error_code(), "not_allowed");
-    assert_eq!(changed(&Agent::with_token(&node, &left.token), &since).await.status, 401);
+    assert_eq!(get_changes(&ann, &format!("{since}&agent=ben")).await.error_code(), "not_allowed");
+    assert_eq!(get_changes(&Agent::with_token(&node, &left.token), &since).await.status, 401);
 
     node.kill();
     node.start_again().await;
     let key = Agent::with_token(&node, API_KEY);
     assert_eq!(sessions(&key, &since).await, both);
-    assert_eq!(changed(&key, "2020-01-01").await.error_code(), "changes_expired");
-    assert_eq!(changed(&key, "yesterday").await.error_code(), "malformed_query");
+    assert_eq!(get_changes(&key, "2020-01-01").await.error_code(), "changes_expired");
+    assert_eq!(get_changes(&key, "yesterday").await.error_code(), "malformed_query");
     for other in ["format=csv", "q=hello", "through=x", "contact_id=x", "data.plan=gold"] {
-        let rejected = changed(&key, &format!("{since}&{other}")).await;
+        let rejected = get_changes(&key, &format!("{since}&{other}")).await;
         assert!(rejected.status == 400 && rejected.text.contains("cannot be combined"), "{other}");
     }
 }
@@ -112,8 +112,9 @@ async fn the_feed_of_an_upgraded_store_starts_at_the_migration() {
     let node = NodePlan::new().migrated_from_level_2().start().await;
     let key = Agent::with_token(&node, API_KEY);
     let before = &(jiff::Timestamp::now() - jiff::SignedDuration::from_mins(5)).to_string();
-    until("the feed's start", || async { (changed(&key, before).await.status == 410).then_some(()) }).await;
+    until("the feed's start", || async { (get_changes(&key, before).await.status == 410).then_some(()) })
+        .await;
     let since = recent_time(&key).await;
     assert!(&since > before, "{since}");
-    assert_eq!(changed(&key, &since).await.status, 200);
+    assert_eq!(get_changes(&key, &since).await.status, 200);
 }

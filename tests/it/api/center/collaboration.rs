@@ -64,8 +64,8 @@ async fn status(agent: &Agent, customer: &Customer) -> Value {
     agent.request("GET", &format!("/v1/sessions/{}", customer.session)).send().await.ok_json()
 }
 
-fn error(answer: &HttpResponse) -> String {
-    format!("{} {}", answer.status, answer.error_code())
+fn error(response: &HttpResponse) -> String {
+    format!("{} {}", response.status, response.error_code())
 }
 
 /// A customer whom Pia has pulled.
@@ -94,7 +94,7 @@ async fn invite(node: &Node, from: &Agent, customer: &Customer, name: &str, mode
     colleague
 }
 
-async fn has_load(agent: &Agent, load: u64) {
+async fn wait_for_load(agent: &Agent, load: u64) {
     let is_so = || async {
         (agent.request("GET", "/v1/agents/me").send().await.ok_json()["load"] == load).then_some(())
     };
@@ -190,10 +190,10 @@ async fn a_conference_participant_inherits_the_conversation() {
         ["Hello from Pat"],
         "after the notice that nobody is there"
     );
-    has_load(&pia, 0).await;
-    has_load(&pat, 1).await;
+    wait_for_load(&pia, 0).await;
+    wait_for_load(&pat, 1).await;
     post(&pat, &customer, "conclude", json!({})).await.ok_json();
-    has_load(&pat, 0).await;
+    wait_for_load(&pat, 0).await;
 }
 
 #[tokio::test]
@@ -201,7 +201,7 @@ async fn a_transfer_to_a_queue_whose_agents_cannot_see_the_conversation_is_rejec
     let node = start().await;
     let (customer, pia) = pulled_chat(&node).await;
     assert_eq!(error(&post(&pia, &customer, "transfer", json!({"queue": "foreign"})).await), "422 no_target");
-    has_load(&pia, 1).await;
+    wait_for_load(&pia, 1).await;
 }
 
 #[tokio::test]
@@ -225,8 +225,8 @@ async fn a_warm_transfer_needs_capacity_and_never_queues_the_customer() {
     let events = customer.events().await;
     let types: Vec<&Value> = events[before..].iter().map(|event| &event["type"]).collect();
     assert_eq!(types, ["joined", "left"]);
-    has_load(&pia, 0).await;
-    has_load(&pat, 1).await;
+    wait_for_load(&pia, 0).await;
+    wait_for_load(&pat, 1).await;
 }
 
 #[tokio::test]
@@ -269,7 +269,7 @@ async fn a_supervisor_takes_over_and_reassigns() {
     );
     desk.wait_message("A manager, please").await;
     assert_eq!(status(&sue, &customer).await["assigned"], "sue");
-    has_load(&pia, 0).await;
+    wait_for_load(&pia, 0).await;
 
     let mut desk = pat.go_ready().await;
     post(&Agent::with_token(&node, API_KEY), &customer, "transfer", json!({"agent": "pat"})).await.ok_json();
@@ -289,7 +289,7 @@ async fn a_customer_returns_from_a_step_to_the_same_agent() {
     // Pat has been idle longer, and would get the offer without the preference.
     let _pats_desk = Agent::sign_in(&node, "pat").await.go_ready().await;
     post(&pia, &customer, "transfer", json!({"step": "payment"})).await.ok_json();
-    has_load(&pia, 0).await;
+    wait_for_load(&pia, 0).await;
     let mut desk = pia.go_ready().await;
     assert!(texts(&customer.events().await).iter().any(|text| text.starts_with("Card or invoice?")));
     customer.send("answer", "Card").await.ok_json();

@@ -15,9 +15,9 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
 const KEY: &str = "the bank signs its identities with this key";
-const FUTURE: u64 = 9_999_999_999;
-const CURRENT: &str = "/v1/sessions/current";
-const EARLIER: &str = "/v1/sessions/earlier";
+const FAR_EXPIRY: u64 = 9_999_999_999;
+const CURRENT_PATH: &str = "/v1/sessions/current";
+const EARLIER_PATH: &str = "/v1/sessions/earlier";
 
 fn center() -> String {
     let service = |(name, more): (&str, &str)| {
@@ -30,23 +30,25 @@ fn center() -> String {
     node::center() + &[("bank", on), ("loans", on), ("old", "")].map(service).concat()
 }
 
-fn signed(service: &str, subject: &str, key: &str, expires: u64) -> Value {
+fn signed_body(service: &str, subject: &str, key: &str, expires: u64) -> Value {
     let claims = json!({"sub": subject, "exp": expires});
     let key = jsonwebtoken::EncodingKey::from_secret(key.as_bytes()).expect("a key");
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     json!({"service": service, "identity": identity})
 }
 
-async fn current(node: &Node, service: &str, subject: &str) -> Value {
-    let body = signed(service, subject, KEY, FUTURE);
-    let answer = http_request("POST", &format!("{}{CURRENT}", node.public_url())).json(&body).send().await;
-    if answer.status == 204 { Value::Null } else { answer.ok_json() }
+async fn current_chat(node: &Node, service: &str, subject: &str) -> Value {
+    let body = signed_body(service, subject, KEY, FAR_EXPIRY);
+    let response =
+        http_request("POST", &format!("{}{CURRENT_PATH}", node.public_url())).json(&body).send().await;
+    if response.status == 204 { Value::Null } else { response.ok_json() }
 }
 
 async fn chat_on_second_device(node: &Node, subject: &str) -> Customer {
-    let first = Customer::create_with(node, &signed("bank", subject, KEY, FUTURE)).await;
+    let first = Customer::create_with(node, &signed_body("bank", subject, KEY, FAR_EXPIRY)).await;
     let found = until("the contact's link", || async {
-        Some(current(node, "bank", subject).await).filter(|found| found["session"] == first.session.as_str())
+        Some(current_chat(node, "bank", subject).await)
+            .filter(|found| found["session"] == first.session.as_str())
     })
     .await;
     Customer::existing(node, &first.session, 1, found["token"].as_str().expect("a token"))
@@ -55,12 +57,12 @@ async fn chat_on_second_device(node: &Node, subject: &str) -> Customer {
 #[tokio::test]
 async fn an_identity_opens_only_its_own_newest_open_chat() {
     let node = NodePlan::new().center(&center()).start().await;
-    Customer::create_with(&node, &signed("old", "alice", KEY, FUTURE)).await;
+    Customer::create_with(&node, &signed_body("old", "alice", KEY, FAR_EXPIRY)).await;
     let older = chat_on_second_device(&node, "alice").await;
     let newer = chat_on_second_device(&node, "alice").await;
     let bob = chat_on_second_device(&node, "bob").await;
     for (service, subject) in [("old", "alice"), ("loans", "alice"), ("bank", "Alice"), ("bank", "carol")] {
-        assert_eq!(current(&node, service, subject).await, Value::Null, "{service} {subject}");
+        assert_eq!(current_chat(&node, service, subject).await, Value::Null, "{service} {subject}");
     }
     let sue = Agent::sign_in(&node, "sue").await;
     let staff = async |method: &str, path: String, body: Value| {
@@ -77,13 +79,13 @@ async fn an_identity_opens_only_its_own_newest_open_chat() {
     )
     .await;
     newer.request("POST", "/close").json(&json!({})).send().await.ok_json();
-    assert_eq!(current(&node, "bank", "alice").await["session"], older.session.as_str());
+    assert_eq!(current_chat(&node, "bank", "alice").await["session"], older.session.as_str());
 
     staff("POST", format!("/v1/sessions/{}/join", bob.session), json!({"as": "supervisor"})).await;
     staff("POST", format!("/v1/sessions/{}/parties/1/remove", bob.session), json!({})).await;
-    assert_eq!(current(&node, "bank", "bob").await, Value::Null);
+    assert_eq!(current_chat(&node, "bank", "bob").await, Value::Null);
     staff("PUT", format!("/v1/sessions/{}/block", newer.session), json!({})).await;
-    assert_eq!(current(&node, "bank", "alice").await, Value::Null);
+    assert_eq!(current_chat(&node, "bank", "alice").await, Value::Null);
 }
 
 #[tokio::test]
@@ -99,7 +101,7 @@ async fn a_closed_chat_opens_only_for_a_reply_that_its_customer_has_not_seen() {
             customer.send("m1", "Thanks").await.ok_json();
         }
         sue.request("POST", &path("close")).json(&json!({})).send().await.ok_json();
-        let found = current(&node, "bank", subject).await;
+        let found = current_chat(&node, "bank", subject).await;
         assert_eq!(found.is_null(), has_seen, "{subject}");
         if let Some(token) = found["token"].as_str() {
             let events = Customer::existing(&node, &customer.session, 1, token).events().await;
@@ -108,9 +110,9 @@ async fn a_closed_chat_opens_only_for_a_reply_that_its_customer_has_not_seen() {
     }
 }
 
-async fn earlier(node: &Node, service: &str, subject: &str) -> Vec<Value> {
-    let request = http_request("POST", &format!("{}{EARLIER}", node.public_url()));
-    let list = request.json(&signed(service, subject, KEY, FUTURE)).send().await.ok_json();
+async fn earlier_chats(node: &Node, service: &str, subject: &str) -> Vec<Value> {
+    let request = http_request("POST", &format!("{}{EARLIER_PATH}", node.public_url()));
+    let list = request.json(&signed_body(service, subject, KEY, FAR_EXPIRY)).send().await.ok_json();
     list["chats"].as_array().expect("a list").clone()
 }
 
@@ -122,11 +124,11 @@ async fn an_identity_lists_and_opens_only_its_own_earlier_chats() {
         sue.request(method, &path).json(&body).send().await.ok_json()
     };
     let open = async |subject: &str, session: &str| {
-        let mut body = signed("bank", subject, KEY, FUTURE);
+        let mut body = signed_body("bank", subject, KEY, FAR_EXPIRY);
         body["session"] = session.into();
-        http_request("POST", &format!("{}{CURRENT}", node.public_url())).json(&body).send().await
+        http_request("POST", &format!("{}{CURRENT_PATH}", node.public_url())).json(&body).send().await
     };
-    Customer::create_with(&node, &signed("old", "alice", KEY, FUTURE)).await;
+    Customer::create_with(&node, &signed_body("old", "alice", KEY, FAR_EXPIRY)).await;
     let closed = chat_on_second_device(&node, "alice").await;
     closed.send("m1", "My card\nis lost").await.ok_json();
     closed.request("POST", "/close").json(&json!({})).send().await.ok_json();
@@ -143,14 +145,14 @@ async fn an_identity_lists_and_opens_only_its_own_earlier_chats() {
     let merge = format!("/v1/contacts/{}/merge", contact(&newest).await.as_str().expect("a contact"));
     staff("POST", merge, json!({"id": "m", "from": contact(&bob).await})).await;
 
-    let chats = earlier(&node, "bank", "alice").await;
+    let chats = earlier_chats(&node, "bank", "alice").await;
     let rows: Vec<_> = chats.iter().map(|it| json!([it["session"], it["open"], it["preview"]])).collect();
     assert_eq!(
         rows,
         [json!([newest.session, true, null]), json!([closed.session, false, "My card is lost"])]
     );
     for (service, subject) in [("old", "alice"), ("loans", "alice"), ("bank", "carol")] {
-        assert!(earlier(&node, service, subject).await.is_empty(), "{service} {subject}");
+        assert!(earlier_chats(&node, service, subject).await.is_empty(), "{service} {subject}");
     }
     let entered = open("alice", &closed.session).await.ok_json();
     let reader = Customer::existing(&node, &closed.session, 1, entered["token"].as_str().expect("a token"));
@@ -161,7 +163,7 @@ async fn an_identity_lists_and_opens_only_its_own_earlier_chats() {
     assert_eq!(open("alice", "the last one").await.json()["field"], "session");
 
     staff("PUT", format!("/v1/sessions/{}/block", newest.session), json!({})).await;
-    assert!(earlier(&node, "bank", "alice").await.is_empty());
+    assert!(earlier_chats(&node, "bank", "alice").await.is_empty());
     assert_eq!(open("alice", &closed.session).await.status, 204);
 }
 
@@ -182,14 +184,20 @@ async fn a_node_verifies_the_identity_behind_an_edge() {
         let request = request.body(Body::from(body.to_string())).expect("a request");
         routers[at].clone().oneshot(request).await.expect("a response").status().as_u16()
     };
-    let alice = || signed("bank", "alice", KEY, FUTURE);
+    let alice = || signed_body("bank", "alice", KEY, FAR_EXPIRY);
     assert_eq!(status(0, "/v1/sessions", alice()).await, 201);
     for at in [0, 1, 2] {
-        until("her chat", || async { (status(at, CURRENT, alice()).await == 201).then_some(()) }).await;
-        assert_eq!(status(at, CURRENT, signed("bank", "bob", KEY, FUTURE)).await, 204);
-        assert_eq!(status(at, CURRENT, signed("bank", "alice", "another site's key", FUTURE)).await, 401);
-        assert_eq!(status(at, CURRENT, signed("bank", "alice", KEY, 1)).await, 401);
-        assert_eq!(status(at, EARLIER, alice()).await, 200);
-        assert_eq!(status(at, EARLIER, signed("bank", "alice", "another site's key", FUTURE)).await, 401);
+        until("her chat", || async { (status(at, CURRENT_PATH, alice()).await == 201).then_some(()) }).await;
+        assert_eq!(status(at, CURRENT_PATH, signed_body("bank", "bob", KEY, FAR_EXPIRY)).await, 204);
+        assert_eq!(
+            status(at, CURRENT_PATH, signed_body("bank", "alice", "another site's key", FAR_EXPIRY)).await,
+            401
+        );
+        assert_eq!(status(at, CURRENT_PATH, signed_body("bank", "alice", KEY, 1)).await, 401);
+        assert_eq!(status(at, EARLIER_PATH, alice()).await, 200);
+        assert_eq!(
+            status(at, EARLIER_PATH, signed_body("bank", "alice", "another site's key", FAR_EXPIRY)).await,
+            401
+        );
     }
 }

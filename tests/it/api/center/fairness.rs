@@ -48,7 +48,7 @@ async fn act(agent: &Agent, customer: &Customer, act: &str, body: Value) -> Http
     agent.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
 }
 
-async fn ready(node: &Node, name: &str) -> (Agent, Socket) {
+async fn ready_agent(node: &Node, name: &str) -> (Agent, Socket) {
     let agent = Agent::sign_in(node, name).await;
     let socket = agent.go_ready().await;
     (agent, socket)
@@ -72,7 +72,7 @@ async fn offered_chat(node: &Node) -> (Customer, Value) {
 async fn chats_are_spread_in_a_burst_and_after_a_restart() {
     let names = ["ann", "bob", "kim"];
     let mut node = NodePlan::new().center(&center(&names.map(|name| (name, 4)), "")).start().await;
-    let team = join_all(names.map(|name| ready(&node, name))).await;
+    let team = join_all(names.map(|name| ready_agent(&node, name))).await;
     let burst = async |node: &Node, chats: usize| {
         let offers = join_all((0..chats).map(|_| offered_chat(node))).await;
         offers.into_iter().map(|(_, offer)| offer["agent"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
@@ -105,9 +105,9 @@ async fn chats_are_spread_in_a_burst_and_after_a_restart() {
 async fn balancing_fills_agents_in_proportion_and_explains_why() {
     let text = center(&[("ann", 2), ("bob", 6)], "[routing]\nbalance_load = true\n");
     let node = NodePlan::new().center(&text).start().await;
-    let (ann, mut desk) = ready(&node, "ann").await;
+    let (ann, mut desk) = ready_agent(&node, "ann").await;
     ann.accept(&mut desk, &offered_chat(&node).await.0.session).await;
-    let (bob, mut desk) = ready(&node, "bob").await;
+    let (bob, mut desk) = ready_agent(&node, "bob").await;
     let key = Agent::with_token(&node, API_KEY);
     until("Bob", || async {
         (get(&key, "/v1/board").await.ok_json()["queues"][0]["ready"] == 2).then_some(())
@@ -123,14 +123,14 @@ async fn balancing_fills_agents_in_proportion_and_explains_why() {
 #[tokio::test]
 async fn nobody_waits_for_an_agent_who_has_signed_out() {
     let node = NodePlan::new().center(&center(&[("ann", 1), ("bob", 3)], "")).start().await;
-    let (ann, mut desk) = ready(&node, "ann").await;
+    let (ann, mut desk) = ready_agent(&node, "ann").await;
     let woken = Customer::create(&node, "messages").await;
     ann.accept(&mut desk, &woken.session).await;
     act(&ann, &woken, "park", json!({})).await.ok_json();
     ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.ok_json();
 
     // Ann signs out while the customer waits for her.
-    let (bob, mut desk) = ready(&node, "bob").await;
+    let (bob, mut desk) = ready_agent(&node, "bob").await;
     woken.send("m", "Any news?").await.ok_json();
     let prefers =
         || async { (routing(&node, &woken).await["waiting"]["prefer"]["agent"] == "ann").then_some(()) };

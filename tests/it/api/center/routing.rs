@@ -70,7 +70,7 @@ async fn start() -> Node {
     NodePlan::new().center(&configuration()).start().await
 }
 
-async fn ready(node: &Node, name: &str) -> (Agent, Socket) {
+async fn ready_agent(node: &Node, name: &str) -> (Agent, Socket) {
     let agent = Agent::sign_in(node, name).await;
     let socket = agent.go_ready().await;
     (agent, socket)
@@ -97,14 +97,14 @@ async fn wait_for_exclusions(node: &Node, customer: &Customer, excluded: Value) 
 #[tokio::test]
 async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
     let node = start().await;
-    let (nova, _nova) = ready(&node, "nova").await;
+    let (nova, _nova) = ready_agent(&node, "nova").await;
     let customer = Customer::create(&node, "legal").await;
     let report = wait_for_exclusions(&node, &customer, json!([{"cause": "skills", "agents": 1}])).await;
     assert_eq!(report["tiers"], json!([{"after_s": 0, "queue": "legal", "skills": {"law": 3}}]));
     assert_eq!(report["next_tier"]["tier"]["queue"], "backup");
     assert_eq!((&report["position"], &report["weight"]), (&json!(1), &json!(2)));
 
-    let (lea, mut desk) = ready(&node, "lea").await;
+    let (lea, mut desk) = ready_agent(&node, "lea").await;
     let reasons = offer(&mut desk).await["reasons"].take();
     assert_eq!((&reasons["tier"], &reasons["levels"]), (&json!(1), &json!({"law": 4})));
     let own = routing(&lea, &customer).await;
@@ -133,7 +133,7 @@ async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
 #[tokio::test]
 async fn an_overflow_tier_opens_and_its_agent_can_accept() {
     let node = start().await;
-    let (bo, mut desk) = ready(&node, "bo").await;
+    let (bo, mut desk) = ready_agent(&node, "bo").await;
     let customer = Customer::create(&node, "urgent").await;
     bo.accept(&mut desk, &customer.session).await;
     let decision = routing(&bo, &customer).await.ok_json()["decisions"][0].take();
@@ -147,9 +147,9 @@ async fn an_overflow_tier_opens_and_its_agent_can_accept() {
 async fn a_returning_customer_waits_for_the_last_agent_until_that_agent_signs_out() {
     let node = start().await;
     let body = json!({"service": "legal", "nick": "Cleo", "contact": {"email": "cleo@example.com"}});
-    let (lou, mut desk) = ready(&node, "lou").await;
+    let (lou, mut desk) = ready_agent(&node, "lou").await;
     lou.accept(&mut desk, &Customer::create_with(&node, &body).await.session).await;
-    let (_lea, mut colleague) = ready(&node, "lea").await;
+    let (_lea, mut colleague) = ready_agent(&node, "lea").await;
 
     let returning = Customer::create_with(&node, &body).await;
     let excluded = json!([{"cause": "at_capacity", "agents": 1}, {"cause": "not_preferred", "agents": 1}]);
@@ -162,7 +162,7 @@ async fn a_returning_customer_waits_for_the_last_agent_until_that_agent_signs_ou
 #[tokio::test]
 async fn a_changed_configuration_applies_to_a_waiting_conversation() {
     let node = start().await;
-    let (_nova, mut desk) = ready(&node, "nova").await;
+    let (_nova, mut desk) = ready_agent(&node, "nova").await;
     let customer = Customer::create(&node, "legal").await;
     wait_for_exclusions(&node, &customer, json!([{"cause": "skills", "agents": 1}])).await;
     let file = node.scratch_dir().join("relaxed.toml");
@@ -176,7 +176,7 @@ async fn a_changed_configuration_applies_to_a_waiting_conversation() {
 #[tokio::test]
 async fn two_answers_give_customers_flows_and_the_board_an_estimate() {
     let node = start().await;
-    let (bo, mut desk) = ready(&node, "bo").await;
+    let (bo, mut desk) = ready_agent(&node, "bo").await;
     for _ in 0..3 {
         bo.accept(&mut desk, &Customer::create(&node, "backup").await.session).await;
     }

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 
 use super::{
-    Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, result, service_toml, upload,
-    wait_for_message,
+    Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, service_toml, upload, wait_for_message,
+    wait_for_result,
 };
 use crate::support::agent::PASSWORD_HASH;
 use crate::support::http::http_request;
@@ -169,7 +169,7 @@ async fn an_empty_or_failed_response_hands_over_and_is_logged_once() {
     let node = plan(&tables).start().await;
     for (name, _, cause) in cases {
         let customer = chat(&node, name, "Where is my parcel?").await;
-        assert_eq!(result(&customer).await, "failed", "{name}");
+        assert_eq!(wait_for_result(&customer).await, "failed", "{name}");
         assert_logged_once(&node, &customer, &[name, cause]).await;
     }
     assert!(!node.log().contains("parcel") && !node.log().contains("k3y"));
@@ -267,7 +267,7 @@ async fn the_example_bot_of_the_guide_answers_the_opening_question() {
     let customer = chat(&node, "faq", "When are you open?").await;
     wait_for_message(&customer, "We are open").await;
     customer.send("bye", "Thanks").await.ok_json();
-    assert_eq!(result(&customer).await, "solved");
+    assert_eq!(wait_for_result(&customer).await, "solved");
 }
 
 #[tokio::test]
@@ -276,7 +276,7 @@ async fn handover_words_match_in_any_script_and_without_accents() {
     let words = format!("{LLM}words = [\"人工\", \"atención\", \"상담원\", \"موظف\"]");
     let node = plan(&[bot_toml("llm", &mock.url, &words)]).start().await;
     for text in ["我要转人工", "atencion", "상담원이랑 연결", "أريد الموظف"] {
-        assert_eq!(result(&chat(&node, "llm", text).await).await, "agent", "{text}");
+        assert_eq!(wait_for_result(&chat(&node, "llm", text).await).await, "agent", "{text}");
     }
-    assert_eq!(result(&chat(&node, "llm", "desatención").await).await, "solved");
+    assert_eq!(wait_for_result(&chat(&node, "llm", "desatención").await).await, "solved");
 }

@@ -99,7 +99,7 @@ async fn unattended_work_reaches_signed_out_agents_only_when_no_colleague_is_ava
     assert!(email_to(&smtp, "ben").await.contains("Sales): 1"));
 }
 
-fn parsed(text: &str) -> Center {
+fn parse_center(text: &str) -> Center {
     parse(&[Source { name: "center.toml", text }]).expect("a valid configuration")
 }
 
@@ -115,7 +115,7 @@ const fn minute(count: u64) -> Time {
 fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
     let recipients = |accounts: &str, ben: &str, unit: &str, queue: &str| -> Vec<Recipient> {
         let text = configuration(25, accounts).replace("[agent.ben]", &format!("[agent.ben]\n{ben}"));
-        let center = parsed(&format!("{text}[queue.unserved]\nunit = 'demo'"));
+        let center = parse_center(&format!("{text}[queue.unserved]\nunit = 'demo'"));
         let reason = AttentionReason::Unattended { queue: Some(queue.to_owned()), assignee: None };
         let mut pending = PendingWork::new(minute(0));
         pending.update(SessionId([1; 16]), unit, vec![(reason, minute(1))]);
@@ -132,7 +132,7 @@ fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
 
 #[test]
 fn work_is_reported_once_and_at_most_every_quarter_hour() {
-    let center = parsed(&configuration(25, "notify = true"));
+    let center = parse_center(&configuration(25, "notify = true"));
     let mut pending = PendingWork::new(minute(1));
     let ann = Recipient::Agent(agent("ann"));
     let write = |pending: &mut PendingWork, session: u8, at: u64| {
@@ -171,7 +171,7 @@ fn work_is_reported_once_and_at_most_every_quarter_hour() {
 
 #[test]
 fn devices_get_only_their_agents_work_and_a_quiet_week_loses_none() {
-    let center = parsed(&configuration(25, "staff_push = true"));
+    let center = parse_center(&configuration(25, "staff_push = true"));
     let mut pending = PendingWork::new(minute(0));
     pending.set_subscribers(vec![agent("ann"), agent("ben"), agent("removed")]);
     let team = AttentionReason::Unattended { queue: Some("sales".to_owned()), assignee: None };

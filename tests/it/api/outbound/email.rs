@@ -5,7 +5,9 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
 use super::smtp_server::{Behavior, SmtpServer};
-use super::{Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, result, service_toml, upload};
+use super::{
+    Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, service_toml, upload, wait_for_result,
+};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -29,7 +31,7 @@ async fn start(server: &SmtpServer, url: &str, more: &str) -> Node {
 }
 
 async fn send(node: &Node) -> String {
-    result(&chat(node, "copy", "Hi").await).await
+    wait_for_result(&chat(node, "copy", "Hi").await).await
 }
 
 #[tokio::test]
@@ -122,7 +124,7 @@ async fn without_starttls_a_password_is_withheld_unless_tls_is_turned_off() {
     for (url, more) in [("smtp://me:pw@HOST", ""), ("smtp://HOST?tls=opportunistic", "password = \"pw\"")] {
         let node = start(&server, url, more).await;
         let customer = chat(&node, "copy", "Hi").await;
-        assert_eq!(result(&customer).await, "refused");
+        assert_eq!(wait_for_result(&customer).await, "refused");
         assert_logged_once(&node, &customer, &["mail", "does not offer STARTTLS"]).await;
     }
     assert!(!server.commands().contains("AUTH"));
@@ -144,7 +146,7 @@ async fn a_rejected_login_is_logged_with_its_codes_only() {
     let server = SmtpServer::start(Behavior::RejectsLogin).await;
     let node = start(&server, "smtp://me:hunter2@HOST", "").await;
     let customer = chat(&node, "copy", "Hi").await;
-    assert_eq!(result(&customer).await, "refused");
+    assert_eq!(wait_for_result(&customer).await, "refused");
     assert_logged_once(&node, &customer, &["mail", "SMTP 535 5.7.8 in reply to AUTH"]).await;
     assert!(!node.log().contains("hunter2") && !node.log().contains("cleo@"));
 }
@@ -200,7 +202,7 @@ async fn a_silent_server_is_cut_off_at_the_deadline_and_blocks_nothing_else() {
         chat(&node, "patient", "Hi").await;
     }
     until("three open connections", || connections(4, 1)).await;
-    assert_eq!(result(&chat(&node, "crm", "Hi").await).await, "ok");
+    assert_eq!(wait_for_result(&chat(&node, "crm", "Hi").await).await, "ok");
     assert_logged_once(&node, &chat(&node, "brief", "Hi").await, &["mail", "concurrency limit"]).await;
     assert_eq!(server.record.lock().accepted, 4);
 }

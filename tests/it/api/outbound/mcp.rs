@@ -88,7 +88,7 @@ async fn a_write_is_called_once_whatever_the_server_does() {
     }
 }
 
-fn desk_with(url: &str) -> Shell {
+fn shell_with_mcp(url: &str) -> Shell {
     let desk = Shell::new();
     let text = format!("{}\n[mcp.shop]\nurl = '{url}'\nkey = 'k3y'\n", center());
     std::fs::write(desk.folder().join("center.toml"), text).expect("written");
@@ -98,11 +98,15 @@ fn desk_with(url: &str) -> Shell {
 #[tokio::test]
 async fn a_redirect_is_followed_only_on_the_same_origin() {
     let mock = Mock::start(respond).await;
-    desk_with(&format!("{}/moved", mock.url)).run("holdfast mcp tools shop | grep -F '[action.ping]'").await;
+    shell_with_mcp(&format!("{}/moved", mock.url))
+        .run("holdfast mcp tools shop | grep -F '[action.ping]'")
+        .await;
     assert_eq!([mock.requests("/moved").len(), mock.requests("/new").len()], [1, 2]);
     let target = format!("{}/old", mock.url);
     let elsewhere = Mock::start(move |_| Redirect::temporary(&target).into_response()).await;
-    desk_with(&elsewhere.url).run("(holdfast mcp tools shop || true) 2>&1 | grep 'to another origin'").await;
+    shell_with_mcp(&elsewhere.url)
+        .run("(holdfast mcp tools shop || true) 2>&1 | grep 'to another origin'")
+        .await;
     assert!(mock.requests("/old").is_empty());
 }
 
@@ -114,5 +118,5 @@ async fn the_printed_tables_are_valid_although_a_pattern_has_a_lookahead() {
         grep -F '"pattern":{"pattern":"^a$"}' tools.toml
         sed 's/^units = .*/units = ["demo"]/' tools.toml >> center.toml
         holdfast config check center.toml"#;
-    desk_with(&format!("{}/new", mock.url)).run(commands).await;
+    shell_with_mcp(&format!("{}/new", mock.url)).run(commands).await;
 }

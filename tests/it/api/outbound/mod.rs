@@ -111,7 +111,7 @@ async fn wait_for_message(customer: &Customer, prefix: &str) -> String {
     .await
 }
 
-async fn result(customer: &Customer) -> String {
+async fn wait_for_result(customer: &Customer) -> String {
     wait_for_message(customer, "result: ").await
 }
 

@@ -11,7 +11,7 @@ use crate::admin::support::admin;
 use crate::support::Node;
 
 const KEY: &str = "sk-the-key-of-the-model";
-const ONLY_RESPONSES: &str =
+const USE_RESPONSES_ERROR: &str =
     "Function tools with reasoning_effort are not supported. Please use /v1/responses.";
 const ACTIONS: &str = r#"
 [action.order]
@@ -75,7 +75,7 @@ fn respond(request: &ReceivedRequest) -> Response {
         _ if request.uri.ends_with("/responses") => {
             reply(200, &json!({ "status": "completed", "output": call_items() }))
         }
-        "openai" => error(ONLY_RESPONSES),
+        "openai" => error(USE_RESPONSES_ERROR),
         "strict" if last("messages")["role"] == "tool" => error(&format!("No results for {KEY}, please.")),
         _ if last("messages")["role"] == "tool" => {
             completion(&json!({ "content": said(&last("messages")["content"]) }))

@@ -5,7 +5,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
-use super::{Mock, chat, plan, reply, result, service_toml};
+use super::{Mock, chat, plan, reply, service_toml, wait_for_result};
 use crate::support::wait::until;
 
 #[tokio::test]
@@ -25,7 +25,7 @@ async fn a_webhook_uses_the_current_files_and_is_not_called_without_them() {
         until(text, move || std::future::ready(node.log().contains(text).then_some(())))
     };
     let assert_signed = async |index: usize, key: &[u8]| {
-        assert_eq!(result(&chat(&node, "crm", "Hi").await).await, "ok");
+        assert_eq!(wait_for_result(&chat(&node, "crm", "Hi").await).await, "ok");
         let call = mock.wait_for_request("/crm?token=hunter", index).await;
         let content =
             format!("{}.{}.{}", call.header("webhook-id"), call.header("webhook-timestamp"), call.body);
@@ -36,7 +36,7 @@ async fn a_webhook_uses_the_current_files_and_is_not_called_without_them() {
 
     write("key", "hunter");
     logged("webhook.crm.secret: the secret file `key` is invalid").await;
-    assert_eq!(result(&chat(&node, "crm", "Hi").await).await, "refused");
+    assert_eq!(wait_for_result(&chat(&node, "crm", "Hi").await).await, "refused");
     assert_eq!(mock.requests("/crm").len(), 1);
 
     set_key(&[2; 24]);

@@ -23,19 +23,19 @@ pub enum Behavior {
 }
 
 #[derive(Default)]
-pub struct Record {
+pub struct Recording {
     /// Each command, prefixed with `tls ` or `plain `.
     pub commands: Vec<String>,
     pub messages: Vec<String>,
     /// The replies to the next `RCPT` commands, the last one first.
     pub recipient_replies: Vec<&'static str>,
-    pub accepted: usize,
-    pub closed: usize,
+    pub accepted_count: usize,
+    pub closed_count: usize,
 }
 
 pub struct SmtpServer {
     pub port: u16,
-    pub record: Arc<Mutex<Record>>,
+    pub recording: Arc<Mutex<Recording>>,
     directory: tempfile::TempDir,
 }
 
@@ -55,12 +55,12 @@ impl SmtpServer {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let port = listener.local_addr().expect("an address").port();
         let server =
-            Self { port, record: Arc::default(), directory: tempfile::tempdir().expect("a directory") };
+            Self { port, recording: Arc::default(), directory: tempfile::tempdir().expect("a directory") };
         std::fs::write(server.certificate(), identity.cert.pem()).expect("written");
-        let record = server.record.clone();
+        let recording = server.recording.clone();
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                tokio::spawn(serve(stream, behavior, acceptor.clone(), record.clone()));
+                tokio::spawn(serve(stream, behavior, acceptor.clone(), recording.clone()));
             }
         });
         server
@@ -71,25 +71,30 @@ impl SmtpServer {
     }
 
     pub fn commands(&self) -> String {
-        self.record.lock().commands.join("\n")
+        self.recording.lock().commands.join("\n")
     }
 
     pub async fn first_message(&self) -> String {
-        until("an email", || std::future::ready(self.record.lock().messages.first().cloned())).await
+        until("an email", || std::future::ready(self.recording.lock().messages.first().cloned())).await
     }
 }
 
-async fn serve(mut stream: TcpStream, behavior: Behavior, acceptor: TlsAcceptor, record: Arc<Mutex<Record>>) {
-    record.lock().accepted += 1;
+async fn serve(
+    mut stream: TcpStream,
+    behavior: Behavior,
+    acceptor: TlsAcceptor,
+    recording: Arc<Mutex<Recording>>,
+) {
+    recording.lock().accepted_count += 1;
     if behavior != Behavior::Silent {
         let _ = stream.write_all(b"220 mock\r\n").await;
     }
-    if serve_connection(&mut stream, "plain", behavior, &record).await.is_some()
+    if serve_connection(&mut stream, "plain", behavior, &recording).await.is_some()
         && let Ok(mut stream) = acceptor.accept(stream).await
     {
-        serve_connection(&mut stream, "tls", behavior, &record).await;
+        serve_connection(&mut stream, "tls", behavior, &recording).await;
     }
-    record.lock().closed += 1;
+    recording.lock().closed_count += 1;
 }
 
 /// Returns `Some` at STARTTLS and `None` when the connection ends.
@@ -97,26 +102,26 @@ async fn serve_connection(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     layer: &str,
     behavior: Behavior,
-    record: &Mutex<Record>,
+    recording: &Mutex<Recording>,
 ) -> Option<()> {
     let mut lines = BufReader::new(stream).lines();
     loop {
         let command = lines.next_line().await.ok()??;
-        record.lock().commands.push(format!("{layer} {command}"));
+        recording.lock().commands.push(format!("{layer} {command}"));
         let reply = match command.split(' ').next()? {
             "EHLO" if behavior == Behavior::PlainOnly => "250-mock\r\n250 AUTH PLAIN",
             "EHLO" => "250-mock\r\n250-STARTTLS\r\n250 AUTH PLAIN XOAUTH2",
             "STARTTLS" => "220 go ahead",
             "AUTH" if behavior == Behavior::RejectsLogin => "535 5.7.8 no login for cleo@example.com",
             "AUTH" => "235 welcome",
-            "RCPT" => record.lock().recipient_replies.pop().unwrap_or("250 ok"),
+            "RCPT" => recording.lock().recipient_replies.pop().unwrap_or("250 ok"),
             "DATA" => {
                 lines.get_mut().write_all(b"354 go ahead\r\n").await.ok()?;
                 let mut message = String::new();
                 while let Some(line) = lines.next_line().await.ok()?.filter(|line| line != ".") {
                     message = message + &line + "\n";
                 }
-                record.lock().messages.push(message);
+                recording.lock().messages.push(message);
                 "250 queued"
             }
             _ => "250 ok",

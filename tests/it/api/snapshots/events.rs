@@ -55,11 +55,15 @@ fn enum_values() -> Vec<(String, EventKind)> {
         each("role", &roles, joined),
         each("left", &leaves, |reason| EventKind::Left { party, reason, then: AfterLeave::Keep }),
         each("then", &thens, |then| EventKind::Left { party, reason: L::Requested, then }),
-        each("offer-ended", &offers, |why| EventKind::OfferEnded { reservation, why }),
-        each("concluded", &concludes, |why| EventKind::Concluded { reservation, agent: agent(), why }),
-        each("closed", &closes, |why| EventKind::Closed { why, verdict: None }),
-        each("stopped", &[StopReason::Done, StopReason::TimedOut], |why| EventKind::Stopped { why }),
-        each("file-gone", &deletions, |why| EventKind::FileDeleted { file: Seq(4), why }),
+        each("offer-ended", &offers, |why| EventKind::OfferEnded { reservation, reason: why }),
+        each("concluded", &concludes, |why| EventKind::Concluded {
+            reservation,
+            agent: agent(),
+            reason: why,
+        }),
+        each("closed", &closes, |why| EventKind::Closed { reason: why, verdict: None }),
+        each("stopped", &[StopReason::Done, StopReason::TimedOut], |why| EventKind::Stopped { reason: why }),
+        each("file-gone", &deletions, |why| EventKind::FileDeleted { file_seq: Seq(4), reason: why }),
     ]
     .concat()
 }
@@ -68,7 +72,7 @@ fn enum_values() -> Vec<(String, EventKind)> {
 fn special_cases() -> Vec<(String, EventKind)> {
     let file = FileId { key: 1, sha256: [2; 32], is_scanned: false }.to_string();
     let uploaded =
-        Notice::File { file, name: "a.png".into(), bytes: 3, mime: "image/png".into(), meta: None };
+        Notice::File { file_id: file, name: "a.png".into(), bytes: 3, mime: "image/png".into(), meta: None };
     let init = SessionInit {
         service: "support".into(),
         unit: "north".into(),
@@ -94,7 +98,7 @@ fn every_event_matches_its_snapshot_for_both_readers() {
     let at = Time(1_700_000_000_123);
     let audience = Audience::Supervisors;
     let event =
-        |what| Event { seq, at, by: Actor::System, audience, request_id: None, masked_count: 0, what };
+        |what| Event { seq, at, by: Actor::System, audience, request_id: None, masked_count: 0, kind: what };
     let built = enum_values().into_iter().chain(special_cases()).map(|(name, kind)| (name, event(kind)));
     let mut values = Vec::new();
     for (name, event) in golden_events().chain(built) {

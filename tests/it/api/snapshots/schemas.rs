@@ -15,7 +15,7 @@ fn items(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().into_iter().flatten()
 }
 
-fn target(reference: &Value) -> Option<&str> {
+fn ref_name(reference: &Value) -> Option<&str> {
     reference["$ref"].as_str()?.rsplit('/').next()
 }
 
@@ -26,7 +26,7 @@ impl Schemas {
     }
 
     fn variant_names(&self, union: &str) -> BTreeSet<&str> {
-        items(&self.0[union]["oneOf"]).map(|variant| target(variant).expect("a named variant")).collect()
+        items(&self.0[union]["oneOf"]).map(|variant| ref_name(variant).expect("a named variant")).collect()
     }
 
     /// The values of the tag `field` in a union's variants.
@@ -36,7 +36,7 @@ impl Schemas {
     }
 
     fn resolve<'a>(&'a self, schema: &'a Value) -> &'a Value {
-        target(schema).map_or(schema, |name| &self.0[name])
+        ref_name(schema).map_or(schema, |name| &self.0[name])
     }
 
     /// Validates `value`. Unlike JSON Schema, this also rejects a field that is not described.
@@ -144,7 +144,7 @@ fn every_event_type_is_in_the_api_guide() {
 fn every_notice_kind_can_be_sent() {
     let error = |kind: &str| {
         let body: bodies::Notice = serde_json::from_value(json!({"kind": kind})).expect("a notice");
-        body.into_write().act.err().filter(|problem| problem.field.as_deref() == Some("kind"))
+        body.into_act().act.err().filter(|problem| problem.field.as_deref() == Some("kind"))
     };
     let schemas = Schemas::of(Surface::Staff);
     let expected = error("-").expect("an unknown kind").detail;

@@ -3,12 +3,12 @@
 use serde_json::json;
 
 use super::super::cluster::Cluster;
-use super::super::{NEWEST, call, text};
+use super::super::{NEWEST_LEVELS, call, text};
 use super::team_center;
 
 #[tokio::test(start_paused = true)]
 async fn a_dormant_wait_goes_to_the_team_when_its_assignee_moves_to_another_unit() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let keys = "reply_target = '8h'\ntimers = { absent_after = '1s', leave_after = '2s' }";
     let center = team_center(3).replace("reply_target = \"1m\"", keys);
     let first = &cluster.nodes[0];

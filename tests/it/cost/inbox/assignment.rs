@@ -7,37 +7,37 @@ use axum::http::Request;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::event::{Actor, EventKind};
 use holdfast_shard_api::Principal;
-use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::messaging::inbound::{InboundAck, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::rows::Table;
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 use super::super::cluster::Cluster;
-use super::super::{NEWEST, call, round_trip, text};
+use super::super::{NEWEST_LEVELS, call, round_trip, text};
 use super::team_center;
 use crate::support::node::API_KEY;
 
 /// A cluster whose queue `support` assigns, and the tokens of those who are at their desks.
 struct Team {
     cluster: Cluster,
-    present: BTreeMap<String, String>,
+    present_tokens: BTreeMap<String, String>,
 }
 
 impl Team {
     async fn start(agents: u64, change: impl FnOnce(String) -> String) -> Self {
-        let cluster = Cluster::start(NEWEST).await;
+        let cluster = Cluster::start(NEWEST_LEVELS).await;
         let center = team_center(agents)
             .replace("reply_target = \"1m\"", "reply_target = '8h'")
             .replace("[queue.support]", "[queue.support]\nassign_up_to = 5");
         let center = change(center + "[tag.outage]\npriority = 10\n");
         cluster.nodes[0].router.apply_center(1, center).await.expect("a valid configuration");
         cluster.advance_ms(5_000).await;
-        Self { cluster, present: BTreeMap::new() }
+        Self { cluster, present_tokens: BTreeMap::new() }
     }
 
     async fn arrive(&mut self, agents: &[&str]) {
         for agent in agents {
-            self.present.insert((*agent).to_owned(), self.cluster.sign_in_as(agent).await);
+            self.present_tokens.insert((*agent).to_owned(), self.cluster.sign_in_as(agent).await);
         }
     }
 
@@ -62,7 +62,7 @@ impl Team {
     /// Lets time pass, in which those who are present stay signed in.
     async fn advance_secs(&self, seconds: u64) {
         for _ in 0..seconds / 10 {
-            for token in self.present.values() {
+            for token in self.present_tokens.values() {
                 self.post(token, "agents/me/state", json!({"state": "ready"})).await;
             }
             self.cluster.advance_ms(10_000).await;
@@ -91,7 +91,7 @@ impl Team {
             kind: InboundKind::Message(message),
         };
         let stored = self.cluster.nodes[2].router.receive("partner", event).await;
-        let Ok(Acknowledged::Stored(Some(session))) = stored else { panic!("{stored:?}") };
+        let Ok(InboundAck::Stored(Some(session))) = stored else { panic!("{stored:?}") };
         session.to_string()
     }
 
@@ -112,7 +112,7 @@ impl Team {
         let page =
             self.cluster.nodes[0].router.page(Principal::from_actor(Actor::System), id, Seq(0), 500).await;
         let assigns = |what: &EventKind| matches!(what, EventKind::InboxChanged(it) if it.assignee.is_some());
-        page.expect("events").events.iter().filter(|event| assigns(&event.what)).count()
+        page.expect("events").events.iter().filter(|event| assigns(&event.kind)).count()
     }
 
     async fn list_reads(&self, seconds: u64) -> usize {
@@ -135,8 +135,12 @@ async fn three_agents_get_five_each_most_urgent_first_and_the_next_after_complet
     assert!(sessions[..14].iter().chain(&sessions[39..]).all(|it| assignees.contains_key(it)));
 
     let agent = &assignees[&sessions[0]];
-    team.post(&team.present[agent], &format!("sessions/{}/conclude", sessions[0]), json!({"dismiss": true}))
-        .await;
+    team.post(
+        &team.present_tokens[agent],
+        &format!("sessions/{}/conclude", sessions[0]),
+        json!({"dismiss": true}),
+    )
+    .await;
     team.advance_secs(10).await;
     assert_eq!(team.assignees().await.get(&sessions[14]), Some(agent));
     assert_eq!(team.loads().await, "a0:5 a2:5 a3:5");
@@ -149,14 +153,14 @@ async fn work_that_an_agent_returns_goes_to_a_colleague_and_does_not_block_the_r
     let sessions = team.start_sessions(0..2).await;
     team.advance_secs(10).await;
     team.post(
-        &team.present["a0"],
+        &team.present_tokens["a0"],
         &format!("sessions/{}/transfer", sessions[0]),
         json!({"queue": "support"}),
     )
     .await;
     team.advance_secs(10).await;
     assert_eq!(team.assignees().await, [(sessions[1].clone(), "a0".into())].into());
-    let unattended = team.cluster.inbox_view(&team.present["a0"], "unattended").await;
+    let unattended = team.cluster.inbox_view(&team.present_tokens["a0"], "unattended").await;
     assert!(unattended.iter().any(|entry| entry["session"] == sessions[0]), "the team still sees it");
     team.arrive(&["a2"]).await;
     team.advance_secs(10).await;
@@ -190,7 +194,7 @@ async fn what_waits_for_a_signed_out_agent_goes_to_a_free_colleague_after_five_m
     team.advance_secs(10).await;
     team.arrive(&["a0"]).await;
     team.advance_secs(10).await;
-    let token = team.present.remove("a0").expect("a token");
+    let token = team.present_tokens.remove("a0").expect("a token");
     let reply = json!({"id": "reply", "text": "It has shipped."});
     team.post(&token, &format!("sessions/{answered}/messages"), reply).await;
     team.post(&token, "sign-out", json!({})).await;
@@ -201,7 +205,7 @@ async fn what_waits_for_a_signed_out_agent_goes_to_a_free_colleague_after_five_m
     assert_eq!(team.loads().await, "a0:1 a2:2");
     assert_eq!(team.assignees().await[&answered], "a0");
 
-    let token = team.present.remove("a2").expect("a token");
+    let token = team.present_tokens.remove("a2").expect("a token");
     team.post(&token, "sign-out", json!({})).await;
     team.advance_secs(400).await;
     assert_eq!(team.loads().await, "a0:1 a2:2", "without a free colleague");

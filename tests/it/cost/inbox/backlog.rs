@@ -17,7 +17,7 @@ use holdfast_store::rows::{Batch, Mutation, Rows};
 use serde_json::json;
 use tokio::task::JoinHandle;
 
-use super::{DAY, blank_head, parking, team_center};
+use super::{DAY_MS, blank_head, parking, team_center};
 use crate::support::http::{HttpResponse, http_request};
 use crate::support::node::{API_KEY, NodePlan, holdfast, run};
 use crate::support::wait::until;
@@ -46,7 +46,7 @@ pub struct BacklogSize {
 /// The rows that remain of a conversation that arrives, is taken, and is then completed or snoozed. A fifth of
 /// the open ones are never taken, and one in a hundred is in `sales`. By default it is `written` on arrival.
 pub fn session_rows(number: u64, size: BacklogSize, now: Time, written: Option<Time>) -> Vec<Mutation> {
-    let at = Time(now.0 - number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % (size.days * DAY));
+    let at = Time(now.0 - number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % (size.days * DAY_MS));
     let mark = EventMark { at, seq: Seq(1) };
     let agent = AgentId(format!("a{}", number % size.agents));
     let arrived = Inbox {
@@ -66,10 +66,10 @@ pub fn session_rows(number: u64, size: BacklogSize, now: Time, written: Option<T
         unattended_since: None,
         ..arrived.clone()
     };
-    let snooze = parking(agent, at.plus((size.days + 1) * DAY));
+    let snooze = parking(agent, at.plus((size.days + 1) * DAY_MS));
     let preview = Some(Preview { text: "Where is my parcel? ".repeat(6), is_from_customer: true });
     let mut head = Head {
-        started: at,
+        started_at: at,
         seq: Seq(3),
         queue: Some(if number.is_multiple_of(100) { "sales" } else { "support" }.into()),
         inbox: Some(Box::new(arrived)),
@@ -199,7 +199,7 @@ async fn store_traffic(node: &Node) -> [u64; 2] {
 async fn measure_desks(node: &Node, agents: u64) -> bool {
     let mut desks = Vec::new();
     let mut quietest = [u64::MAX; 2];
-    for (least, (numbers, periods)) in quietest.iter_mut().zip([(0..1, 2), (1..agents, 3)]) {
+    for (lowest, (numbers, periods)) in quietest.iter_mut().zip([(0..1, 2), (1..agents, 3)]) {
         let sign_in = |number: u64| async move { Agent::sign_in(node, &format!("a{number}")).await };
         let team: Vec<_> = stream::iter(numbers).map(sign_in).buffered(4).collect().await;
         desks.extend(stream::iter(team).map(open_desk).buffered(16).collect::<Vec<_>>().await);
@@ -214,7 +214,7 @@ async fn measure_desks(node: &Node, agents: u64) -> bool {
                 desks.len(),
                 15 * agents
             );
-            *least = (reads + rows).min(*least);
+            *lowest = (reads + rows).min(*lowest);
         }
     }
     quietest[1] <= quietest[0] + 50 && !desks.iter().any(JoinHandle::is_finished)

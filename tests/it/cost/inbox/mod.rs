@@ -22,10 +22,10 @@ use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 use super::cluster::{Cluster, START};
-use super::{NEWEST, call, text};
+use super::{NEWEST_LEVELS, call, text};
 use crate::support::node::{API_KEY, center};
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 const TABLES: &str = r#"
 [privacy]
@@ -73,7 +73,7 @@ async fn try_call(routes: &Router, path: &str, token: &str, body: Value) -> (u16
 
 impl Cluster {
     async fn with_team(agents: u64) -> Self {
-        let cluster = Self::start(NEWEST).await;
+        let cluster = Self::start(NEWEST_LEVELS).await;
         cluster.nodes[0].router.apply_center(1, team_center(agents)).await.expect("a valid configuration");
         cluster.advance_ms(5_000).await;
         cluster
@@ -129,7 +129,7 @@ async fn the_workbins_of_2000_agents_are_listed_completely_once_they_are_copied(
     let store = &cluster.store.inner;
     // These are the rows that an earlier release wrote.
     for number in 0..2_000 {
-        let parking = parking(AgentId(format!("a{number}")), START.plus(DAY + number * DAY / 130));
+        let parking = parking(AgentId(format!("a{number}")), START.plus(DAY_MS + number * DAY_MS / 130));
         let entry = parking.workbin_entry();
         let head = Head { parking: Some(Box::new(parking)), ..blank_head(number) };
         store.apply(put_head(&JournalId::Session(head.id), encode_head(&head), 1));
@@ -151,7 +151,7 @@ async fn the_workbins_of_2000_agents_are_listed_completely_once_they_are_copied(
 
 #[tokio::test(start_paused = true)]
 async fn the_figures_of_many_queues_are_published_in_batches() {
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let queues: String = (0..1_000).map(|number| format!("[queue.q{number}]\nunit = 'demo'\n")).collect();
     cluster.nodes[0].router.apply_center(1, team_center(0) + &queues).await.expect("a valid configuration");
     cluster.advance_ms(2_000).await;
@@ -244,7 +244,7 @@ async fn counts_read_only_changed_partitions_and_find_a_row_that_follows_its_poi
     let cluster = Cluster::with_team(1).await;
     let store = &cluster.store.inner;
     let size = backlog::BacklogSize { open: 100, completed: 0, agents: 1, days: 10 };
-    backlog::fill(&**store, size, Time(START.0 - DAY)).await;
+    backlog::fill(&**store, size, Time(START.0 - DAY_MS)).await;
     let count = async || {
         cluster.advance_ms(6_000).await;
         let (counts, cost) = cluster.measure_cost(cluster.get("/v1/inbox/counts")).await;
@@ -252,7 +252,7 @@ async fn counts_read_only_changed_partitions_and_find_a_row_that_follows_its_poi
     };
     assert_eq!((count().await.0, count().await), (100, (100, 3)));
     let size = backlog::BacklogSize { open: 1, completed: 1, ..size };
-    let completion = backlog::session_rows(1, size, Time(START.0 - DAY), Some(cluster.clock.now()));
+    let completion = backlog::session_rows(1, size, Time(START.0 - DAY_MS), Some(cluster.clock.now()));
     let (late, early): (Vec<_>, Vec<_>) =
         completion.into_iter().partition(|it| matches!(it, Mutation::Delete { .. }));
     for (rows, open) in [(early, 100), (late, 99)] {

@@ -8,7 +8,7 @@ use super::super::cluster::Cluster;
 use super::super::{call, text};
 use super::backlog::{BacklogSize, fill};
 
-const BACKLOG: &str = "/v1/statistics/backlog?of=agent";
+const BACKLOG_PATH: &str = "/v1/statistics/backlog?of=agent";
 
 #[tokio::test(start_paused = true)]
 async fn the_backlog_of_10000_agents_is_bounded_shared_and_free_for_idle_desks() {
@@ -18,18 +18,18 @@ async fn the_backlog_of_10000_agents_is_bounded_shared_and_free_for_idle_desks()
     cluster.advance_ms(180_000).await;
     let size = BacklogSize { open: 10_500, completed: 0, agents: 10_000, days: 2 };
     fill(&*cluster.store.inner, size, cluster.clock.now()).await;
-    let (backlog, cost) = cluster.measure_cost(cluster.get(BACKLOG)).await;
+    let (backlog, cost) = cluster.measure_cost(cluster.get(BACKLOG_PATH)).await;
     // The first 10,000 open conversations, and all snoozed ones.
     assert_eq!((cost.reads_of(Table::RecordHeads), &backlog["partial"]), (11_050, &json!(true)));
     assert!(backlog["rows"].as_object().is_some_and(|rows| rows.len() > 7_000));
 
     // From now on the node knows the size, and shares each result for 115 seconds.
     cluster.advance_ms(6_000).await;
-    cluster.get(BACKLOG).await;
+    cluster.get(BACKLOG_PATH).await;
     let polls = async {
         for _ in 0..3 {
             cluster.advance_ms(30_000).await;
-            cluster.get(BACKLOG).await;
+            cluster.get(BACKLOG_PATH).await;
         }
     };
     let ((), cost) = cluster.measure_cost(polls).await;

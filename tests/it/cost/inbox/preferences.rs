@@ -12,10 +12,10 @@ use holdfast_store::rows::Table;
 use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;
-use super::super::{NEWEST, call};
+use super::super::{NEWEST_LEVELS, call};
 use super::{team_center, try_call};
 
-const VIEWS: &str = "/v1/agents/me/views";
+const VIEWS_PATH: &str = "/v1/agents/me/views";
 
 #[tokio::test(start_paused = true)]
 async fn a_view_is_listed_only_for_its_agent_or_unit() {
@@ -25,22 +25,25 @@ async fn a_view_is_listed_only_for_its_agent_or_unit() {
     let own = cluster.token_of("a0").await;
     let view =
         |name: &str, unit: Option<&str>| json!({"name": name, "unit": unit, "filters": {"tag": "refund"}});
-    call(staff, VIEWS, &cluster.token_of("sue").await, view("Shared", Some("demo"))).await;
+    call(staff, VIEWS_PATH, &cluster.token_of("sue").await, view("Shared", Some("demo"))).await;
     for _ in 0..2 {
-        call(staff, VIEWS, &own, view("Own", None)).await;
+        call(staff, VIEWS_PATH, &own, view("Own", None)).await;
     }
     let both = json!([view("Own", None), view("Shared", Some("demo"))]);
     for (agent, views) in [("a0", both), ("a1", json!([view("Shared", Some("demo"))])), ("far", json!([]))] {
-        assert_eq!(call(staff, VIEWS, &cluster.token_of(agent).await, Value::Null).await["views"], views);
+        assert_eq!(
+            call(staff, VIEWS_PATH, &cluster.token_of(agent).await, Value::Null).await["views"],
+            views
+        );
     }
-    assert_eq!(try_call(staff, VIEWS, &own, view("Shared", Some("demo"))).await.0, 403);
+    assert_eq!(try_call(staff, VIEWS_PATH, &own, view("Shared", Some("demo"))).await.0, 403);
     for invalid in
         [view(" ", None), view(&"a".repeat(61), None), json!({"name": "A", "filters": {"text": "Ann"}})]
     {
-        assert_eq!(try_call(staff, VIEWS, &own, invalid).await.0, 422);
+        assert_eq!(try_call(staff, VIEWS_PATH, &own, invalid).await.0, 422);
     }
     for number in 1..=30 {
-        let (status, _) = try_call(staff, VIEWS, &own, view(&number.to_string(), None)).await;
+        let (status, _) = try_call(staff, VIEWS_PATH, &own, view(&number.to_string(), None)).await;
         assert_eq!(status, if number < 30 { 204 } else { 422 });
     }
 }
@@ -48,7 +51,7 @@ async fn a_view_is_listed_only_for_its_agent_or_unit() {
 #[tokio::test(start_paused = true)]
 async fn idle_push_notifications_cause_no_read_per_agent() {
     let agents = 100;
-    let cluster = Cluster::start(NEWEST).await;
+    let cluster = Cluster::start(NEWEST_LEVELS).await;
     let router = &cluster.nodes[0].router;
     let center = team_center(agents) + "[accounts]\nstaff_push = true\n";
     router.apply_center(1, center).await.expect("a valid configuration");

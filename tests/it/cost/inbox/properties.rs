@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_domain::session::event::{Actor, EventKind};
 use holdfast_shard_api::Principal;
-use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::messaging::inbound::{InboundAck, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::rows::Table;
 use serde_json::{Value, json};
 
@@ -25,7 +25,7 @@ struct Thread {
 
 struct World {
     cluster: Cluster,
-    random: u64,
+    rng_state: u64,
     tokens: Vec<String>,
     threads: BTreeMap<usize, Thread>,
     sessions: BTreeSet<SessionId>,
@@ -44,12 +44,12 @@ impl World {
             tokens.push(cluster.token_of(agent).await);
         }
         let (threads, sessions, hidden, covered) = Default::default();
-        Self { cluster, random: seed, tokens, threads, sessions, hidden_texts: hidden, coverage: covered }
+        Self { cluster, rng_state: seed, tokens, threads, sessions, hidden_texts: hidden, coverage: covered }
     }
 
-    fn below(&mut self, bound: usize) -> usize {
-        self.random = self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        usize::try_from(self.random >> 33).expect("31 bits") % bound
+    fn random_below(&mut self, bound: usize) -> usize {
+        self.rng_state = self.rng_state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        usize::try_from(self.rng_state >> 33).expect("31 bits") % bound
     }
 
     async fn receive(&self, customer: usize, id: &str, kind: InboundKind) -> Option<SessionId> {
@@ -63,7 +63,7 @@ impl World {
             kind,
         };
         let result = self.cluster.nodes[2].router.receive("partner", event).await.expect("an acknowledgment");
-        if let Acknowledged::Stored(session) = result { session } else { None }
+        if let InboundAck::Stored(session) = result { session } else { None }
     }
 
     async fn write(&mut self, customer: usize, message: &str) -> SessionId {
@@ -85,12 +85,12 @@ impl World {
 
     /// The number of the last event. Checks that the inbox's events are for staff only.
     async fn last_seq(&self, session: SessionId) -> u64 {
-        let who =
+        let principal =
             Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
-        let page = self.cluster.nodes[0].router.page(who, session, Seq(0), 500).await.expect("events");
+        let page = self.cluster.nodes[0].router.page(principal, session, Seq(0), 500).await.expect("events");
         for event in &page.events {
             let is_internal = matches!(
-                event.what,
+                event.kind,
                 EventKind::InboxChanged(_) | EventKind::Seen(_) | EventKind::Note { .. }
             );
             assert!(!is_internal || event.audience == Audience::Staff, "{event:?}");
@@ -99,10 +99,10 @@ impl World {
     }
 
     async fn step(&mut self, word: String) {
-        let customer = self.below(6);
-        let agent = self.below(3);
-        let other = AGENTS[self.below(3)];
-        let choice = self.below(14);
+        let customer = self.random_below(6);
+        let agent = self.random_below(3);
+        let other = AGENTS[self.random_below(3)];
+        let choice = self.random_below(14);
         let Some(thread) = self.threads.get(&customer).filter(|_| choice > 2) else {
             self.write(customer, &word).await;
             return;
@@ -111,7 +111,7 @@ impl World {
         let target = thread.message.clone();
         let token = self.tokens[agent].clone();
         let after = self.last_seq(session).await;
-        let queue = ["sales", "support"][self.below(2)];
+        let queue = ["sales", "support"][self.random_below(2)];
         let (act, body) = match choice {
             3 => ("pull", json!({})),
             4 => ("transfer", json!({"agent": other})),

@@ -57,7 +57,7 @@ async fn nothing_is_bound_until_the_recipient_of_an_agents_email_writes() {
         post(ann, &format!("/v1/sessions/{session}/actions"), json!({"action": action})).await
     };
     for text in ["Again", "Once more"] {
-        shop.event(&session, "identified").await;
+        shop.wait_for_event(&session, "identified").await;
         for action in ["by_email", "by_contact"] {
             let response = run(&session, action).await;
             assert!(response.status == 422 && response.text.contains("has not written"), "{}", response.text);
@@ -68,7 +68,7 @@ async fn nothing_is_bound_until_the_recipient_of_an_agents_email_writes() {
     }
     assert_eq!(shop.answer(CLEO, "Once more", "Here I am").await, session);
     run(&session, "by_email").await.ok_json();
-    assert_eq!(shop.event(&session, "action").await["bound"], json!({"who": CLEO}));
+    assert_eq!(shop.wait_for_event(&session, "action").await["bound"], json!({"who": CLEO}));
     act(ann, &session, "conclude", json!({})).await;
     let next = session_of(&post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": "PS"})).await);
     run(&next, "by_email").await.ok_json();
@@ -80,8 +80,8 @@ async fn a_contact_that_an_agent_chooses_is_not_bound() {
     let ann = &shop.ann;
     let other = shop.receive("ida@example.org", "Subject: Pot", "Good day").await;
     let session = shop.receive(CLEO, "Subject: Lid", "Hello").await;
-    let contact = shop.event(&other, "identified").await["contact_id"].take();
-    shop.event(&session, "identified").await;
+    let contact = shop.wait_for_event(&other, "identified").await["contact_id"].take();
+    shop.wait_for_event(&session, "identified").await;
     act(ann, &session, "pull", json!({})).await;
     act(ann, &session, "identify", json!({"contact_id": contact})).await;
     let assert_unbound = async |session: &str| {

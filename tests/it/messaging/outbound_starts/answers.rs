@@ -14,7 +14,8 @@ const MAKER: &str = "maker@example.org";
 /// An email and its forward. With Cc, the reply token verifies nobody.
 async fn forwarded_email(shop: &Shop) -> (String, String) {
     let source = shop.receive("cleo@example.org", "Subject: Lid", "The lid is broken").await;
-    let forward = json!({"session": source, "messages": [shop.event(&source, "message").await["seq"]]});
+    let forward =
+        json!({"session": source, "messages": [shop.wait_for_event(&source, "message").await["seq"]]});
     let more = json!({"subject": "Fwd: Lid", "cc": ["buyer@example.org"], "forward": forward});
     let copy = session_of(&shop.start_email(&shop.ann, MAKER, "Please look", more).await);
     (source, copy)
@@ -59,12 +60,12 @@ async fn every_answer_to_a_forward_is_erased_with_its_source() {
         }
         answers.push(shop.receive_with(dmarc, from, &headers, &format!("Cleo gets lid {number}")).await);
     }
-    let target = json!({"contact_id": shop.event(&source, "identified").await["contact_id"]});
+    let target = json!({"contact_id": shop.wait_for_event(&source, "identified").await["contact_id"]});
     let covered = shop.erasure_scope(&target).await;
     assert!(answers.iter().all(|answer| covered.contains_key(answer)), "{answers:?} in {covered:?}");
     let last = answers.last().expect("an answer");
     for session in [&copy, last] {
-        assert_eq!(shop.event(session, "created").await["forwarded_from"], source);
+        assert_eq!(shop.wait_for_event(session, "created").await["forwarded_from"], source);
     }
     assert_eq!(shop.get(&format!("/v1/sessions/{last}/channel")).await["address"], MAKER);
     assert!(shop.get(&format!("/v1/sessions/{last}")).await["waiting_since"].is_string());
@@ -98,7 +99,7 @@ async fn an_answer_wakes_the_open_conversation_of_the_source() {
     let next = shop.receive("cleo@example.org", "Subject: Lid", "Any news").await;
     wakes(&next, "It has shipped").await;
     act(&shop.ann, &copy, "conclude", json!({"undoable": true})).await;
-    assert_eq!(shop.event(&copy, "completing").await["outcome"], "dismissed");
+    assert_eq!(shop.wait_for_event(&copy, "completing").await["outcome"], "dismissed");
 }
 
 #[tokio::test]

@@ -23,14 +23,14 @@ impl Shop {
     async fn forward_and_snooze(&self) -> (String, String) {
         let source = self.start_by_email("pass", CLEO, "Lid").await;
         act(&self.ann, &source, "pull", json!({})).await;
-        let seq = self.event(&source, "message").await["seq"].take();
+        let seq = self.wait_for_event(&source, "message").await["seq"].take();
         let forward = session_of(&self.forward(&self.ann, &source, &[&seq], "Can you repair it?").await);
         act(&self.ann, &source, "park", json!({})).await;
         (source, forward)
     }
 
     async fn assert_woken_by(&self, source: &str, forward: &str) {
-        let link = self.event(source, "linked").await;
+        let link = self.wait_for_event(source, "linked").await;
         assert_eq!((&link["relation"], &link["linked_session"]), (&json!("forward_failed"), &json!(forward)));
         let inbox = self.get(&format!("/v1/sessions/{source}")).await["head"]["inbox"].take();
         assert_eq!((&inbox["state"], &inbox["unread"]), (&json!("open"), &json!(true)), "{inbox}");
@@ -140,7 +140,7 @@ async fn a_rejected_forward_wakes_its_source() {
 async fn a_canceled_forward_wakes_its_source_and_leaves_no_row() {
     let shop = Shop::start_with_delay("team", "", "1m").await;
     let (source, forward) = shop.forward_and_snooze().await;
-    let seq = shop.event(&forward, "message").await["seq"].take();
+    let seq = shop.wait_for_event(&forward, "message").await["seq"].take();
     act(&shop.ann, &forward, &format!("messages/{seq}/retract"), json!({})).await;
     shop.assert_woken_by(&source, &forward).await;
     until("only the source to be listed", || async {

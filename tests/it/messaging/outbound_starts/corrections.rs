@@ -18,7 +18,7 @@ impl Shop {
     pub(super) async fn start_by_email(&self, dmarc: &str, from: &str, subject: &str) -> String {
         let session =
             self.receive_with(dmarc, from, &format!("Subject: {subject}"), &format!("About {subject}")).await;
-        self.event(&session, "identified").await;
+        self.wait_for_event(&session, "identified").await;
         session
     }
 
@@ -43,8 +43,8 @@ impl Shop {
 }
 
 #[track_caller]
-fn assert_rejected(answer: &HttpResponse, status: u16, code: &str) {
-    assert_eq!((answer.status, answer.error_code().as_str()), (status, code), "{}", answer.text);
+fn assert_rejected(response: &HttpResponse, status: u16, code: &str) {
+    assert_eq!((response.status, response.error_code().as_str()), (status, code), "{}", response.text);
 }
 
 #[tokio::test]
@@ -140,7 +140,7 @@ async fn another_address_needs_a_confirmation_and_never_gets_the_replies() {
     let shop = Shop::start("team").await;
     let target = shop.start_by_email("pass", CLEO, "Pot").await;
     let sue = Agent::sign_in(&shop.node, "sue").await;
-    let contact = json!({"contact_id": shop.event(&target, "identified").await["contact_id"]});
+    let contact = json!({"contact_id": shop.wait_for_event(&target, "identified").await["contact_id"]});
     for (dmarc, from, subject) in [("none", CLEO, "Lid"), ("pass", WORK, "Pan")] {
         let source = shop.start_by_email(dmarc, from, subject).await;
         act(&sue, &source, "identify", contact.clone()).await;

@@ -44,7 +44,7 @@ async fn a_forward_and_the_answers_to_it_are_only_in_the_internal_part_of_an_exp
     assert_eq!(shop.answer(MAKER, "She may be lying", "Wholesale is 4").await, copy);
     act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
     let later = shop.answer(MAKER, "She may be lying", "Bulk is 3").await;
-    let contact = async |session| shop.event(session, "identified").await["contact_id"].clone();
+    let contact = async |session| shop.wait_for_event(session, "identified").await["contact_id"].clone();
     for mut request in [
         json!({"contact_id": contact(&customer.session).await}),
         json!({"session": customer.session}),
@@ -163,7 +163,7 @@ async fn a_redaction_reaches_the_forwards_and_the_answers_that_quote_it() {
     let ann = &shop.ann;
     let file = customer.request("POST", "/files?name=numbat.txt").text("Lids").send().await.ok_json();
     let copy = session_of(&shop.forward(ann, &customer.session, &[&seq, &file["seq"]], "Look").await);
-    let quote = shop.event(&copy, "message").await["seq"].clone();
+    let quote = shop.wait_for_event(&copy, "message").await["seq"].clone();
     let selection = json!({"forward": {"session": copy, "messages": [quote]}});
     let second = session_of(&shop.start_email(ann, "lab@example.org", "And you?", selection).await);
     shop.wait_for_sent("And you?").await;
@@ -192,14 +192,14 @@ async fn a_redaction_reaches_the_later_emails_of_the_thread_and_their_forwards()
     let shop = Shop::start("team").await;
     let (ann, kim) = (&shop.ann, "kim@example.org");
     let first = shop.receive(kim, "Subject: Pot", "My password is quokka\n\nPlease help").await;
-    let seq = shop.event(&first, "message").await["seq"].clone();
+    let seq = shop.wait_for_event(&first, "message").await["seq"].clone();
     act(ann, &first, "messages", json!({"text": "We are on it"})).await;
     let quote = "\n\n> We are on it\n>\n>> My password\n>> is quokka\n>>\n>> Please help";
     assert_eq!(shop.answer(kim, "We are on it", &format!("Delete that{quote}")).await, first);
     act(ann, &first, "conclude", json!({})).await;
     let later = shop.answer(kim, "We are on it", &format!("Any news{quote}")).await;
     assert_ne!(later, first);
-    let email = shop.event(&later, "message").await["seq"].clone();
+    let email = shop.wait_for_event(&later, "message").await["seq"].clone();
     let copy = session_of(&shop.forward(ann, &later, &[&email], "Look").await);
     until("the listed thread", || async {
         shop.get(&format!("/v1/threads/{first}")).await.to_string().contains(&later).then_some(())

@@ -21,8 +21,10 @@ struct History {
 impl History {
     async fn of_cleo(shop: &Shop) -> Self {
         let session = shop.receive(CLEO, "Subject: Lid", "The lid is broken").await;
-        let contact =
-            shop.event(&session, "identified").await["contact_id"].as_str().expect("an id").to_owned();
+        let contact = shop.wait_for_event(&session, "identified").await["contact_id"]
+            .as_str()
+            .expect("an id")
+            .to_owned();
         let ben = Agent::sign_in(&shop.node, "ben").await;
         act(&ben, &session, "messages", json!({"text": "We will replace it"})).await;
         act(&ben, &session, "conclude", json!({})).await;
@@ -70,18 +72,18 @@ async fn a_new_email_opens_no_history_until_the_customer_writes_however_often_it
         let mut session =
             session_of(&shop.start_email(ann, CLEO, "Hello", json!({"subject": subject})).await);
         for round in 0..2 {
-            shop.event(&session, "identified").await;
+            shop.wait_for_event(&session, "identified").await;
             assert!(!history.is_readable(ann, &session).await, "{subject} {round}");
             session = complete_and_reopen(ann, &session, &format!("{subject} {round}")).await;
         }
-        let identified = shop.event(&session, "identified").await;
+        let identified = shop.wait_for_event(&session, "identified").await;
         assert!(!history.is_readable(ann, &session).await, "{subject}");
         assert!(identified["previous"]["session"].is_null(), "{identified}");
         let answer = format!("What about {subject}");
         assert_eq!(shop.answer(CLEO, &format!("{subject} 1"), &answer).await, session);
         assert!(history.is_readable(ann, &session).await, "{subject}");
         let next = complete_and_reopen(ann, &session, "One more thing").await;
-        shop.event(&next, "identified").await;
+        shop.wait_for_event(&next, "identified").await;
         assert!(history.is_readable(ann, &next).await, "{subject}");
     }
 }
@@ -91,7 +93,7 @@ async fn a_contacts_tag_ranks_a_new_email_only_after_the_customer_writes() {
     let shop = Shop::start_with("team", "[tag.debtor]\npriority = 10\n").await;
     History::of_cleo(&shop).await.tag_as_debtor(&shop).await;
     let session = session_of(&shop.start_email(&shop.ann, CLEO, "Hello", json!({})).await);
-    shop.event(&session, "identified").await;
+    shop.wait_for_event(&session, "identified").await;
     let path = format!("/v1/inbox/{session}");
     let row = async || shop.ann.request("GET", &path).send().await.ok_json();
     let unanswered = row().await;
@@ -111,7 +113,7 @@ async fn a_reopening_by_a_supervisor_opens_nothing_to_the_agent_who_started_the_
     let first = session_of(&shop.start_email(ann, CLEO, "Hello", json!({})).await);
     act(ann, &first, "conclude", json!({})).await;
     let session = reopen(&Agent::sign_in(&shop.node, "sue").await, &first, "Hello again").await;
-    shop.event(&session, "identified").await;
+    shop.wait_for_event(&session, "identified").await;
     act(ann, &session, "pull", json!({"from": "sue"})).await;
     assert!(!history.is_readable(ann, &session).await);
 }
@@ -195,13 +197,13 @@ async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its
     let token = joined["token"].as_str().expect("a token");
     let customer = Customer::existing(&shop.node, &first, party, token);
     customer.send("one", "It is me").await.ok_json();
-    shop.event(&first, "identified").await;
+    shop.wait_for_event(&first, "identified").await;
     let (identify, link) = (format!("/v1/sessions/{first}/identify"), json!({"contact_id": history.contact}));
     assert_eq!(post(ann, &identify, link.clone()).await.status, 403);
     admin(&shop.node, "POST", &identify).json(&link).send().await.ok_json();
     admin(&shop.node, "POST", &format!("/v1/sessions/{first}/close")).json(&json!({})).send().await.ok_json();
     let second = session_of(&customer.request("POST", "/reopen").json(&json!({})).send().await);
-    assert_eq!(shop.event(&second, "identified").await["tags"], json!(["debtor"]));
+    assert_eq!(shop.wait_for_event(&second, "identified").await["tags"], json!(["debtor"]));
     ann.accept(&mut ann.go_ready().await, &second).await;
     let events = shop.events(&second).await;
     assert!(events.iter().all(|it| it["priority"] != 10), "the contact's tag ranks it: {events:?}");
@@ -220,7 +222,7 @@ async fn a_message_to_a_phone_opens_neither_the_history_nor_the_list_of_its_thre
     let ann = Agent::sign_in(&harness.node, "ann").await;
     let ben = Agent::sign_in(&harness.node, "ben").await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    phone.text("Where is my parcel?").await;
+    phone.send_text("Where is my parcel?").await;
     let session = harness.wait_session(&phone).await;
     let identified = harness.wait_event(&session, |event| event["type"] == "identified").await;
     let channel =
@@ -239,7 +241,7 @@ async fn a_message_to_a_phone_opens_neither_the_history_nor_the_list_of_its_thre
     let own =
         until("the own conversations", || async { Some(listed().await).filter(|it| it.contains(&second)) });
     assert!(!own.await.contains("\"ben\""));
-    phone.text("Who is this?").await;
+    phone.send_text("Who is this?").await;
     harness.wait_event(&second, |event| event["text"] == "Who is this?").await;
     assert!(history.is_readable(&ann, &second).await && listed().await.contains("\"ben\""));
 }

@@ -25,7 +25,7 @@ async fn the_error_for_a_limit_names_its_field_and_its_unit() {
     ] {
         found.push(post(ann, &format!("/v1/sessions/{}/{act}", customer.session), body).await);
     }
-    let contact = shop.event(&customer.session, "identified").await["contact_id"].clone();
+    let contact = shop.wait_for_event(&customer.session, "identified").await["contact_id"].clone();
     let notes =
         format!("/v1/contacts/{}/notes?through={}", contact.as_str().expect("an id"), customer.session);
     found.push(post(ann, &notes, json!({"text": "x".repeat(5_000)})).await);

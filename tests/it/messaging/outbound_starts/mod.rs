@@ -65,8 +65,8 @@ async fn act(agent: &Agent, session: &str, act: &str, body: Value) -> Value {
     post(agent, &format!("/v1/sessions/{session}/{act}"), body).await.ok_json()
 }
 
-fn session_of(answer: &HttpResponse) -> String {
-    answer.ok_json()["session"].as_str().expect("a session").to_owned()
+fn session_of(response: &HttpResponse) -> String {
+    response.ok_json()["session"].as_str().expect("a session").to_owned()
 }
 
 /// An email's text with its quoted-printable and Base64 parts decoded.
@@ -116,7 +116,7 @@ impl Shop {
             .clone()
     }
 
-    async fn event(&self, session: &str, kind: &str) -> Value {
+    async fn wait_for_event(&self, session: &str, kind: &str) -> Value {
         until(kind, || async { self.events(session).await.into_iter().find(|it| it["type"] == kind) }).await
     }
 

@@ -10,7 +10,8 @@ const CLEO: &str = "cleo@example.org";
 impl Shop {
     /// Forwards the first message of `other` from `source`.
     async fn forward_related(&self, source: &str, other: &str) -> HttpResponse {
-        let related = json!([{"session": other, "messages": [self.event(other, "message").await["seq"]]}]);
+        let related =
+            json!([{"session": other, "messages": [self.wait_for_event(other, "message").await["seq"]]}]);
         let forward = json!({"session": source, "messages": [], "related": related});
         self.start_email(&self.ann, "maker@example.org", "Please check", json!({"forward": forward})).await
     }
@@ -55,7 +56,7 @@ async fn a_merge_moves_the_cc_and_only_the_same_sender_is_quoted() {
     let shop = Shop::start("team").await;
     let target = shop.start_by_email("pass", CLEO, "Lid").await;
     let same = shop.receive(CLEO, "Subject: Photo\r\nCc: jo@example.org", "About Photo").await;
-    shop.event(&same, "identified").await;
+    shop.wait_for_event(&same, "identified").await;
     let unverified = shop.start_by_email("none", CLEO, "Address").await;
     shop.merge(&same, &target, json!({})).await.ok_json();
     shop.merge(&unverified, &target, json!({"confirm": [CLEO]})).await.ok_json();
@@ -81,7 +82,7 @@ async fn a_reply_quotes_only_the_merged_conversations_that_had_its_cc() {
     let with_jo = async |subject: &str| {
         let headers = format!("Subject: {subject}\r\nCc: jo@example.org");
         let session = shop.receive(CLEO, &headers, &format!("About {subject}")).await;
-        shop.event(&session, "identified").await;
+        shop.wait_for_event(&session, "identified").await;
         session
     };
     let (last, middle) = (with_jo("Lid").await, shop.start_by_email("pass", CLEO, "Debt").await);
@@ -97,7 +98,7 @@ async fn a_reply_quotes_only_the_merged_conversations_that_had_its_cc() {
 async fn a_forward_includes_the_answer_to_another_and_is_erased_with_it() {
     let shop = Shop::start("team").await;
     let source = shop.start_by_email("pass", CLEO, "Lid").await;
-    let asked = shop.event(&source, "message").await["seq"].clone();
+    let asked = shop.wait_for_event(&source, "message").await["seq"].clone();
     let first = session_of(&shop.forward(&shop.ann, &source, &[&asked], "Please look").await);
     let headers = shop.reply_headers("Please look").await;
     shop.receive("maker@example.org", &headers, "It is repaired").await;

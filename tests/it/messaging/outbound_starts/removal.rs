@@ -16,13 +16,14 @@ use crate::support::http::http_request;
 use crate::support::wait::until;
 
 const CLEO: &str = "cleo@example.org";
-const PLAIN: &str = "[service.plain]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = false\n";
+const NO_INBOX_TOML: &str =
+    "[service.plain]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = false\n";
 
 impl Shop {
     async fn unverified_and_verified(&self) -> (String, String) {
         let (source, target) =
             (self.start_by_email("none", CLEO, "Lid").await, self.start_by_email("pass", CLEO, "Pot").await);
-        let contact = json!({"contact_id": self.event(&target, "identified").await["contact_id"]});
+        let contact = json!({"contact_id": self.wait_for_event(&target, "identified").await["contact_id"]});
         act(&Agent::sign_in(&self.node, "sue").await, &source, "identify", contact).await;
         (source, target)
     }
@@ -108,7 +109,7 @@ async fn an_unknown_outcome_withholds_writes_after_a_merge_and_in_a_forward() {
     assert_eq!(refund(&other).await["outcome"], "unknown");
     shop.merge(&other, &source, json!({})).await.ok_json();
     shop.merge_pair(&source, &target).await;
-    let seq = shop.event(&target, "message").await["seq"].clone();
+    let seq = shop.wait_for_event(&target, "message").await["seq"].clone();
     let forward = session_of(&shop.forward(&sue, &target, &[&seq], "Look").await);
     for session in [&target, &forward] {
         assert_eq!(refund(session).await["why"], "earlier_unknown");
@@ -166,7 +167,7 @@ async fn a_marked_sender_reaches_the_open_target_of_a_merge() {
 #[tokio::test]
 async fn a_later_email_is_cleaned_of_redacted_text_in_every_service() {
     for service in ["team", "plain"] {
-        let shop = Shop::start_with(service, PLAIN).await;
+        let shop = Shop::start_with(service, NO_INBOX_TOML).await;
         let first = shop.receive(CLEO, "Subject: PIN 4711", "My password is Quokka Wombat!9").await;
         shop.redact(&first, "text", "Quokka Wombat!9").await;
         shop.redact(&first, "data.customer.subject", "4711").await;
@@ -176,7 +177,7 @@ async fn a_later_email_is_cleaned_of_redacted_text_in_every_service() {
         let files = [("4711.txt", "One"), ("last.txt", "Two")];
         shop.deliver_files("pass", "Subject: Re: PIN 4711", quote, &files).await;
         let later = shop.session_with_file("last.txt").await;
-        let text = shop.event(&later, "message").await["text"].clone();
+        let text = shop.wait_for_event(&later, "message").await["text"].clone();
         assert_eq!(text, "Order 47110 is late\n\n> My password is ******\n**********");
         shop.assert_lacks(&later, &["quokka", "pin 4711", "4711.txt"]).await;
         shop.receive("kim@example.org", "Subject: PIN 4711", "Mine is 4711").await;
@@ -186,7 +187,7 @@ async fn a_later_email_is_cleaned_of_redacted_text_in_every_service() {
 #[tokio::test]
 async fn an_answer_to_an_erased_conversation_loses_its_text_subject_and_files_in_every_service() {
     for (service, answers_us) in [("team", true), ("plain", true), ("plain", false)] {
-        let shop = Shop::start_with(service, PLAIN).await;
+        let shop = Shop::start_with(service, NO_INBOX_TOML).await;
         let headers = "Subject: Numbat\r\nMessage-ID: <first@example.org>";
         shop.deliver_files("pass", headers, "My password is quokka", &[("scan.txt", "Passport")]).await;
         let first = shop.session_with_file("scan.txt").await;
@@ -205,7 +206,7 @@ async fn an_answer_to_an_erased_conversation_loses_its_text_subject_and_files_in
         shop.deliver_files("pass", headers, text, &[("copy.txt", "Passport"), ("new.txt", "Receipt")]).await;
         let later = shop.session_with_file("new.txt").await;
         shop.assert_lacks(&later, &["quokka", "wombat", "numbat", "copy.txt"]).await;
-        let stored = shop.event(&later, "message").await["text"].to_string();
+        let stored = shop.wait_for_event(&later, "message").await["text"].to_string();
         assert!(
             ["Is it gone?", "Please confirm", "[File with"].iter().all(|it| stored.contains(it)),
             "{stored}"
@@ -256,8 +257,8 @@ async fn an_unsent_message_leaves_the_forwards() {
     let shop = Shop::start_with("team", &tables).await;
     simulator.set_nodes(&[shop.node.public_url()]).expect("the node is on loopback");
     let phone = simulator.phone(Kind::WhatsApp, 1);
-    let regret = phone.text("My password is quokka").await;
-    phone.text("The lid is broken").await;
+    let regret = phone.send_text("My password is quokka").await;
+    phone.send_text("The lid is broken").await;
     let source = shop.session_with("The lid is broken").await;
     let events = shop.events(&source).await;
     let seqs = Vec::from_iter(events.iter().filter(|it| it["type"] == "message").map(|it| &it["seq"]));

@@ -28,7 +28,7 @@ impl Shop {
         self.smtp.record.lock().messages.iter().map(|it| decoded_text(it)).collect()
     }
 
-    async fn say(&self, session: &str, text: &str) -> Value {
+    async fn send_as_ann(&self, session: &str, text: &str) -> Value {
         act(&self.ann, session, "messages", json!({ "text": text })).await["seq"].clone()
     }
 }
@@ -37,7 +37,7 @@ impl Shop {
 async fn a_completing_reply_has_rating_links_that_work_once_and_allow_nothing_else() {
     let shop = Shop::start_with_delay("rated", PUBLIC_URL, "6s").await;
     let session = shop.receive(CLEO, "Subject: Lid", "Where is the lid").await;
-    shop.say(&session, "It arrives today.").await;
+    shop.send_as_ann(&session, "It arrives today.").await;
     act(&shop.ann, &session, "conclude", json!({})).await;
     let email = shop.wait_for_sent("It arrives today.").await;
     assert!((1..=5).all(|score| email.contains(&format!("&score={score}"))), "{email}");
@@ -73,7 +73,7 @@ async fn a_completing_reply_has_rating_links_that_work_once_and_allow_nothing_el
     assert_eq!(texts, ["Where is the lid", "It arrives today.", "4", "Quick"]);
 
     let reopened = post(&shop.ann, &format!("/v1/records/{session}/reopen"), json!({})).await;
-    shop.say(&session_of(&reopened), "Has it arrived?").await;
+    shop.send_as_ann(&session_of(&reopened), "Has it arrived?").await;
     let email = shop.wait_for_sent("Has it arrived?").await;
     let quoted: Vec<&str> = email.lines().filter_map(|line| line.strip_prefix("> ")).collect();
     assert_eq!(quoted, ["It arrives today.", "Where is the lid"]);
@@ -86,10 +86,10 @@ async fn without_a_public_url_the_rating_asks_for_a_number_but_not_where_staff_w
         session_of(&shop.start_email(&shop.ann, "max@example.org", "Offer", json!({"subject": "A"})).await);
     shop.wait_for_sent("Offer").await;
     act(&shop.ann, &started, "conclude", json!({})).await;
-    shop.event(&started, "closed").await;
+    shop.wait_for_event(&started, "closed").await;
 
     let session = shop.receive(CLEO, "Subject: Your email", "Where is the lid").await;
-    shop.say(&session, "It arrives today.").await;
+    shop.send_as_ann(&session, "It arrives today.").await;
     shop.wait_for_sent("It arrives today.").await;
     act(&shop.ann, &session, "conclude", json!({})).await;
     let question = shop.wait_for_sent("Please reply with a number from 1 to 5.").await;
@@ -104,7 +104,7 @@ async fn without_a_public_url_the_rating_asks_for_a_number_but_not_where_staff_w
 async fn a_reply_quotes_the_last_three_public_messages_as_they_are_now() {
     let shop = Shop::start("team").await;
     let session = shop.receive(CLEO, "Subject: Your email", "First question").await;
-    shop.say(&session, "First **answer**").await;
+    shop.send_as_ann(&session, "First **answer**").await;
     assert!(shop.wait_for_sent("First answer").await.contains("> First question"));
     shop.answer(CLEO, "First answer", "My code is swordfish").await;
     act(&shop.ann, &session, "notes", json!({"text": "A note"})).await;
@@ -114,7 +114,7 @@ async fn a_reply_quotes_the_last_three_public_messages_as_they_are_now() {
     let redaction = admin(&shop.node, "POST", &format!("/v1/sessions/{session}/messages/{seq}/redact"));
     redaction.json(&json!({"field": "text", "ranges": [{"start": 11, "end": 20}]})).send().await.ok_json();
     shop.answer(CLEO, "First answer", "Any news").await;
-    shop.say(&session, "Second answer").await;
+    shop.send_as_ann(&session, "Second answer").await;
     let email = shop.wait_for_sent("Second answer").await;
     let quoted: Vec<&str> = email.lines().filter_map(|line| line.strip_prefix("> ")).collect();
     assert_eq!(quoted, ["Any news", "My code is *********", "First answer"]);

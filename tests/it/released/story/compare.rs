@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-pub const fn kind(value: &Value) -> &'static str {
+pub const fn json_type(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
         Value::Bool(_) => "bool",
@@ -13,39 +13,39 @@ pub const fn kind(value: &Value) -> &'static str {
     }
 }
 
-/// Checks that the current response (`is`) contains everything in the recorded response (`was`). The current
+/// Checks that the current response (`current`) contains everything in the recorded response (`recorded`). The current
 /// response may have more fields and list items, and longer strings.
-pub fn check_compatible(was: &Value, is: &Value) -> Result<(), String> {
-    let other = || Err(format!("{is} instead of {was}"));
-    match (was, is) {
+pub fn check_compatible(recorded: &Value, current: &Value) -> Result<(), String> {
+    let other = || Err(format!("{current} instead of {recorded}"));
+    match (recorded, current) {
         (Value::Null, _) => Ok(()),
-        (Value::Object(was), Value::Object(now)) => was.iter().try_for_each(|(name, was)| {
-            let now = now.get(name).ok_or_else(|| format!("no {name} in {is}"))?;
+        (Value::Object(recorded), Value::Object(now)) => recorded.iter().try_for_each(|(name, recorded)| {
+            let now = now.get(name).ok_or_else(|| format!("no {name} in {current}"))?;
             // Timers add events, such as `away`, to an open conversation, so its `last_activity` may be later
             // than recorded. RFC 3339 timestamps can be compared as strings.
-            if name == "last_activity" && is["state"] != "closed" && now.as_str() > was.as_str() {
+            if name == "last_activity" && current["state"] != "closed" && now.as_str() > recorded.as_str() {
                 return Ok(());
             }
-            check_compatible(was, now).map_err(|other| format!("{name}: {other}"))
+            check_compatible(recorded, now).map_err(|other| format!("{name}: {other}"))
         }),
-        (Value::Array(was), Value::Array(now)) => {
+        (Value::Array(recorded), Value::Array(now)) => {
             let mut now = now.iter();
-            was.iter().try_for_each(|was| {
-                let found = now.by_ref().any(|now| check_compatible(was, now).is_ok());
-                if found { Ok(()) } else { Err(format!("{was} is missing from {is}")) }
+            recorded.iter().try_for_each(|recorded| {
+                let found = now.by_ref().any(|now| check_compatible(recorded, now).is_ok());
+                if found { Ok(()) } else { Err(format!("{recorded} is missing from {current}")) }
             })
         }
-        (Value::String(any), now) if any.strip_prefix('~') == Some(kind(now)) => Ok(()),
-        (Value::String(was), Value::String(now)) if now.starts_with(was.as_str()) => Ok(()),
-        _ if was == is => Ok(()),
+        (Value::String(any), now) if any.strip_prefix('~') == Some(json_type(now)) => Ok(()),
+        (Value::String(recorded), Value::String(now)) if now.starts_with(recorded.as_str()) => Ok(()),
+        _ if recorded == current => Ok(()),
         _ => other(),
     }
 }
 
 #[test]
 fn a_response_may_add_values_but_not_remove_or_change_them() {
-    let was = serde_json::json!({"a": 1, "b": ["x", {"c": "~string"}]});
-    let is_compatible = |now: Value| check_compatible(&was, &now).is_ok();
+    let recorded = serde_json::json!({"a": 1, "b": ["x", {"c": "~string"}]});
+    let is_compatible = |now: Value| check_compatible(&recorded, &now).is_ok();
     assert!(is_compatible(serde_json::json!({"a": 1, "b": ["x", "y", {"c": "d", "e": 2}], "f": null})));
     assert!(!is_compatible(serde_json::json!({"a": 2, "b": ["x", {"c": "d"}]})));
     assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "expected a mismatch");

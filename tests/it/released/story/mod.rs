@@ -12,7 +12,7 @@ use holdfast::addresses::Addresses;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use self::compare::{check_compatible, kind};
+use self::compare::{check_compatible, json_type};
 use super::{mail, receiver};
 use crate::support::http::{HttpResponse, http_request};
 use crate::support::node::{self, API_KEY, NodePlan};
@@ -55,11 +55,11 @@ pub fn saved_values(folder: &Path) -> SavedValues {
 
 /// Writes to `file` only the ids (strings of 36 characters) and the values whose name begins with `saved_`.
 /// Other values, such as tokens, may expire before a later test reads the file.
-pub fn save_values(file: &Path, mut names: SavedValues) {
-    names.retain(|name, value| {
+pub fn save_values(file: &Path, mut saved: SavedValues) {
+    saved.retain(|name, value| {
         name.starts_with("saved_") || value.as_str().is_some_and(|text| text.len() == 36)
     });
-    std::fs::write(file, serde_json::to_string_pretty(&names).expect("JSON")).expect("a file");
+    std::fs::write(file, serde_json::to_string_pretty(&saved).expect("JSON")).expect("a file");
 }
 
 /// Archives a directory without the node's lock file and address file.
@@ -215,7 +215,7 @@ impl Exchange {
 #[derive(Clone, Debug)]
 pub struct Story {
     folder: PathBuf,
-    pub lines: Vec<Exchange>,
+    pub exchanges: Vec<Exchange>,
 }
 
 /// Each request that was not skipped, with the status and body of its response.
@@ -228,51 +228,51 @@ impl Story {
         let lines = text
             .lines()
             .map(|line| serde_json::from_str(line).unwrap_or_else(|e| panic!("{file}: {e}: {line}")));
-        Self { folder: folder.to_owned(), lines: differences::apply(folder, file, lines.collect()) }
+        Self { folder: folder.to_owned(), exchanges: differences::apply(folder, file, lines.collect()) }
     }
 
     /// Clears the recorded responses, so that the story can be recorded for a new release. Otherwise, a
     /// request that is repeated until its response matches (see [`Exchange::may_lag`]) would time out, because
     /// the old recording has timestamps from the previous release's store.
     pub fn without_responses(mut self) -> Self {
-        self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
+        self.exchanges.iter_mut().for_each(|line| line.answer = Value::Null);
         self
     }
 
     /// Sends the requests in order.
-    pub async fn run(&self, node: &Addresses, names: &mut SavedValues) -> Responses {
+    pub async fn run(&self, node: &Addresses, saved: &mut SavedValues) -> Responses {
         let today = node_time(node).await.to_string();
-        if !names.contains_key("mail") && self.lines.iter().any(|line| line.to == "mail") {
-            mail::start(names);
+        if !saved.contains_key("mail") && self.exchanges.iter().any(|line| line.to == "mail") {
+            mail::start(saved);
         }
         let mut responses: Vec<(Exchange, u16, Value)> = Vec::new();
-        for line in &self.lines {
+        for line in &self.exchanges {
             if !line.before.is_empty() && today >= line.before {
                 eprintln!("\n!!! LEFT OUT: the request {} expired on {}\n", line.ask, line.before);
                 continue;
             }
             if let Some(read) = line.precondition() {
-                self.one(&read, node, names).await;
+                self.run_exchange(&read, node, saved).await;
             }
             if let Some((previous, 200, signed_in)) = responses.last()
                 && (previous.ask.as_str(), line.ask.as_str()) == ("POST /v1/sign-in", "POST /v1/sessions")
-                && let Some(session) = names.get("s").and_then(Value::as_str)
+                && let Some(session) = saved.get("s").and_then(Value::as_str)
             {
                 wait_until_staffed(node, signed_in["token"].as_str().expect("a token"), session).await;
             }
-            let (status, answer) = self.one(line, node, names).await;
+            let (status, answer) = self.run_exchange(line, node, saved).await;
             responses.push((line.clone(), status, answer));
         }
         Responses(responses, self.folder.clone())
     }
 
-    async fn one(&self, line: &Exchange, node: &Addresses, names: &mut SavedValues) -> (u16, Value) {
+    async fn run_exchange(&self, line: &Exchange, node: &Addresses, saved: &mut SavedValues) -> (u16, Value) {
         if line.body["code"] == "{app_code}" {
-            let code = totp_code(&names["saved_app_secret"], node_time(node).await);
-            names.insert("app_code".into(), code.into());
+            let code = totp_code(&saved["saved_app_secret"], node_time(node).await);
+            saved.insert("app_code".into(), code.into());
         }
-        let asked = || async {
-            let answer = self.request(line, node, names).await;
+        let attempt = || async {
+            let answer = self.request(line, node, saved).await;
             let json: Value =
                 serde_json::from_str(&answer.text).unwrap_or_else(|_| answer.text.clone().into());
             let is_there = !matches!(value_at(&json, &line.until), None | Some(Value::Null))
@@ -282,34 +282,34 @@ impl Story {
         };
         // Use a long timeout. When a release is being recorded, a request may have to wait up to a minute for
         // conversations to become dormant.
-        let (status, answer) = until_within(WAIT_TIMEOUT * 4, &line.ask, asked).await;
+        let (status, answer) = until_within(WAIT_TIMEOUT * 4, &line.ask, attempt).await;
         for (name, path) in &line.keep {
             let kept =
                 value_at(&answer, path).unwrap_or_else(|| panic!("{}: no {path} in {answer}", line.ask));
-            names.insert(name.clone(), kept.clone());
+            saved.insert(name.clone(), kept.clone());
         }
         (status, answer)
     }
 
-    async fn request(&self, line: &Exchange, node: &Addresses, names: &SavedValues) -> HttpResponse {
+    async fn request(&self, line: &Exchange, node: &Addresses, saved: &SavedValues) -> HttpResponse {
         let (method, path) = line.ask.split_once(' ').expect("a method and a path");
         let base_url = match line.to.as_str() {
             "public" => node.public.as_str(),
             "staff" => node.staff.as_str(),
-            "mail" => names["mail"].as_str().expect("a URL"),
+            "mail" => saved["mail"].as_str().expect("a URL"),
             _ => node.ops.as_str(),
         };
-        let mut request = http_request(method, &format!("{base_url}{}", fill(path, names)));
-        if let Some(token) = names.get(&line.who) {
+        let mut request = http_request(method, &format!("{base_url}{}", fill(path, saved)));
+        if let Some(token) = saved.get(&line.who) {
             request = request.bearer(token.as_str().expect("a token"));
         }
         for (name, value) in &line.headers {
-            request = request.header(name, &fill(value, names));
+            request = request.header(name, &fill(value, saved));
         }
         if !line.file.is_empty() {
             request = request.text(read(&self.folder, &line.file));
         } else if !line.body.is_null() {
-            let body = fill(&line.body.to_string(), names);
+            let body = fill(&line.body.to_string(), saved);
             request = request.json(&serde_json::from_str(&body).expect("JSON"));
         }
         request.send().await
@@ -325,25 +325,30 @@ impl Responses {
     }
 
     pub fn assert_as_recorded(&self) {
-        let mut wrong = Vec::new();
+        let mut mismatches = Vec::new();
         for (line, status, answer) in &self.0 {
             if *status != line.status {
-                wrong.push(format!("{}: {status} instead of {}: {answer}", line.ask, line.status));
+                mismatches.push(format!("{}: {status} instead of {}: {answer}", line.ask, line.status));
             } else if let Err(other) = check_compatible(&line.answer, answer) {
-                wrong.push(format!("{}: {other}", line.ask));
+                mismatches.push(format!("{}: {other}", line.ask));
             }
         }
-        assert!(wrong.is_empty(), "responses differ from those in {:?}:\n{}", self.1, wrong.join("\n"));
+        assert!(
+            mismatches.is_empty(),
+            "responses differ from those in {:?}:\n{}",
+            self.1,
+            mismatches.join("\n")
+        );
     }
 
     /// Returns each request with the parts of its response that are the same in `self` and `other`.
-    /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`. `stored`
+    /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`. `is_archived_store`
     /// means that the story ran on an archived store. In that case, responses keep their exact seqs, except
     /// for responses to POST requests.
-    pub fn common_parts(&self, other: &Self, stored: bool) -> Vec<Exchange> {
+    pub fn common_parts(&self, other: &Self, is_archived_store: bool) -> Vec<Exchange> {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
-            let mut answer = alike(&stable_part(line, *status, one), &stable_part(line, *status, two));
-            if !stored || line.ask.starts_with("POST") {
+            let mut answer = common_value(&stable_part(line, *status, one), &stable_part(line, *status, two));
+            if !is_archived_store || line.ask.starts_with("POST") {
                 mask_varying_fields(&mut answer);
             }
             Exchange { status: *status, answer, ..line.clone() }
@@ -390,8 +395,8 @@ fn value_at<'a>(value: &'a Value, path: &str) -> Option<&'a Value> {
     path.split('.').try_fold(value, step)
 }
 
-fn fill(text: &str, names: &SavedValues) -> String {
-    names.iter().fold(text.to_owned(), |text, (name, value)| {
+fn fill(text: &str, saved: &SavedValues) -> String {
+    saved.iter().fold(text.to_owned(), |text, (name, value)| {
         let value = value.as_str().map_or_else(|| value.to_string(), ToOwned::to_owned);
         text.replace(&format!("{{{name}}}"), &value)
     })
@@ -414,18 +419,19 @@ fn stable_part(line: &Exchange, status: u16, answer: &Value) -> Value {
     }
 }
 
-fn alike(one: &Value, two: &Value) -> Value {
+fn common_value(one: &Value, two: &Value) -> Value {
     match (one, two) {
         (Value::Object(one), Value::Object(two)) => {
-            let both =
-                one.iter().filter_map(|(name, value)| Some((name.clone(), alike(value, two.get(name)?))));
+            let both = one
+                .iter()
+                .filter_map(|(name, value)| Some((name.clone(), common_value(value, two.get(name)?))));
             Value::Object(both.collect::<Map<_, _>>())
         }
         (Value::Array(one), Value::Array(two)) => {
-            one.iter().zip(two).map(|(one, two)| alike(one, two)).collect()
+            one.iter().zip(two).map(|(one, two)| common_value(one, two)).collect()
         }
         _ if one == two => one.clone(),
-        _ => format!("~{}", kind(one)).into(),
+        _ => format!("~{}", json_type(one)).into(),
     }
 }
 

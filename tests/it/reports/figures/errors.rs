@@ -30,7 +30,7 @@ const INVALID_QUERIES: [(&str, &str, &str); 21] = [
     ("…&format=xlsx", "format", "parquet"),
 ];
 
-const DRILL_DOWNS: [(&str, &str, &str); 6] = [
+const INVALID_DRILL_DOWNS: [(&str, &str, &str); 6] = [
     ("…", "metric", "required"),
     ("…&metric=occupancy", "metric", "agent time"),
     ("…&metric=offered&part=x", "part", "breakdown"),
@@ -41,13 +41,17 @@ const DRILL_DOWNS: [(&str, &str, &str); 6] = [
 
 pub async fn invalid_queries_are_explained(caller: &Agent) {
     for (route, cases) in
-        [("/v1/statistics", &INVALID_QUERIES[..]), ("/v1/statistics/conversations", &DRILL_DOWNS)]
+        [("/v1/statistics", &INVALID_QUERIES[..]), ("/v1/statistics/conversations", &INVALID_DRILL_DOWNS)]
     {
         for (query, parameter, explanation) in cases {
-            let answer =
+            let response =
                 caller.request("GET", &format!("{route}?{}", query.replace('…', MARCH))).send().await;
-            assert_eq!((answer.status, answer.error_code().as_str()), (400, "malformed_query"), "{query}");
-            let problem = answer.json();
+            assert_eq!(
+                (response.status, response.error_code().as_str()),
+                (400, "malformed_query"),
+                "{query}"
+            );
+            let problem = response.json();
             assert_eq!(problem["field"], *parameter, "{query}");
             assert!(problem["detail"].as_str().is_some_and(|text| text.contains(explanation)), "{problem}");
         }

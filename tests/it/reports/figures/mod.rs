@@ -100,10 +100,10 @@ async fn files_match_the_json(scene: &Scene) {
 async fn figures_open_their_conversations(scene: &Scene) {
     let sessions = |page: &Value| column(&page["conversations"], "/record/session");
     let abandoned = drill_down(&scene.supervisor, "metric=abandoned&of=queue&id=claims").await;
-    assert_eq!(sessions(&abandoned), json!([scene.abandoned]));
+    assert_eq!(sessions(&abandoned), json!([scene.abandoned_session]));
     assert_eq!((&abandoned["cursor"], &abandoned["erased"]), (&Value::Null, &json!(0)));
     let undecided = drill_down(&scene.supervisor, "metric=dispositions&part=none").await;
-    assert_eq!(sessions(&undecided), json!([scene.abandoned]));
+    assert_eq!(sessions(&undecided), json!([scene.abandoned_session]));
 
     let first = drill_down(&scene.supervisor, "metric=asa&limit=1").await;
     let cursor = first["cursor"].as_str().expect("a second page");

@@ -42,7 +42,7 @@ pub struct Scene {
     pub supervisor: Agent,
     pub tia: Agent,
     pub served_by_tia: String,
-    pub abandoned: String,
+    pub abandoned_session: String,
 }
 
 /// A zone in which it is about noon, so that the local day does not end during the test.
@@ -122,6 +122,6 @@ impl Scene {
         })
         .await;
         let supervisor = Agent::sign_in(&node, "tess").await;
-        Self { node, zone, supervisor, tia, served_by_tia, abandoned }
+        Self { node, zone, supervisor, tia, served_by_tia, abandoned_session: abandoned }
     }
 }

@@ -34,15 +34,15 @@ async fn wait_for_count(caller: &Agent, path: &str, count: usize) {
 /// All checks share one node, because each wait for the index takes seconds.
 #[tokio::test]
 async fn staff_find_what_they_may_read() {
-    let mut scene = Scene::play().await;
+    let mut scene = Scene::set_up().await;
     checks::syntax_and_snippets(&scene).await;
     checks::invalid_queries(&scene).await;
     checks::roles_and_units(&scene).await;
-    checks::hidden_text(&scene).await;
+    checks::check_hidden_text(&scene).await;
     checks::a_customers_other_conversations(&scene).await;
-    checks::filters(&scene).await;
+    checks::check_filters(&scene).await;
     checks::pages_and_csv(&scene).await;
-    checks::items(&scene).await;
+    checks::check_items(&scene).await;
 
     let node = &mut scene.harness.node;
     assert!(node.stop().await.success());

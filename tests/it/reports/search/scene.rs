@@ -61,13 +61,13 @@ pub struct Scene {
     pub late_reply_session: String,
 }
 
-fn secret(name: &str) -> String {
+fn api_key(name: &str) -> String {
     format!("hk_{:0>64}", holdfast_api::auth::keys::hex(name.as_bytes()))
 }
 
 fn key_tables() -> String {
     let tables = API_KEYS.map(|(name, role, unit)| {
-        let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, secret(name).as_bytes());
+        let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, api_key(name).as_bytes());
         let hash = holdfast_api::auth::keys::hex(hash.as_ref());
         format!("[key.{name}]\nkey_sha256 = '{hash}'\nroles = ['{role}']\nunits = ['{unit}']\n")
     });
@@ -85,10 +85,10 @@ async fn customer(harness: &Harness, service: &str, name: &str, text: &str) -> C
     Customer::create_with(&harness.node, &body).await
 }
 
-async fn whatsapp(harness: &Harness, key: &Agent) -> String {
+async fn whatsapp_chat(harness: &Harness, key: &Agent) -> String {
     let phone = harness.phone(Kind::WhatsApp, 1);
-    let typo = phone.text("typoword").await;
-    let regret = phone.text("unsentword").await;
+    let typo = phone.send_text("typoword").await;
+    let regret = phone.send_text("unsentword").await;
     phone.send(Action::Edit { message: typo, text: "editedword".into() }).await;
     phone.send(Action::Delete { message: regret }).await;
     let session = harness.wait_session(&phone).await;
@@ -96,7 +96,7 @@ async fn whatsapp(harness: &Harness, key: &Agent) -> String {
     session
 }
 
-async fn cracked(harness: &Harness, key: &Agent, ann: &Agent) -> String {
+async fn chat_with_ann(harness: &Harness, key: &Agent, ann: &Agent) -> String {
     let cleo =
         customer(harness, "shop", "cleo", "The glass lid is cracked. Order AB-1234: a refund, please").await;
     let session = &cleo.session;
@@ -123,18 +123,18 @@ async fn add_item(caller: &Agent, name: &str, kind: &str, text: &str) {
 
 impl Scene {
     /// Returns when the index has everything.
-    pub async fn play() -> Self {
+    pub async fn set_up() -> Self {
         let harness =
             Harness::builder(&[Kind::WhatsApp]).extra_toml(TABLES).extra_toml(&key_tables()).start().await;
         let key = Agent::with_token(&harness.node, API_KEY);
-        let other = Agent::with_token(&harness.node, &secret("other"));
+        let other = Agent::with_token(&harness.node, &api_key("other"));
         let late = customer(&harness, "urgent", "lena", "Is anybody there?").await.session;
-        let whatsapp = whatsapp(&harness, &key).await;
+        let whatsapp = whatsapp_chat(&harness, &key).await;
         let foreign = customer(&harness, "other", "otto", "A foreign lid").await.session;
         act(&other, &foreign, "close", json!({})).await;
 
         let ann = harness.ready_agent("ann").await;
-        let cracked = cracked(&harness, &key, &ann).await;
+        let cracked = chat_with_ann(&harness, &key, &ann).await;
         let ben = harness.ready_agent("ben").await;
         let loose = customer(&harness, "shop", "dora", "My lid is loose, and the glass too").await.session;
         harness.accept(&ben, &loose).await;
@@ -171,7 +171,7 @@ impl Scene {
 
     /// One of [`API_KEYS`].
     pub fn with_key(&self, name: &str) -> Agent {
-        Agent::with_token(&self.harness.node, &secret(name))
+        Agent::with_token(&self.harness.node, &api_key(name))
     }
 
     pub async fn cleo_contact(&self) -> String {

@@ -39,7 +39,7 @@ export interface ControlProps extends ValueProps {
   input: { id?: string; "aria-label"?: string; "aria-describedby"?: string; "aria-invalid"?: boolean };
 }
 
-/** The findings at a key, and with `below` also those within its value. */
+/** The findings at a key, and with `includesNested` also those within its value. */
 export function findingsAt(findings: Finding[], path: Path, includesNested: boolean): Finding[] {
   const wanted = path.join(".");
   return findings.filter(({ key = "" }) => {

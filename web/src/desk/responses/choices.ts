@@ -13,7 +13,7 @@ import { introText, numberedList } from "../../conversation/index.ts";
 const QUICK_REPLY_LIMITS = { choices: 5, letters: 24 };
 
 /**
- * Returns the structured content to send with a message. The parameter `shown` holds a standard response's
+ * Returns the structured content to send with a message. The parameter `contentJson` holds a standard response's
  * content as JSON. If that parameter is empty, the content is built from `lines`, with one choice per line.
  */
 export function buildContent(contentJson: string, lines: string): Content | undefined {

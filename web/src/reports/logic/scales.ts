@@ -21,7 +21,7 @@ export function ticks(max: number, kind: "count" | "duration" | "ratio"): number
   return Array.from({ length: gaps + 1 }, (_, index) => Number((index * step).toPrecision(12)));
 }
 
-/** Labels every nth of `count` intervals, so that at most `room` labels remain. Prefers strides that divide a day. */
+/** Labels every nth of `count` intervals, so that at most `maxLabels` labels remain. Prefers strides that divide a day. */
 export function labelStride(count: number, maxLabels: number, strides: readonly number[]): number {
   const minimum = Math.ceil(count / Math.max(1, maxLabels));
   const largest = strides.at(-1) ?? 1;

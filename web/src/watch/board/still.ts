@@ -24,7 +24,7 @@ export function keepOrder<Row>(before: readonly Row[], rows: readonly Row[], key
 }
 
 /**
- * Returns the rows to render, and the event handlers that freeze the order of the rows. `question` identifies
+ * Returns the rows to render, and the event handlers that freeze the order of the rows. `filterKey` identifies
  * the list's filter. When the filter changes, the frozen order is discarded.
  */
 export function useFrozenOrder<Row>(rows: readonly Row[], keyOf: (row: Row) => string, filterKey = "") {

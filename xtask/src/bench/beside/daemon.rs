@@ -30,12 +30,12 @@ impl ServerDir {
         }
         std::fs::create_dir_all(&path).with_context(|| format!("cannot create {}", path.display()))?;
         let is_root = stdout_of(Command::new("id").arg("-u"))?.trim() == "0";
-        let home = Self { path, account: is_root.then_some(account), stop_signal: signal };
+        let dir = Self { path, account: is_root.then_some(account), stop_signal: signal };
         if is_root {
-            stdout_of(Command::new("chown").arg(account).arg(&home.path))?;
+            stdout_of(Command::new("chown").arg(account).arg(&dir.path))?;
         }
-        stdout_of(Command::new("chmod").arg("700").arg(&home.path))?;
-        Ok(home)
+        stdout_of(Command::new("chmod").arg("700").arg(&dir.path))?;
+        Ok(dir)
     }
 
     pub fn path(&self) -> &Path {
@@ -53,7 +53,7 @@ impl ServerDir {
         command
     }
 
-    fn log(&self) -> PathBuf {
+    fn log_path(&self) -> PathBuf {
         self.path.with_extension("log")
     }
 }
@@ -73,11 +73,11 @@ pub struct Daemon {
 
 impl Daemon {
     /// Starts a command from [`ServerDir::command`] that stays in the foreground, and waits until it is ready.
-    pub fn start(home: ServerDir, mut command: Command, is_ready: impl Fn() -> bool) -> anyhow::Result<Self> {
-        let path = home.log();
+    pub fn start(dir: ServerDir, mut command: Command, is_ready: impl Fn() -> bool) -> anyhow::Result<Self> {
+        let path = dir.log_path();
         let log = File::create(&path).with_context(|| format!("cannot write {}", path.display()))?;
         let process = command.stdout(log.try_clone()?).stderr(log).spawn().context("cannot run setpriv")?;
-        let mut daemon = Self { process, dir: home };
+        let mut daemon = Self { process, dir };
         Wait::within(START_TIMEOUT).until(&format!("the server; see {}", path.display()), || {
             if let Some(status) = daemon.process.try_wait()? {
                 bail!("the server exited ({status}); see {}", path.display());

@@ -68,14 +68,14 @@ pub fn run_round(workload: Workload, settings: &[String]) -> anyhow::Result<Roun
 }
 
 fn start(address: SocketAddr, database: &Login) -> anyhow::Result<Daemon> {
-    let home = ServerDir::create("ejabberd", "KILL")?;
-    let file = home.path().join("ejabberd.yml");
+    let dir = ServerDir::create("ejabberd", "KILL")?;
+    let file = dir.path().join("ejabberd.yml");
     std::fs::write(&file, configuration(address, database))?;
-    let mut erl = home.command("erl");
+    let mut erl = dir.command("erl");
     erl.args(ERLANG_FLAGS.split(' ')).env("ERL_LIBS", library_dir().context("ejabberd is not installed")?);
-    erl.env("EJABBERD_CONFIG_PATH", file).env("EJABBERD_LOG_PATH", home.path().join("ejabberd.log"));
+    erl.env("EJABBERD_CONFIG_PATH", file).env("EJABBERD_LOG_PATH", dir.path().join("ejabberd.log"));
     // Connections wait in the backlog until the server has started completely.
-    Daemon::start(home, erl, || TcpStream::connect(address).is_ok())
+    Daemon::start(dir, erl, || TcpStream::connect(address).is_ok())
 }
 
 /// Only the two modules that the workload needs, and no traffic shaping.

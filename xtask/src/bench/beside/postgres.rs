@@ -29,9 +29,9 @@ const SPARE_CONNECTIONS: u32 = 50;
 /// wait while new segments are zeroed.
 const RECYCLE_SEGMENTS_SQL: &str = "do $$ begin for i in 1..12 loop \
     perform pg_logical_emit_message(false, 'bench', 'x'::text); perform pg_switch_wal(); end loop; end $$";
-const TABLE: &str =
+const CREATE_TABLE_SQL: &str =
     "create table messages (id bigserial primary key, conversation integer not null, body text not null)";
-const INSERT: &str = "insert into messages (conversation, body) values (:client_id, :text);\n";
+const INSERT_SQL: &str = "insert into messages (conversation, body) values (:client_id, :text);\n";
 /// The share of transactions whose latency `pgbench` logs. Logging all would slow it down.
 const SAMPLING_RATE: &str = "0.1";
 
@@ -42,10 +42,10 @@ pub fn is_installed() -> bool {
 /// Runs one round on a new server with additional settings, each `NAME=VALUE`.
 pub fn run_round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
     let postgres = Postgres::start(workload.clients, settings)?;
-    let home = postgres.daemon.dir.path();
+    let dir = postgres.daemon.dir.path();
     let login = &postgres.login;
-    login.query(TABLE)?;
-    std::fs::write(home.join("insert.sql"), INSERT)?;
+    login.query(CREATE_TABLE_SQL)?;
+    std::fs::write(dir.join("insert.sql"), INSERT_SQL)?;
     let warm_up = stdout_of(&mut postgres.pgbench(workload.warm_up()))?;
     let mut pgbench = postgres.pgbench(workload);
     pgbench.args(["--log", "--log-prefix", "latency", "--sampling-rate", SAMPLING_RATE]);
@@ -91,20 +91,20 @@ impl Postgres {
         let binaries = bin_dir().context("PostgreSQL is not installed (apt package postgresql)")?;
         let login =
             Login { binaries, port: ports::free_address().port(), password: daemon::random_password()? };
-        let home = ServerDir::create("postgres", STOP_SIGNAL)?;
-        std::fs::write(home.path().join("password"), &login.password)?;
-        let mut initdb = home.command(login.binaries.join("initdb"));
+        let dir = ServerDir::create("postgres", STOP_SIGNAL)?;
+        std::fs::write(dir.path().join("password"), &login.password)?;
+        let mut initdb = dir.command(login.binaries.join("initdb"));
         // SCRAM would spend CPU time on every connection.
         initdb.args(["--auth", "md5", "--pwfile", "password", "--username", "postgres"]);
         stdout_of(initdb.args(["--locale", "C", "--encoding", "UTF8", "--no-sync", "data"]))
             .context("cannot create a PostgreSQL data directory")?;
-        let mut server = home.command(login.binaries.join("postgres"));
+        let mut server = dir.command(login.binaries.join("postgres"));
         server.args(["-D", "data", "-p", &login.port.to_string()]);
         server.args(["-N", &(clients + SPARE_CONNECTIONS).to_string()]);
         for setting in SETTINGS.into_iter().chain(settings.iter().map(String::as_str)) {
             server.args(["-c", setting]);
         }
-        let daemon = Daemon::start(home, server, || login.query("select 1").is_ok())?;
+        let daemon = Daemon::start(dir, server, || login.query("select 1").is_ok())?;
         login.query(RECYCLE_SEGMENTS_SQL)?;
         login.query("checkpoint")?;
         crate::machine::flush_disk()?;

@@ -16,7 +16,7 @@ const SETTINGS: &str =
     "bind 127.0.0.1\nappendonly yes\nappendfsync always\nsave \"\"\nauto-aof-rewrite-percentage 0\n";
 /// Requests per client of a first run, which only estimates the rate.
 const PROBE_REQUESTS: u64 = 100;
-const COUNT_ENTRIES: &str = "local count = 0 \
+const COUNT_ENTRIES_LUA: &str = "local count = 0 \
     for _, key in ipairs(redis.call('keys', 'chat:*')) do count = count + redis.call('xlen', key) end \
     return count";
 
@@ -25,31 +25,31 @@ pub fn is_installed() -> bool {
 }
 
 pub fn run_round(workload: Workload) -> anyhow::Result<Round> {
-    let home = ServerDir::create("redis", "KILL")?;
+    let dir = ServerDir::create("redis", "KILL")?;
     let login = Login::new()?;
     let settings = format!("{SETTINGS}port {}\nrequirepass {}\n", login.port, login.password);
-    std::fs::write(home.path().join("redis.conf"), settings)?;
-    let mut server = home.command("redis-server");
+    std::fs::write(dir.path().join("redis.conf"), settings)?;
+    let mut server = dir.command("redis-server");
     // Cargo sets this for the compiler, and Redis has the same allocator.
     server.arg("redis.conf").env_remove("MALLOC_CONF");
     let is_ready = || login.call(&["ping"]).is_ok_and(|reply| reply.trim() == "PONG");
-    let daemon = Daemon::start(home, server, is_ready)?;
+    let daemon = Daemon::start(dir, server, is_ready)?;
     machine::flush_disk()?;
 
     // redis-benchmark runs for a number of requests, so each run's length comes from the previous rate.
     let rate_of =
         |requests| anyhow::Ok(parse_summary(&stdout_of(&mut login.benchmark(workload, requests))?)?[0]);
-    let lasting = |workload: Workload, rate: f64| (rate * workload.duration.as_secs_f64()).ceil() as u64;
+    let requests_for = |workload: Workload, rate: f64| (rate * workload.duration.as_secs_f64()).ceil() as u64;
     let probe = PROBE_REQUESTS * u64::from(workload.clients);
-    let warm_up = lasting(workload.warm_up(), rate_of(probe)?);
-    let requests = lasting(workload, rate_of(warm_up)?);
+    let warm_up = requests_for(workload.warm_up(), rate_of(probe)?);
+    let requests = requests_for(workload, rate_of(warm_up)?);
     let (printed, cost) = output_while(&mut login.benchmark(workload, requests), |client| {
         CpuCost::measure(workload.duration, || {
             let messages = number_after(&login.call(&["info", "commandstats"])?, "cmdstat_xadd:calls=")?;
             Ok(Sample { messages, server_cpu_secs: daemon.cpu_secs()?, client_cpu_secs: cpu_secs(client)? })
         })
     })?;
-    let entries = login.call(&["eval", COUNT_ENTRIES, "0"])?;
+    let entries = login.call(&["eval", COUNT_ENTRIES_LUA, "0"])?;
     let entries = entries.trim().parse().with_context(|| format!("cannot count the entries: {entries}"))?;
     ensure_stored("stream entries", entries, probe + warm_up + requests)?;
     let [rate, p50, p99] = parse_summary(&printed)?;

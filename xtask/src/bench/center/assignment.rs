@@ -10,22 +10,22 @@ use holdfast_testkit::http::Client;
 use holdfast_testkit::wait::{Wait, now, pause};
 use serde_json::json;
 
-use super::desks::{self, Desks, TIMEOUTS, name};
+use super::desks::{self, Desks, TIMEOUTS, agent_name};
 use super::work::Actor;
 use super::{ROUND, Run, measure_cores, run_at_interval};
 use crate::bench::bench_dir;
 use crate::bench::calls::in_parallel;
 use crate::bench::server::{Center, Server};
 
-const LIMIT: usize = 5;
+const ASSIGN_UP_TO: usize = 5;
 /// The pause between two completions, which equals 864,000 conversations a day.
 const COMPLETION_INTERVAL: Duration = Duration::from_millis(100);
-const SETUP: Wait = Wait::within(Duration::from_secs(120));
+const SETUP_WAIT: Wait = Wait::within(Duration::from_secs(120));
 
 fn configure(agents: usize) -> anyhow::Result<Center> {
     let center = Center::write("assignment", 0, 0)?;
     let text = std::fs::read_to_string(&center.file)?
-        .replace("[queue.load]", &format!("[queue.load]\nassign_up_to = {LIMIT}"))
+        .replace("[queue.load]", &format!("[queue.load]\nassign_up_to = {ASSIGN_UP_TO}"))
         + "[service.mail]\nunit = 'load'\nqueue = 'load'\nasync = true\ninbox = true\n\
            timers = { absent_after = '1s', leave_after = '2s' }\n"
         + &desks::configuration(agents, "load", |_| "load".to_owned());
@@ -41,12 +41,12 @@ fn fill_inbox(server: &Server, key: &str, agents: usize, open: usize) -> anyhow:
     let mut sessions = in_parallel(open - 1, || connect(server.public, ""), create)?;
     let last = format!("/v1/sessions/{}", create(&connect(server.public, ""), 0)?);
     let staff = connect(server.staff, key);
-    SETUP.until("the last conversation in the inbox", || {
+    SETUP_WAIT.until("the last conversation in the inbox", || {
         Ok(staff.get(&last)?["head"].get("inbox").map(drop))
     })?;
-    sessions.truncate(agents * LIMIT);
+    sessions.truncate(agents * ASSIGN_UP_TO);
     let assign = |staff: &Api, number: usize| {
-        staff.act(&sessions[number], "transfer", &json!({"agent": name(number / LIMIT)}))
+        staff.act(&sessions[number], "transfer", &json!({"agent": agent_name(number / ASSIGN_UP_TO)}))
     };
     in_parallel(sessions.len(), || connect(server.staff, key), assign)?;
     Ok(sessions)
@@ -55,7 +55,7 @@ fn fill_inbox(server: &Server, key: &str, agents: usize, open: usize) -> anyhow:
 /// Waits until the statistics have caught up, which shows in a steady use of the CPU.
 fn wait_for_statistics(server: &Server) -> anyhow::Result<()> {
     let mut before = f64::INFINITY;
-    SETUP.until("a steady use of the CPU", || {
+    SETUP_WAIT.until("a steady use of the CPU", || {
         let used = measure_cores(server, ROUND)?;
         let change = std::mem::replace(&mut before, used) - used;
         Ok((used < 0.5 && change.abs() < 0.1).then_some(()))
@@ -64,7 +64,7 @@ fn wait_for_statistics(server: &Server) -> anyhow::Result<()> {
 
 impl Run<'_> {
     pub(super) fn measure_assignment(&mut self, open: usize) -> anyhow::Result<()> {
-        ensure!(open > self.agents * LIMIT, "--open must be more than {LIMIT} times --agents");
+        ensure!(open > self.agents * ASSIGN_UP_TO, "--open must be more than {ASSIGN_UP_TO} times --agents");
         let center = configure(self.agents)?;
         let connections = (self.agents + 500).to_string();
         let settings = [
@@ -79,7 +79,7 @@ impl Run<'_> {
         let assigned = fill_inbox(&server, key, self.agents, open)?;
         eprintln!("--- {} agents", self.agents);
         let measure = |desks: &Desks| self.compare_with_off(&server, key, desks, &assigned);
-        let agents = assigned.len() / LIMIT;
+        let agents = assigned.len() / ASSIGN_UP_TO;
         Desks::start_after(&[server.staff], agents, measure).map(drop)
     }
 
@@ -101,7 +101,10 @@ impl Run<'_> {
         let staff = Client::with_timeouts(server.staff, TIMEOUTS);
         let mine = Api::retrying_busy(staff.clone(), desks.token(0)).get("/v1/inbox?view=mine")?;
         let refilled = mine["entries"].as_array().map_or(0, Vec::len);
-        ensure!(refilled == LIMIT, "the first agent has {refilled} conversations instead of {LIMIT}");
+        ensure!(
+            refilled == ASSIGN_UP_TO,
+            "the first agent has {refilled} conversations instead of {ASSIGN_UP_TO}"
+        );
         let edits =
             json!({"edits": [{"section": "queue", "name": "load", "set": {"assign_up_to": 0}}]}).to_string();
         let headers = [("authorization", &*format!("Bearer {key}")), ("if-match", "1")];
@@ -111,7 +114,7 @@ impl Run<'_> {
         self.record_figure("CPU with assignment", on, "cores", None);
         self.record_figure("CPU without", off, "cores", None);
         self.record_figure("CPU that assignment adds", on - off, "cores", Some(0.1));
-        self.record_figure("failed requests", desks.figures().failures as f64, "", Some(0.0));
+        self.record_figure("failed requests", desks.totals().failures as f64, "", Some(0.0));
         Ok(())
     }
 

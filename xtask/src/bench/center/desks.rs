@@ -19,7 +19,7 @@ use serde_json::Value;
 
 use super::requests::{PageVersion, ReadTrigger};
 use crate::bench::calls::in_parallel;
-use crate::bench::idle::Idle;
+use crate::bench::idle::IdleSocket;
 
 /// Staff per supervisor.
 pub const TEAM_SIZE: usize = 20;
@@ -28,16 +28,16 @@ pub const TIMEOUTS: Timeouts = Timeouts::seconds(5, 10);
 const PASSWORD: &str = "holdfast-demo";
 /// Its hash, with the cheapest parameters.
 const PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
-const SOCKET: &str = "/v1/agents/me/ws?watches=0";
+const SOCKET_PATH: &str = "/v1/agents/me/ws?watches=0";
 const HTTP_CONNECTIONS: usize = 64;
 /// Each tick serves one slice of the sockets.
 const TICK: Duration = Duration::from_millis(10);
 const SLICES: usize = 25;
 /// A page pings after a silent second, which ends at the fourth visit.
 const PING_AFTER: Duration = Duration::from_millis(900);
-const SETUP: Wait = Wait::within(Duration::from_secs(120));
+const SETUP_WAIT: Wait = Wait::within(Duration::from_secs(120));
 
-pub fn name(number: usize) -> String {
+pub fn agent_name(number: usize) -> String {
     format!("desk-{number}")
 }
 
@@ -51,7 +51,7 @@ pub fn configuration(count: usize, unit: &str, queue: impl Fn(usize) -> String) 
     for number in 0..count {
         let roles: &[&str] = if supervises(number) { &["agent", "supervisor"] } else { &["agent"] };
         let keys = format!("queues = ['{}']\ncapacity = 3", queue(number));
-        config.account(&name(number), &format!("Agent {number}"), roles, &keys);
+        config.account(&agent_name(number), &format!("Agent {number}"), roles, &keys);
     }
     config.text()
 }
@@ -80,7 +80,7 @@ type Job = (usize, Instant, Task);
 
 #[derive(Default)]
 struct Desk {
-    socket: Option<Idle>,
+    socket: Option<IdleSocket>,
     /// Each failed connection moves on to the next node.
     node_index: usize,
     attempts: u32,
@@ -100,7 +100,7 @@ impl Desk {
         self.node_index += 1;
         self.attempts += 1;
         let (shortest, idle) =
-            if self.attempts == 1 && *pages != PageVersion::Earlier { (520, 2_500) } else { (20, 0) };
+            if self.attempts == 1 && *pages != PageVersion::V0_4 { (520, 2_500) } else { (20, 0) };
         let longest = (100_u64 << self.attempts.min(6)).min(4_000) + idle;
         self.schedule(Duration::from_millis(shortest) + jitter(self.node_index, longest), Task::Connect);
     }
@@ -126,7 +126,7 @@ struct Shared {
     delays_ms: Mutex<Vec<f64>>,
     reconnects: AtomicU64,
     failures: AtomicU64,
-    bytes: AtomicU64,
+    received_bytes: AtomicU64,
     is_stopped: AtomicBool,
 }
 
@@ -149,11 +149,11 @@ impl Desks {
         let clients = || staff.iter().copied().map(Client::new).collect::<Vec<_>>();
         let sign_in = |clients: &Vec<Client>, number: usize| {
             let client = Api::retrying_busy(clients[number % staff.len()].clone(), "");
-            client.sign_in(&name(number), PASSWORD, Some("bench"), None)
+            client.sign_in(&agent_name(number), PASSWORD, Some("bench"), None)
         };
         let first = PageVersion::detect(&Client::new(staff[0]), &sign_in(&clients(), 0)?)?;
         // In an earlier release's cluster, concurrent sign-ins contend in Paxos until they time out.
-        let in_turn = (matches!(first, PageVersion::Earlier) && staff.len() > 1).then(|| Mutex::new(()));
+        let in_turn = (matches!(first, PageVersion::V0_4) && staff.len() > 1).then(|| Mutex::new(()));
         let tokens = in_parallel(count, clients, |clients, number| {
             let _turn = in_turn.as_ref().map(lock);
             sign_in(clients, number)
@@ -162,7 +162,7 @@ impl Desks {
             PageVersion::detect(&clients[number % staff.len()], &tokens[number])
         };
         let pages = match first {
-            PageVersion::Earlier => vec![PageVersion::Earlier; count],
+            PageVersion::V0_4 => vec![PageVersion::V0_4; count],
             PageVersion::Current(_) => in_parallel(count, clients, load)?,
         };
         let desk = |turn| {
@@ -177,11 +177,11 @@ impl Desks {
             delays_ms: Mutex::default(),
             reconnects: AtomicU64::new(0),
             failures: AtomicU64::new(0),
-            bytes: AtomicU64::new(0),
+            received_bytes: AtomicU64::new(0),
             is_stopped: AtomicBool::new(false),
         }));
         desks.spawn();
-        SETUP.until("the desks' sockets", || Ok((desks.figures().online == count).then_some(())))?;
+        SETUP_WAIT.until("the desks' sockets", || Ok((desks.totals().online == count).then_some(())))?;
         let prepared = prepare(&desks)?;
         (0..count).try_for_each(|number| desks.begin_work(number))?;
         Ok((desks, prepared))
@@ -212,9 +212,9 @@ impl Desks {
             .map_or(Ok(()), |socket| socket.send(self.0.pages[number].follow_frame(supervises(number))))
     }
 
-    pub fn figures(&self) -> DeskTotals {
+    pub fn totals(&self) -> DeskTotals {
         let [reconnects, failures, bytes] =
-            [&self.0.reconnects, &self.0.failures, &self.0.bytes].map(|it| it.load(Relaxed));
+            [&self.0.reconnects, &self.0.failures, &self.0.received_bytes].map(|it| it.load(Relaxed));
         let mut figures = DeskTotals { reconnects, failures, received_bytes: bytes, ..DeskTotals::default() };
         for desk in self.0.desks.iter().map(lock) {
             figures.online += usize::from(desk.socket.is_some() && desk.lost_at.is_none());
@@ -245,15 +245,15 @@ impl Desks {
         }
     }
 
-    pub(super) fn fail(&self, error: &str) {
-        self.0.fail(error);
+    pub(super) fn record_failure(&self, error: &str) {
+        self.0.record_failure(error);
     }
 
     /// The bytes that a desk receives on an occasion, including a new socket's frames up to the first board.
     pub(super) fn downloaded_bytes(&self, number: usize, occasion: ReadTrigger) -> anyhow::Result<usize> {
         let mut bytes = self.0.read(&Client::new(self.0.staff[0]), number, occasion)?;
         if matches!(occasion, ReadTrigger::PageLoad | ReadTrigger::Reconnect) {
-            let mut socket = Idle::open(self.0.staff[0], SOCKET, &self.0.tokens[number])?;
+            let mut socket = IdleSocket::open(self.0.staff[0], SOCKET_PATH, &self.0.tokens[number])?;
             socket.send(self.0.pages[number].follow_frame(false))?;
             Wait::within(TIMEOUTS.response).until("the board", || {
                 let mut has_board = false;
@@ -276,7 +276,7 @@ impl Drop for Desks {
 }
 
 impl Shared {
-    fn fail(&self, error: &str) {
+    fn record_failure(&self, error: &str) {
         if self.failures.fetch_add(1, Relaxed) < 3 && !self.is_stopped.load(Relaxed) {
             eprintln!("    a desk: {error:.300}");
         }
@@ -310,11 +310,11 @@ impl Shared {
     ) -> anyhow::Result<()> {
         let Desk { socket: Some(socket), pings_at, .. } = desk else { return Ok(()) };
         socket.receive(buffer, |frame| {
-            self.bytes.fetch_add(frame.len() as u64, Relaxed);
+            self.received_bytes.fetch_add(frame.len() as u64, Relaxed);
             // A pong arrived right after its ping, and is only read now.
             if !frame.starts_with(b"{\"pong\"") {
                 *pings_at = Some(at + PING_AFTER);
-                self.on_frame(number, frame).unwrap_or_else(|error| self.fail(&error.to_string()));
+                self.on_frame(number, frame).unwrap_or_else(|error| self.record_failure(&error.to_string()));
             }
         })?;
         if pings_at.is_none_or(|due| due <= at) {
@@ -349,18 +349,15 @@ impl Shared {
     }
 
     fn connect(&self, number: usize, address: SocketAddr) {
-        let opened = Idle::open(address, SOCKET, &self.tokens[number]);
+        let opened = IdleSocket::open(address, SOCKET_PATH, &self.tokens[number]);
         let mut desk = lock(&self.desks[number]);
         let Ok(mut socket) = opened else { return desk.reconnect_later(&self.pages[number]) };
         if desk.lost_at.is_some() {
             if socket.send(self.pages[number].follow_frame(supervises(number))).is_err() {
                 return desk.reconnect_later(&self.pages[number]);
             }
-            let delay = if self.pages[number] == PageVersion::Earlier {
-                Duration::ZERO
-            } else {
-                jitter(number, 5_000)
-            };
+            let delay =
+                if self.pages[number] == PageVersion::V0_4 { Duration::ZERO } else { jitter(number, 5_000) };
             desk.schedule(delay, Task::Read(ReadTrigger::Reconnect));
         }
         desk.socket = Some(socket);
@@ -368,7 +365,8 @@ impl Shared {
     }
 
     fn run_read(&self, client: &Client, number: usize, due: Instant, occasion: ReadTrigger) {
-        let result = self.read(client, number, occasion).inspect_err(|error| self.fail(&error.to_string()));
+        let result =
+            self.read(client, number, occasion).inspect_err(|error| self.record_failure(&error.to_string()));
         lock(&self.delays_ms).push(due.elapsed().as_secs_f64() * 1e3);
         let mut desk = lock(&self.desks[number]);
         desk.tasks.extend(occasion.interval().map(|interval| (due + interval, Task::Read(occasion))));
@@ -385,12 +383,12 @@ impl Shared {
     /// Returns the size of the responses.
     fn read(&self, client: &Client, number: usize, occasion: ReadTrigger) -> anyhow::Result<usize> {
         let mut bytes = 0;
-        for path in self.pages[number].paths(occasion, &name(number)) {
+        for path in self.pages[number].paths(occasion, &agent_name(number)) {
             let response = client.send("GET", &path, Some(self.tokens[number].as_str()), None)?;
             ensure!(response.status < 300, "GET {path}: {} {}", response.status, response.body);
             bytes += response.body.len();
         }
-        self.bytes.fetch_add(bytes as u64, Relaxed);
+        self.received_bytes.fetch_add(bytes as u64, Relaxed);
         Ok(bytes)
     }
 }

@@ -151,30 +151,31 @@ fn measure_cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
     Ok((machine::cpu_secs(server.pid())? - before) / began.elapsed().as_secs_f64())
 }
 
-/// Calls `step(0)`, `step(1)` and so on at the interval `every`. `due` is the time of the first call. No call
+/// Calls `step(0)`, `step(1)` and so on at the interval `interval`. `due` is the time of the first call. No call
 /// starts after `end`. Returns the number of calls that succeeded.
 fn run_at_interval(
     desks: &Desks,
-    (mut due, every, end): (Instant, Duration, Instant),
+    (mut due, interval, end): (Instant, Duration, Instant),
     mut step: impl FnMut(usize) -> anyhow::Result<()>,
 ) -> usize {
     let mut number = 0;
     let mut succeeded = 0;
     while due.max(now()) < end {
         pause(due.saturating_duration_since(now()));
-        succeeded += usize::from(step(number).inspect_err(|error| desks.fail(&error.to_string())).is_ok());
-        (number, due) = (number + 1, due + every);
+        succeeded +=
+            usize::from(step(number).inspect_err(|error| desks.record_failure(&error.to_string())).is_ok());
+        (number, due) = (number + 1, due + interval);
     }
     succeeded
 }
 
 impl Run<'_> {
-    /// Records a figure. The limit `most` is not applied to the baseline binary.
-    fn record_figure(&mut self, name: &str, value: f64, unit: &'static str, most: Option<f64>) {
+    /// Records a figure. The limit `max` is not applied to the baseline binary.
+    fn record_figure(&mut self, name: &str, value: f64, unit: &'static str, max: Option<f64>) {
         let binary = if self.is_baseline { "baseline, " } else { "" };
         let name = format!("round {}, {binary}{} agents: {name}", self.round, self.agents);
         eprintln!("    {name}: {value:.2} {unit}");
-        let bound = most.filter(|_| !self.is_baseline).map_or(Bound::None, Bound::AtMost);
+        let bound = max.filter(|_| !self.is_baseline).map_or(Bound::None, Bound::AtMost);
         self.report.bounded(name, value, unit, bound);
     }
 
@@ -211,7 +212,7 @@ impl Run<'_> {
         let quiet = self.run_quiet_phase(node, &desks)?;
         let busy = self.run_busy_phase(node, &desks, &parked)?;
         let memory = machine::anonymous_bytes(server.pid())?;
-        let figures = desks.figures();
+        let figures = desks.totals();
         self.record_figure("memory without desks", empty / 1e6, "MB", None);
         self.record_figure("memory", memory / 1e6, "MB", None);
         self.record_figure("lost sockets", figures.reconnects as f64, "", Some(0.0));
@@ -227,7 +228,7 @@ impl Run<'_> {
             actor.fill_desk(at * AGENTS_PER_FILLED_DESK)
         })?;
         in_parallel(self.agents, actor, |actor, desk| actor.set_ready(desk, !supervises(desk)))?;
-        for (name, occasion, most) in [
+        for (name, trigger, max) in [
             ("page load", ReadTrigger::PageLoad, None),
             ("reconnect", ReadTrigger::Reconnect, Some(100.0)),
             ("picker", ReadTrigger::OpenPicker, Some(100.0)),
@@ -235,9 +236,9 @@ impl Run<'_> {
             for (whose, desk) in [("an agent's", 0), ("a supervisor's", TEAM_SIZE - 1)] {
                 self.record_figure(
                     &format!("{whose} {name}"),
-                    desks.downloaded_bytes(desk, occasion)? as f64 / 1e3,
+                    desks.downloaded_bytes(desk, trigger)? as f64 / 1e3,
                     "KB",
-                    most,
+                    max,
                 );
             }
         }
@@ -256,16 +257,16 @@ impl Run<'_> {
     fn measure_phase(&mut self, name: &str, server: &Server, desks: &Desks) -> anyhow::Result<f64> {
         pause(ROUND);
         desks.take_delays_ms();
-        let before = desks.figures().received_bytes;
-        let used = measure_cores(server, self.phase)?;
-        let bytes = (desks.figures().received_bytes - before) as f64;
+        let before = desks.totals().received_bytes;
+        let cores = measure_cores(server, self.phase)?;
+        let bytes = (desks.totals().received_bytes - before) as f64;
         let delays = desks.take_delays_ms();
         let seconds = self.phase.as_secs_f64();
-        self.record_figure(&format!("{name}, CPU"), used, "cores", Some(1.0));
+        self.record_figure(&format!("{name}, CPU"), cores, "cores", Some(1.0));
         self.record_figure(&format!("{name}, sent to pages"), bytes / 1e6 / seconds, "MB/s", None);
         self.record_figure(&format!("{name}, list reloads"), delays.len() as f64 / seconds, "1/s", None);
         self.record_figure(&format!("{name}, list reload, p99"), p99(delays), "ms", None);
-        Ok(used)
+        Ok(cores)
     }
 
     /// Runs the quiet phase, in which one agent starts or ends a break each second.
@@ -309,7 +310,7 @@ impl Run<'_> {
         };
         std::thread::scope(|scope| {
             let running: Vec<_> = (0..threads).map(|thread| scope.spawn(move || work(thread))).collect();
-            let used = self.measure_phase("busy", server, desks);
+            let cores = self.measure_phase("busy", server, desks);
             let (chats, sends): (Vec<usize>, Vec<Vec<f64>>) =
                 running.into_iter().filter_map(|it| it.join().ok()).unzip();
             self.record_figure(
@@ -319,7 +320,7 @@ impl Run<'_> {
                 None,
             );
             self.record_figure("busy, send, p99", p99(sends.concat()), "ms", None);
-            used
+            cores
         })
     }
 }

@@ -32,8 +32,7 @@ impl ReadTrigger {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PageVersion {
-    /// Those of 0.4.0.
-    Earlier,
+    V0_4,
     /// With the revision of one agent's choices.
     Current(String),
 }
@@ -44,25 +43,25 @@ impl PageVersion {
         let response = staff.send("GET", "/v1/choices?agents=none", Some(token), None)?;
         anyhow::ensure!(response.status == 200, "GET /v1/choices: {} {}", response.status, response.body);
         let revision = response.body.split('"').skip_while(|part| *part != "revision").nth(2);
-        Ok(revision.map_or(Self::Earlier, |revision| Self::Current(revision.to_owned())))
+        Ok(revision.map_or(Self::V0_4, |revision| Self::Current(revision.to_owned())))
     }
 
     pub const fn follow_frame(&self, is_watch_page: bool) -> &'static str {
         match self {
             Self::Current(_) if !is_watch_page => r#"{"op":"follow","what":"board","parts":["queues"]}"#,
-            Self::Current(_) | Self::Earlier => r#"{"op":"follow","what":"board"}"#,
+            Self::Current(_) | Self::V0_4 => r#"{"op":"follow","what":"board"}"#,
         }
     }
 
     /// The paths that an agent's page gets.
-    pub fn paths(&self, occasion: ReadTrigger, agent: &str) -> Vec<String> {
+    pub fn paths(&self, trigger: ReadTrigger, agent: &str) -> Vec<String> {
         let mine = "inbox?view=mine&limit=50";
         let waiting = "inbox?view=waiting&limit=50";
         let below_v1 =
             |paths: &[&str]| -> Vec<String> { paths.iter().map(|path| format!("/v1/{path}")).collect() };
         let Self::Current(revision) = self else {
             let workbin = format!("workbins/agent:{agent}?limit=10");
-            return match occasion {
+            return match trigger {
                 ReadTrigger::PageLoad | ReadTrigger::Reconnect => {
                     below_v1(&["choices", "workbins", workbin.as_str()])
                 }
@@ -75,7 +74,7 @@ impl PageVersion {
             };
         };
         let choices = format!("choices?agents=none&unless={revision}");
-        match occasion {
+        match trigger {
             ReadTrigger::PageLoad => {
                 below_v1(&["choices?agents=none", "colleagues?limit=100", "workbins?agents=none", mine])
             }

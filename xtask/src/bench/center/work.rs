@@ -7,7 +7,7 @@ use holdfast_testkit::http::Client;
 use holdfast_testkit::wait::{Wait, now, pause};
 use serde_json::json;
 
-use super::desks::{Desks, TIMEOUTS, name};
+use super::desks::{Desks, TIMEOUTS, agent_name};
 use super::queue_of;
 use super::requests::ReadTrigger;
 use crate::bench::server::Server;
@@ -49,7 +49,7 @@ impl<'a> Actor<'a> {
     }
 
     fn park(staff: &Api, parked: &Customer, desk: usize) -> anyhow::Result<()> {
-        staff.act(&parked.session, "park", &json!({"workbin": format!("agent:{}", name(desk))}))
+        staff.act(&parked.session, "park", &json!({"workbin": format!("agent:{}", agent_name(desk))}))
     }
 
     /// Gives a desk one chat that stays open and one parked conversation. Returns the parked conversation.
@@ -60,10 +60,10 @@ impl<'a> Actor<'a> {
         Ok(parked)
     }
 
-    /// Runs a ten-message chat that is routed to the team of the desk `team_of`. Appends the latency of each
-    /// send, in milliseconds, to `sends`.
-    pub fn run_chat(&self, team_of: usize, sends: &mut Vec<f64>) -> anyhow::Result<()> {
-        let chat = self.enqueue(team_of)?;
+    /// Runs a ten-message chat that is routed to the team of the desk `team_desk`. Appends the latency of each
+    /// send, in milliseconds, to `latencies_ms`.
+    pub fn run_chat(&self, team_desk: usize, latencies_ms: &mut Vec<f64>) -> anyhow::Result<()> {
+        let chat = self.enqueue(team_desk)?;
         let (desk, reservation) =
             Wait::within(TIMEOUTS.connect).until("an offer", || Ok(self.desks.take_offer(&chat.session)))?;
         let (agent, customer) = (self.agent(desk), self.public.with_key(&chat.token));
@@ -74,7 +74,7 @@ impl<'a> Actor<'a> {
             pause(TYPING_PAUSE);
             let began = now();
             let sent = party.act(&chat.session, "messages", &json!({"text": MESSAGE}));
-            sends.push(began.elapsed().as_secs_f64() * 1e3);
+            latencies_ms.push(began.elapsed().as_secs_f64() * 1e3);
             sent?;
         }
         customer.act(&chat.session, "close", &json!({}))?;
@@ -86,8 +86,8 @@ impl<'a> Actor<'a> {
     pub fn follow_up(&self, desk: usize, parked: &Customer) -> anyhow::Result<()> {
         let agent = self.agent(desk);
         agent.act(&parked.session, "pull", &json!({}))?;
-        for occasion in [ReadTrigger::OpenConversation, ReadTrigger::OpenPicker, ReadTrigger::LoadChanged] {
-            self.desks.trigger(desk, occasion);
+        for trigger in [ReadTrigger::OpenConversation, ReadTrigger::OpenPicker, ReadTrigger::LoadChanged] {
+            self.desks.trigger(desk, trigger);
         }
         agent.act(&parked.session, "messages", &json!({"text": MESSAGE}))?;
         Self::park(&agent, parked, desk)

@@ -20,7 +20,7 @@ const REPLY: &str =
 const OFFER_POLLS_MAX: usize = 20;
 
 /// Returns a configuration with a queue, a service and an agent for each client.
-pub fn center(clients: usize, password_hash: &str, key_hash: &str) -> String {
+pub fn center_config(clients: usize, password_hash: &str, key_hash: &str) -> String {
     let mut config = Config::with_agents("main", password_hash);
     config.table("service_defaults", "leave_message = false\nask_rating = false");
     config.unit("Main").key("bench", &["supervisor"], key_hash);
@@ -48,13 +48,13 @@ impl Client {
         Ok(Self { number, public, agent, conversations: 0 })
     }
 
-    /// Runs the given number of conversations in sequence. `think` is the pause before each step.
-    pub fn run(&mut self, conversations: usize, think: Duration) -> anyhow::Result<()> {
+    /// Runs the given number of conversations in sequence. `think_time` is the pause before each step.
+    pub fn run(&mut self, conversations: usize, think_time: Duration) -> anyhow::Result<()> {
         self.agent.post("/v1/agents/me/state", &json!({"state": "ready"}))?;
-        (0..conversations).try_for_each(|_| self.converse(think))
+        (0..conversations).try_for_each(|_| self.converse(think_time))
     }
 
-    fn converse(&mut self, think: Duration) -> anyhow::Result<()> {
+    fn converse(&mut self, think_time: Duration) -> anyhow::Result<()> {
         self.conversations += 1;
         let email = format!("kim.{}.{}@example.com", self.number, self.conversations);
         let contact = json!({"name": "Kim Lee", "email": email});
@@ -74,7 +74,7 @@ impl Client {
         steps.push((customer, path("close"), json!({})));
         steps.push((agent, path("conclude"), json!({"disposition": "solved"})));
         for (step, (party, path, mut body)) in steps.into_iter().enumerate() {
-            pause(think);
+            pause(think_time);
             body["id"] = format!("{:016x}{step:016x}", self.conversations).into();
             party.post(&path, &body)?;
         }

@@ -105,14 +105,14 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         }
     }
     for (index, (name, _, _, rounds)) in releases.iter().enumerate() {
-        for (at, (what, unit)) in FIGURES.into_iter().enumerate() {
+        for (at, (figure, unit)) in FIGURES.into_iter().enumerate() {
             let value = median(&rounds.iter().map(|figures| figures[at]).collect::<Vec<_>>());
-            let bound = if what == "statements" && index == 0 {
+            let bound = if figure == "statements" && index == 0 {
                 Bound::AtMost(STATEMENTS_PER_SESSION_MAX)
             } else {
                 Bound::None
             };
-            report.bounded(format!("{name}: {what} per conversation"), value, unit, bound);
+            report.bounded(format!("{name}: {figure} per conversation"), value, unit, bound);
         }
         let rate = median(&rounds.iter().map(conversations_per_cpu_sec).collect::<Vec<_>>());
         report.headline(format!("{name}: conversations per CPU second"), rate, "1/s");
@@ -179,7 +179,10 @@ impl Nodes {
             testbed::plan_cluster(bench_dir().join("conversations"), (binary.to_owned(), store), count)?;
         let (key, key_hash) = key::generate(binary)?;
         let file = bench_dir().join("conversations.toml");
-        std::fs::write(&file, client::center(args.clients, &center::password_hash(binary)?, &key_hash))?;
+        std::fs::write(
+            &file,
+            client::center_config(args.clients, &center::password_hash(binary)?, &key_hash),
+        )?;
         Ok(Self { cluster: testbed::start_cluster(plan, &file)?.0, api_key: key })
     }
 

@@ -8,14 +8,14 @@ use super::summary::{Series, format_thousands};
 const WIDTH: u32 = 780;
 /// Height of the title, and of each system's row.
 const TITLE_HEIGHT: usize = 68;
-const ROW: usize = 56;
+const ROW_HEIGHT: usize = 56;
 /// The x coordinate at which the bars start, and the length of the fastest round's bar.
 const BARS_LEFT: f64 = 150.0;
-const LONGEST: f64 = 540.0;
+const MAX_BAR_WIDTH: f64 = 540.0;
 
 /// Renders the chart, with `conditions` below its title.
 pub fn render(conditions: &str, all: &[Series]) -> String {
-    let height = TITLE_HEIGHT + ROW * all.len();
+    let height = TITLE_HEIGHT + ROW_HEIGHT * all.len();
     let mut svg = format!(
         r##"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" font-family="sans-serif" font-size="14">
 <title>Durable messages per second</title>
@@ -26,7 +26,7 @@ pub fn render(conditions: &str, all: &[Series]) -> String {
     );
     let fastest = all.iter().map(|series| series.min_median_max_rates()[2]).fold(1.0, f64::max);
     for (index, series) in all.iter().enumerate() {
-        let [from, length, to] = series.min_median_max_rates().map(|rate| rate / fastest * LONGEST);
+        let [from, length, to] = series.min_median_max_rates().map(|rate| rate / fastest * MAX_BAR_WIDTH);
         let name = series.system.name();
         let work = series.system.work_per_message();
         let rate = format_thousands(series.min_median_max_rates()[1]);
@@ -42,7 +42,7 @@ pub fn render(conditions: &str, all: &[Series]) -> String {
 <text y="39" font-size="10.5" fill="#555">{work}</text>
 </g>
 "##,
-            TITLE_HEIGHT + ROW * index,
+            TITLE_HEIGHT + ROW_HEIGHT * index,
             to + 8.0
         );
     }

@@ -197,7 +197,7 @@ fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Ro
 
 /// Runs one round on a new Holdfast node. The configuration uses only keys that the first release supports.
 fn run_holdfast_round(binary: &Path, workload: Workload) -> anyhow::Result<Round> {
-    let center = sends::center("peers", workload.clients)?;
+    let center = sends::write_center("peers", workload.clients)?;
     let server = Server::start_binary(binary, &bench_dir().join("peers-node"), &center, (true, &[]))?;
     machine::flush_disk()?;
     Ok(sends::measure(&server, workload, 1)?.round)

@@ -22,7 +22,8 @@ use crate::report::{Bound, Report};
 
 /// The history fills this local year: 364 whole days and the day of its end.
 const YEAR_QUERY: &str = "from=2025-01-01&to=2025-12-31&zone=Europe/Berlin";
-const HISTORY: [&str; 5] = ["--sample-data", "--sample-days", "364", "--sample-end", "2025-12-31T22:59:00Z"];
+const SAMPLE_ARGS: [&str; 5] =
+    ["--sample-data", "--sample-days", "364", "--sample-end", "2025-12-31T22:59:00Z"];
 
 /// The longest wait for generating, backfilling or indexing.
 const SETUP_TIMEOUT: Duration = Duration::from_secs(6 * 3600);
@@ -73,8 +74,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let node = store.start(true)?;
     node.wait_for_index(args.conversations)?;
     report.headline("index size", directory_bytes(&store.index) / 1e6, "MB");
-    requests::searches(&node, args.rounds, &mut report)?;
-    requests::reports(&node, args.rounds, &mut report)?;
+    requests::measure_searches(&node, args.rounds, &mut report)?;
+    requests::measure_reports(&node, args.rounds, &mut report)?;
     report.figure("anonymous memory after all requests", node.memory()? / 1e6, "MB");
     node.server.stop()?;
     Ok(report)
@@ -92,7 +93,7 @@ impl Store {
         eprintln!("--- starting a node {} search", if has_index { "with" } else { "without" });
         let count = self.conversations.to_string();
         let arguments: Vec<&OsStr> =
-            HISTORY.into_iter().chain(["--sample-conversations", &count]).map(OsStr::new).collect();
+            SAMPLE_ARGS.into_iter().chain(["--sample-conversations", &count]).map(OsStr::new).collect();
         let settings = [("HOLDFAST_SEARCH__INDEX", if has_index { "true" } else { "false" })];
         let mut progress = Progress::start();
         let waiting =
@@ -155,17 +156,18 @@ impl Node {
                 progress.began.elapsed() < SETUP_TIMEOUT,
                 "the backfill has not finished after {SETUP_TIMEOUT:?}"
             );
-            let counted = || self.closed().map_or_else(|error| error.to_string(), |count| count.to_string());
+            let counted =
+                || self.closed_count().map_or_else(|error| error.to_string(), |count| count.to_string());
             progress.print(|| format!("counted {} of {conversations}", counted()));
             pause(Duration::from_millis(500));
         }
         let elapsed = progress.began.elapsed();
-        let closed = self.closed()?;
+        let closed = self.closed_count()?;
         ensure!(closed == conversations, "the year's report has {closed} of {conversations} conversations");
         Ok(elapsed)
     }
 
-    fn closed(&self) -> anyhow::Result<u64> {
+    fn closed_count(&self) -> anyhow::Result<u64> {
         let report = self.get(&format!("/v1/statistics?{YEAR_QUERY}&metrics=closed"))?;
         report["total"]["metrics"]["closed"].as_u64().context("the report has no total")
     }
@@ -208,18 +210,18 @@ impl Node {
 
 struct Progress {
     began: Instant,
-    printed: Instant,
+    printed_at: Instant,
 }
 
 impl Progress {
     fn start() -> Self {
-        Self { began: now(), printed: now() }
+        Self { began: now(), printed_at: now() }
     }
 
     fn print(&mut self, state: impl FnOnce() -> String) {
-        if self.printed.elapsed() >= PROGRESS_EVERY {
+        if self.printed_at.elapsed() >= PROGRESS_EVERY {
             eprintln!("{:>6} s  {}", self.began.elapsed().as_secs(), state());
-            self.printed = now();
+            self.printed_at = now();
         }
     }
 }

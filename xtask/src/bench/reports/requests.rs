@@ -51,13 +51,13 @@ const SEARCHES: [(&str, &[&str]); 4] = [
     ),
 ];
 
-const CHART: &str = "offered,answered,abandoned,timed_out,service_level,asa,abandon_rate,aht,csat";
+const CHART_METRICS: &str = "offered,answered,abandoned,timed_out,service_level,asa,abandon_rate,aht,csat";
 
 /// Reports over the whole year: a name, a selection, and metrics like those of the report page.
 const REPORTS: [(&str, &str, &str); 4] = [
-    ("overview chart", "step=day", CHART),
+    ("overview chart", "step=day", CHART_METRICS),
     ("heat map", "step=weekday_hour", "offered,service_level,asa,abandoned"),
-    ("one queue's chart", "queue=support&step=day", CHART),
+    ("one queue's chart", "queue=support&step=day", CHART_METRICS),
     (
         "agents table",
         "of=agent",
@@ -83,7 +83,7 @@ fn percentile(times: &mut [f64], percent: usize) -> anyhow::Result<f64> {
     times.get(rank.saturating_sub(1)).copied().context("no request was timed")
 }
 
-pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
+pub(super) fn measure_searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("--- searching");
     let client = Client::new(node.server.staff);
     let mut all = Vec::new();
@@ -105,7 +105,7 @@ pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow:
     Ok(())
 }
 
-pub(super) fn reports(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
+pub(super) fn measure_reports(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("--- requesting reports");
     let client = Client::new(node.server.staff);
     for (name, selection, metrics) in REPORTS {

@@ -8,7 +8,7 @@ use super::seen::PanelSeries;
 /// The colors of the series. With more series than colors, the colors repeat.
 const COLORS: [&str; 8] =
     ["#73bf69", "#f2cc0c", "#5794f2", "#ff780a", "#f2495c", "#b877d9", "#8ab8ff", "#c0d8ff"];
-const DIM: &str = "#8e8e99";
+const DIM_COLOR: &str = "#8e8e99";
 
 /// A panel's position and size, and the time range of its data.
 #[derive(Debug, Clone, Copy)]
@@ -17,7 +17,7 @@ pub struct Frame {
     pub y: f64,
     pub width: f64,
     pub height: f64,
-    pub time: (f64, f64),
+    pub time_range: (f64, f64),
     pub time_unit: &'static str,
 }
 
@@ -35,8 +35,8 @@ impl Frame {
         }
     }
 
-    fn at(self, (time, value): (f64, f64), top: f64) -> (f64, f64) {
-        let (from, to) = self.time;
+    fn to_pixels(self, (time, value): (f64, f64), top: f64) -> (f64, f64) {
+        let (from, to) = self.time_range;
         let across = (time - from) / (to - from).max(1.0);
         (self.x + across * self.width, self.y + self.height * (1.0 - value.max(0.0) / top))
     }
@@ -46,7 +46,7 @@ pub fn format_value(number: f64, unit: &str) -> String {
     let scaled = |steps: &[(f64, &str)]| {
         let (by, name) =
             steps.iter().find(|(by, _)| number.abs() >= *by).or(steps.last()).copied().unwrap_or((1.0, ""));
-        format!("{}{name}", short(number / by))
+        format!("{}{name}", format_number(number / by))
     };
     match unit {
         _ if number == 0.0 => "0".to_owned(),
@@ -57,15 +57,15 @@ pub fn format_value(number: f64, unit: &str) -> String {
             (1024.0, " KiB"),
             (1.0, " B"),
         ]),
-        "percentunit" => format!("{} %", short(number * 100.0)),
-        "reqps" | "wps" | "ops" => format!("{}/s", short(number)),
-        "cpm" => format!("{}/min", short(number)),
-        _ if number.abs() >= 1e4 => format!("{}k", short(number / 1e3)),
-        _ => short(number),
+        "percentunit" => format!("{} %", format_number(number * 100.0)),
+        "reqps" | "wps" | "ops" => format!("{}/s", format_number(number)),
+        "cpm" => format!("{}/min", format_number(number)),
+        _ if number.abs() >= 1e4 => format!("{}k", format_number(number / 1e3)),
+        _ => format_number(number),
     }
 }
 
-fn short(number: f64) -> String {
+fn format_number(number: f64) -> String {
     let digits = if number.abs() >= 100.0 || number.fract().abs() < 1e-9 {
         0
     } else if number.abs() >= 1.0 {
@@ -80,10 +80,10 @@ pub fn draw_lines(out: &mut String, lines: &[PanelSeries], unit: &str, frame: Fr
     let inner = frame.plot_area();
     let top = draw_grid(out, highest(lines), unit, inner);
     for (line, color) in lines.iter().zip(COLORS.iter().cycle()) {
-        let points = path(line.points.iter().map(|point| inner.at(*point, top)));
+        let points = path(line.points.iter().map(|point| inner.to_pixels(*point, top)));
         let _ = writeln!(out, "<path d=\"{points}\" fill=\"none\" stroke=\"{color}\" stroke-width=\"1.3\"/>");
     }
-    legend(out, lines, frame);
+    draw_legend(out, lines, frame);
 }
 
 pub fn draw_stacked(out: &mut String, lines: &[PanelSeries], unit: &str, frame: Frame) {
@@ -102,13 +102,13 @@ pub fn draw_stacked(out: &mut String, lines: &[PanelSeries], unit: &str, frame: 
     }
     let top = draw_grid(out, below.iter().copied().fold(0.0, f64::max), unit, inner);
     for ((below, above), color) in layers.iter().zip(COLORS.iter().cycle()) {
-        let at = |(time, value): (&f64, &f64)| inner.at((*time, *value), top);
+        let at = |(time, value): (&f64, &f64)| inner.to_pixels((*time, *value), top);
         let edge = path(times.iter().zip(above).map(at));
         let area = path(times.iter().zip(above).map(at).chain(times.iter().zip(below).rev().map(at)));
         let _ = writeln!(out, "<path d=\"{area}Z\" fill=\"{color}\" fill-opacity=\"0.35\"/>");
         let _ = writeln!(out, "<path d=\"{edge}\" fill=\"none\" stroke=\"{color}\"/>");
     }
-    legend(out, lines, frame);
+    draw_legend(out, lines, frame);
 }
 
 /// Draws bars for the periods in which each series was 1.
@@ -117,10 +117,10 @@ pub fn draw_timeline(out: &mut String, lines: &[PanelSeries], frame: Frame) {
     let height = inner.height / lines.len().max(1) as f64;
     for (at, line) in lines.iter().enumerate() {
         let y = inner.y + height * at as f64;
-        draw_text(out, frame.x + 10.0, y + height / 2.0 + 4.0, 11, DIM, &line.legend);
-        for (from, to) in active_periods(line, inner.time.1) {
-            let from = inner.at((from, 0.0), 1.0).0;
-            let to = inner.at((to, 0.0), 1.0).0;
+        draw_text(out, frame.x + 10.0, y + height / 2.0 + 4.0, 11, DIM_COLOR, &line.legend);
+        for (from, to) in active_periods(line, inner.time_range.1) {
+            let from = inner.to_pixels((from, 0.0), 1.0).0;
+            let to = inner.to_pixels((to, 0.0), 1.0).0;
             let width = to - from;
             let height = height * 0.8;
             let _ = writeln!(
@@ -167,31 +167,38 @@ fn draw_grid(out: &mut String, highest: f64, unit: &str, inner: Frame) -> f64 {
     let step = if highest <= 0.0 { 0.25 } else { step };
     for line in 0..=4 {
         let value = step * f64::from(line);
-        let (x, y) = inner.at((inner.time.0, value), step * 4.0);
+        let (x, y) = inner.to_pixels((inner.time_range.0, value), step * 4.0);
         let right = x + inner.width;
         let _ = writeln!(out, "<path d=\"M{x:.0} {y:.1}L{right:.0} {y:.1}\" stroke=\"#2a2d33\"/>");
-        draw_text(out, inner.x - 58.0, y + 4.0, 11, DIM, &self::format_value(value, unit));
+        draw_text(out, inner.x - 58.0, y + 4.0, 11, DIM_COLOR, &self::format_value(value, unit));
     }
     draw_time_axis(out, inner);
     step * 4.0
 }
 
 fn draw_time_axis(out: &mut String, inner: Frame) {
-    let length = inner.time.1 - inner.time.0;
+    let length = inner.time_range.1 - inner.time_range.0;
     for part in 0..4 {
         let time = length * f64::from(part) / 4.0;
         let x = inner.x + inner.width * f64::from(part) / 4.0;
-        draw_text(out, x, inner.y + inner.height + 14.0, 10, DIM, &format!("{time:.0} {}", inner.time_unit));
+        draw_text(
+            out,
+            x,
+            inner.y + inner.height + 14.0,
+            10,
+            DIM_COLOR,
+            &format!("{time:.0} {}", inner.time_unit),
+        );
     }
 }
 
-fn legend(out: &mut String, lines: &[PanelSeries], frame: Frame) {
+fn draw_legend(out: &mut String, lines: &[PanelSeries], frame: Frame) {
     let mut x = frame.x + 12.0;
     let y = frame.y + frame.height - 9.0;
     for (line, color) in lines.iter().zip(COLORS.iter().cycle()) {
         let width = line.legend.len() as f64 * 6.2 + 26.0;
         if x + width > frame.x + frame.width {
-            return draw_text(out, x, y, 11, DIM, "…");
+            return draw_text(out, x, y, 11, DIM_COLOR, "…");
         }
         let _ = writeln!(
             out,

@@ -56,20 +56,20 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
     let (store, _servers) = ensure_store()?;
     store.apply_schema(&binary, true)?;
-    let people = people();
+    let options = load_options();
     let simulator = Simulator::start(&args.program.simulator_path()?, 0, 1)?;
     let plan = Plan::allocate(folder.join("cluster"), (binary, store), 3)?;
-    let cluster = start_cluster(&folder, &people, plan, &messaging::configuration(&simulator)?)?;
+    let cluster = start_cluster(&folder, &options, plan, &messaging::configuration(&simulator)?)?;
     simulator.set_webhook_targets(cluster.0.edges().map(|edge| edge.slot.public()))?;
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
     let targets: Vec<_> = nodes.map(|node| (node.slot.name(), node.slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets, 1)?;
     let from = prometheus.query_instant("time()")?.context("cannot get the time from Prometheus")?;
-    run_load_with_faults(args, &cluster.0, &people, &folder, &simulator)?;
+    run_load_with_faults(args, &cluster.0, &options, &folder, &simulator)?;
     prometheus.wait_for_result("holdfast:slo_budget:left30d")?;
     let to = prometheus.query_instant("time()")?.context("cannot get the time from Prometheus")?;
-    let seen = seen::evaluate(&prometheus, (from, to))?;
-    for board in seen.iter().filter(|_| args.pictures) {
+    let boards = seen::evaluate(&prometheus, (from, to))?;
+    for board in boards.iter().filter(|_| args.pictures) {
         let file = step::repo_root()
             .join("docs/runbook/pictures")
             .join(format!("dashboard-{}.svg", board.board.name));
@@ -80,7 +80,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-pub(super) fn people() -> LoadOptions {
+pub(super) fn load_options() -> LoadOptions {
     LoadOptions {
         sessions: 40,
         rate: 40.0,
@@ -109,7 +109,7 @@ fn ensure_store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::
 /// Starts three nodes and one edge, with TLS between the nodes.
 fn start_cluster(
     folder: &Path,
-    people: &LoadOptions,
+    options: &LoadOptions,
     mut plan: Plan,
     tables: &str,
 ) -> anyhow::Result<KillGuard> {
@@ -122,7 +122,7 @@ fn start_cluster(
     plan.has_peer_tls = true;
     plan.set_edges(1);
     let file = folder.join("center.toml");
-    center::write(&plan.binary, &file, people.sessions, people.agents)?;
+    center::write(&plan.binary, &file, options.sessions, options.agents)?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
     plan.center_file = std::path::absolute(file)?;
     plan.save()?;
@@ -138,20 +138,20 @@ fn start_cluster(
 fn run_load_with_faults(
     args: &Args,
     cluster: &Cluster,
-    people: &LoadOptions,
+    options: &LoadOptions,
     folder: &Path,
     simulator: &Simulator,
 ) -> anyhow::Result<()> {
     let time = Duration::from_secs(args.seconds);
-    let mut play = LoadProcess::start(cluster, people, None, &folder.join("history.jsonl"))?;
-    play.wait_for_acks(cluster, f64::from(people.sessions))?;
+    let mut load = LoadProcess::start(cluster, options, None, &folder.join("history.jsonl"))?;
+    load.wait_for_acks(cluster, f64::from(options.sessions))?;
     let mut customers = 0;
     let mut chat = |time: Duration| {
         let began = now();
         while began.elapsed() < time {
             customers += 1;
             messaging::send_as_customer(simulator, customers)?;
-            play.wait(NEW_CUSTOMER_INTERVAL)?;
+            load.wait(NEW_CUSTOMER_INTERVAL)?;
         }
         anyhow::Ok(())
     };
@@ -165,7 +165,7 @@ fn run_load_with_faults(
     cluster.start(KILLED_NODE)?;
     ready::wait_until_settled(cluster)?;
     chat(time)?;
-    let (is_ok, verdict) = play.finish()?;
+    let (is_ok, verdict) = load.finish()?;
     ensure!(is_ok, "{verdict}");
     eprintln!("    {verdict}");
     Ok(())

@@ -11,23 +11,32 @@ const WIDTH: f64 = 1440.0;
 const GAP: f64 = 8.0;
 /// The heights of the title, a row heading, a number panel and a graph panel.
 const TITLE_HEIGHT: f64 = 44.0;
-const ROW: f64 = 30.0;
-const NUMBER: f64 = 92.0;
-const GRAPH: f64 = 220.0;
+const ROW_HEIGHT: f64 = 30.0;
+const NUMBER_HEIGHT: f64 = 92.0;
+const GRAPH_HEIGHT: f64 = 220.0;
 
-pub fn draw(seen: &BoardData, time: (f64, f64)) -> String {
+pub fn draw(data: &BoardData, time: (f64, f64)) -> String {
     let mut body = String::new();
     let mut y = TITLE_HEIGHT;
-    let mut panels = seen.panels.iter();
-    for row in seen.board.rows {
+    let mut panels = data.panels.iter();
+    for row in data.board.rows {
         draw_text(&mut body, GAP * 2.0, y + 20.0, 14, "#ccccdc", row.title);
-        y += ROW;
+        y += ROW_HEIGHT;
         let width = (WIDTH - GAP) / row.panels.len() as f64;
-        let height =
-            if row.panels.iter().all(|panel| panel.shape == PanelKind::Number) { NUMBER } else { GRAPH };
+        let height = if row.panels.iter().all(|panel| panel.kind == PanelKind::Number) {
+            NUMBER_HEIGHT
+        } else {
+            GRAPH_HEIGHT
+        };
         for (at, (panel, lines)) in row.panels.iter().zip(panels.by_ref()).enumerate() {
-            let frame =
-                Frame { x: GAP + width * at as f64, y, width: width - GAP, height, time, time_unit: "s" };
+            let frame = Frame {
+                x: GAP + width * at as f64,
+                y,
+                width: width - GAP,
+                height,
+                time_range: time,
+                time_unit: "s",
+            };
             draw_panel(&mut body, panel, lines, frame);
         }
         y += height + GAP;
@@ -36,7 +45,7 @@ pub fn draw(seen: &BoardData, time: (f64, f64)) -> String {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {y}\" font-family=\"Inter, Helvetica, Arial, sans-serif\">\n\
          <rect width=\"100%\" height=\"100%\" fill=\"#111217\"/>\n"
     );
-    draw_text(&mut out, GAP * 2.0, 28.0, 18, "#ffffff", &format!("Holdfast / {}", seen.board.title));
+    draw_text(&mut out, GAP * 2.0, 28.0, 18, "#ffffff", &format!("Holdfast / {}", data.board.title));
     out + &body + "</svg>\n"
 }
 
@@ -50,7 +59,7 @@ fn draw_panel(out: &mut String, panel: &Panel, lines: &[PanelSeries], frame: Fra
     if lines.is_empty() {
         return draw_text(out, x + 10.0, y + height / 2.0 + 8.0, 13, "#6e7077", "no data");
     }
-    match panel.shape {
+    match panel.kind {
         PanelKind::Number => {
             let last = lines.first().and_then(|line| line.points.last()).map_or(0.0, |(_, value)| *value);
             let color = if panel.red_from.is_some_and(|red| last >= red) { "#f2495c" } else { "#73bf69" };
@@ -62,8 +71,8 @@ fn draw_panel(out: &mut String, panel: &Panel, lines: &[PanelSeries], frame: Fra
     }
 }
 
-pub fn draw_text(out: &mut String, x: f64, y: f64, size: u8, color: &str, words: &str) {
-    let words = words.replace('&', "&amp;").replace('<', "&lt;");
+pub fn draw_text(out: &mut String, x: f64, y: f64, size: u8, color: &str, text: &str) {
+    let text = text.replace('&', "&amp;").replace('<', "&lt;");
     let _ =
-        writeln!(out, "<text x=\"{x:.0}\" y=\"{y:.0}\" font-size=\"{size}\" fill=\"{color}\">{words}</text>");
+        writeln!(out, "<text x=\"{x:.0}\" y=\"{y:.0}\" font-size=\"{size}\" fill=\"{color}\">{text}</text>");
 }

@@ -44,7 +44,7 @@ impl Prometheus {
         std::fs::create_dir_all(&data)?;
         let address = ports::free_address();
         let config = data.join("prometheus.yml");
-        std::fs::write(&config, settings(targets, scrape_seconds))?;
+        std::fs::write(&config, config_yaml(targets, scrape_seconds))?;
         let log = File::create(folder.join("prometheus.log"))?;
         eprintln!(
             "--- start Prometheus at http://{address}; its log is {}",
@@ -77,10 +77,10 @@ impl Prometheus {
     pub fn call_api(&self, route: &str, parameters: &[(&str, &str)]) -> anyhow::Result<Value> {
         let parameters: Vec<_> =
             parameters.iter().map(|(name, value)| format!("{name}={}", percent_encode(value))).collect();
-        let answer = probe(self.address, &format!("/api/v1/{route}?{}", parameters.join("&")), None)?.body;
-        let mut answer: Value = serde_json::from_str(&answer).context("the response is not JSON")?;
-        ensure!(answer["status"] == "success", "{}", answer["error"].as_str().unwrap_or("no reason"));
-        Ok(answer["data"]["result"].take())
+        let response = probe(self.address, &format!("/api/v1/{route}?{}", parameters.join("&")), None)?.body;
+        let mut response: Value = serde_json::from_str(&response).context("the response is not JSON")?;
+        ensure!(response["status"] == "success", "{}", response["error"].as_str().unwrap_or("no reason"));
+        Ok(response["data"]["result"].take())
     }
 
     /// Returns the current value of a query, or `None` if the result is empty or not finite.
@@ -120,7 +120,7 @@ fn number(value: &Value) -> Option<f64> {
     value.as_str()?.parse().ok().filter(|number: &f64| number.is_finite())
 }
 
-fn settings(targets: &[Target], scrape_seconds: u32) -> String {
+fn config_yaml(targets: &[Target], scrape_seconds: u32) -> String {
     let one = |(name, address): &Target| {
         format!("      - {{targets: [\"{address}\"], labels: {{instance: {name}}}}}\n")
     };
@@ -136,8 +136,8 @@ fn settings(targets: &[Target], scrape_seconds: u32) -> String {
 }
 
 fn percent_encode(text: &str) -> String {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
+    let is_unreserved = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
     text.bytes()
-        .map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })
+        .map(|byte| if is_unreserved(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })
         .collect()
 }

@@ -28,7 +28,7 @@ pub struct BoardData {
 /// Runs every panel's queries. Fails if a query returns no data. Panels marked as `quiet` are exempt, because
 /// they have no data in a healthy cluster.
 pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<BoardData>> {
-    let mut wrong = Vec::new();
+    let mut errors = Vec::new();
     let mut all = Vec::new();
     for board in boards::ALL {
         println!("{}", board.title);
@@ -37,12 +37,12 @@ pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec
             let (lines, findings) = query_panel(prometheus, &board, panel, time);
             let summary = match (findings.first(), panel.no_data_reason) {
                 (None, _) => format!("{} series", lines.len()),
-                (Some(_), Some(why)) => format!("no data: {why}"),
+                (Some(_), Some(reason)) => format!("no data: {reason}"),
                 (Some(finding), None) => finding.clone(),
             };
             println!("  {:<36} {summary}", panel.title);
             if panel.no_data_reason.is_none() {
-                wrong.extend(
+                errors.extend(
                     findings.into_iter().map(|one| format!("{}, {}: {one}", board.title, panel.title)),
                 );
             }
@@ -53,7 +53,7 @@ pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec
     let fired = prometheus.query_range("ALERTS{alertstate=\"firing\"}", time.0, time.1, 1)?;
     let fired: BTreeSet<_> = fired.iter().filter_map(|(labels, _)| labels["alertname"].as_str()).collect();
     println!("alerts that fired: {}", Vec::from_iter(fired).join(", "));
-    ensure!(wrong.is_empty(), "{} queries returned no data:\n{}", wrong.len(), wrong.join("\n"));
+    ensure!(errors.is_empty(), "{} queries returned no data:\n{}", errors.len(), errors.join("\n"));
     println!("every panel has data");
     Ok(all)
 }
@@ -76,14 +76,14 @@ fn query_panel(
         );
         match prometheus.query_range(&text, from, to, step) {
             Ok(found) if found.is_empty() => findings.push(format!("no data for {text}")),
-            Ok(found) => lines.extend(found.into_iter().map(|one| named(legend, one))),
+            Ok(found) => lines.extend(found.into_iter().map(|one| with_legend(legend, one))),
             Err(error) => findings.push(format!("{error:#}: {text}")),
         }
     }
     (lines, findings)
 }
 
-fn named(legend: &str, (labels, points): Series) -> PanelSeries {
+fn with_legend(legend: &str, (labels, points): Series) -> PanelSeries {
     let labels = labels.as_object().into_iter().flatten();
     let name = labels.fold(legend.to_owned(), |name, (label, value)| {
         name.replace(&format!("{{{{{label}}}}}"), value.as_str().unwrap_or_default())

@@ -62,7 +62,7 @@ enum Fault {
 
 struct Drill<'a> {
     cluster: &'a Cluster,
-    cuts: &'a Partitioner,
+    partitioner: &'a Partitioner,
     admin_key: &'a str,
     shop: &'a Shop,
     clients: Clients,
@@ -84,11 +84,17 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     std::fs::write(&file, shop.configuration(&center::password_hash(&binary)?))?;
     let mut plan = testbed::plan_cluster(home.join("cluster"), (binary, store), NODES)?;
     plan.has_own_group_ids = true;
-    let cuts = Partitioner::install(&plan)?;
+    let partitioner = Partitioner::install(&plan)?;
     let (guard, key) = testbed::start_cluster(plan, &file)?;
     let clients = Clients::sign_in(&guard.0)?;
-    let mut drill =
-        Drill { cluster: &guard.0, cuts: &cuts, admin_key: &key, shop: &shop, clients, orders: Vec::new() };
+    let mut drill = Drill {
+        cluster: &guard.0,
+        partitioner: &partitioner,
+        admin_key: &key,
+        shop: &shop,
+        clients,
+        orders: Vec::new(),
+    };
 
     drill.restore(&cassandra, &home.join("backup")).context("in the restore")?;
     let mut evidence = drill.take_evidence()?;
@@ -101,7 +107,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         // Three faults on three nodes: the offset gives each fault every victim.
         let victim = 1 + u8::try_from((round + round / FAULTS.len()) % usize::from(NODES))?;
         eprintln!("--- round {} of {rounds}: {fault:?} node {victim} at {step:?}", round + 1);
-        drill.round(writes, step, fault, victim).with_context(|| format!("{fault:?} at {step:?}"))?;
+        drill.run_round(writes, step, fault, victim).with_context(|| format!("{fault:?} at {step:?}"))?;
     }
     evidence.extend(drill.take_evidence()?);
     // A request may have arrived late, or again after the restore.
@@ -118,7 +124,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 }
 
 impl Drill<'_> {
-    fn round(&mut self, writes: u32, step: HoldPoint, fault: Fault, victim: u8) -> anyhow::Result<()> {
+    fn run_round(&mut self, writes: u32, step: HoldPoint, fault: Fault, victim: u8) -> anyhow::Result<()> {
         let others = [
             (Kind::Idempotent, writes.div_ceil(5)),
             (Kind::Failing, 4),
@@ -158,7 +164,7 @@ impl Drill<'_> {
         match fault {
             Fault::Kill => node.kill()?,
             Fault::Freeze => node.pause()?,
-            Fault::Partition => self.cuts.cut(&self.cluster.plan, victim, &[CutTarget::Peers])?,
+            Fault::Partition => self.partitioner.cut(&self.cluster.plan, victim, &[CutTarget::Peers])?,
         }
         STEP_WAIT.retry("the takeover", || {
             let owners = self.owners(victim % NODES + 1)?;
@@ -170,12 +176,12 @@ impl Drill<'_> {
         })?;
         pause(FAULT_TIME_AFTER_TAKEOVER);
         self.shop.release();
-        self.cuts.heal()?;
+        self.partitioner.heal()?;
         self.cluster.start_all()
     }
 
-    fn owners(&self, asked: u8) -> anyhow::Result<Owners> {
-        STEP_WAIT.retry("the owners", || Owners::fetch(self.cluster.plan.slot(asked)?.ops(), self.admin_key))
+    fn owners(&self, node: u8) -> anyhow::Result<Owners> {
+        STEP_WAIT.retry("the owners", || Owners::fetch(self.cluster.plan.slot(node)?.ops(), self.admin_key))
     }
 
     /// Takes the finished orders, and reads their journals.

@@ -92,7 +92,7 @@ impl Order {
             Kind::Failing => "payout",
             Kind::Write | Kind::Unconfirmed | Kind::Unapproved | Kind::Restored => "refund",
         };
-        self.write("wish", &format!("{action} {}", self.number))?;
+        self.send_message("wish", &format!("{action} {}", self.number))?;
         self.wait_for_step(clients, "proposed")
     }
 
@@ -118,7 +118,7 @@ impl Order {
         clients.supervisor.request(&path, Some(&json!({"id": "decision"})))
     }
 
-    fn write(&self, id: &str, message: &str) -> anyhow::Result<()> {
+    fn send_message(&self, id: &str, message: &str) -> anyhow::Result<()> {
         self.customer.act(&self.session, "messages", &json!({"id": id, "text": message}))
     }
 

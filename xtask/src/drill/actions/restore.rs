@@ -54,7 +54,7 @@ impl Drill<'_> {
         }
         let arguments = ["snapshot", "-t", SNAPSHOT, self.cluster.plan.store.keyspace()].map(str::to_owned);
         ensure!(cassandra.server(1).nodetool(&arguments)? == 0, "the snapshot failed");
-        succeed(self.script(cassandra)?.args(["copy", SNAPSHOT]).arg(backup))?;
+        run_checked(self.backup_script(cassandra)?.args(["copy", SNAPSHOT]).arg(backup))?;
         Ok(std::fs::read_to_string(backup.join("started"))?.trim().to_owned())
     }
 
@@ -64,19 +64,19 @@ impl Drill<'_> {
         self.cluster.kill_all()?;
         self.cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data_dir()))?;
         plan.store.apply_schema(&plan.binary, true)?;
-        succeed(self.script(cassandra)?.arg("import").arg(backup))?;
+        run_checked(self.backup_script(cassandra)?.arg("import").arg(backup))?;
         let holdfast = || {
             let mut command = Command::new(&plan.binary);
             command.envs(plan.store.env_vars()).env("HOLDFAST_KEY", self.admin_key);
             command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.nodes[0].ops()));
             command
         };
-        succeed(holdfast().args(["store", "restore", "--without-log", "--backup-started", started]))?;
+        run_checked(holdfast().args(["store", "restore", "--without-log", "--backup-started", started]))?;
         self.cluster.up()?;
-        succeed(holdfast().args(["store", "release"]))
+        run_checked(holdfast().args(["store", "release"]))
     }
 
-    fn script(&self, cassandra: &Servers) -> anyhow::Result<Command> {
+    fn backup_script(&self, cassandra: &Servers) -> anyhow::Result<Command> {
         let mut script = Command::new(holdfast_testkit::step::repo_root().join("deploy/holdfast-backup"));
         script.env("KEYSPACE", self.cluster.plan.store.keyspace());
         script.env("DATA", cassandra.layout.node_folder(1).join("data/data"));
@@ -85,7 +85,7 @@ impl Drill<'_> {
     }
 }
 
-fn succeed(command: &mut Command) -> anyhow::Result<()> {
+fn run_checked(command: &mut Command) -> anyhow::Result<()> {
     let program = command.get_program().to_owned();
     let output = command.output().with_context(|| format!("cannot run {}", program.display()))?;
     ensure!(output.status.success(), "{}: {}", program.display(), String::from_utf8_lossy(&output.stderr));

@@ -43,10 +43,10 @@ pub struct Request {
 #[derive(Default)]
 struct State {
     last_order: u32,
-    step: Option<HoldPoint>,
-    /// The orders that wait at `step`, or have ended before it.
+    hold_point: Option<HoldPoint>,
+    /// The orders that wait at `hold_point`, or have ended before it.
     held_orders: BTreeSet<u32>,
-    agreed: BTreeSet<u32>,
+    agreed_orders: BTreeSet<u32>,
     log: BTreeMap<u32, Vec<Request>>,
 }
 
@@ -103,12 +103,12 @@ impl Shop {
     /// From now on, orders wait at this step.
     pub fn hold_at(&self, step: HoldPoint) {
         let mut state = self.shared.lock();
-        state.step = Some(step);
+        state.hold_point = Some(step);
         state.held_orders.clear();
     }
 
     pub fn release(&self) {
-        self.shared.lock().step = None;
+        self.shared.lock().hold_point = None;
         self.shared.released.notify_all();
     }
 
@@ -119,7 +119,7 @@ impl Shop {
 
     /// Returns when the order may take this step.
     pub fn wait_to_pass(&self, order: u32, step: HoldPoint) {
-        self.shared.pass(order, step);
+        self.shared.wait_to_pass(order, step);
     }
 
     pub fn note_ended(&self, order: u32) {
@@ -128,7 +128,7 @@ impl Shop {
 
     /// Call before the approval of a confirmed order is sent.
     pub fn note_agreed(&self, order: u32) {
-        self.shared.lock().agreed.insert(order);
+        self.shared.lock().agreed_orders.insert(order);
     }
 
     pub fn requests(&self, order: u32) -> Vec<Request> {
@@ -141,11 +141,11 @@ impl Shared {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn pass(&self, order: u32, step: HoldPoint) {
+    fn wait_to_pass(&self, order: u32, step: HoldPoint) {
         let mut state = self.lock();
-        if state.step == Some(step) {
+        if state.hold_point == Some(step) {
             state.held_orders.insert(order);
-            drop(self.released.wait_while(state, |state| state.step == Some(step)));
+            drop(self.released.wait_while(state, |state| state.hold_point == Some(step)));
             pause(RELEASE_SPREAD * (order % 32) / 32);
         }
     }
@@ -154,11 +154,11 @@ impl Shared {
     fn receive(&self, id: &Value, arguments: &Value) -> u32 {
         let order = arguments["order"].as_u64().and_then(|order| order.try_into().ok()).unwrap_or_default();
         let mut state = self.lock();
-        let logged = Request { id: text(id).to_owned(), was_agreed: state.agreed.contains(&order) };
+        let logged = Request { id: text(id).to_owned(), was_agreed: state.agreed_orders.contains(&order) };
         state.log.entry(order).or_default().push(logged);
         drop(state);
-        self.pass(order, HoldPoint::Request);
-        self.pass(order, HoldPoint::Response);
+        self.wait_to_pass(order, HoldPoint::Request);
+        self.wait_to_pass(order, HoldPoint::Response);
         order
     }
 
@@ -188,7 +188,7 @@ impl Shared {
         let Some((action, Ok(order))) = wish.map(|(action, order)| (action, order.parse())) else {
             return json!({});
         };
-        self.pass(order, HoldPoint::Proposal);
+        self.wait_to_pass(order, HoldPoint::Proposal);
         json!({"acts": [{"action": action, "arguments": {"order": order}}]})
     }
 }

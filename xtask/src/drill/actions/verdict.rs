@@ -4,7 +4,7 @@ use super::order::Kind;
 use super::shop::Request;
 use crate::report::{Bound, Report};
 
-const STARTED: &str = "proposed confirmed approved started ";
+const STEPS_UNTIL_START: &str = "proposed confirmed approved started ";
 
 #[derive(Debug)]
 pub struct Evidence {
@@ -22,31 +22,32 @@ const VIOLATIONS: [(&str, Check); 6] = [
     ("writes that arrived twice", |it| it.kind != Kind::Idempotent && it.requests.len() > 1),
     ("requests that arrived unapproved", |it| it.requests.iter().any(|request| !request.was_agreed)),
     ("requests that arrived and are neither ok nor unknown", |it| {
-        !it.requests.is_empty() && !it.ended("ok") && !it.ended("unknown")
+        !it.requests.is_empty() && !it.ended_with("ok") && !it.ended_with("unknown")
     }),
-    ("actions that are ok and never arrived", |it| it.ended("ok") && it.requests.is_empty()),
+    ("actions that are ok and never arrived", |it| it.ended_with("ok") && it.requests.is_empty()),
     ("idempotent actions that did not take effect exactly once", |it| {
         it.kind == Kind::Idempotent
-            && (!it.ended("ok") || it.requests.iter().any(|other| other.id != it.requests[0].id))
+            && (!it.ended_with("ok") || it.requests.iter().any(|other| other.id != it.requests[0].id))
     }),
     ("journals with unexpected steps", |it| !it.has_expected_steps()),
 ];
 
 impl Evidence {
-    fn ended(&self, outcome: &str) -> bool {
+    fn ended_with(&self, outcome: &str) -> bool {
         self.steps.contains(&format!(" {outcome}:"))
     }
 
     fn has_expected_steps(&self) -> bool {
         match self.kind {
             Kind::Write | Kind::Idempotent | Kind::Failing => {
-                self.steps.strip_prefix(STARTED).is_some_and(|end| !end.contains(' '))
+                self.steps.strip_prefix(STEPS_UNTIL_START).is_some_and(|end| !end.contains(' '))
             }
             Kind::Unconfirmed => self.steps == "proposed declined:customer",
             Kind::Unapproved => self.steps == "proposed confirmed declined:staff",
-            Kind::Restored => {
-                self.steps.strip_suffix("unknown:restored").is_some_and(|open| STARTED.starts_with(open))
-            }
+            Kind::Restored => self
+                .steps
+                .strip_suffix("unknown:restored")
+                .is_some_and(|open| STEPS_UNTIL_START.starts_with(open)),
         }
     }
 }
@@ -54,11 +55,13 @@ impl Evidence {
 pub fn evaluate(orders: &[Evidence], writes: u32, report: &mut Report) {
     let count = |check: Check| orders.iter().filter(|order| check(order)).count() as f64;
     let figures: [(&str, Check); 8] = [
-        ("writes that are ok", |it| it.kind == Kind::Write && it.ended("ok")),
+        ("writes that are ok", |it| it.kind == Kind::Write && it.ended_with("ok")),
         ("writes that are unknown and arrived", |it| {
-            it.kind == Kind::Write && it.ended("unknown") && !it.requests.is_empty()
+            it.kind == Kind::Write && it.ended_with("unknown") && !it.requests.is_empty()
         }),
-        ("writes that are unknown and never arrived", |it| it.ended("unknown") && it.requests.is_empty()),
+        ("writes that are unknown and never arrived", |it| {
+            it.ended_with("unknown") && it.requests.is_empty()
+        }),
         ("writes whose tool failed after its effect", |it| {
             it.kind == Kind::Failing && !it.requests.is_empty()
         }),
@@ -66,7 +69,7 @@ pub fn evaluate(orders: &[Evidence], writes: u32, report: &mut Report) {
         ("idempotent actions that were sent again", |it| {
             it.kind == Kind::Idempotent && it.requests.len() > 1
         }),
-        ("declined actions", |it| it.ended("declined")),
+        ("declined actions", |it| it.ended_with("declined")),
         ("actions that were open in the backup", |it| it.kind == Kind::Restored),
     ];
     figures.into_iter().for_each(|(name, check)| report.headline(name, count(check), "actions"));
@@ -94,8 +97,12 @@ mod tests {
 
     fn violations(kind: Kind, end: &str, requests: &[(&str, bool)]) -> Vec<usize> {
         let requests = requests.iter().map(|&(id, was_agreed)| Request { id: id.to_owned(), was_agreed });
-        let order =
-            Evidence { number: 1, kind, steps: format!("{STARTED}{end}"), requests: requests.collect() };
+        let order = Evidence {
+            number: 1,
+            kind,
+            steps: format!("{STEPS_UNTIL_START}{end}"),
+            requests: requests.collect(),
+        };
         (0..VIOLATIONS.len()).filter(|index| VIOLATIONS[*index].1(&order)).collect()
     }
 

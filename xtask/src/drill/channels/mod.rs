@@ -142,8 +142,8 @@ fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> any
         if began.elapsed() >= length || traffic.is_stopped() {
             break;
         }
-        let written = traffic.written.load(Relaxed);
-        let replies = traffic.replies.load(Relaxed);
+        let written = traffic.written_count.load(Relaxed);
+        let replies = traffic.reply_count.load(Relaxed);
         let elapsed = began.elapsed().as_secs();
         let total = length.as_secs();
         eprintln!("--- {elapsed} of {total} s, {written} messages in, {replies} out: kill node {number}");

@@ -31,8 +31,8 @@ pub struct SentTexts {
 pub struct Traffic<'a> {
     simulator: &'a Simulator,
     staff: &'a Api,
-    pub written: AtomicU32,
-    pub replies: AtomicU32,
+    pub written_count: AtomicU32,
+    pub reply_count: AtomicU32,
     last_phone: AtomicU32,
     stopped: AtomicBool,
     customers_done: AtomicBool,
@@ -40,9 +40,9 @@ pub struct Traffic<'a> {
 
 impl<'a> Traffic<'a> {
     pub fn new(simulator: &'a Simulator, staff: &'a Api) -> Self {
-        let (written, replies, last_phone) = Default::default();
+        let (written_count, reply_count, last_phone) = Default::default();
         let (stopped, customers_done) = Default::default();
-        Self { simulator, staff, written, replies, last_phone, stopped, customers_done }
+        Self { simulator, staff, written_count, reply_count, last_phone, stopped, customers_done }
     }
 
     /// Whether the traffic has stopped. An error stops it early.
@@ -50,12 +50,12 @@ impl<'a> Traffic<'a> {
         self.stopped.load(Relaxed)
     }
 
-    /// Customers write while `disturb` runs. On return, all conversations are closed.
+    /// Customers write while `inject_faults` runs. On return, all conversations are closed.
     pub fn run_during<T>(
         &self,
         channels: &[&str],
         customers: u32,
-        disturb: impl FnOnce() -> anyhow::Result<T>,
+        inject_faults: impl FnOnce() -> anyhow::Result<T>,
     ) -> anyhow::Result<(T, SentTexts)> {
         std::thread::scope(|scope| {
             let desk = scope.spawn(|| self.stop_on_error(self.run_replier()));
@@ -63,7 +63,7 @@ impl<'a> Traffic<'a> {
             let writers: Vec<_> = seats
                 .map(|channel| scope.spawn(move || self.stop_on_error(self.run_customers(channel))))
                 .collect();
-            let result = disturb();
+            let result = inject_faults();
             self.stopped.store(true, Relaxed);
             let phones: Vec<_> = writers.into_iter().map(join).collect();
             self.customers_done.store(true, Relaxed);
@@ -87,11 +87,16 @@ impl<'a> Traffic<'a> {
             for number in (1..=MESSAGES_PER_PHONE).take_while(|_| !self.is_stopped()) {
                 let word = format!("in:{phone}:{number}");
                 let action = json!({"type": "text", "text": word});
-                let answer = self.simulator.request(&format!("phones/{phone}"), Some(&action))?;
+                let response = self.simulator.request(&format!("phones/{phone}"), Some(&action))?;
                 // 502 means that the provider gave up.
-                ensure!(matches!(answer.status, 200 | 502), "{word}: {} {}", answer.status, answer.body);
-                sent.by_phone.entry(phone.clone()).or_default().push((word, answer.status == 200));
-                self.written.fetch_add(1, Relaxed);
+                ensure!(
+                    matches!(response.status, 200 | 502),
+                    "{word}: {} {}",
+                    response.status,
+                    response.body
+                );
+                sent.by_phone.entry(phone.clone()).or_default().push((word, response.status == 200));
+                self.written_count.fetch_add(1, Relaxed);
                 pause(Duration::from_secs(1));
             }
         }
@@ -136,15 +141,15 @@ impl<'a> Traffic<'a> {
                 let Some(name) = text(&event["text"]).strip_prefix("in:") else { continue };
                 let reply = format!("out:{name}");
                 let body = json!({"id": format!("reply-{}", event["seq"]), "text": reply});
-                let (status, answer) =
+                let (status, response) =
                     self.staff.request(&format!("/v1/sessions/{session}/messages"), Some(&body))?;
                 // WeChat's quota can run out while replies lag behind.
                 ensure!(
-                    status < 300 || answer["code"] == "reply_window_closed",
-                    "{reply}: {status} {answer}"
+                    status < 300 || response["code"] == "reply_window_closed",
+                    "{reply}: {status} {response}"
                 );
                 replies.extend((status < 300).then_some(reply));
-                self.replies.fetch_add(u32::from(status < 300), Relaxed);
+                self.reply_count.fetch_add(u32::from(status < 300), Relaxed);
                 last_message = now();
             }
         }

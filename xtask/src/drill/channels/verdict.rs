@@ -56,13 +56,13 @@ fn is_echo(event: &Value) -> bool {
 }
 
 pub fn check_messages(evidence: &Evidence, report: &mut Report) {
-    inbound(evidence, report);
-    outbound(evidence, report);
+    check_inbound(evidence, report);
+    check_outbound(evidence, report);
 }
 
 pub fn evaluate(evidence: &Evidence, report: &mut Report) {
     check_messages(evidence, report);
-    consumer(evidence, report);
+    check_consumer(evidence, report);
     check_late_events(evidence, report);
     // Duplicates and delayed replies use up WeChat's quota earlier than the session can know. Such a reply
     // must be marked as failed, like any other.
@@ -78,7 +78,7 @@ fn expect_none(report: &mut Report, name: &str, violations: Vec<String>) {
     report.bounded(name, violations.len() as f64, "", Bound::AtMost(0.0));
 }
 
-fn inbound(evidence: &Evidence, report: &mut Report) {
+fn check_inbound(evidence: &Evidence, report: &mut Report) {
     let stored = evidence.stored_positions();
     let positions = |word: &str| stored.get(word).map_or(&[][..], Vec::as_slice);
     let inbound = evidence.sent.by_phone.values().flatten();
@@ -147,7 +147,7 @@ fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
     events.iter().filter(|event| !is_echo(event)).filter_map(reply).collect()
 }
 
-fn outbound(evidence: &Evidence, report: &mut Report) {
+fn check_outbound(evidence: &Evidence, report: &mut Report) {
     let mut all = Vec::new();
     let mut reordered = Vec::new();
     for (session, events) in &evidence.journals {
@@ -205,7 +205,7 @@ fn check_late_events(evidence: &Evidence, report: &mut Report) {
     expect_none(report, "conversations with a lost reply that are not listed", unlisted);
 }
 
-fn consumer(evidence: &Evidence, report: &mut Report) {
+fn check_consumer(evidence: &Evidence, report: &mut Report) {
     let mut known = BTreeMap::new();
     let mut changed = Vec::new();
     let mut kept = BTreeMap::<&str, Vec<&Value>>::new();
@@ -242,7 +242,7 @@ fn consumer(evidence: &Evidence, report: &mut Report) {
 mod tests {
     use super::*;
 
-    fn correct() -> Evidence {
+    fn valid_evidence() -> Evidence {
         let events = vec![
             json!({"seq": 1, "type": "message", "text": "in:x/1:1"}),
             json!({"seq": 2, "type": "message", "text": "in:x/1:2"}),
@@ -271,7 +271,7 @@ mod tests {
     }
 
     fn passes(change: fn(&mut Evidence)) -> bool {
-        let mut evidence = correct();
+        let mut evidence = valid_evidence();
         let mut report = Report::new("test");
         change(&mut evidence);
         evaluate(&evidence, &mut report);
@@ -296,7 +296,7 @@ mod tests {
 
     #[test]
     fn a_lost_reply_must_be_listed() {
-        let mut evidence = correct();
+        let mut evidence = valid_evidence();
         evidence.received_by_phone.clear();
         evidence.undelivered.insert("s".to_owned());
         for is_listed in [false, true] {

@@ -21,7 +21,7 @@ use super::reports::{expect_none, start, write_center};
 use super::{drill_dir, testbed};
 use crate::cluster::BinaryChoice;
 use crate::report::Report;
-use people::{BYSTANDER_WORD, HELD_CANARY, People, VICTIM_CANARIES};
+use people::{BYSTANDER_WORD, HELD_CANARY, Population, VICTIM_CANARIES};
 
 /// The longest wait for reports, search or the erasure.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(300);
@@ -72,22 +72,24 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let drill = Drill { cluster, home: &home, key: &key, admin };
 
     let mut report = Report::new("erasure");
-    let people = People::create_sessions(&drill, args.conversations)?;
-    drill.wait_for_search(&people)?;
+    let population = Population::create_sessions(&drill, args.conversations)?;
+    drill.wait_for_search(&population)?;
     eprintln!("--- find the canaries before the erasure");
     let absent: Vec<_> = places::scan(&drill, &VICTIM_CANARIES)?
         .into_iter()
         .filter(|place| place.is_expected_but_absent())
         .collect();
-    expect_none(&mut report, "places without a canary before the erasure", &places::names(&absent));
+    expect_none(&mut report, "places without a canary before the erasure", &places::describe(&absent));
 
-    let hold =
-        drill.post_with_retry("/v1/admin/holds", &json!({"session": people.held, "reference": "case-1"}))?;
-    let erasure = request::erase(&drill, &people, &mut report)?;
+    let hold = drill.post_with_retry(
+        "/v1/admin/holds",
+        &json!({"session": population.held_session, "reference": "case-1"}),
+    )?;
+    let erasure = request::erase(&drill, &population, &mut report)?;
     request::verify_certificate(&drill, &erasure, &mut report)?;
-    drill.check_side_effects(&people, &mut report)?;
+    drill.check_side_effects(&population, &mut report)?;
     drill.check_canaries_gone("the contact's canaries", &VICTIM_CANARIES, &mut report)?;
-    let held = drill.transcript(&people.held)?;
+    let held = drill.transcript(&population.held_session)?;
     ensure!(held.body.contains(HELD_CANARY), "the held conversation has lost its text: {}", held.body);
 
     eprintln!("--- release the hold");
@@ -132,18 +134,18 @@ impl Drill<'_> {
     }
 
     /// Waits until the report's totals equal the drill's own counts, and returns them.
-    fn wait_for_totals(&self, people: &People) -> anyhow::Result<[Value; STABLE_METRICS.len()]> {
-        let all = people.count();
-        let expected = [all, people.answered, all, people.answered].map(Value::from);
+    fn wait_for_totals(&self, population: &Population) -> anyhow::Result<[Value; STABLE_METRICS.len()]> {
+        let all = population.count();
+        let expected = [all, population.answered_count, all, population.answered_count].map(Value::from);
         wait_until(|| {
-            let totals = self.totals(&people.date_range)?;
+            let totals = self.totals(&population.date_range)?;
             Ok((totals != expected)
                 .then(|| format!("{STABLE_METRICS:?} are {totals:?} instead of {expected:?}")))
         })?;
         Ok(expected)
     }
 
-    fn wait_for_search(&self, people: &People) -> anyhow::Result<()> {
+    fn wait_for_search(&self, population: &Population) -> anyhow::Result<()> {
         eprintln!("--- wait for the search indexes");
         // Each node has its own index, and the scan may ask any of them.
         for node in &self.cluster.plan.nodes {
@@ -155,34 +157,36 @@ impl Drill<'_> {
         }
         wait_until(|| {
             let hits = places::search_hits(self, VICTIM_CANARIES[0])?;
-            let is_indexed = hits.iter().all(|hits| *hits >= u64::from(people.closed_count));
+            let is_indexed = hits.iter().all(|hits| *hits >= u64::from(population.closed_count));
             Ok((!is_indexed)
-                .then(|| format!("the nodes find {hits:?} of {} conversations", people.closed_count)))
+                .then(|| format!("the nodes find {hits:?} of {} conversations", population.closed_count)))
         })
     }
 
     /// Checks the erased conversations' responses, other customers' conversations, and the reports.
-    fn check_side_effects(&self, people: &People, report: &mut Report) -> anyhow::Result<()> {
+    fn check_side_effects(&self, population: &Population, report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- read every conversation, and compare the reports");
-        let mut wrong = Vec::new();
-        for (sessions, expected) in [(&people.victim_sessions, 410), (&people.bystanders, 200)] {
+        let mut mismatches = Vec::new();
+        for (sessions, expected) in
+            [(&population.victim_sessions, 410), (&population.bystander_sessions, 200)]
+        {
             for session in sessions {
                 let Response { status, body } = self.transcript(session)?;
                 if status != expected || (status == 200 && !body.contains(&format!("I am {BYSTANDER_WORD}")))
                 {
-                    wrong.push(format!(
+                    mismatches.push(format!(
                         "{session} has status {status} instead of {expected}, or lacks its text"
                     ));
                 }
             }
         }
-        expect_none(report, "conversations in the wrong state", &wrong);
-        let totals = self.wait_for_totals(people)?;
-        let [from, to] = &people.date_range;
+        expect_none(report, "conversations in the wrong state", &mismatches);
+        let totals = self.wait_for_totals(population)?;
+        let [from, to] = &population.date_range;
         let check = self.run_cli(&["statistics", "check", "--from", from, "--to", to]).err();
         expect_none(report, "holdfast statistics check", check.map(|error| format!("{error:#}")).as_slice());
         self.run_cli(&["statistics", "rebuild", "--from", from, "--to", to])?;
-        let after = self.totals(&people.date_range)?;
+        let after = self.totals(&population.date_range)?;
         let changed =
             (after != totals).then(|| format!("{STABLE_METRICS:?} went from {totals:?} to {after:?}"));
         expect_none(report, "report totals after a rebuild", changed.as_slice());
@@ -195,7 +199,7 @@ impl Drill<'_> {
         let scanned = places::scan(self, canaries)?;
         report.note(format!("{name}: scanned {} places", scanned.len()));
         let found: Vec<_> = scanned.into_iter().filter(|place| place.hits > 0).collect();
-        expect_none(report, &format!("places with {name}"), &places::names(&found));
+        expect_none(report, &format!("places with {name}"), &places::describe(&found));
         expect_none(
             report,
             &format!("index segments that may keep {name}"),

@@ -23,22 +23,22 @@ pub const CONFIGURATION: &str = "\n[service.parked]\nunit = \"drill\"\nqueue = \
 /// The number of concurrent conversations. Each lane has its own service and agent.
 const LANES: u32 = 4;
 
-pub struct People {
+pub struct Population {
     pub contact: String,
     /// The contact's conversations, except the held one.
     pub victim_sessions: Vec<String>,
-    pub held: String,
-    pub bystanders: Vec<String>,
+    pub held_session: String,
+    pub bystander_sessions: Vec<String>,
     /// How many of `victim` have ended.
     pub closed_count: u32,
-    pub answered: u32,
+    pub answered_count: u32,
     /// The first and last UTC date of the conversations.
     pub date_range: [String; 2],
 }
 
-impl People {
+impl Population {
     pub fn count(&self) -> u32 {
-        (self.victim_sessions.len() + self.bystanders.len() + 1) as u32
+        (self.victim_sessions.len() + self.bystander_sessions.len() + 1) as u32
     }
 
     /// Runs `closed` complete conversations for the contact, and leaves three more open: one queued, one
@@ -80,10 +80,10 @@ impl People {
         Ok(Self {
             contact,
             victim_sessions: victim,
-            held,
-            bystanders,
+            held_session: held,
+            bystander_sessions: bystanders,
             closed_count: closed,
-            answered: total + 3,
+            answered_count: total + 3,
             date_range: days,
         })
     }

@@ -29,7 +29,7 @@ impl ScanResult {
     }
 }
 
-pub fn names(places: &[ScanResult]) -> Vec<String> {
+pub fn describe(places: &[ScanResult]) -> Vec<String> {
     places.iter().map(|place| format!("{} ({} hits)", place.name, place.hits)).collect()
 }
 

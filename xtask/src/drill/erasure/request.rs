@@ -7,7 +7,7 @@ use holdfast_testkit::api::text;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
-use super::people::People;
+use super::people::Population;
 use super::{Drill, WAIT_TIMEOUT, wait_until};
 use crate::drill::reports::{expect_none, maintenance_node, restart};
 use crate::report::{Bound, Report};
@@ -16,14 +16,14 @@ const KILLS_MAX: u32 = 12;
 
 /// Requests the erasure, and kills a node whenever the erasure has made progress. Returns the request's URL
 /// path.
-pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow::Result<String> {
-    let count = people.victim_sessions.len() as u64 + 1;
-    let target = json!({"contact_id": people.contact});
+pub fn erase(drill: &Drill<'_>, population: &Population, report: &mut Report) -> anyhow::Result<String> {
+    let count = population.victim_sessions.len() as u64 + 1;
+    let target = json!({"contact_id": population.contact});
     wait_until(|| {
         let (status, preview) = drill.admin.request("/v1/admin/erasures?dry_run=true", Some(&target))?;
         Ok((preview["count"] != count).then(|| format!("the preview ({status}) counts {}", preview["count"])))
     })?;
-    let request = json!({"contact_id": people.contact, "reference": "case-2", "confirmed_count": count});
+    let request = json!({"contact_id": population.contact, "reference": "case-2", "confirmed_count": count});
     let path =
         format!("/v1/admin/erasures/{}", text(&drill.post_with_retry("/v1/admin/erasures", &request)?["id"]));
 

@@ -35,21 +35,21 @@ impl ClientResults {
 pub struct PublicEndpoints(FailoverClient);
 
 impl PublicEndpoints {
-    pub fn of(nodes: &[NodeSlot]) -> Self {
+    pub fn new(nodes: &[NodeSlot]) -> Self {
         Self(FailoverClient::new(nodes.iter().map(|node| node.public()).collect(), TIMEOUTS))
     }
 
-    /// Tries the nodes in turn until one accepts the request, and returns its JSON response. `fields` are the
+    /// Tries the nodes in turn until one accepts the request, and returns its JSON response. `headers` are the
     /// request headers.
     pub fn request_any(
         &self,
         method: &str,
         path: &str,
-        fields: &[(&str, &str)],
+        headers: &[(&str, &str)],
         body: Option<&Value>,
     ) -> Option<Value> {
         let body = body.map(Value::to_string);
-        let request = (method, path, (fields, body.as_deref()));
+        let request = (method, path, (headers, body.as_deref()));
         let response = self.0.send(request, |status| matches!(status, 200 | 201), |_, _| {});
         serde_json::from_str(&response.ok()?.body).ok()
     }

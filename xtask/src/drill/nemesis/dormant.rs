@@ -29,7 +29,7 @@ struct DormantCustomer {
     guest: Customer,
     /// For each message: the time of the send, the time of the acknowledgement, and the seq.
     messages: Vec<(UnixMicros, UnixMicros, u64)>,
-    next: UnixMicros,
+    next_send_at: UnixMicros,
     finding: Option<String>,
 }
 
@@ -40,7 +40,7 @@ pub fn start_clients(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow:
     let now = unix_now();
     let customer = |(guest, index): (Customer, u64)| {
         let next = now + index * micros(Duration::from_millis(PAUSE_RANGE_MS.0)) / DORMANT_CUSTOMERS as u64;
-        DormantCustomer { guest, messages: Vec::new(), next, finding: None }
+        DormantCustomer { guest, messages: Vec::new(), next_send_at: next, finding: None }
     };
     let mut shares: Vec<Vec<DormantCustomer>> = (0..THREADS).map(|_| Vec::new()).collect();
     for (at, customer) in guests.into_iter().zip(0..).map(customer).enumerate() {
@@ -57,9 +57,9 @@ fn run_clients(
 ) -> ClientResults {
     let mut rng = Rng(seed);
     while !is_over.load(Ordering::Relaxed) {
-        if let Some(due) = dormant.iter_mut().find(|customer| customer.next <= unix_now()) {
+        if let Some(due) = dormant.iter_mut().find(|customer| customer.next_send_at <= unix_now()) {
             due.send(endpoints);
-            due.next = unix_now() + rng.between(PAUSE_RANGE_MS) * 1_000;
+            due.next_send_at = unix_now() + rng.between(PAUSE_RANGE_MS) * 1_000;
         }
         pause(Duration::from_millis(20));
     }
@@ -83,9 +83,9 @@ impl DormantCustomer {
         let sent = unix_now();
         let path = format!("/v1/sessions/{}/messages", self.guest.session);
         let message = json!({ "id": id, "text": id });
-        let answer =
+        let response =
             endpoints.request_any("POST", &path, &[("authorization", &self.bearer())], Some(&message));
-        match answer.and_then(|answer| answer["seq"].as_u64()) {
+        match response.and_then(|response| response["seq"].as_u64()) {
             Some(seq) => self.messages.push((sent, unix_now(), seq)),
             None => self.finding = Some(format!("session {}: no node accepted {id}", self.guest.session)),
         }
@@ -138,7 +138,7 @@ mod tests {
     fn lost_duplicated_and_reordered_messages_are_detected() {
         let guest = Customer { session: "s".into(), token: "t".into() };
         let mut customer =
-            DormantCustomer { guest, messages: vec![(0, 1, 4), (2, 3, 9)], next: 0, finding: None };
+            DormantCustomer { guest, messages: vec![(0, 1, 4), (2, 3, 9)], next_send_at: 0, finding: None };
         let message = |number: u64, seq: u64| json!({ "type": "message", "id": format!("w{number}"), "text": format!("w{number}"), "seq": seq });
         let finds = |customer: &DormantCustomer, events: &[Value]| {
             customer.transcript_mismatch(&json!({ "events": events })).is_some()

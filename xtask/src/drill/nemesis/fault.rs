@@ -39,9 +39,9 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Returns all faults that apply. `servers` says whether the store has several Cassandra servers, as
+    /// Returns all faults that apply. `has_many_servers` says whether the store has several Cassandra servers, as
     /// `KillStoreServer` requires.
-    pub fn applicable(servers: bool) -> Vec<Self> {
+    pub fn applicable(has_many_servers: bool) -> Vec<Self> {
         let all = [
             Self::Kill,
             Self::Freeze,
@@ -51,7 +51,7 @@ impl Fault {
             Self::KillStoreServer,
             Self::ClockJump,
         ];
-        all.into_iter().filter(|fault| servers || *fault != Self::KillStoreServer).collect()
+        all.into_iter().filter(|fault| has_many_servers || *fault != Self::KillStoreServer).collect()
     }
 
     /// The fault's name in the ledger and in the coverage table.
@@ -89,7 +89,7 @@ impl fmt::Display for Injection {
 pub struct Rng(pub u64);
 
 impl Rng {
-    fn roll(&mut self) -> u64 {
+    fn next_u64(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -99,7 +99,7 @@ impl Rng {
 
     /// A number in `from..to`.
     pub fn between(&mut self, (from, to): (u64, u64)) -> u64 {
-        from + self.roll() % (to - from).max(1)
+        from + self.next_u64() % (to - from).max(1)
     }
 
     /// A Fisher-Yates shuffle.
@@ -112,17 +112,17 @@ impl Rng {
 }
 
 /// A cluster under load.
-pub struct Scene<'a> {
+pub struct Nemesis<'a> {
     pub cluster: &'a Cluster,
-    pub cuts: Partitioner,
+    pub partitioner: Partitioner,
     /// The Cassandra servers. `None` if no server may be killed.
     pub servers: Option<Servers>,
     pub admin_key: String,
-    pub play: LoadProcess,
+    pub load: LoadProcess,
     pub rng: Rng,
 }
 
-impl Scene<'_> {
+impl Nemesis<'_> {
     /// Whether the fault may be injected now. A Cassandra server is killed only while all servers are up.
     pub fn allows(&self, fault: Fault) -> bool {
         fault != Fault::KillStoreServer || self.servers.as_ref().is_some_and(Servers::is_healthy)
@@ -131,13 +131,13 @@ impl Scene<'_> {
     /// Waits for the cluster to settle, injects the fault, and undoes the fault after a random time.
     pub fn inject(&mut self, fault: Fault) -> anyhow::Result<Injection> {
         self.restart_and_wait()?;
-        let asked = self.cluster.plan.nodes.first().context("the cluster has no nodes")?;
-        let owners = Owners::fetch(asked.ops(), &self.admin_key)?;
+        let node = self.cluster.plan.nodes.first().context("the cluster has no nodes")?;
+        let owners = Owners::fetch(node.ops(), &self.admin_key)?;
         let victim = u8::try_from(self.rng.between((1, 4)))?;
-        let lasts = Duration::from_millis(self.rng.between(DURATION_RANGE_MS));
+        let duration = Duration::from_millis(self.rng.between(DURATION_RANGE_MS));
         let from = unix_now();
         self.begin(fault, victim)?;
-        let waited = self.play.wait(lasts);
+        let waited = self.load.wait(duration);
         // Undo the fault even if the load run has failed.
         self.undo(fault, victim)?;
         waited?;
@@ -145,7 +145,7 @@ impl Scene<'_> {
     }
 
     fn begin(&mut self, fault: Fault, victim: u8) -> anyhow::Result<()> {
-        let cut = |from: CutTarget| self.cuts.cut(&self.cluster.plan, victim, &[from]);
+        let cut = |from: CutTarget| self.partitioner.cut(&self.cluster.plan, victim, &[from]);
         match fault {
             Fault::Kill => self.cluster.node(victim)?.kill(),
             Fault::Freeze => self.cluster.node(victim)?.pause(),
@@ -164,7 +164,7 @@ impl Scene<'_> {
     fn undo(&self, fault: Fault, victim: u8) -> anyhow::Result<()> {
         match fault {
             Fault::Kill | Fault::Freeze => self.cluster.start_all(),
-            Fault::CutPeers | Fault::CutInbound | Fault::CutStore => self.cuts.heal(),
+            Fault::CutPeers | Fault::CutInbound | Fault::CutStore => self.partitioner.heal(),
             // The server needs a minute or more to start, so the next faults hit a store with one server
             // down.
             Fault::KillStoreServer => self.servers()?.start(&[victim]),

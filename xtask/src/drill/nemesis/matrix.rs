@@ -17,14 +17,14 @@ pub type Coverage = BTreeMap<Phase, u64>;
 /// Counts the conversations that a fault hit, by their phases during the fault's first second ([`HIT_WINDOW`]). A
 /// fault of a node hits the conversations that the node owns. The kill of a Cassandra server hits every
 /// conversation.
-pub fn coverage(injected: &Injection, talks: &[ConversationTimeline]) -> Coverage {
+pub fn coverage(injected: &Injection, timelines: &[ConversationTimeline]) -> Coverage {
     let to = injected.ended_at.min(injected.started_at + micros(HIT_WINDOW));
-    let is_hit = |talk: &&ConversationTimeline| {
+    let is_hit = |timeline: &&ConversationTimeline| {
         injected.fault == Fault::KillStoreServer
-            || injected.owners_before.owner(talk.shard) == Some(injected.victim)
+            || injected.owners_before.owner(timeline.shard) == Some(injected.victim)
     };
     let mut coverage = Coverage::new();
-    for (phase, span) in talks.iter().filter(is_hit).flat_map(|talk| &talk.phases) {
+    for (phase, span) in timelines.iter().filter(is_hit).flat_map(|timeline| &timeline.phases) {
         if span.from <= to && span.to >= injected.started_at {
             *coverage.entry(*phase).or_default() += 1;
         }
@@ -87,22 +87,22 @@ mod tests {
             ended_at: to,
             owners_before: owners.as_ref().unwrap().clone(),
         };
-        let talk = |shard, phases: &[(Phase, u64, u64)]| ConversationTimeline {
+        let timeline = |shard, phases: &[(Phase, u64, u64)]| ConversationTimeline {
             shard,
             phases: phases.iter().map(|(phase, from, to)| (*phase, Span { from: *from, to: *to })).collect(),
         };
-        let talks = [
-            talk(0, &[(Phase::Queued, 1, 9_999_999), (Phase::Offered, 9_999_999, 10_500_000)]),
-            talk(0, &[(Phase::Closed, 10_900_000, 10_900_000), (Phase::WrapUp, 11_000_001, 12_000_000)]),
-            talk(1, &[(Phase::Offered, 1, 10_000_000)]),
+        let timelines = [
+            timeline(0, &[(Phase::Queued, 1, 9_999_999), (Phase::Offered, 9_999_999, 10_500_000)]),
+            timeline(0, &[(Phase::Closed, 10_900_000, 10_900_000), (Phase::WrapUp, 11_000_001, 12_000_000)]),
+            timeline(1, &[(Phase::Offered, 1, 10_000_000)]),
         ];
         assert_eq!(
-            coverage(&injected(Fault::Kill), &talks),
+            coverage(&injected(Fault::Kill), &timelines),
             Coverage::from([(Phase::Offered, 1), (Phase::Closed, 1)])
         );
-        assert_eq!(coverage(&injected(Fault::KillStoreServer), &talks)[&Phase::Offered], 2);
+        assert_eq!(coverage(&injected(Fault::KillStoreServer), &timelines)[&Phase::Offered], 2);
         let mut matrix = CoverageMatrix::default();
-        (0..2).for_each(|_| matrix.add(Fault::Kill, &coverage(&injected(Fault::Kill), &talks)));
+        (0..2).for_each(|_| matrix.add(Fault::Kill, &coverage(&injected(Fault::Kill), &timelines)));
         assert!(matrix.to_string().ends_with("minimum 0, total 4\n"), "{matrix}");
     }
 }

@@ -31,7 +31,7 @@ use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
 use self::clients::{ClientResults, PublicEndpoints};
-use self::fault::{Fault, Injection, Rng, Scene};
+use self::fault::{Fault, Injection, Nemesis, Rng};
 use self::ledger::Ledger;
 use self::matrix::CoverageMatrix;
 use super::cut::Partitioner;
@@ -89,57 +89,58 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     store.apply_schema(&binary, true)?;
     let mut plan = plan_cluster(output_dir().join("cluster"), (binary, store), 3)?;
     plan.has_own_group_ids = true;
-    let cuts = Partitioner::install(&plan)?;
+    let partitioner = Partitioner::install(&plan)?;
     let center = output_dir().join("center.toml");
     people::write_center(&plan.binary, &center, args.sessions)?;
     let (guard, key) = start_cluster(plan, &center)?;
     let history = output_dir().join("history.jsonl");
-    let endpoints = PublicEndpoints::of(&guard.0.plan.nodes);
+    let endpoints = PublicEndpoints::new(&guard.0.plan.nodes);
     let dormant = dormant::start_clients(&guard.0.plan.nodes, &endpoints)?;
-    let play = people::start_load(&guard.0, args.sessions, &history)?;
+    let load = people::start_load(&guard.0, args.sessions, &history)?;
     let visitors = visitors::start_clients(&endpoints, seed);
     let servers = servers.as_deref().cloned().filter(|_| args.cassandra > 1);
-    let mut scene = Scene { cluster: &guard.0, cuts, servers, admin_key: key, play, rng: Rng(seed) };
-    let (injected, broken) = inject_faults(&mut scene, args);
+    let mut nemesis =
+        Nemesis { cluster: &guard.0, partitioner, servers, admin_key: key, load, rng: Rng(seed) };
+    let (injected, abort_error) = inject_faults(&mut nemesis, args);
     let others = [("sleepers", dormant.finish()?), ("visitors", visitors.finish()?)];
-    let Scene { play, cuts, .. } = scene;
-    let ended = play.finish()?;
+    let Nemesis { load, partitioner, .. } = nemesis;
+    let ended = load.finish()?;
     if !ended.0 {
         print_violations(&guard.0.plan.binary, &history);
     }
     report(&injected, seed, ended, &history, &others, args.verbose)?;
-    drop((guard, cuts));
+    drop((guard, partitioner));
     // Report an abort only now, so that the ledger includes the faults that preceded the abort.
-    broken.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
+    abort_error.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
 }
 
 /// Injects faults in shuffled rounds, so that each kind is equally frequent. Returns the injected faults and
 /// any error that aborted the run.
-fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Injection>, Option<anyhow::Error>) {
+fn inject_faults(nemesis: &mut Nemesis<'_>, args: &Args) -> (Vec<Injection>, Option<anyhow::Error>) {
     let mut injected = Vec::new();
     let mut all = || -> anyhow::Result<()> {
-        scene.play.wait(WARM_UP)?;
+        nemesis.load.wait(WARM_UP)?;
         let began = now();
         let time = Duration::from_secs(args.minutes * 60);
         let mut faults = Vec::new();
         while began.elapsed() < time {
             let Some(fault) = faults.pop() else {
-                faults = scene.rng.shuffled(Fault::applicable(scene.servers.is_some()));
+                faults = nemesis.rng.shuffled(Fault::applicable(nemesis.servers.is_some()));
                 faults.reverse();
                 continue;
             };
-            if !scene.allows(fault) {
+            if !nemesis.allows(fault) {
                 continue;
             }
-            let what =
-                scene.inject(fault).with_context(|| format!("fault {} of the run", injected.len() + 1))?;
-            eprintln!("    {:>5.0} s: {what}", began.elapsed().as_secs_f64());
-            injected.push(what);
+            let injection =
+                nemesis.inject(fault).with_context(|| format!("fault {} of the run", injected.len() + 1))?;
+            eprintln!("    {:>5.0} s: {injection}", began.elapsed().as_secs_f64());
+            injected.push(injection);
         }
         Ok(())
     };
-    let broken = all().err();
-    (injected, broken)
+    let abort_error = all().err();
+    (injected, abort_error)
 }
 
 fn print_violations(binary: &std::path::Path, history: &std::path::Path) {
@@ -163,14 +164,14 @@ fn report(
     others: &[(&str, ClientResults)],
     verbose: bool,
 ) -> anyhow::Result<()> {
-    let mut talks = phases::read_timelines(history)?;
-    talks.extend(others.iter().flat_map(|(_, outcome)| &outcome.timelines).cloned());
+    let mut timelines = phases::read_timelines(history)?;
+    timelines.extend(others.iter().flat_map(|(_, outcome)| &outcome.timelines).cloned());
     let findings: Vec<_> = others.iter().flat_map(|(_, outcome)| &outcome.findings).collect();
     let is_ok = is_ok && findings.is_empty();
     let ledger = Ledger::at(output_dir().join("ledger.jsonl"));
     let mut matrix = CoverageMatrix::default();
     for injected in injected {
-        let coverage = matrix::coverage(injected, &talks);
+        let coverage = matrix::coverage(injected, &timelines);
         ledger.append(injected, seed, &coverage, is_ok)?;
         matrix.add(injected.fault, &coverage);
     }
@@ -182,9 +183,9 @@ fn report(
     }
     println!("seed {seed}: {} faults injected", injected.len());
     findings.iter().for_each(|finding| println!("{finding}"));
-    for (who, outcome) in others {
+    for (name, outcome) in others {
         println!(
-            "{who}: {} conversations, {} requests compared",
+            "{name}: {} conversations, {} requests compared",
             outcome.timelines.len(),
             outcome.compared_requests
         );

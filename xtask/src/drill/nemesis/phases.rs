@@ -65,14 +65,14 @@ pub struct ConversationTimeline {
     pub phases: Vec<(Phase, Span)>,
 }
 
-/// Returns the phase that begins with an event of this kind. `after` is the current phase. Returns `None` if
+/// Returns the phase that begins with an event of this kind. `current` is the current phase. Returns `None` if
 /// the current phase continues, and `Some(None)` if the conversation is over.
-fn phase_begun_by(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
+fn phase_begun_by(kind: &str, current: Option<Phase>) -> Option<Option<Phase>> {
     Some(Some(match kind {
         "created" => Phase::Created,
         // A transferred conversation is queued and offered again, but stays in the `Transferred` phase.
-        "queued" | "offered" | "offer_ended" if after == Some(Phase::Transferred) => return None,
-        "concluded" if after == Some(Phase::WrapUp) => return Some(None),
+        "queued" | "offered" | "offer_ended" if current == Some(Phase::Transferred) => return None,
+        "concluded" if current == Some(Phase::WrapUp) => return Some(None),
         "queued" | "offer_ended" => Phase::Queued,
         "offered" => Phase::Offered,
         "assigned" => Phase::Accepted,
@@ -130,10 +130,10 @@ pub fn read_timelines(history: &Path) -> anyhow::Result<Vec<ConversationTimeline
             events.entry(whole(kept, "s")?).or_default().push((began + whole(kept, "t")?, kind));
         }
     }
-    let talk = |(session, events): (u64, Vec<_>)| {
+    let timeline = |(session, events): (u64, Vec<_>)| {
         Some(ConversationTimeline { shard: *shards.get(&session)?, phases: phases(&events) })
     };
-    Ok(events.into_iter().filter_map(talk).collect())
+    Ok(events.into_iter().filter_map(timeline).collect())
 }
 
 #[cfg(test)]

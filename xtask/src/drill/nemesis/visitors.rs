@@ -32,7 +32,7 @@ struct Visit {
     idempotency_key: String,
     session: String,
     token: String,
-    left: UnixMicros,
+    left_at: UnixMicros,
 }
 
 /// Makes one visit after another until the run ends.
@@ -53,7 +53,8 @@ fn run_client(
             Ok(visit) => gone.push_back(visit),
             Err(finding) => outcome.findings.push(finding),
         }
-        if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left + micros(CHECK_AFTER) < unix_now()) {
+        if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left_at + micros(CHECK_AFTER) < unix_now())
+        {
             old.verify(endpoints, &mut outcome);
         }
         pause(Duration::from_millis(rng.between(STAY_RANGE_MS)));
@@ -69,26 +70,26 @@ fn make_visit(
     rng: &mut Rng,
     outcome: &mut ClientResults,
 ) -> Result<Visit, String> {
-    let comes = unix_now();
+    let arrived_at = unix_now();
     let (session, token) =
         create_session(&key, endpoints).ok_or_else(|| format!("no node created the session for {key}"))?;
-    let is_in = unix_now();
+    let queued_at = unix_now();
     pause(Duration::from_millis(rng.between(STAY_RANGE_MS)));
-    let goes = unix_now();
+    let closing_at = unix_now();
     let path = format!("/v1/sessions/{session}/close");
     let bearer = format!("Bearer {token}");
     let close = json!({ "id": "close" });
     let closed = endpoints.request_any("POST", &path, &[("authorization", &bearer)], Some(&close));
     closed.ok_or_else(|| format!("session {session}: no node accepted the close request of {key}"))?;
-    let left = unix_now();
+    let left_at = unix_now();
     let span = |phase, from, to| (phase, Span { from, to });
     let phases = vec![
-        span(Phase::Created, comes, is_in),
-        span(Phase::Queued, is_in, goes),
-        span(Phase::Closed, goes, left),
+        span(Phase::Created, arrived_at, queued_at),
+        span(Phase::Queued, queued_at, closing_at),
+        span(Phase::Closed, closing_at, left_at),
     ];
     outcome.timelines.extend(session_shard(&session).map(|shard| ConversationTimeline { shard, phases }));
-    Ok(Visit { idempotency_key: key, session, token, left })
+    Ok(Visit { idempotency_key: key, session, token, left_at })
 }
 
 /// Creates or finds the session of an idempotency key, and returns the session's id and a token.
@@ -112,9 +113,9 @@ impl Visit {
         let bearer = format!("Bearer {token}");
         let transcript =
             endpoints.request_any("GET", &path, &[("authorization", &bearer)], None).unwrap_or_default();
-        outcome
-            .findings
-            .extend(check_transcript(&transcript, key).map(|what| format!("session {session}: {what}")));
+        outcome.findings.extend(
+            check_transcript(&transcript, key).map(|mismatch| format!("session {session}: {mismatch}")),
+        );
         outcome.compared_requests += 2;
     }
 }

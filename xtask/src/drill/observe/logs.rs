@@ -28,13 +28,13 @@ pub fn read(cluster: &Cluster) -> anyhow::Result<Vec<Entry>> {
         let path = node.log_path();
         let text = std::fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let text = String::from_utf8_lossy(&text);
-        entries.extend(text.lines().filter_map(|line| entry(node.slot.number, line)));
+        entries.extend(text.lines().filter_map(|line| parse_entry(node.slot.number, line)));
     }
     entries.sort_by_key(|entry| entry.at);
     Ok(entries)
 }
 
-fn entry(node: u8, line: &str) -> Option<Entry> {
+fn parse_entry(node: u8, line: &str) -> Option<Entry> {
     if ![EVICTION_PROPOSED_LOG, WITHDRAWAL_LOG, JOINED_LOG].iter().any(|message| line.contains(message)) {
         return None;
     }
@@ -69,12 +69,12 @@ mod tests {
     #[test]
     fn only_eviction_and_join_lines_are_read() {
         let line = r#"{"timestamp":"1970-01-01T00:00:01.000000Z","level":"WARN","message":"a node is to be deposed","peer":"n2","incarnation":9,"why":"silent","target":"x"}"#;
-        let found = entry(1, line).unwrap();
+        let found = parse_entry(1, line).unwrap();
         assert_eq!(
             (found.at, found.node, found.evicted_peer.as_str(), found.reason.as_str()),
             (1_000_000, 1, "n2", "silent")
         );
-        assert_eq!(entry(1, &line.replace("deposed", "liked")), None);
-        assert_eq!(entry(1, "a node is to be deposed, says a panic"), None);
+        assert_eq!(parse_entry(1, &line.replace("deposed", "liked")), None);
+        assert_eq!(parse_entry(1, "a node is to be deposed, says a panic"), None);
     }
 }

@@ -27,7 +27,8 @@ const LOG_LABELS: [(&str, &str); 5] = [
     ("shards were handed over to this node", "received shards"),
     ("a Raft log sync was slow", "slow Raft sync"),
 ];
-const FIELDS: [&str; 7] = ["peer", "why", "deposed_ms", "fenced_ms", "read_ms", "acknowledged_ms", "millis"];
+const LOG_FIELDS: [&str; 7] =
+    ["peer", "why", "deposed_ms", "fenced_ms", "read_ms", "acknowledged_ms", "millis"];
 
 type Event = (UnixMicros, String);
 
@@ -61,7 +62,7 @@ impl Timeline {
         let worst = messages
             .max_by(|a, b| a.pause_ms().total_cmp(&b.pause_ms()))
             .filter(|it| it.pause_ms() > SLOW_PAUSE_MS)?;
-        let pause = Span { from: worst.scheduled_at, to: worst.acknowledged.unwrap_or(span.to) };
+        let pause = Span { from: worst.scheduled_at, to: worst.acknowledged_at.unwrap_or(span.to) };
         let offset = |at: UnixMicros| (at as f64 - span.from as f64) / 1e3;
         let cpu = pressure.stalled_share(pause).map(|share| format!(", CPU pressure {:.0}%", share * 100.0));
         let mut lines = vec![format!(
@@ -87,7 +88,7 @@ fn node_event(line: &str) -> Option<Event> {
     let (_, label) = LOG_LABELS.iter().find(|(message, _)| line.contains(message))?;
     let entry: Value = serde_json::from_str(line).ok()?;
     let fields: String =
-        FIELDS.iter().filter_map(|name| Some(format!(" {name}={}", entry.get(name)?))).collect();
+        LOG_FIELDS.iter().filter_map(|name| Some(format!(" {name}={}", entry.get(name)?))).collect();
     // A takeover is logged after its last phase, which can end long after the pause.
     let took =
         ["read_ms", "acknowledged_ms"].iter().filter_map(|name| entry[name].as_f64()).fold(0.0, f64::max);
@@ -115,8 +116,12 @@ mod tests {
             |at| gc_event(&format!("[{at}ms] GC(3) Pause Young (Allocation Failure) 9M->5M(37M) 81.2ms"));
         let timeline = Timeline([node_event(sync), gc(5_300), gc(9_000)].into_iter().flatten().collect());
         let explain = |acknowledged| {
-            let message =
-                MessageTiming { session: 1, scheduled_at: 5_010_000, first_sent_at: 5_010_000, acknowledged };
+            let message = MessageTiming {
+                session: 1,
+                scheduled_at: 5_010_000,
+                first_sent_at: 5_010_000,
+                acknowledged_at: acknowledged,
+            };
             let history = History { customer_messages: vec![message], ..History::default() };
             let span = Span { from: 5_000_000, to: 15_000_000 };
             timeline.explain("kill", span, 2, &history, &CpuPressure::default())

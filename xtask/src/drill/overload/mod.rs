@@ -69,7 +69,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     machine::note_load(&mut report)?;
     let (store, _servers) = testbed::ensure_store(1, Duration::from_secs(args.warm_up))?;
     store.apply_schema(&binary, true)?;
-    let people = LoadOptions {
+    let options = LoadOptions {
         sessions: 100,
         rate: 50.0,
         agents: 5,
@@ -79,15 +79,15 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         transport: "ws".into(),
     };
     let file = folder.join("center.toml");
-    center::write(&binary, &file, people.sessions, people.agents)?;
+    center::write(&binary, &file, options.sessions, options.agents)?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + visitors::CONFIGURATION)?;
     let (guard, _) =
         testbed::start_cluster(testbed::plan_cluster(folder.join("cluster"), (binary, store), 3)?, &file)?;
     let cluster = &guard.0;
     let nodes: Vec<SocketAddr> = cluster.plan.nodes.iter().map(|slot| slot.public()).collect();
     let history = folder.join("history.jsonl");
-    let mut load = LoadProcess::start(cluster, &people, None, &history)?;
-    load.wait_for_acks(cluster, 4.0 * f64::from(people.sessions))?;
+    let mut load = LoadProcess::start(cluster, &options, None, &history)?;
+    load.wait_for_acks(cluster, 4.0 * f64::from(options.sessions))?;
     let healthy = unix_now()..unix_now() + micros(WINDOW);
     load.wait(WINDOW)?;
 
@@ -99,7 +99,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let requests = visitors::flood(&nodes, FLOOD_CONNECTIONS, RECOVERY)?;
     report.headline("flood: requests of one client", requests as f64 / RECOVERY.as_secs_f64(), "/s");
     let rate = f64::from(args.times) * peak / visitors::WRITES_PER_VISIT as f64;
-    let surges = [surge(cluster, &nodes, rate, false)?, surge(cluster, &nodes, rate, true)?];
+    let surges = [run_surge(cluster, &nodes, rate, false)?, run_surge(cluster, &nodes, rate, true)?];
     let growth = (peak_memory(cluster)? - memory) / 1e6;
     let (is_ok, verdict) = load.finish()?;
     report.note(format!("running chats: {verdict}"));
@@ -107,11 +107,11 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.bounded("growth of a node's peak memory", growth, "MB", Bound::AtMost(256.0));
 
     let history = History::read(&history)?;
-    let normal = p99_ms(&history, &healthy);
-    report.headline("healthy: p99 of running chats", normal, "ms");
+    let healthy_p99_ms = p99_ms(&history, &healthy);
+    report.headline("healthy: p99 of running chats", healthy_p99_ms, "ms");
     report.bounded("flood: p99 of running chats", p99_ms(&history, &flooded), "ms", Bound::AtMost(500.0));
     for surge in &surges {
-        add_figures(&mut report, surge, &history, peak, normal);
+        add_figures(&mut report, surge, &history, peak, healthy_p99_ms);
         verify(&mut report, surge, &nodes)?;
     }
     report.finish(&folder, true)?;
@@ -128,13 +128,13 @@ fn measure_capacity(nodes: &[SocketAddr], warm_up: Duration) -> anyhow::Result<f
     })
 }
 
-fn surge(cluster: &Cluster, nodes: &[SocketAddr], rate: f64, kills: bool) -> anyhow::Result<Surge> {
-    let name = if kills { "node killed" } else { "alone" };
+fn run_surge(cluster: &Cluster, nodes: &[SocketAddr], rate: f64, kills_node: bool) -> anyhow::Result<Surge> {
+    let name = if kills_node { "node killed" } else { "alone" };
     eprintln!("--- {name}: {rate:.0} new conversations a second for {SURGE:?}");
     let began = unix_now();
     let visits = std::thread::scope(|scope| {
         let visits = scope.spawn(|| visitors::run_visitors(nodes, VISITORS_MAX, Some(rate), SURGE));
-        if kills {
+        if kills_node {
             pause(SURGE_ONSET);
             cluster.node(3)?.kill()?;
         }
@@ -146,7 +146,7 @@ fn surge(cluster: &Cluster, nodes: &[SocketAddr], rate: f64, kills: bool) -> any
     Ok(Surge { name, began, visits })
 }
 
-fn add_figures(report: &mut Report, surge: &Surge, history: &History, peak: f64, normal: f64) {
+fn add_figures(report: &mut Report, surge: &Surge, history: &History, peak: f64, healthy_p99_ms: f64) {
     let Surge { name, visits, .. } = surge;
     let steady = surge.span(SURGE_ONSET, SURGE);
     let arrived = visits.completed_sessions.len() + visits.rejected_keys.len();
@@ -164,7 +164,7 @@ fn add_figures(report: &mut Report, surge: &Surge, history: &History, peak: f64,
         Bound::AtMost(500.0),
     );
     let after = p99_ms(history, &surge.span(SURGE + RECOVERY, SURGE + RECOVERY + WINDOW));
-    let limit = Bound::AtMost((2.0 * normal).max(100.0));
+    let limit = Bound::AtMost((2.0 * healthy_p99_ms).max(100.0));
     report.bounded(format!("{name}: p99 {RECOVERY:?} after the surge"), after, "ms", limit);
 }
 
@@ -207,8 +207,8 @@ fn p99_ms(history: &History, span: &Range<u64>) -> f64 {
 
 /// The highest of the nodes that are never killed, in bytes.
 fn peak_memory(cluster: &Cluster) -> anyhow::Result<f64> {
-    [1, 2].into_iter().try_fold(0.0, |most: f64, number| {
+    [1, 2].into_iter().try_fold(0.0, |peak: f64, number| {
         let (pid, _) = cluster.node(number)?.pid_and_memory().context("a node has ended")?;
-        Ok(most.max(machine::peak_resident_bytes(pid)?))
+        Ok(peak.max(machine::peak_resident_bytes(pid)?))
     })
 }

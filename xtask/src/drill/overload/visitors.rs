@@ -14,12 +14,12 @@ use crate::drill::scene::clock::{micros, unix_now};
 /// The service and the queue of the visitors. No agent serves it.
 pub const CONFIGURATION: &str = "\n[queue.surge]\nunit = \"load\"\nlimit = 100000\n\n[service.surge]\n\
     unit = \"load\"\nqueue = \"surge\"\nanonymous = true\nleave_message = false\nask_rating = false\n";
-const MESSAGES: usize = 4;
+const MESSAGES_PER_VISIT: usize = 4;
 /// A conversation's writes: the creation, the messages and the close.
-pub const WRITES_PER_VISIT: usize = MESSAGES + 2;
-const RESPONSE_WAIT: Duration = Duration::from_secs(15);
+pub const WRITES_PER_VISIT: usize = MESSAGES_PER_VISIT + 2;
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
-const ATTEMPTS: usize = 100;
+const ATTEMPTS_MAX: usize = 100;
 
 /// What happened to the visitors of one run.
 #[derive(Default)]
@@ -47,7 +47,7 @@ impl<'a> Visitor<'a> {
             Some(stream) => stream,
             None => BufReader::new(TcpStream::connect(self.nodes[self.node % self.nodes.len()])?),
         };
-        stream.get_ref().set_read_timeout(Some(RESPONSE_WAIT))?;
+        stream.get_ref().set_read_timeout(Some(RESPONSE_TIMEOUT))?;
         stream.get_mut().write_all(request.as_bytes())?;
         let mut line = String::new();
         stream.read_line(&mut line)?;
@@ -76,8 +76,8 @@ impl<'a> Visitor<'a> {
         body: &str,
         may_leave: bool,
     ) -> anyhow::Result<Option<String>> {
-        let request = request(line, token, key, body);
-        for attempt in 0..ATTEMPTS {
+        let request = format_request(line, token, key, body);
+        for attempt in 0..ATTEMPTS_MAX {
             match self.exchange(&request) {
                 Ok((200..300, body)) => return Ok(Some(body)),
                 Ok((503, body)) if may_leave && attempt == 0 && body.contains("\"busy\"") => return Ok(None),
@@ -88,7 +88,7 @@ impl<'a> Visitor<'a> {
             }
             pause(RETRY_PAUSE);
         }
-        bail!("{line} has no definite outcome after {ATTEMPTS} attempts")
+        bail!("{line} has no definite outcome after {ATTEMPTS_MAX} attempts")
     }
 
     fn create(&mut self, key: &str, may_leave: bool) -> anyhow::Result<Option<String>> {
@@ -102,9 +102,9 @@ impl<'a> Visitor<'a> {
         };
         visits.ack_times.push(unix_now());
         let (session, token) = (field(&created, "session")?, field(&created, "token")?);
-        for number in 0..=MESSAGES {
+        for number in 0..=MESSAGES_PER_VISIT {
             let (route, body) = match number {
-                MESSAGES => ("close", "{}".to_owned()),
+                MESSAGES_PER_VISIT => ("close", "{}".to_owned()),
                 _ => ("messages", format!(r#"{{"text":"surge {number}"}}"#)),
             };
             let line = format!("POST /v1/sessions/{session}/{route}");
@@ -120,7 +120,7 @@ impl<'a> Visitor<'a> {
         let line = format!("GET /v1/sessions/{session}/events");
         let events = self.send(&line, token, "read", "", false)?.unwrap_or_default();
         let numbers = events.split(r#""text":"surge "#).skip(1).map(|rest| rest.get(..1)?.parse().ok());
-        Ok(numbers.eq((0..MESSAGES).map(Some)))
+        Ok(numbers.eq((0..MESSAGES_PER_VISIT).map(Some)))
     }
 
     /// Whether a rejected creation was stored after all.
@@ -129,7 +129,7 @@ impl<'a> Visitor<'a> {
     }
 }
 
-fn request(line: &str, token: &str, key: &str, body: &str) -> String {
+fn format_request(line: &str, token: &str, key: &str, body: &str) -> String {
     let bearer = if token.is_empty() { String::new() } else { format!("authorization: Bearer {token}\r\n") };
     format!(
         "{line} HTTP/1.1\r\nhost: drill\r\n{bearer}idempotency-key: {key}\r\n\
@@ -190,7 +190,7 @@ pub fn flood(nodes: &[SocketAddr], connections: usize, time: Duration) -> anyhow
         let mut visitor = Visitor::new(nodes, index);
         while unix_now() < end {
             let key = format!("flood-{}", sent.fetch_add(1, Relaxed));
-            visitor.exchange(&request(&line, token, &key, r#"{"text":"flood"}"#))?;
+            visitor.exchange(&format_request(&line, token, &key, r#"{"text":"flood"}"#))?;
         }
         anyhow::Ok(())
     };

@@ -22,7 +22,7 @@ pub struct RecordsCommand<'a> {
     pub archive: &'a Path,
 }
 
-pub struct Finished {
+pub struct CommandResult {
     name: &'static str,
     code: Option<i32>,
     /// Standard output and standard error.
@@ -31,7 +31,12 @@ pub struct Finished {
 
 impl RecordsCommand<'_> {
     /// Adds the command's figures to the report, under `name`.
-    pub fn run(&self, name: &'static str, subcommand: &str, report: &mut Report) -> anyhow::Result<Finished> {
+    pub fn run(
+        &self,
+        name: &'static str,
+        subcommand: &str,
+        report: &mut Report,
+    ) -> anyhow::Result<CommandResult> {
         eprintln!("--- {name}");
         let path = self.archive.with_file_name("command.log");
         let log = File::create(&path)?;
@@ -51,11 +56,11 @@ impl RecordsCommand<'_> {
         report.bounded(format!("{name}: peak memory"), peak / 1e6, "MB", Bound::AtMost(MEMORY_MB_MAX));
         let output = std::fs::read_to_string(path)?;
         output.lines().take(30).for_each(|line| eprintln!("    {line}"));
-        Ok(Finished { name, code: status.code(), output })
+        Ok(CommandResult { name, code: status.code(), output })
     }
 }
 
-impl Finished {
+impl CommandResult {
     /// Describes each way in which it differs from this exit code and these texts.
     pub fn mismatches(&self, code: i32, texts: &[&str]) -> Vec<String> {
         let missing = texts.iter().filter(|text| !self.output.contains(**text));

@@ -26,7 +26,7 @@ use crate::report::Report;
 const WAIT_TIMEOUT: Duration = Duration::from_secs(1_200);
 /// The history ends before the drill's own sign-in, which is therefore in no report.
 const HISTORY_END: &str = "2025-03-31T18:00:00Z";
-const REPORT: &str = "/v1/statistics?from=2024-12-01&to=2025-04-30";
+const REPORT_PATH: &str = "/v1/statistics?from=2024-12-01&to=2025-04-30";
 /// The default metrics, and the agents' time.
 const METRICS_QUERIES: [&str; 2] = ["", "&metrics=started,handled,signed_in_time"];
 
@@ -167,7 +167,8 @@ fn last_month(archive: &Path) -> anyhow::Result<PathBuf> {
 }
 
 fn totals(staff: &Api) -> anyhow::Result<Vec<Value>> {
-    let total = |metrics: &&str| Ok(staff.get(&format!("{REPORT}{metrics}"))?["total"]["metrics"].clone());
+    let total =
+        |metrics: &&str| Ok(staff.get(&format!("{REPORT_PATH}{metrics}"))?["total"]["metrics"].clone());
     METRICS_QUERIES.iter().map(total).collect()
 }
 

@@ -16,12 +16,12 @@ pub struct RoundAnalysis {
     pub round: Round,
     pub impact: Impact,
     /// The first acknowledgement on a victim's shard after the map changed.
-    pub first_moved_ack: Option<f64>,
+    pub first_moved_ack_ms: Option<f64>,
     /// The time and reason of the first eviction proposal.
     pub first_proposal: Option<(f64, String)>,
     /// The first and last acknowledgement of a delayed message.
-    pub delayed_acks: Option<(f64, f64)>,
-    pub long: LongPauses,
+    pub delayed_acks_ms: Option<(f64, f64)>,
+    pub long_pauses: LongPauses,
     /// When the first victim rejoined as a new incarnation.
     pub rejoined_ms: Option<f64>,
 }
@@ -47,11 +47,11 @@ impl RoundAnalysis {
         let longest = impact.baseline_pauses.iter().copied().fold(0.0, f64::max);
         Self {
             round: round.clone(),
-            first_moved_ack: first_moved_ack(round, history, &impact.fault.victims)
+            first_moved_ack_ms: first_moved_ack(round, history, &impact.fault.victims)
                 .map(|at| offset_ms(span, at)),
             first_proposal: proposals.first().map(|entry| (offset_ms(span, entry.at), entry.reason.clone())),
-            delayed_acks: delayed_ack_range_ms(&history.customer_messages, round.fault_window, longest),
-            long: LongPauses::sum_over(&history.customer_messages, round.fault_window, pressure),
+            delayed_acks_ms: delayed_ack_range_ms(&history.customer_messages, round.fault_window, longest),
+            long_pauses: LongPauses::sum_over(&history.customer_messages, round.fault_window, pressure),
             rejoined_ms: rejoin.map(|entry| offset_ms(span, entry.at)),
             impact,
         }
@@ -77,5 +77,5 @@ fn first_moved_ack(round: &Round, history: &History, victims: &Victims) -> Optio
     let changed = round.map_changed_at?;
     let owned =
         history.customer_messages.iter().filter(|message| victims.owned_session(history, message.session));
-    owned.filter_map(|message| message.acknowledged).filter(|at| *at >= changed).min()
+    owned.filter_map(|message| message.acknowledged_at).filter(|at| *at >= changed).min()
 }

@@ -34,8 +34,8 @@ pub fn add_scenario(
 }
 
 pub fn add_findings(report: &mut Report, findings: Vec<Finding>) {
-    for Finding { label: what, found, most, unit } in findings {
-        report.bounded(what, found, unit, Bound::AtMost(most));
+    for Finding { label, value: found, limit: most, unit } in findings {
+        report.bounded(label, found, unit, Bound::AtMost(most));
     }
 }
 
@@ -66,10 +66,10 @@ fn add_pauses(report: &mut Report, name: &str, impacts: &[&Impact]) {
 
 /// Adds the breakdown of noticeable pauses.
 fn add_long_pauses(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
-    let long = rounds.iter().fold(LongPauses::default(), |long, analysis| long.merge(analysis.long));
+    let long = rounds.iter().fold(LongPauses::default(), |long, analysis| long.merge(analysis.long_pauses));
     report.figure(format!("{name}: pauses over {NOTICEABLE_MS} ms"), long.count as f64, "");
     if long.count > 0 {
-        let share = |of: f64| 100.0 * of / long.total;
+        let share = |of: f64| 100.0 * of / long.total_ms;
         let label = format!("{name}: share of pause time before the client sent");
         report.figure(label, share(long.before_send_ms), "%");
         let label = format!("{name}: share of pause time spent waiting for a CPU");
@@ -80,18 +80,23 @@ fn add_long_pauses(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
 /// Adds the scenario's own figures, each with its worst value over all rounds.
 fn add_scenario_figures(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
     let mut worst = std::collections::BTreeMap::<&str, &Measurement>::new();
-    for fact in rounds.iter().flat_map(|analysis| &analysis.round.measurements) {
-        let current = worst.entry(&fact.name).or_insert(fact);
-        let is_worse = match fact.bound {
-            Bound::AtLeast(_) => fact.value < current.value,
-            Bound::AtMost(_) | Bound::None => fact.value > current.value,
+    for measurement in rounds.iter().flat_map(|analysis| &analysis.round.measurements) {
+        let current = worst.entry(&measurement.name).or_insert(measurement);
+        let is_worse = match measurement.bound {
+            Bound::AtLeast(_) => measurement.value < current.value,
+            Bound::AtMost(_) | Bound::None => measurement.value > current.value,
         };
         if is_worse {
-            *current = fact;
+            *current = measurement;
         }
     }
-    for fact in worst.into_values() {
-        report.bounded(format!("{name}: {}", fact.name), fact.value, fact.unit, fact.bound);
+    for measurement in worst.into_values() {
+        report.bounded(
+            format!("{name}: {}", measurement.name),
+            measurement.value,
+            measurement.unit,
+            measurement.bound,
+        );
     }
 }
 
@@ -105,12 +110,12 @@ fn add_phases(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
     };
     add_phase("to the first eviction proposal", &|analysis| Some(analysis.first_proposal.as_ref()?.0));
     add_phase("to the map change", &|analysis| analysis.ms_since_fault(analysis.round.map_changed_at));
-    add_phase("to the first acknowledgement on a moved shard", &|analysis| analysis.first_moved_ack);
-    add_phase("to the first delayed acknowledgement", &|analysis| Some(analysis.delayed_acks?.0));
+    add_phase("to the first acknowledgement on a moved shard", &|analysis| analysis.first_moved_ack_ms);
+    add_phase("to the first delayed acknowledgement", &|analysis| Some(analysis.delayed_acks_ms?.0));
     add_phase("to workers for all shards", &|analysis| analysis.ms_since_fault(analysis.round.served_at));
-    add_phase("to the last delayed acknowledgement", &|analysis| Some(analysis.delayed_acks?.1));
+    add_phase("to the last delayed acknowledgement", &|analysis| Some(analysis.delayed_acks_ms?.1));
     let mut measured = std::collections::BTreeMap::<&str, f64>::new();
-    for (line, increase) in rounds.iter().flat_map(|analysis| &analysis.round.phases) {
+    for (line, increase) in rounds.iter().flat_map(|analysis| &analysis.round.phase_increases) {
         *measured.entry(line).or_default() += increase;
     }
     for (line, increase) in measured.iter().filter(|(line, _)| line.contains("_sum")) {
@@ -163,7 +168,7 @@ mod tests {
             session,
             scheduled_at: scheduled,
             first_sent_at: scheduled,
-            acknowledged: Some(scheduled + pause),
+            acknowledged_at: Some(scheduled + pause),
         }
     }
 
@@ -206,7 +211,7 @@ mod tests {
         assert_eq!(found.first_proposal, Some((10.0, "port_closed".to_owned())));
         assert_eq!(found.impact.failures(Group::All).collect::<Vec<_>>(), ["no answer"]);
         assert_eq!(
-            (found.impact.fault.evictions, found.delayed_acks, found.rejoined_ms),
+            (found.impact.fault.evictions, found.delayed_acks_ms, found.rejoined_ms),
             (1, Some((91.0, 91.0)), Some(1_500.0))
         );
     }

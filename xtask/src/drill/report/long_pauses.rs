@@ -11,10 +11,10 @@ pub const NOTICEABLE_MS: f64 = 50.0;
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 pub struct LongPauses {
     pub count: usize,
-    pub total: f64,
-    /// The part of `total` before the client's first attempt.
+    pub total_ms: f64,
+    /// The part of `total_ms` before the client's first attempt.
     pub before_send_ms: f64,
-    /// The part of `total` during which some task on the machine waited for a CPU.
+    /// The part of `total_ms` during which some task on the machine waited for a CPU.
     pub cpu_wait_ms: f64,
 }
 
@@ -23,12 +23,12 @@ impl LongPauses {
     pub fn sum_over(messages: &[MessageTiming], span: Span, pressure: &CpuPressure) -> Self {
         let mut long = Self::default();
         for message in messages.iter().filter(|message| message.overlaps(span)) {
-            let (pause, Some(end)) = (message.pause_ms(), message.acknowledged) else { continue };
+            let (pause, Some(end)) = (message.pause_ms(), message.acknowledged_at) else { continue };
             if pause <= NOTICEABLE_MS {
                 continue;
             }
             long.count += 1;
-            long.total += pause;
+            long.total_ms += pause;
             long.before_send_ms += message.first_sent_at.saturating_sub(message.scheduled_at) as f64 / 1e3;
             let cpu_wait = pressure.stalled_share(Span { from: message.scheduled_at, to: end });
             long.cpu_wait_ms += cpu_wait.unwrap_or(0.0) * pause;
@@ -39,7 +39,7 @@ impl LongPauses {
     pub fn merge(self, other: Self) -> Self {
         Self {
             count: self.count + other.count,
-            total: self.total + other.total,
+            total_ms: self.total_ms + other.total_ms,
             before_send_ms: self.before_send_ms + other.before_send_ms,
             cpu_wait_ms: self.cpu_wait_ms + other.cpu_wait_ms,
         }
@@ -56,7 +56,7 @@ mod tests {
             session: 1,
             scheduled_at: scheduled,
             first_sent_at: first_sent,
-            acknowledged: Some(acknowledged),
+            acknowledged_at: Some(acknowledged),
         };
         let span = Span { from: 1_000_000, to: 2_000_000 };
         let messages = [
@@ -65,7 +65,7 @@ mod tests {
             message(5_000_000, 5_000_000, 6_000_000),
         ];
         let long = LongPauses::sum_over(&messages, span, &CpuPressure::default());
-        assert_eq!(long, LongPauses { count: 1, total: 100.0, before_send_ms: 20.0, cpu_wait_ms: 0.0 });
+        assert_eq!(long, LongPauses { count: 1, total_ms: 100.0, before_send_ms: 20.0, cpu_wait_ms: 0.0 });
         assert_eq!(long.merge(long).count, 2);
     }
 }

@@ -45,13 +45,17 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
             impact.failures(Group::All).count(),
             number(analysis.first_proposal.as_ref().map(|(at, _)| *at)),
             number(analysis.ms_since_fault(round.map_changed_at)),
-            number(analysis.delayed_acks.map(|(first, _)| first)),
+            number(analysis.delayed_acks_ms.map(|(first, _)| first)),
             number(analysis.ms_since_fault(round.served_at)),
-            number(analysis.delayed_acks.map(|(_, last)| last)),
+            number(analysis.delayed_acks_ms.map(|(_, last)| last)),
             number(analysis.ms_since_fault(Some(round.settled_at))),
         );
-        for fact in &round.measurements {
-            let _ = writeln!(table, "{:<28} {}: {:.0} {}", "", fact.name, fact.value, fact.unit);
+        for measurement in &round.measurements {
+            let _ = writeln!(
+                table,
+                "{:<28} {}: {:.0} {}",
+                "", measurement.name, measurement.value, measurement.unit
+            );
         }
     }
     table.push_str(
@@ -77,7 +81,7 @@ pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
             "at_unix_us": round.fault_window.from, "window_us": round.fault_window.to - round.fault_window.from,
             "its_sessions_ms": pauses(Group::Disrupted),
             "other_sessions_ms": pauses(Group::Undisrupted),
-            "failed_of_others": impact.failures(Group::Undisrupted).count(), "first_taken_ms": analysis.first_moved_ack,
+            "failed_of_others": impact.failures(Group::Undisrupted).count(), "first_taken_ms": analysis.first_moved_ack_ms,
             "quiet_ms": percentiles(pooled_baseline(&[impact])), "pause_ms": pauses(Group::All),
             "kept_connection_ms": pauses(Group::KeptConnection),
             "connected_again_ms": pauses(Group::Reconnected),
@@ -85,9 +89,9 @@ pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
             "proposed_ms": analysis.first_proposal.as_ref().map(|(at, _)| at),
             "proposed_why": analysis.first_proposal.as_ref().map(|(_, reason)| reason),
             "map_changed_ms": analysis.ms_since_fault(round.map_changed_at),
-            "first_held_up_ms": analysis.delayed_acks.map(|(first, _)| first),
+            "first_held_up_ms": analysis.delayed_acks_ms.map(|(first, _)| first),
             "workers_ms": analysis.ms_since_fault(round.served_at),
-            "last_held_up_ms": analysis.delayed_acks.map(|(_, last)| last),
+            "last_held_up_ms": analysis.delayed_acks_ms.map(|(_, last)| last),
             "settled_ms": analysis.ms_since_fault(Some(round.settled_at)), "rejoined_ms": analysis.rejoined_ms,
             "reconnections": impact.reconnections, "second_connections": round.second_connections,
             "depositions": impact.fault.evictions, "suspect_after_ms": round.suspect_after_ms,
@@ -96,7 +100,7 @@ pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
                 "others": pauses(Group::Unaffected),
             },
             "facts": round.measurements.iter().map(|fact| json!({ "name": fact.name, "value": fact.value, "unit": fact.unit })).collect::<Vec<_>>(),
-            "phases": round.phases,
+            "phases": round.phase_increases,
         })
     };
     rounds.map(round_json).collect()

@@ -20,14 +20,14 @@ use crate::report::Report;
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(180);
 const SCRIPT_TIMEOUT: Duration = Duration::from_secs(300);
 
-pub struct Figures<'a> {
+pub struct ReportCheck<'a> {
     pub plan: &'a Plan,
     pub staff: &'a Api,
     pub key: &'a str,
     pub tally: &'a Tally,
 }
 
-impl Figures<'_> {
+impl ReportCheck<'_> {
     fn date_range(&self) -> [&str; 2] {
         [self.tally.days.first(), self.tally.days.last()].map(|day| day.map_or("", String::as_str))
     }

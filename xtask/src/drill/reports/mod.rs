@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::Context as _;
-use figures::Figures;
+use figures::ReportCheck;
 use holdfast_drill_analysis::history::directory_shard;
 use holdfast_testkit::api::Api;
 use holdfast_testkit::cluster::control::{Cluster, KillGuard};
@@ -78,7 +78,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let tally = traffic.run_during(|| kill_nodes(cluster, &key, &traffic, &mut report))?;
     report.headline("conversations", f64::from(args.conversations), "conversations");
     let staff = Api::staff(&cluster.plan, &key);
-    let figures = Figures { plan: &cluster.plan, staff: &staff, key: &key, tally: &tally };
+    let figures = ReportCheck { plan: &cluster.plan, staff: &staff, key: &key, tally: &tally };
     figures.evaluate(&mut report)?;
     if !args.skip_scripts {
         figures.run_scripts(&mut report);

@@ -70,9 +70,9 @@ fn search_all(cluster: &Cluster, key: &str, total: u32) -> Vec<String> {
 
 /// One search, without a retry. The error describes a response that does not cover every conversation.
 fn search(node: Node<'_>, key: &str, total: u32) -> Result<(), String> {
-    let failed = |what: String| format!("node {}: {what}", node.slot.number);
-    let answer = get(node.slot.staff(), &format!("/v1/records?q={SEARCH_TERM}&limit=5"), Some(key));
-    let body = answer.map_err(|error| failed(format!("{error:#}")))?.body;
+    let failed = |reason: String| format!("node {}: {reason}", node.slot.number);
+    let response = get(node.slot.staff(), &format!("/v1/records?q={SEARCH_TERM}&limit=5"), Some(key));
+    let body = response.map_err(|error| failed(format!("{error:#}")))?.body;
     let page: serde_json::Value = serde_json::from_str(&body).map_err(|error| failed(error.to_string()))?;
     let records = page["records"].as_array().map_or(0, Vec::len);
     if page["total"] == total && page["complete_from"].is_null() && records == 5 {

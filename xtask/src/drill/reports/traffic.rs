@@ -84,7 +84,7 @@ pub struct Traffic {
     /// The number of conversations to run, or `None` to run until the fault injection ends.
     total: Option<u32>,
     start_interval: Duration,
-    next: AtomicU32,
+    next_number: AtomicU32,
     ended: Mutex<Vec<EndedSession>>,
     is_stopped: AtomicBool,
 }
@@ -96,7 +96,7 @@ impl Traffic {
 
     /// Traffic that runs until the fault injection ends. Each lane also opens two conversations before the
     /// faults, and continues them afterwards.
-    pub fn continuous(plan: &Plan, first: u32, spacing: Duration) -> Self {
+    pub fn continuous(plan: &Plan, first: u32, start_interval: Duration) -> Self {
         let (public, staff) = (Api::public(plan), Api::staff(plan, ""));
         let (ended, is_stopped) = Default::default();
         Self {
@@ -104,8 +104,8 @@ impl Traffic {
             staff,
             first_number: first,
             total: None,
-            start_interval: spacing,
-            next: first.into(),
+            start_interval,
+            next_number: first.into(),
             ended,
             is_stopped,
         }
@@ -119,7 +119,7 @@ impl Traffic {
         self.ended.lock().unwrap_or_else(PoisonError::into_inner).push(record);
     }
 
-    fn finished(&self) -> u32 {
+    fn ended_count(&self) -> u32 {
         self.ended.lock().unwrap_or_else(PoisonError::into_inner).len() as u32
     }
 
@@ -128,24 +128,24 @@ impl Traffic {
     }
 
     pub fn is_over(&self) -> bool {
-        self.is_stopped.load(Relaxed) || Some(self.finished()) == self.total
+        self.is_stopped.load(Relaxed) || Some(self.ended_count()) == self.total
     }
 
     pub fn progress(&self) -> String {
         let total = self.total.map_or(String::new(), |total| format!(" of {total}"));
-        format!("{}{total} conversations", self.finished())
+        format!("{}{total} conversations", self.ended_count())
     }
 
-    /// Runs all conversations while `disturb` runs on this thread, and then signs the agents out.
-    pub fn run_during(&self, disturb: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<Tally> {
+    /// Runs all conversations while `inject_faults` runs on this thread, and then signs the agents out.
+    pub fn run_during(&self, inject_faults: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<Tally> {
         eprintln!("--- sign in {LANES} agents");
         let lanes: Vec<Lane<'_>> =
             (1..=LANES).map(|lane| Lane::sign_in(self, lane)).collect::<Result<_, _>>()?;
-        let (began, first) = (now(), self.next.load(Relaxed));
+        let (began, first) = (now(), self.next_number.load(Relaxed));
         std::thread::scope(|scope| {
             let spawn = |lane| scope.spawn(move || self.stop_on_error(Lane::run(lane, began, first)));
             let threads: Vec<_> = lanes.into_iter().map(spawn).collect();
-            let disturbed = self.stop_on_error(disturb());
+            let disturbed = self.stop_on_error(inject_faults());
             self.is_stopped.fetch_or(self.total.is_none(), Relaxed);
             let mut all = Tally::default();
             for thread in threads {
@@ -189,11 +189,11 @@ impl<'a> Lane<'a> {
     }
 
     /// Runs this lane's conversations. Conversation number `first` is due at `began`, and later ones follow
-    /// at intervals of `spacing`.
+    /// at intervals of `start_interval`.
     fn run(mut self, began: Instant, first: u32) -> anyhow::Result<Tally> {
         let traffic = self.traffic;
         loop {
-            let number = traffic.next.fetch_add(1, Relaxed);
+            let number = traffic.next_number.fetch_add(1, Relaxed);
             if traffic.total.is_some_and(|total| number >= total) || traffic.is_stopped.load(Relaxed) {
                 break;
             }
@@ -231,9 +231,9 @@ impl<'a> Lane<'a> {
 
     /// Opens one conversation that stays with the agent, and one that waits in a queue.
     fn leave_open(&mut self) -> anyhow::Result<[Chat; 2]> {
-        let mut assigned = self.create(self.traffic.next.fetch_add(1, Relaxed))?;
+        let mut assigned = self.create(self.traffic.next_number.fetch_add(1, Relaxed))?;
         self.answer(&mut assigned)?;
-        let mut waiting = self.create(self.traffic.next.fetch_add(1, Relaxed))?;
+        let mut waiting = self.create(self.traffic.next_number.fetch_add(1, Relaxed))?;
         self.answer(&mut waiting)?;
         self.transfer(&waiting)?;
         Ok([assigned, waiting])
@@ -316,8 +316,8 @@ struct Chat {
 }
 
 impl Chat {
-    fn act(&self, who: &Api, name: &str, body: &Value) -> anyhow::Result<()> {
-        who.act(&self.record.session, name, body)
+    fn act(&self, party: &Api, name: &str, body: &Value) -> anyhow::Result<()> {
+        party.act(&self.record.session, name, body)
     }
 }
 

@@ -95,14 +95,14 @@ impl Scene {
         let mut was_reading = true;
         while unix_now() < from + micros(round.scenario.window(self.window)) {
             self.load.wait(POLL_INTERVAL)?;
-            let is_reading = !survivors.iter().copied().all(has_read_all);
+            let is_reading = !survivors.iter().copied().all(has_recovered_sessions);
             if std::mem::replace(&mut was_reading, is_reading) || is_reading {
                 all_read = unix_now() - from;
             }
         }
         // The probes are the newest conversations, which are read first. This covers the timers of all others.
         round.add_measurement("until every journal is read", all_read as f64 / 1e3, TIMER_LIMIT);
-        if let Some(figures) = probes.desks.take().map(|desks| desks.figures()) {
+        if let Some(figures) = probes.desks.take().map(|desks| desks.totals()) {
             round.add_measurement(
                 "longest outage of a desk",
                 figures.longest_outage.as_secs_f64() * 1e3,
@@ -118,6 +118,6 @@ impl Scene {
     }
 }
 
-fn has_read_all(ops: SocketAddr) -> bool {
+fn has_recovered_sessions(ops: SocketAddr) -> bool {
     probe(ops, "/metrics", None).is_ok_and(|page| page.body.contains("\nholdfast_sessions_recovering 0\n"))
 }

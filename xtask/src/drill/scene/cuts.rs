@@ -22,8 +22,9 @@ impl Scene {
             _ => &[CutTarget::Peers, CutTarget::Store, CutTarget::Clients],
         };
         let began = now();
-        let cuts = self.partitioner.as_ref().context("the nodes' links cannot be cut in this setup")?;
-        cuts.cut(&self.cluster().plan, victim, from)?;
+        let partitioner =
+            self.partitioner.as_ref().context("the nodes' links cannot be cut in this setup")?;
+        partitioner.cut(&self.cluster().plan, victim, from)?;
         self.wait_for_takeover(round)?;
         if from.contains(&CutTarget::Clients) {
             // The ops listener is cut off too, so the node's metrics cannot be read.

@@ -27,7 +27,7 @@ impl Scene {
             | Scenario::TwoInARow
             | Scenario::AddressOwner
             | Scenario::AddressEdge => self.kill(round),
-            Scenario::Stop | Scenario::AddressEdgeStop => self.stop(round),
+            Scenario::Stop | Scenario::AddressEdgeStop => self.freeze(round),
             Scenario::Flap
             | Scenario::FlapThenHang
             | Scenario::Stutter
@@ -46,7 +46,7 @@ impl Scene {
             Scenario::Rolling => self.rolling_restart(round),
             Scenario::Upgrade => self.upgrade_and_roll_back(round),
             Scenario::AddRemove => self.add_remove(round),
-            Scenario::Busy => self.busy(round),
+            Scenario::Busy => self.saturate_cpu(round),
             Scenario::CutPeers | Scenario::CutStore | Scenario::AddressEdgeCut => {
                 self.partition_victim(round)
             }
@@ -68,7 +68,7 @@ impl Scene {
         self.cluster().start_all()
     }
 
-    fn stop(&mut self, round: &mut Round) -> anyhow::Result<()> {
+    fn freeze(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let victim = *round.victims.first().context("no node to stop")?;
         let before = self.cluster().node(victim)?.snapshot()?;
         let began = now();
@@ -123,8 +123,8 @@ impl Scene {
         }
         round.fault_window.to = unix_now();
         // Stopping the leader causes one election, and every node may be the leader when its turn comes.
-        let most = Bound::AtMost(round.victims.len() as f64);
-        round.add_measurement("elections", self.term() - before, ("", most));
+        let bound = Bound::AtMost(round.victims.len() as f64);
+        round.add_measurement("elections", self.term() - before, ("", bound));
         Ok(())
     }
 
@@ -145,7 +145,7 @@ impl Scene {
         Ok(())
     }
 
-    fn busy(&mut self, round: &mut Round) -> anyhow::Result<()> {
+    fn saturate_cpu(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         // Scrape once to reset the gauge of the longest heartbeat gap.
         let _ = self.snapshots();

@@ -56,8 +56,8 @@ impl Snapshot {
 fn directory_bytes(folder: &Path) -> u64 {
     let Ok(entries) = std::fs::read_dir(folder) else { return 0 };
     let of = |entry: std::fs::DirEntry| match entry.metadata() {
-        Ok(about) if about.is_dir() => directory_bytes(&entry.path()),
-        Ok(about) => about.len(),
+        Ok(metadata) if metadata.is_dir() => directory_bytes(&entry.path()),
+        Ok(metadata) => metadata.len(),
         Err(_) => 0,
     };
     entries.flatten().map(of).sum()
@@ -68,7 +68,7 @@ fn directory_bytes(folder: &Path) -> u64 {
 pub fn run_round(
     cluster: &Cluster,
     number: u32,
-    people: &LoadOptions,
+    options: &LoadOptions,
     history: &Path,
     window: Duration,
 ) -> anyhow::Result<(Round, (bool, String))> {
@@ -78,25 +78,25 @@ pub fn run_round(
     pause(window);
     let at = unix_now();
     let mut round = Round::new(Scenario::FullLoad, number, Vec::new(), Span { from, to: at }, at);
-    add_facts(&mut round, "0", &before, &Snapshot::of(cluster), window.as_secs_f64());
-    let mut play = LoadProcess::start(cluster, people, None, history)?;
-    play.wait_for_acks(cluster, f64::from(people.sessions))?;
-    play.wait(SETTLE_TIME)?;
+    add_measurements(&mut round, "0", &before, &Snapshot::of(cluster), window.as_secs_f64());
+    let mut load = LoadProcess::start(cluster, options, None, history)?;
+    load.wait_for_acks(cluster, f64::from(options.sessions))?;
+    load.wait(SETTLE_TIME)?;
     // Measure two intervals, to distinguish continuous growth from a one-time cost.
     for half in ["full load", "full load, second interval"] {
         let began = now();
         let before = Snapshot::of(cluster);
-        play.wait(window)?;
-        add_facts(&mut round, half, &before, &Snapshot::of(cluster), began.elapsed().as_secs_f64());
+        load.wait(window)?;
+        add_measurements(&mut round, half, &before, &Snapshot::of(cluster), began.elapsed().as_secs_f64());
     }
     round.fault_window.to = round.fault_window.from + micros(window * 2 + SETTLE_TIME);
     round.settled_at = unix_now();
-    Ok((round, play.finish()?))
+    Ok((round, load.finish()?))
 }
 
-fn add_facts(round: &mut Round, load: &str, before: &Snapshot, after: &Snapshot, seconds: f64) {
-    let mut rate = |what: &str, grown: f64, bound| {
-        round.add_measurement(format!("{what} per second at {load}"), grown / seconds, ("", bound));
+fn add_measurements(round: &mut Round, load: &str, before: &Snapshot, after: &Snapshot, seconds: f64) {
+    let mut rate = |label: &str, grown: f64, bound| {
+        round.add_measurement(format!("{label} per second at {load}"), grown / seconds, ("", bound));
     };
     rate("messages", after.acked_messages - before.acked_messages, Bound::None);
     rate("Cassandra requests", after.store_requests - before.store_requests, Bound::None);

@@ -82,8 +82,8 @@ impl Scene {
         let before = if scenario.is_slowdown() { self.load.second_connections()? } else { None };
         let plan = self.cluster().plan.clone();
         let owners = self.owners()?;
-        let (mut round, facts) = side.run_during(&plan, &owners, || self.inject(scenario, number))?;
-        round.measurements.extend(facts);
+        let (mut round, measurements) = side.run_during(&plan, &owners, || self.inject(scenario, number))?;
+        round.measurements.extend(measurements);
         if let Some(before) = before {
             round.second_connections = self.load.second_connections()?.map(|after| after - before);
         } else if scenario.is_slowdown() {
@@ -110,8 +110,8 @@ impl Scene {
         let owners = self.owners()?;
         let at = unix_now();
         self.baseline = quiet_from.map(|from| Span { from, to: at }).or(self.baseline);
-        let quiet = self.baseline.unwrap_or(Span { from: at, to: at });
-        let mut round = Round::new(scenario, number, victims, quiet, at);
+        let baseline = self.baseline.unwrap_or(Span { from: at, to: at });
+        let mut round = Round::new(scenario, number, victims, baseline, at);
         let suspect_after =
             snapshots.iter().map(|(_, snapshot)| snapshot.sum("holdfast_suspect_after_milliseconds", ""));
         round.suspect_after_ms = suspect_after.fold(0.0, f64::max);
@@ -138,7 +138,7 @@ impl Scene {
             round.add_measurement("shards that moved", moved as f64, ("", Bound::AtMost(0.0)));
         }
         let after = self.snapshots();
-        round.phases = phases::phase_increases(&snapshots, &after);
+        round.phase_increases = phases::phase_increases(&snapshots, &after);
         round.new_terms = phases::highest_term(&after).saturating_sub(phases::highest_term(&snapshots));
         Ok(round)
     }

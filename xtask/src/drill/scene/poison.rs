@@ -28,8 +28,8 @@ impl Scene {
         let row = canary.corrupt_journal(self)?;
         let shard = session_shard(&canary.0.session).context("the canary's session id is invalid")?;
         for _ in 0..TAKEOVERS {
-            let asked = self.cluster().plan.nodes.first().context("the cluster has no nodes")?.ops();
-            let owner = Owners::fetch(asked, &self.admin_key)?
+            let ops = self.cluster().plan.nodes.first().context("the cluster has no nodes")?.ops();
+            let owner = Owners::fetch(ops, &self.admin_key)?
                 .owner(shard)
                 .context("the canary's shard has no owner")?;
             self.cluster().node(owner)?.kill()?;
@@ -48,7 +48,7 @@ impl Scene {
             f64::from(u8::from(is_rejected)),
             ("", Bound::AtLeast(1.0)),
         );
-        let read = canary.events(slot)?;
+        let read = canary.event_count(slot)?;
         round.add_measurement(
             "readable events of the quarantined session",
             read as f64,
@@ -74,7 +74,7 @@ impl Canary {
         Api::direct(slot.public(), &self.0.token).request(&path, Some(&message))
     }
 
-    fn events(&self, slot: NodeSlot) -> anyhow::Result<usize> {
+    fn event_count(&self, slot: NodeSlot) -> anyhow::Result<usize> {
         let path = format!("/v1/sessions/{}/events?from=0&limit=100", self.0.session);
         Ok(items(&Api::direct(slot.public(), &self.0.token).get(&path)?["events"]).len())
     }

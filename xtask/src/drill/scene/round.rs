@@ -40,28 +40,28 @@ pub struct Round {
     pub second_connections: Option<usize>,
     /// The metric series of the takeover phases, each with its increase during the round. A phase has two
     /// series: its total seconds and its count.
-    pub phases: Vec<(String, f64)>,
+    pub phase_increases: Vec<(String, f64)>,
     pub new_terms: usize,
     pub measurements: Vec<Measurement>,
 }
 
 impl Round {
     /// A round whose fault begins at `at`.
-    pub fn new(scenario: Scenario, number: u32, victims: Vec<u8>, quiet: Span, at: UnixMicros) -> Self {
+    pub fn new(scenario: Scenario, number: u32, victims: Vec<u8>, baseline: Span, at: UnixMicros) -> Self {
         Self {
             scenario,
             number,
             victims,
             owners_before: Owners::default(),
             home_nodes: Vec::new(),
-            baseline: quiet,
+            baseline,
             fault_window: Span { from: at, to: at },
             map_changed_at: None,
             served_at: None,
             settled_at: at,
             suspect_after_ms: 0.0,
             second_connections: None,
-            phases: Vec::new(),
+            phase_increases: Vec::new(),
             new_terms: 0,
             measurements: Vec::new(),
         }

@@ -37,14 +37,14 @@ impl Scene {
                 self.cluster().node(victim)?.resume()?;
             }
             Scenario::PacketLoss => {
-                let cuts =
+                let partitioner =
                     self.partitioner.as_ref().context("the nodes' links cannot be cut in this setup")?;
                 let links = [CutTarget::Peers, CutTarget::Store, CutTarget::Clients];
-                cuts.drop_packets(&self.guard.0.plan, victim, &links, LOSS_PERCENT)?;
+                partitioner.drop_packets(&self.guard.0.plan, victim, &links, LOSS_PERCENT)?;
                 self.load.wait(DEGRADED_FOR)?;
-                cuts.heal()?;
+                partitioner.heal()?;
             }
-            _ => self.inject_sickness(round.scenario, victim)?,
+            _ => self.inject_degradation(round.scenario, victim)?,
         }
         ready::wait_until_settled(self.cluster())?;
         round.fault_window.to = unix_now();
@@ -52,7 +52,7 @@ impl Scene {
         self.restart(victim)
     }
 
-    fn inject_sickness(&mut self, scenario: Scenario, victim: u8) -> anyhow::Result<()> {
+    fn inject_degradation(&mut self, scenario: Scenario, victim: u8) -> anyhow::Result<()> {
         let fault = match scenario {
             Scenario::Stuck => json!("stuck_workers"),
             Scenario::SlowDisk => json!({ "slow_disk": { "by_ms": 500 } }),
@@ -73,9 +73,9 @@ impl Scene {
         self.cluster().start(node)
     }
 
-    fn stall_node(&mut self, victim: u8, rhythm: StutterCycle) -> anyhow::Result<()> {
+    fn stall_node(&mut self, victim: u8, cycle: StutterCycle) -> anyhow::Result<()> {
         let cluster = self.cluster().clone();
-        self.stall(rhythm, || cluster.node(victim)?.pause(), || cluster.node(victim)?.resume())
+        self.stall(cycle, || cluster.node(victim)?.pause(), || cluster.node(victim)?.resume())
     }
 
     /// Lets one Cassandra server stutter.

@@ -25,8 +25,8 @@ impl Scene {
         self.cluster().plan.store.apply_schema(&self.cluster().plan.binary, false)?;
         let total = |name| self.snapshots().iter().map(|(_, snapshot)| snapshot.sum(name, "")).sum();
         let later: f64 = total("holdfast_events_later_total");
-        let least = if self.is_next_simulated { 1.0 } else { 0.0 };
-        round.add_measurement("ignored events of the later release", later, ("", Bound::AtLeast(least)));
+        let min = if self.is_next_simulated { 1.0 } else { 0.0 };
+        round.add_measurement("ignored events of the later release", later, ("", Bound::AtLeast(min)));
         Ok(())
     }
 }

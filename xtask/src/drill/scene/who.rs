@@ -6,10 +6,10 @@ use crate::drill::scenario::Scenario;
 
 /// Returns the nodes that the fault hits. If several nodes qualify, successive rounds choose them in turn.
 pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) -> Vec<u8> {
-    let nodes_by_role = |leads: bool| {
+    let nodes_by_role = |is_leader: bool| {
         let found = snapshots
             .iter()
-            .filter(move |(_, snapshot)| snapshot.is_leader() == leads && snapshot.owned_shards() > 0);
+            .filter(move |(_, snapshot)| snapshot.is_leader() == is_leader && snapshot.owned_shards() > 0);
         found.map(|(number, _)| *number).collect::<Vec<u8>>()
     };
     let all: Vec<u8> = snapshots.iter().map(|(number, _)| *number).collect();
@@ -64,6 +64,6 @@ fn connections(snapshot: &Snapshot, listener: &str) -> f64 {
 }
 
 fn node_with_lowest(snapshots: &[(u8, Snapshot)], of: &dyn Fn(&Snapshot) -> f64) -> Vec<u8> {
-    let least = snapshots.iter().min_by(|(_, one), (_, other)| of(one).total_cmp(&of(other)));
-    least.map(|(number, _)| *number).into_iter().collect()
+    let lowest = snapshots.iter().min_by(|(_, one), (_, other)| of(one).total_cmp(&of(other)));
+    lowest.map(|(number, _)| *number).into_iter().collect()
 }

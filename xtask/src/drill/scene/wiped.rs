@@ -20,12 +20,12 @@ impl Scene {
     pub(super) fn wipe(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let cluster = self.guard.0.clone();
         cluster.nodes().try_for_each(|node| node.wipe_raft())?;
-        let founder = *round.victims.first().context("no node to bootstrap the cluster")?;
-        cluster.node(founder)?.kill()?;
-        cluster.start_bootstrapper(founder)?;
+        let bootstrapper = *round.victims.first().context("no node to bootstrap the cluster")?;
+        cluster.node(bootstrapper)?.kill()?;
+        cluster.start_bootstrapper(bootstrapper)?;
         let bootstrapped = unix_now();
         let mut remaining: Vec<u8> =
-            cluster.node_numbers().into_iter().filter(|number| *number != founder).collect();
+            cluster.node_numbers().into_iter().filter(|number| *number != bootstrapper).collect();
         let old = remaining.len();
         let began = now();
         while !remaining.is_empty() {

@@ -33,27 +33,32 @@ impl TimerDelays {
         Self { window, by_kind: BTreeMap::new(), missing_count: 0, overdue: Vec::new() }
     }
 
-    /// Measures the timers in one session's events. `own` is true if the killed node owned the session.
-    pub fn add_session(&mut self, session: &str, events: &[Value], own: bool) -> anyhow::Result<()> {
+    /// Measures the timers in one session's events. `is_victim_owned` is true if the killed node owned the session.
+    pub fn add_session(
+        &mut self,
+        session: &str,
+        events: &[Value],
+        is_victim_owned: bool,
+    ) -> anyhow::Result<()> {
         // The deadline of each pending timer.
         let mut due: BTreeMap<&'static str, UnixMicros> = BTreeMap::new();
         for event in events {
-            let at = time(&event["at"])?;
+            let at = parse_time(&event["at"])?;
             match event["type"].as_str().unwrap_or_default() {
                 "message" if event["id"] == LAST_MESSAGE_ID => {
                     due.insert("idle alert", at + IDLE_ALERT_MS * 1_000);
                 }
                 "idle_alert" => {
-                    self.record_delay("idle alert", &mut due, at, own, session);
-                    due.insert("idle close", time(&event["closes_at"])?);
+                    self.record_delay("idle alert", &mut due, at, is_victim_owned, session);
+                    due.insert("idle close", parse_time(&event["closes_at"])?);
                 }
-                "closed" => self.record_delay("idle close", &mut due, at, own, session),
+                "closed" => self.record_delay("idle close", &mut due, at, is_victim_owned, session),
                 "offered" => {
-                    self.record_delay("next offer", &mut due, at, own, session);
-                    due.insert("offer's end", time(&event["deadline"])?);
+                    self.record_delay("next offer", &mut due, at, is_victim_owned, session);
+                    due.insert("offer's end", parse_time(&event["deadline"])?);
                 }
                 "offer_ended" if event["why"] == "timed_out" => {
-                    self.record_delay("offer's end", &mut due, at, own, session);
+                    self.record_delay("offer's end", &mut due, at, is_victim_owned, session);
                     due.insert("next offer", at);
                 }
                 "offer_ended" => {
@@ -69,26 +74,27 @@ impl TimerDelays {
 
     fn record_delay(
         &mut self,
-        what: &'static str,
+        timer: &'static str,
         due: &mut BTreeMap<&str, UnixMicros>,
         at: UnixMicros,
-        own: bool,
+        is_victim_owned: bool,
         session: &str,
     ) {
-        let Some(due) = due.remove(what) else { return };
+        let Some(due) = due.remove(timer) else { return };
         // Timers that fired before the fault are irrelevant.
         if self.window.contains(at) {
             let late = at.saturating_sub(due) as f64 / 1e3;
-            self.by_kind.entry(what).or_default().push((own, late));
+            self.by_kind.entry(timer).or_default().push((is_victim_owned, late));
             if late > TIMER_DELAY_MS_MAX {
                 let after = at.saturating_sub(self.window.from) / 1_000;
-                self.overdue.push(format!("{session}: {what} {late:.0} ms late, {after} ms after the fault"));
+                self.overdue
+                    .push(format!("{session}: {timer} {late:.0} ms late, {after} ms after the fault"));
             }
         }
     }
 }
 
-fn time(value: &Value) -> anyhow::Result<UnixMicros> {
+fn parse_time(value: &Value) -> anyhow::Result<UnixMicros> {
     value.as_str().and_then(parse_timestamp).with_context(|| format!("invalid timestamp: {value}"))
 }
 
@@ -126,7 +132,7 @@ mod tests {
             json!({ "type": "closed", "at": at(alert + 4, 700) }),
         ];
         late.add_session("s", &events, false).unwrap();
-        let of = |what| (false, late.by_kind[what][0].1) == late.by_kind[what][0];
+        let of = |timer| (false, late.by_kind[timer][0].1) == late.by_kind[timer][0];
         assert!(of("idle alert") && of("idle close"));
         assert_eq!((late.by_kind["idle alert"][0].1, late.by_kind["idle close"][0].1), (20.0, 700.0));
         assert_eq!(late.missing_count, 0);

@@ -44,11 +44,11 @@ pub fn run_round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Ro
     let victims = who::victims(Scenario::Silent, number, &before);
     let victim = *victims.first().context("no node to kill")?;
     let survivor = cluster.nodes().find(|node| node.slot.number != victim).context("no survivor")?.slot;
-    let desk = Clients::sign_in_all(survivor, number)?;
-    let idle = desk.accepted_sessions(IDLE_SESSIONS)?;
+    let clients = Clients::sign_in_all(survivor, number)?;
+    let idle = clients.accepted_sessions(IDLE_SESSIONS)?;
     let from = unix_now();
-    desk.send_last_messages(&idle)?;
-    let waiting = desk.queue_customers(WAITING_CUSTOMERS)?;
+    clients.send_last_messages(&idle)?;
+    let waiting = clients.queue_customers(WAITING_CUSTOMERS)?;
     let owners = Owners::fetch(survivor.ops(), key)?;
     let kill_at = from + IDLE_ALERT_MS * 1_000 + micros(KILL_DELAY);
     pause(Duration::from_micros(kill_at.saturating_sub(unix_now())));
@@ -57,32 +57,32 @@ pub fn run_round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Ro
     cluster.node(victim)?.kill()?;
     pause(WINDOW);
     round.fault_window.to = round.fault_window.from + micros(WINDOW);
-    let mut late = TimerDelays::new(round.fault_window);
+    let mut delays = TimerDelays::new(round.fault_window);
     for session in idle.iter().chain(&waiting) {
         let owner = session_shard(session).and_then(|shard| owners.owner(shard));
-        late.add_session(session, &desk.events(session)?, owner == Some(victim))?;
+        delays.add_session(session, &clients.events(session)?, owner == Some(victim))?;
     }
-    late.overdue.iter().for_each(|what| eprintln!("    {what}"));
-    desk.close(&waiting)?;
-    add_facts(&mut round, &late);
+    delays.overdue.iter().for_each(|label| eprintln!("    {label}"));
+    clients.close(&waiting)?;
+    add_measurements(&mut round, &delays);
     cluster.start_all()?;
     ready::wait_until_settled(cluster)?;
     (round.owners_before, round.settled_at) = (owners, unix_now());
-    round.phases = phases::phase_increases(&before, &snapshots(cluster));
+    round.phase_increases = phases::phase_increases(&before, &snapshots(cluster));
     Ok(round)
 }
 
-fn add_facts(round: &mut Round, late: &TimerDelays) {
-    for (what, values) in &late.by_kind {
+fn add_measurements(round: &mut Round, delays: &TimerDelays) {
+    for (label, values) in &delays.by_kind {
         for (whose, is_victims) in [("of the killed owner", true), ("of others", false)] {
             let of = values.iter().filter(|(own, _)| *own == is_victims);
-            let spread = Percentiles::of(of.map(|(_, late)| *late));
+            let spread = Percentiles::of(of.map(|(_, delays)| *delays));
             let bound = if spread.count > 0 { Bound::AtMost(TIMER_DELAY_MS_MAX) } else { Bound::None };
-            round.add_measurement(format!("{what} {whose}, count"), spread.count as f64, ("", Bound::None));
+            round.add_measurement(format!("{label} {whose}, count"), spread.count as f64, ("", Bound::None));
             if spread.count > 0 {
-                round.add_measurement(format!("{what} {whose}, max delay"), spread.max, ("ms late", bound));
+                round.add_measurement(format!("{label} {whose}, max delay"), spread.max, ("ms late", bound));
             }
         }
     }
-    round.add_measurement("timers that never fired", late.missing_count as f64, ("", Bound::AtMost(0.0)));
+    round.add_measurement("timers that never fired", delays.missing_count as f64, ("", Bound::AtMost(0.0)));
 }

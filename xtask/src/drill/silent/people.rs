@@ -26,7 +26,7 @@ const IGNORING_AGENTS: u32 = 12;
 /// The delay between the last messages of successive conversations, and between the arrivals of waiting
 /// customers. The delay staggers the conversations' timers.
 const STAGGER: Duration = Duration::from_millis(20);
-const OFFER_WAIT: Duration = Duration::from_secs(30);
+const OFFER_WAIT_MAX: Duration = Duration::from_secs(30);
 
 /// Writes a configuration with two queues. The first queue's agent accepts offers, and the second queue's
 /// agents ignore offers.
@@ -59,7 +59,7 @@ pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
 /// Sends the requests of the customers and agents through a surviving node.
 pub struct Clients {
     public: Api,
-    talker: Api,
+    accepting_agent: Api,
     slot: NodeSlot,
     round: u32,
 }
@@ -69,28 +69,28 @@ impl Clients {
     pub fn sign_in_all(slot: NodeSlot, round: u32) -> anyhow::Result<Self> {
         let desk = Self { round, ..Self::sign_in_accepting_agent(slot)? };
         for number in 1..=IGNORING_AGENTS {
-            Self::ready(&desk.talker.with_key(""), &format!("deaf-{number}"))?;
+            Self::sign_in_ready(&desk.accepting_agent.with_key(""), &format!("deaf-{number}"))?;
         }
         Ok(desk)
     }
 
     pub fn sign_in_accepting_agent(slot: NodeSlot) -> anyhow::Result<Self> {
-        let talker = Self::ready(&Api::direct(slot.staff(), ""), ACCEPTING_AGENT)?;
-        Ok(Self { public: Api::direct(slot.public(), ""), talker, slot, round: 0 })
+        let accepting_agent = Self::sign_in_ready(&Api::direct(slot.staff(), ""), ACCEPTING_AGENT)?;
+        Ok(Self { public: Api::direct(slot.public(), ""), accepting_agent, slot, round: 0 })
     }
 
-    fn ready(staff: &Api, agent: &str) -> anyhow::Result<Api> {
+    fn sign_in_ready(staff: &Api, agent: &str) -> anyhow::Result<Api> {
         let agent = staff.with_key(&staff.sign_in(agent, PASSWORD, Some("drill"), None)?);
         agent.post("/v1/agents/me/state", &json!({ "state": "ready" }))?;
         Ok(agent)
     }
 
     fn create(&self, service: &str, count: u32) -> anyhow::Result<Vec<Customer>> {
-        let one = |number| {
-            let who = json!({ "service": service, "nick": format!("{service}-{}-{number}", self.round) });
-            self.public.create_session(&who, None)
+        let create_one = |number| {
+            let body = json!({ "service": service, "nick": format!("{service}-{}-{number}", self.round) });
+            self.public.create_session(&body, None)
         };
-        (0..count).map(one).collect()
+        (0..count).map(create_one).collect()
     }
 
     /// Creates conversations that an agent has accepted, and returns their ids.
@@ -101,22 +101,22 @@ impl Clients {
     /// Creates `count` conversations, makes the agent accept them, and returns their customers. Only a few
     /// customers wait at a time, so that no offer expires.
     pub fn accepted_customers(&self, count: u32) -> anyhow::Result<Vec<Customer>> {
-        const WAITING: u32 = 8;
+        const WAITING_MAX: u32 = 8;
         let mut guests = Vec::new();
         let mut began = now();
         let mut taken = std::collections::BTreeSet::new();
         while taken.len() < count as usize {
             if taken.len() >= guests.len() {
                 let missing = count - guests.len() as u32;
-                guests.extend(self.create("talk", missing.min(WAITING))?);
+                guests.extend(self.create("talk", missing.min(WAITING_MAX))?);
                 began = now();
             }
             ensure!(
-                began.elapsed() < OFFER_WAIT,
+                began.elapsed() < OFFER_WAIT_MAX,
                 "only {} of {count} conversations were offered",
                 taken.len()
             );
-            let me = self.talker.get("/v1/agents/me")?;
+            let me = self.accepting_agent.get("/v1/agents/me")?;
             for offer in me["offers"].as_array().context("no offers")? {
                 let session = field(offer, "session")?;
                 let reservation = field(offer, "reservation")?;
@@ -124,7 +124,7 @@ impl Clients {
                     continue;
                 }
                 let accept = json!({ "session": session, "id": "accept" });
-                self.talker.post(&format!("/v1/offers/{reservation}/accept"), &accept)?;
+                self.accepting_agent.post(&format!("/v1/offers/{reservation}/accept"), &accept)?;
             }
             pause(Duration::from_millis(20));
         }
@@ -133,7 +133,11 @@ impl Clients {
 
     pub fn send_last_messages(&self, sessions: &[String]) -> anyhow::Result<()> {
         for session in sessions {
-            self.talker.act(session, "messages", &json!({ "id": LAST_MESSAGE_ID, "text": "One moment." }))?;
+            self.accepting_agent.act(
+                session,
+                "messages",
+                &json!({ "id": LAST_MESSAGE_ID, "text": "One moment." }),
+            )?;
             pause(STAGGER);
         }
         Ok(())
@@ -153,13 +157,13 @@ impl Clients {
     /// the idle connections.
     pub fn events(&self, session: &str) -> anyhow::Result<Vec<Value>> {
         let path = format!("/v1/sessions/{session}/events?from=0&limit=500");
-        let page = Api::direct(self.slot.staff(), self.talker.key()).get(&path)?;
+        let page = Api::direct(self.slot.staff(), self.accepting_agent.key()).get(&path)?;
         Ok(page["events"].as_array().context("no events")?.clone())
     }
 
     /// Closes the waiting conversations, so that the next round starts with an empty queue.
     pub fn close(&self, sessions: &[String]) -> anyhow::Result<()> {
-        let staff = Api::direct(self.slot.staff(), self.talker.key());
+        let staff = Api::direct(self.slot.staff(), self.accepting_agent.key());
         sessions.iter().try_for_each(|session| staff.act(session, "close", &json!({ "id": "close" })))
     }
 }

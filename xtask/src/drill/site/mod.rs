@@ -111,17 +111,26 @@ fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Rep
     let (guard, key) = start_nodes(binary, &folder, servers, side, round_trip)?;
     let cluster = &guard.0;
     let history = folder.join("history.jsonl");
-    let play = start_load(cluster, &history)?;
+    let load_process = start_load(cluster, &history)?;
     let sampler = Sampler::start();
-    let mut drill =
-        Drill { args, network, servers, cluster, admin_key: key, side, play, report, rounds: Vec::new() };
+    let mut drill = Drill {
+        args,
+        network,
+        servers,
+        cluster,
+        admin_key: key,
+        side,
+        load: load_process,
+        report,
+        rounds: Vec::new(),
+    };
     let outcome = args.scenario.iter().try_for_each(|scenario| drill.run(*scenario));
-    let (Drill { play, mut report, rounds, .. }, pressure) = (drill, sampler.stop());
+    let (Drill { load: load_process, mut report, rounds, .. }, pressure) = (drill, sampler.stop());
     if let Err(error) = &outcome {
         report.note(format!("ABORTED: {error:#}"));
         network.heal()?;
     }
-    let (is_ok, verdict) = play.finish()?;
+    let (is_ok, verdict) = load_process.finish()?;
     report.note(verdict);
     for (name, holds) in [("all rounds completed", outcome.is_ok()), ("load verdict is ok", is_ok)] {
         report.bounded(name, f64::from(u8::from(holds)), "", Bound::AtLeast(1.0));
@@ -167,10 +176,10 @@ fn start_load(cluster: &Cluster, history: &Path) -> anyhow::Result<LoadProcess> 
         load.args([flag, &value.to_string()]);
     }
     load.arg("--synthetic");
-    let mut play = LoadProcess::spawn(load, cluster.node_numbers(), history)?;
-    play.wait_for_acks(cluster, f64::from(SESSIONS) * 4.0)?;
-    play.wait(Duration::from_secs(5))?;
-    Ok(play)
+    let mut load_process = LoadProcess::spawn(load, cluster.node_numbers(), history)?;
+    load_process.wait_for_acks(cluster, f64::from(SESSIONS) * 4.0)?;
+    load_process.wait(Duration::from_secs(5))?;
+    Ok(load_process)
 }
 
 /// Adds the clients' measurements of a round to the report.

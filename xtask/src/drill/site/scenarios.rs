@@ -59,7 +59,7 @@ pub struct Drill<'a> {
     pub cluster: &'a Cluster,
     pub admin_key: String,
     pub side: &'a SideTraffic,
-    pub play: LoadProcess,
+    pub load: LoadProcess,
     pub report: Report,
     pub rounds: Vec<Round>,
 }
@@ -73,10 +73,10 @@ impl Drill<'_> {
             .context("no leader")?;
         let [second, third] = other_sites(leader);
         match scenario {
-            Scenario::Quiet => self.quiet(leader),
+            Scenario::Quiet => self.run_quiet(leader),
             Scenario::Lose => {
                 let mut sites = [leader, second, third].into_iter().take(self.args.sites.into());
-                sites.try_for_each(|site| self.lose(site))
+                sites.try_for_each(|site| self.lose_site(site))
             }
             Scenario::Isolate => self.run_round(scenario, "isolate", |drill| drill.isolate(leader)),
             Scenario::Cut => self.cut(scenario, "cut", &[(second, third), (third, second)]),
@@ -98,8 +98,8 @@ impl Drill<'_> {
         ready::wait_until_settled(cluster)?;
         eprintln!("--- {name}");
         let owners = Owners::fetch(cluster.plan.slot(1)?.ops(), &self.admin_key)?;
-        let ((), facts) = side.run_during(&cluster.plan, &owners, || {
-            self.play.rebalance_clients()?;
+        let ((), measurements) = side.run_during(&cluster.plan, &owners, || {
+            self.load.rebalance_clients()?;
             let term = self.term();
             let from = unix_now();
             let outcome = fault(self).with_context(|| name.to_owned());
@@ -109,7 +109,7 @@ impl Drill<'_> {
             self.rounds.push(Round { name: name.to_owned(), scenario, span, new_terms });
             outcome
         })?;
-        for fact in facts {
+        for fact in measurements {
             self.report.bounded(format!("{name}: {}", fact.name), fact.value, "", fact.bound);
         }
         Ok(())
@@ -124,10 +124,10 @@ impl Drill<'_> {
     }
 
     fn wait(&mut self, seconds: u64) -> anyhow::Result<()> {
-        self.play.wait(Duration::from_secs(seconds))
+        self.load.wait(Duration::from_secs(seconds))
     }
 
-    fn quiet(&mut self, leader: u8) -> anyhow::Result<()> {
+    fn run_quiet(&mut self, leader: u8) -> anyhow::Result<()> {
         self.report.headline("cold start: Raft terms", self.term() as f64, "terms");
         self.network
             .reset_connections(leader, self.cluster.plan.nodes.iter().map(|slot| slot.peer().port()))?;
@@ -141,7 +141,7 @@ impl Drill<'_> {
         Ok(())
     }
 
-    fn lose(&mut self, site: u8) -> anyhow::Result<()> {
+    fn lose_site(&mut self, site: u8) -> anyhow::Result<()> {
         let cluster = self.cluster;
         let name = format!("lose site {site}");
         let here = cluster.plan.slot(site)?.public();
@@ -179,7 +179,7 @@ impl Drill<'_> {
         self.network.isolate(site)?;
         let began = now();
         // A fence check that completed just before the cut may still be on its way to the node.
-        self.play.wait(Duration::from_millis(250))?;
+        self.load.wait(Duration::from_millis(250))?;
         let before = acknowledged(&self.snapshot(site)?);
         let unready = Wait::within(Duration::from_secs(OUTAGE_SECS))
             .until("the site to be unready", || {
@@ -188,12 +188,12 @@ impl Drill<'_> {
         self.wait(OUTAGE_SECS)?;
         let snapshot = self.snapshot(site)?;
         ensure!(!snapshot.is_ready, "the isolated site became ready again");
-        for (name, value, unit, most) in [
+        for (name, value, unit, max) in [
             ("unready after", unready.as_secs_f64(), "s", REACTION_SECS_MAX as f64),
             ("acknowledged by the site", acknowledged(&snapshot) - before, "sends", 0.0),
             ("left open at the site", snapshot.sum("holdfast_sockets", ""), "sockets", 0.0),
         ] {
-            self.report.bounded(format!("isolate: {name}"), value, unit, Bound::AtMost(most));
+            self.report.bounded(format!("isolate: {name}"), value, unit, Bound::AtMost(max));
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! One conversation on any channel. Each message has a unique word, `KIND:CONVERSATION:POSITION`, by which
+//! One conversation on any channel. Each message has a unique word, `KIND:CONVERSATION:RESUME_FROM_POSITION`, by which
 //! the transcript and the customer's device are compared with what was sent.
 
 use anyhow::{Context as _, ensure};
@@ -136,15 +136,15 @@ impl Chat {
                 let action = json!({"type": "text", "text": message});
                 soak.simulator.request_text(&format!("phones/{phone}"), Some(&action)).map(drop)
             }
-            Customer::Email(address) => self.email(soak, (address, "help"), "Subject: Order", &message),
+            Customer::Email(address) => self.send_email(soak, (address, "help"), "Subject: Order", &message),
             Customer::InboxEmail(address) => {
                 let headers = soak.mail.thread_headers(address, self.number)?;
-                self.email(soak, (address, "tickets"), &headers, &message)
+                self.send_email(soak, (address, "tickets"), &headers, &message)
             }
         }
     }
 
-    fn email(&self, soak: &Soak, route: (&str, &str), headers: &str, body: &str) -> anyhow::Result<()> {
+    fn send_email(&self, soak: &Soak, route: (&str, &str), headers: &str, body: &str) -> anyhow::Result<()> {
         soak.mail.send(route, &self.message_id(), headers, body, soak.clock.now())?;
         // An email has no acknowledgement. The first one shows as an offer, or in the inbox.
         if !self.session.is_empty() {

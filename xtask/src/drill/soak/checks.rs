@@ -34,20 +34,20 @@ pub fn wait_for_history(cluster: &Cluster, supervisor: &Api) -> anyhow::Result<(
     })
 }
 
-pub fn after_shift(soak: &Soak) {
+pub fn check_after_shift(soak: &Soak) {
     let follow_ups =
         || check_list(soak, "/v1/follow-ups?limit=100", &[NextDayAction::Reply, NextDayAction::Dismiss]);
     soak.record_check("follow-up list", STEP_WAIT.retry("the follow-up list", follow_ups));
     let parked = || check_list(soak, "/v1/workbins/soak?limit=100", &[NextDayAction::Wake]);
     soak.record_check("workbin", STEP_WAIT.retry("the workbin", parked));
     let overdue = &[NextDayAction::Overdue][..];
-    for (view, sequels) in [
+    for (view, actions) in [
         ("parked", &[NextDayAction::Wake, NextDayAction::Unsnooze][..]),
         ("open", overdue),
         ("unattended", overdue),
     ] {
         let path = format!("/v1/inbox?view={view}&limit=50");
-        soak.record_check("inbox views", STEP_WAIT.retry(&path, || check_list(soak, &path, sequels)));
+        soak.record_check("inbox views", STEP_WAIT.retry(&path, || check_list(soak, &path, actions)));
     }
     check_background_work(soak);
     let chats = recent_chats(soak);
@@ -57,7 +57,7 @@ pub fn after_shift(soak: &Soak) {
         ensure_empty(&std::mem::take(&mut *lock(&soak.shop.unclaimed_writes))),
     );
     soak.record_check("access canaries", check_access(soak, &chats));
-    soak.record_check("revoked credentials", credentials(soak));
+    soak.record_check("revoked credentials", check_credentials(soak));
 }
 
 /// Waits for the reports and the search indexes, and checks them.
@@ -76,17 +76,17 @@ fn recent_chats(soak: &Soak) -> Vec<Chat> {
 }
 
 /// The list must have exactly the conversations that wait for one of these sequels.
-fn check_list(soak: &Soak, path: &str, sequels: &[NextDayAction]) -> anyhow::Result<()> {
+fn check_list(soak: &Soak, path: &str, actions: &[NextDayAction]) -> anyhow::Result<()> {
     let mut listed = soak.supervisor.listed_sessions(path, "entries")?;
-    let mut wrong = Vec::new();
-    for (_, chat) in lock(&soak.ledger).next_day_work.iter().filter(|(sequel, _)| sequels.contains(sequel)) {
+    let mut mismatches = Vec::new();
+    for (_, chat) in lock(&soak.ledger).next_day_work.iter().filter(|(action, _)| actions.contains(action)) {
         match listed.iter().position(|session| *session == chat.session) {
             Some(position) => drop(listed.remove(position)),
-            None => wrong.push(format!("{} is missing", chat.session)),
+            None => mismatches.push(format!("{} is missing", chat.session)),
         }
     }
-    wrong.extend(listed.iter().map(|session| format!("{session} should not be listed")));
-    ensure_empty(&wrong)
+    mismatches.extend(listed.iter().map(|session| format!("{session} should not be listed")));
+    ensure_empty(&mismatches)
 }
 
 /// Compares the totals since the first day, which neither erasure nor retention may change.
@@ -102,9 +102,9 @@ fn check_totals(soak: &Soak) -> anyhow::Result<()> {
     let report =
         soak.supervisor.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&metrics={metrics}"))?;
     let found = &report["total"]["metrics"];
-    let wrong = expected.into_iter().filter(|(metric, total)| found[metric] != *total);
+    let mismatches = expected.into_iter().filter(|(metric, total)| found[metric] != *total);
     ensure_empty(
-        &wrong
+        &mismatches
             .map(|(metric, total)| format!("{metric} is {}, not {total}", found[metric]))
             .collect::<Vec<_>>(),
     )
@@ -156,7 +156,7 @@ fn check_access(soak: &Soak, chats: &[Chat]) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn credentials(soak: &Soak) -> anyhow::Result<()> {
+fn check_credentials(soak: &Soak) -> anyhow::Result<()> {
     let revoked = lock(&soak.ledger).revoked_credentials.clone().into_iter().map(|key| (key, 401));
     let current = lock(&soak.ledger).rotated_key.clone().map(|key| (key, 200));
     for (position, (key, expected)) in revoked.chain(current).enumerate() {
@@ -184,7 +184,7 @@ pub fn final_checks(soak: &Soak) -> anyhow::Result<()> {
         soak.run_as_admin(&["statistics", "check", "--from", &from, "--to", &to]),
     );
     soak.record_check("report totals", check_totals(soak));
-    soak.record_check("report totals of the preload", preloaded_total(soak));
+    soak.record_check("report totals of the preload", check_preloaded_total(soak));
     for node in soak.cluster.0.nodes() {
         let has_text = scan_files(&node.log_path(), &["qzday", ERASED_CANARY, INTERNAL_CANARY])? > 0;
         soak.record_check(
@@ -195,7 +195,7 @@ pub fn final_checks(soak: &Soak) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn preloaded_total(soak: &Soak) -> anyhow::Result<()> {
+fn check_preloaded_total(soak: &Soak) -> anyhow::Result<()> {
     let from = soak.clock.date(-i64::from(soak.schedule.history_days()) - 1)?;
     let to = soak.clock.date(0)?;
     let report =

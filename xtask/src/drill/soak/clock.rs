@@ -12,7 +12,7 @@ use anyhow::Context as _;
 use super::stdout_of;
 use crate::drill::scene::clock::unix_now;
 
-pub const DAY: u64 = 86_400;
+pub const DAY_SECS: u64 = 86_400;
 /// How long the nodes need to adopt a clock change. libfaketime rereads the file within two seconds, and a
 /// node accepts the jump five seconds later.
 pub const CLOCK_ADOPTION_TIME: Duration = Duration::from_millis(7_500);
@@ -37,7 +37,7 @@ pub struct Clock {
     /// The start of day 0, on which the history is preloaded.
     day_zero_secs: u64,
     day: AtomicU32,
-    offset: AtomicU64,
+    offset_secs: AtomicU64,
 }
 
 impl Clock {
@@ -53,14 +53,14 @@ impl Clock {
         ];
         let ones = ["FAKETIME_CACHE_DURATION", "FAKETIME_DONT_FAKE_MONOTONIC", "NO_FAKE_STAT"];
         variables.extend(ones.map(|name| (name, "1".to_owned())));
-        let midnight = real_unix_secs().next_multiple_of(DAY);
+        let midnight = real_unix_secs().next_multiple_of(DAY_SECS);
         let clock = Self {
             env: variables,
             real_start_secs: real_unix_secs(),
             file,
             day_zero_secs: midnight,
             day: 0.into(),
-            offset: 0.into(),
+            offset_secs: 0.into(),
         };
         clock.set_to_day(0)?;
         Ok(clock)
@@ -68,13 +68,13 @@ impl Clock {
 
     /// Sets the clock to the start of the shift on `day`.
     pub fn set_to_day(&self, day: u32) -> anyhow::Result<()> {
-        let offset =
-            self.day_zero_secs + u64::from(day) * DAY + SHIFTS[day as usize % 2].1 * 3_600 - real_unix_secs();
+        let offset = self.day_zero_secs + u64::from(day) * DAY_SECS + SHIFTS[day as usize % 2].1 * 3_600
+            - real_unix_secs();
         let next = self.file.with_extension("next");
         std::fs::write(&next, format!("+{offset}\n"))?;
         std::fs::rename(next, &self.file)?;
         self.day.store(day, Relaxed);
-        self.offset.store(offset, Relaxed);
+        self.offset_secs.store(offset, Relaxed);
         Ok(())
     }
 
@@ -84,12 +84,12 @@ impl Clock {
 
     /// The simulated Unix time in seconds.
     pub fn now(&self) -> u64 {
-        real_unix_secs() + self.offset.load(Relaxed)
+        real_unix_secs() + self.offset_secs.load(Relaxed)
     }
 
     /// The UTC date of a simulated day. Days in the preloaded history have negative numbers.
     pub fn date(&self, day: impl Into<i64>) -> anyhow::Result<String> {
-        format(self.day_zero_secs.saturating_add_signed(day.into() * DAY as i64), "+%F")
+        format_time(self.day_zero_secs.saturating_add_signed(day.into() * DAY_SECS as i64), "+%F")
     }
 }
 
@@ -103,6 +103,6 @@ pub fn unlink_shared_memory(pid: u32) {
 }
 
 /// Formats a Unix time with an option of `date`.
-pub fn format(time: u64, option: &str) -> anyhow::Result<String> {
+pub fn format_time(time: u64, option: &str) -> anyhow::Result<String> {
     Ok(stdout_of(Command::new("date").args(["-u", "-d", &format!("@{time}"), option]))?.trim().to_owned())
 }

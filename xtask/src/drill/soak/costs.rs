@@ -52,7 +52,7 @@ pub fn measure_round_trips(soak: &Soak) -> anyhow::Result<()> {
         let expected = earlier.into_values().fold(limit, f64::min);
         let mut fewest = f64::MAX;
         for probe in 1..=PROBES_MAX {
-            fewest = fewest.min(soak.servers.link.count_round_trips(|| client.get(&path))? as f64);
+            fewest = fewest.min(soak.servers.proxy.count_round_trips(|| client.get(&path))? as f64);
             if probe >= PROBES_MIN && fewest <= expected {
                 break;
             }

@@ -31,11 +31,11 @@ pub fn run_all(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
         run_day(soak, day, report).with_context(|| format!("on day {day}"))?;
     }
     eprintln!("=== closing day: finish the open conversations");
-    let jobs = std::iter::once(Job::Start(TO_ERASE)).chain(sequels(soak)).collect();
+    let jobs = std::iter::once(Job::Start(TO_ERASE)).chain(take_next_day_jobs(soak)).collect();
     Desks::run_signed_in(soak, soak.schedule.desks, |desks| {
         run_jobs(soak, desks, jobs, Duration::ZERO, || Ok(()))
     })?;
-    checks::after_shift(soak);
+    checks::check_after_shift(soak);
     costs::count_statements(soak, report)?;
     privacy::erase_and_expire(soak);
     checks::final_checks(soak)?;
@@ -56,7 +56,7 @@ fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
     checks::check_background_work(soak);
     // The other checks read more each day, because they try every revoked credential.
     measures::record_day(soak, &before)?;
-    checks::after_shift(soak);
+    checks::check_after_shift(soak);
     if schedule.is_restore_day(day) {
         faults::back_up_and_restore(soak)?;
     } else {
@@ -65,14 +65,14 @@ fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
     costs::measure_round_trips(soak)?;
     if schedule.outage_days().contains(&day) && !schedule.outage_days().contains(&(day + 1)) {
         faults::end_outage(soak, report)?;
-    } else if schedule.repairs(day) {
+    } else if schedule.is_repair_day(day) {
         faults::repair(soak)?;
     }
     advance_to_next_day(soak, || {
         soak.servers.nodetool_on_each(&["flush"])?;
         measures::record_tables(soak, day)
     })?;
-    pause(schedule.day.saturating_sub(began.elapsed()));
+    pause(schedule.day_length.saturating_sub(began.elapsed()));
     faults::check_elections(soak)?;
     let series = &lock(&soak.measures).series;
     eprintln!("    {:.0} s; {}", began.elapsed().as_secs_f64(), plot::format_latest(series));
@@ -94,19 +94,19 @@ fn advance_to_next_day(soak: &Soak, work: impl FnOnce() -> anyhow::Result<()>) -
     })
 }
 
-fn sequels(soak: &Soak) -> impl Iterator<Item = Job> {
+fn take_next_day_jobs(soak: &Soak) -> impl Iterator<Item = Job> {
     let mut pending = std::mem::take(&mut lock(&soak.ledger).next_day_work);
-    pending.sort_by_key(|(sequel, _)| *sequel);
-    pending.into_iter().map(|(sequel, chat)| Job::Resume(sequel, chat))
+    pending.sort_by_key(|(action, _)| *action);
+    pending.into_iter().map(|(action, chat)| Job::Resume(action, chat))
 }
 
 /// The day's conversations, with a configuration change and the day's fault in their midst.
 fn run_shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
     let schedule = &soak.schedule;
-    let mut sequels = sequels(soak);
+    let mut resumed = take_next_day_jobs(soak);
     let mut jobs = vec![Job::Start(TO_ERASE), Job::Start(BOUNCE)];
     for kind in SCRIPT_MIX.into_iter().cycle().take(schedule.conversations as usize) {
-        jobs.extend(sequels.next().into_iter().chain([Job::Start(kind)]));
+        jobs.extend(resumed.next().into_iter().chain([Job::Start(kind)]));
     }
     // `holdfast load` adds the streaming transports, and ends with the verdict of `holdfast check`.
     let (mut load, (sessions, agents)) =
@@ -116,27 +116,27 @@ fn run_shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
     let folder = soak.home.join(format!("load/{day}"));
     std::fs::create_dir_all(&folder)?;
     let load = LoadProcess::spawn(load, Vec::new(), &folder.join("history.jsonl"))?;
-    let length = schedule.day.mul_f64(SHIFT_SHARE_OF_DAY);
-    let disturb = || {
+    let length = schedule.day_length.mul_f64(SHIFT_SHARE_OF_DAY);
+    let inject_faults = || {
         pause(length / 4);
         center::change_config(soak)?;
         pause(length / 8);
         faults::inject(soak, day)
     };
-    Desks::run_signed_in(soak, schedule.desks, |desks| run_jobs(soak, desks, jobs, length, disturb))?;
+    Desks::run_signed_in(soak, schedule.desks, |desks| run_jobs(soak, desks, jobs, length, inject_faults))?;
     let (is_ok, verdict) = load.finish()?;
     soak.record_check("holdfast check", checks::ensure_empty((!is_ok).then_some(verdict).as_slice()));
     Ok(())
 }
 
-/// Starts the jobs evenly over `length`. `disturb` runs on this thread, because a node dies with the thread
+/// Starts the jobs evenly over `length`. `inject_faults` runs on this thread, because a node dies with the thread
 /// that started it.
 pub fn run_jobs(
     soak: &Soak,
     desks: &Desks,
     jobs: Vec<Job>,
     length: Duration,
-    disturb: impl FnOnce() -> anyhow::Result<()>,
+    inject_faults: impl FnOnce() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let began = now();
     let spacing = length / jobs.len().max(1) as u32;
@@ -149,7 +149,7 @@ pub fn run_jobs(
             pause((spacing * position).saturating_sub(began.elapsed()));
             let (name, result) = match job {
                 Job::Start((name, script)) => (name, script(&scripts)),
-                Job::Resume(sequel, chat) => (sequel.name(), scripts.resume(sequel, chat)),
+                Job::Resume(action, chat) => (action.name(), scripts.resume(action, chat)),
             };
             has_failed.fetch_or(result.is_err(), Relaxed);
             soak.record_check(name, result);
@@ -159,7 +159,7 @@ pub fn run_jobs(
         for _ in 0..CONCURRENT_SCRIPTS {
             scope.spawn(work);
         }
-        disturb().inspect_err(|_| has_failed.store(true, Relaxed))
+        inject_faults().inspect_err(|_| has_failed.store(true, Relaxed))
     })?;
     ensure!(!has_failed.load(Relaxed), "a conversation failed, so the expected totals are unknown");
     Ok(())

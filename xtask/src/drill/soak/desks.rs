@@ -15,8 +15,9 @@ use serde_json::{Value, json};
 use super::{STEP_WAIT, Soak, clock, idempotency_key, lock};
 use crate::load::center::PASSWORD;
 
-const LISTS: [&str; 4] = ["/v1/workbins/soak", "/v1/follow-ups", "/v1/inbox?view=mine", "/v1/inbox/counts"];
-const LISTS_EVERY: Duration = Duration::from_secs(30);
+const POLLED_PATHS: [&str; 4] =
+    ["/v1/workbins/soak", "/v1/follow-ups", "/v1/inbox?view=mine", "/v1/inbox/counts"];
+const POLL_INTERVAL: Duration = Duration::from_secs(30);
 
 /// An accepted offer that no script has taken yet.
 struct Assignment {
@@ -64,9 +65,9 @@ impl Desks {
         let mut polled = None::<Instant>;
         let mut seen = BTreeSet::new();
         while !self.is_over.load(Relaxed) {
-            if polled.is_none_or(|polled| polled.elapsed() >= LISTS_EVERY) {
+            if polled.is_none_or(|polled| polled.elapsed() >= POLL_INTERVAL) {
                 polled = Some(now());
-                LISTS.iter().try_for_each(|list| agent.get(list).map(drop))?;
+                POLLED_PATHS.iter().try_for_each(|list| agent.get(list).map(drop))?;
             }
             let state = agent.get(&format!("/v1/agents/me/events?from={seq}&wait=2"))?;
             seq = state["seq"].clone();

@@ -32,11 +32,11 @@ pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
     let cluster = &soak.cluster.0;
     if schedule.outage_days().next() == Some(day) {
         eprintln!("--- kill Cassandra server {FAILING_SERVER}");
-        lock(&soak.measures).outage_began = real_unix_secs();
+        lock(&soak.measures).outage_start_secs = real_unix_secs();
         soak.servers.cluster.kill(FAILING_SERVER)?;
     }
     let loses_volume = schedule.replaces_volume(day);
-    if !schedule.kills(day) && !loses_volume {
+    if !schedule.is_kill_day(day) && !loses_volume {
         return Ok(());
     }
     let node = cluster.node(2 + (day % 2) as u8)?;
@@ -127,8 +127,8 @@ pub fn repair(soak: &Soak) -> anyhow::Result<()> {
 
 /// Restarts the server with its old data, which can bring deleted rows back.
 pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
-    let began = lock(&soak.measures).outage_began;
-    let days = (real_unix_secs() - began) as f64 / soak.schedule.day.as_secs_f64();
+    let began = lock(&soak.measures).outage_start_secs;
+    let days = (real_unix_secs() - began) as f64 / soak.schedule.day_length.as_secs_f64();
     let is_long = soak.schedule.outage_days().len() > TOMBSTONE_GRACE_DAYS as usize;
     let bound = if is_long { Bound::AtLeast(TOMBSTONE_GRACE_DAYS.into()) } else { Bound::None };
     report.bounded("outage of a Cassandra server", days, "days", bound);
@@ -153,7 +153,7 @@ pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
     let date = soak.clock.date(day)?;
     eprintln!("--- back up");
     // Use the simulated time, because the backup's `started` file holds Cassandra's real time.
-    let started = clock::format(soak.clock.now(), "+%FT%TZ")?;
+    let started = clock::format_time(soak.clock.now(), "+%FT%TZ")?;
     soak.servers.back_up(&name)?;
     soak.run_as_admin(&["store", "record", "backup"])?;
     privacy::erase(soak)?;
@@ -165,7 +165,7 @@ pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
         eprintln!("--- lose all nodes and the keyspace, and restore");
         cluster.kill_all()?;
         cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data_dir()))?;
-        soak.servers.create_schema(&cluster.plan.binary, soak.schedule.day)?;
+        soak.servers.create_schema(&cluster.plan.binary, soak.schedule.day_length)?;
         soak.servers.import_backup(&name)?;
         soak.run_as_admin(&["store", "restore", "--backup-started", &started])?;
         cluster.up()?;
@@ -177,7 +177,7 @@ pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
     let (status, _) = soak.supervisor.request(&format!("/v1/sessions/{}", lost.session), None)?;
     ensure!(status == 404, "a chat from after the backup gets {status}, not 404");
     soak.record_check("erasure after a restore", privacy::verify_erased(soak));
-    checks::after_shift(soak);
+    checks::check_after_shift(soak);
     soak.record_check("retention", privacy::run_retention_pass(soak));
     Ok(())
 }

@@ -21,17 +21,17 @@ const DELAYED_BATCHES_MAX: usize = 4_096;
 /// A batch ends with the request that takes it past this size.
 const BATCH_BYTES: usize = 64 << 10;
 const HEADER_BYTES: usize = 9;
-const EXECUTE: u8 = 0x0a;
+const EXECUTE_OPCODE: u8 = 0x0a;
 const LOCAL_SERIAL: [u8; 2] = [0, 9];
 
 #[derive(Default)]
-pub struct Link {
+pub struct CqlProxy {
     /// Whether requests are held until the next tick.
     is_ticking: AtomicBool,
     pub serial_reads: AtomicU64,
 }
 
-impl Link {
+impl CqlProxy {
     /// Starts a server's proxy, and returns its address.
     #[expect(
         clippy::disallowed_methods,
@@ -90,7 +90,7 @@ impl Link {
             batch.extend(header);
             let ([_, _, _, _, opcode, length @ ..], body) = (header, batch.len());
             (&mut client).take(u32::from_be_bytes(length).into()).read_to_end(&mut batch)?;
-            if opcode == EXECUTE && consistency(&batch[body..]) == Some(&LOCAL_SERIAL) {
+            if opcode == EXECUTE_OPCODE && consistency(&batch[body..]) == Some(&LOCAL_SERIAL) {
                 self.serial_reads.fetch_add(1, Relaxed);
             }
             if client.buffer().is_empty() || batch.len() >= BATCH_BYTES {

@@ -56,7 +56,7 @@ impl Mail {
         let draft = self.root.join(id);
         let inbox = self.root.join(format!("mail/{mailbox}/new"));
         let domain = from.rsplit('@').next().unwrap_or_default();
-        let date = clock::format(time, "-R")?;
+        let date = clock::format_time(time, "-R")?;
         let mut file = File::create(&draft)?;
         write!(
             file,

@@ -27,11 +27,11 @@ pub struct Measures {
     pub series: Series,
     /// The last metrics of every process that has been a node, so that counters survive restarts.
     metrics: BTreeMap<u32, Snapshot>,
-    peak_memory: f64,
+    peak_memory_bytes: f64,
     pub term_and_evictions: (usize, usize),
     /// The periods of the faults, in real Unix seconds.
     pub fault_periods: Vec<Range<u64>>,
-    pub outage_began: u64,
+    pub outage_start_secs: u64,
 }
 
 pub fn record(soak: &Soak, day: u32, measure: Measure, value: f64) {
@@ -44,7 +44,7 @@ pub fn scrape(soak: &Soak) -> anyhow::Result<Vec<Snapshot>> {
         let (pid, _) =
             node.pid_and_memory().with_context(|| format!("a node has exited: {}", node.log_excerpt()))?;
         let (metrics, mut measures) = (STEP_WAIT.retry("metrics", || node.snapshot())?, lock(&soak.measures));
-        measures.peak_memory = measures.peak_memory.max(machine::peak_resident_bytes(pid)?);
+        measures.peak_memory_bytes = measures.peak_memory_bytes.max(machine::peak_resident_bytes(pid)?);
         if measures.metrics.insert(pid, metrics.clone()).is_none() {
             clock::unlink_shared_memory(pid);
         }
@@ -82,7 +82,7 @@ impl StoreUsage {
                 + sent("claim")
                 + counter_total(soak, "holdfast_cassandra_rows_total", ""),
             fence_checks: sent("look"),
-            paxos: sent("claim") + servers.link.serial_reads.load(Relaxed) as f64,
+            paxos: sent("claim") + servers.proxy.serial_reads.load(Relaxed) as f64,
             cpu_secs: processes
                 .map(|(pid, _)| Ok((pid, cpu_without_jit(pid)?)))
                 .collect::<anyhow::Result<_>>()?,
@@ -138,7 +138,7 @@ pub fn report_totals(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
         counter_total(soak, "holdfast_cassandra_requests_total", "kind=\"read\",outcome=\"failure\"");
     let rejected = failed.max(counter_total(soak, "holdfast_cassandra_halved_total", ""));
     report.bounded("reads that Cassandra rejected", rejected, "reads", Bound::AtMost(0.0));
-    let peak = lock(&soak.measures).peak_memory / MIB;
+    let peak = lock(&soak.measures).peak_memory_bytes / MIB;
     report.bounded("peak memory of a node", peak, "MiB", Bound::AtMost(NODE_MEMORY_MIB_MAX));
     let retried = [soak.public.errors(), soak.supervisor.errors()].concat();
     report.headline("error responses and timeouts that clients retried", retried.len() as f64, "errors");

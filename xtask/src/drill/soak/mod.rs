@@ -127,7 +127,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let began = now();
     let mut report = Report::new("soak");
     machine::note_load(&mut report)?;
-    let soak = Soak::start(Schedule::of(args), binary, simulator)?;
+    let soak = Soak::start(Schedule::from_args(args), binary, simulator)?;
     report.note(soak.schedule.to_string());
     report.headline("start and preload", began.elapsed().as_secs_f64(), "s");
     let result = day::run_all(&soak, &mut report);
@@ -139,7 +139,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     measures::report_totals(&soak, &mut report)?;
     trends::report(&soak.schedule, &lock(&soak.measures).series, &mut report);
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
-    eprintln!("plots: {}", soak.home.join(plot::FILE).display());
+    eprintln!("plots: {}", soak.home.join(plot::SVG_FILE).display());
     drop(soak);
     report.finish(&drill_dir(), false)?;
     if report.has_missed_bound() {
@@ -164,7 +164,7 @@ impl Soak {
         let simulator = Simulator::start_with(&simulator, 0, 1, &clock.env)?;
         clock::unlink_shared_memory(simulator.pid());
         let servers = Servers::start(&schedule, &home)?;
-        servers.create_schema(&binary, schedule.day)?;
+        servers.create_schema(&binary, schedule.day_length)?;
 
         let mut plan = testbed::plan_cluster(home.join("cluster"), (binary, servers.store.clone()), 3)?;
         plan.env_vars.clone_from(&clock.env);

@@ -94,15 +94,15 @@ pub fn scan_sstables(soak: &Soak) -> anyhow::Result<()> {
     soak.servers.in_parallel(|server| {
         let files = soak.servers.sstables(server, "")?;
         let mut has_kept = false;
-        let mut wrong = Vec::new();
+        let mut findings = Vec::new();
         eprintln!("--- search {} SSTables of server {server} for erased text", files.len());
         for file in files {
             let found = soak.encryption.find_words(&soak.servers, &file, &words)?;
             has_kept |= found.contains(&kept);
             let erased = found.into_iter().filter(|word| *word != kept);
-            wrong.extend(erased.map(|word| format!("{word} is in {}", file.display())));
+            findings.extend(erased.map(|word| format!("{word} is in {}", file.display())));
         }
         ensure!(has_kept, "the dump of server {server} lacks {kept}, which was not erased");
-        ensure_empty(&wrong)
+        ensure_empty(&findings)
     })
 }

@@ -11,7 +11,7 @@ pub const FULL_PRELOAD: u32 = 100_000;
 
 pub struct Schedule {
     pub days: u32,
-    pub day: Duration,
+    pub day_length: Duration,
     pub conversations: u32,
     pub desks: u32,
     pub preload: u32,
@@ -20,13 +20,13 @@ pub struct Schedule {
 }
 
 impl Schedule {
-    pub fn of(args: &Args) -> Self {
+    pub fn from_args(args: &Args) -> Self {
         let (days, seconds, conversations, preload, servers) =
             if args.short { (6, 30, 60, 2_000, 1) } else { (30, 120, 300, FULL_PRELOAD, 3) };
         let conversations = args.conversations.unwrap_or(conversations);
         Self {
             days: args.days.unwrap_or(days),
-            day: Duration::from_secs(args.day_seconds.unwrap_or(seconds)),
+            day_length: Duration::from_secs(args.day_seconds.unwrap_or(seconds)),
             conversations,
             desks: conversations.div_ceil(6),
             preload: args.preload.unwrap_or(preload),
@@ -41,7 +41,7 @@ impl Schedule {
         (self.preload.min(FULL_PRELOAD) * 1_095).div_ceil(FULL_PRELOAD)
     }
 
-    pub fn kills(&self, day: u32) -> bool {
+    pub fn is_kill_day(&self, day: u32) -> bool {
         if self.is_short { day == self.days / 2 } else { day % 7 == 3 }
     }
 
@@ -59,18 +59,18 @@ impl Schedule {
         if self.is_short || self.servers < 3 { 0..0 } else { (self.days / 2).max(2)..self.days * 5 / 6 + 1 }
     }
 
-    pub fn repairs(&self, day: u32) -> bool {
+    pub fn is_repair_day(&self, day: u32) -> bool {
         day.is_multiple_of(7) && !self.outage_days().contains(&day)
     }
 
     pub fn is_fault_free(&self, day: u32) -> bool {
-        !self.kills(day) && !self.replaces_volume(day) && !self.outage_days().contains(&day)
+        !self.is_kill_day(day) && !self.replaces_volume(day) && !self.outage_days().contains(&day)
     }
 }
 
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { days, day, conversations, desks, preload, servers, .. } = self;
+        let Self { days, day_length: day, conversations, desks, preload, servers, .. } = self;
         write!(f, "{days} days of {day:?} with {conversations} customers and {desks} desks, ")?;
         write!(f, "{preload} preloaded conversations, {servers} Cassandra server(s)")
     }
@@ -85,11 +85,11 @@ pub(super) mod tests {
 
     pub fn schedule(options: &[&str]) -> Schedule {
         let Task::Soak(args) = Task::parse_from(["xtask", "soak"].iter().chain(options)) else { panic!() };
-        Schedule::of(&args)
+        Schedule::from_args(&args)
     }
 
     fn faults(schedule: &Schedule) -> [usize; 3] {
-        let kinds = [Schedule::kills, Schedule::replaces_volume, Schedule::is_restore_day];
+        let kinds = [Schedule::is_kill_day, Schedule::replaces_volume, Schedule::is_restore_day];
         kinds.map(|happens| (1..=schedule.days).filter(|day| happens(schedule, *day)).count())
     }
 

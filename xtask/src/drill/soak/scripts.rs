@@ -19,20 +19,20 @@ const PARKED: NamedScript = ("parking", |scripts| scripts.park());
 /// A day's customers repeat this sequence. About a third of them are parked or snoozed.
 pub const SCRIPT_MIX: [NamedScript; 16] = [
     ("email", |scripts| scripts.on_channel(|number| Customer::Email(format!("c{number}@customer.test")))),
-    ("bot with handover", |scripts| scripts.bot()),
+    ("bot with handover", |scripts| scripts.chat_with_bot()),
     PARKED,
     TEN_MESSAGES,
     ("WhatsApp", |scripts| scripts.on_channel(|number| Customer::WhatsApp(format!("whatsapp/{number}")))),
     PARKED,
-    ("GMS", |scripts| scripts.ask(Chat::start_gms(scripts.soak, &scripts.canary())?)),
+    ("GMS", |scripts| scripts.send_and_serve(Chat::start_gms(scripts.soak, &scripts.canary())?)),
     ("transfer", |scripts| scripts.transfer()),
     PARKED,
     ("merge", |scripts| scripts.merge(&scripts.canary()).map(drop)),
     ("closed hours", |scripts| scripts.leave_message()),
     PARKED,
     ("abandoned question", |scripts| scripts.abandon()),
-    ("client library", |scripts| scripts.library()),
-    ("actions", |scripts| scripts.refund(scripts.web("refunds")?)),
+    ("client library", |scripts| scripts.chat_via_library()),
+    ("actions", |scripts| scripts.refund(scripts.start_web_chat("refunds")?)),
     ("email threads in the inbox", |scripts| scripts.three_email_threads()),
 ];
 /// The conversation for which `docs/runbook/store-costs.md` has a budget.
@@ -84,16 +84,16 @@ impl Scripts<'_> {
         lock(&self.soak.ledger).count(metric);
     }
 
-    fn number(&self) -> u32 {
+    fn next_number(&self) -> u32 {
         lock(&self.soak.ledger).next_number()
     }
 
-    fn web(&self, service: &str) -> anyhow::Result<Chat> {
-        let email = format!("regular{}@example.com", self.number() % RETURNING_CUSTOMERS);
+    fn start_web_chat(&self, service: &str) -> anyhow::Result<Chat> {
+        let email = format!("regular{}@example.com", self.next_number() % RETURNING_CUSTOMERS);
         Chat::start_web(self.soak, service, &self.canary(), &json!({"email": email}))
     }
 
-    fn assigned(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
+    fn wait_for_agent(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
         let (session, agent) = self.desks.wait_for_assignment(&chat.session, &chat.words[0])?;
         chat.session = session;
         self.count("answered");
@@ -102,7 +102,7 @@ impl Scripts<'_> {
 
     /// An agent accepts, writes a note, and replies.
     fn accept_and_reply(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
-        let agent = self.assigned(chat)?;
+        let agent = self.wait_for_agent(chat)?;
         self.note_and_reply(chat, agent)?;
         Ok(agent)
     }
@@ -133,8 +133,8 @@ impl Scripts<'_> {
         lock(&self.soak.ledger).ended_by_day.entry(self.soak.clock.day()).or_default().push(chat);
     }
 
-    fn postpone(&self, sequel: NextDayAction, chat: Chat) {
-        lock(&self.soak.ledger).next_day_work.push((sequel, chat));
+    fn postpone(&self, action: NextDayAction, chat: Chat) {
+        lock(&self.soak.ledger).next_day_work.push((action, chat));
     }
 
     fn serve(&self, mut chat: Chat) -> anyhow::Result<()> {
@@ -142,19 +142,19 @@ impl Scripts<'_> {
         self.finish(chat, agent)
     }
 
-    fn ask(&self, mut chat: Chat) -> anyhow::Result<()> {
+    fn send_and_serve(&self, mut chat: Chat) -> anyhow::Result<()> {
         chat.send_as_customer(self.soak)?;
         self.serve(chat)
     }
 
     fn on_channel(&self, customer: fn(u32) -> Customer) -> anyhow::Result<()> {
-        self.ask(Chat::new(self.soak, &self.canary(), customer))
+        self.send_and_serve(Chat::new(self.soak, &self.canary(), customer))
     }
 
     fn ten_messages(&self) -> anyhow::Result<()> {
-        let contact = json!({"name": "Kim Lee", "email": format!("new{}@example.com", self.number())});
+        let contact = json!({"name": "Kim Lee", "email": format!("new{}@example.com", self.next_number())});
         let mut chat = Chat::start_web(self.soak, "web", &self.canary(), &contact)?;
-        let agent = self.assigned(&mut chat)?;
+        let agent = self.wait_for_agent(&mut chat)?;
         chat.reply(self.soak, agent)?;
         for _ in 0..3 {
             chat.send_as_customer(self.soak)?;
@@ -163,8 +163,8 @@ impl Scripts<'_> {
         self.finish(chat, agent)
     }
 
-    fn bot(&self) -> anyhow::Result<()> {
-        let mut chat = self.web("bot")?;
+    fn chat_with_bot(&self) -> anyhow::Result<()> {
+        let mut chat = self.start_web_chat("bot")?;
         chat.send_as_customer(self.soak)?;
         chat.words.push(chat.words[1].replace("in:", "out:"));
         chat.verify_received(self.soak)?;
@@ -177,14 +177,14 @@ impl Scripts<'_> {
     /// The bot proposes a refund, which the customer confirms and an agent decides.
     fn refund(&self, mut chat: Chat) -> anyhow::Result<()> {
         shop::confirm(self.soak, &chat)?;
-        let agent = self.assigned(&mut chat)?;
+        let agent = self.wait_for_agent(&mut chat)?;
         shop::decide(self.soak, &chat, agent)?;
         self.note_and_reply(&mut chat, agent)?;
         self.finish(chat, agent)
     }
 
     fn transfer(&self) -> anyhow::Result<()> {
-        let mut chat = self.web("web")?;
+        let mut chat = self.start_web_chat("web")?;
         let agent = self.accept_and_reply(&mut chat)?;
         chat.act(agent, "transfer", json!({"queue": "experts"}))?;
         self.count("transfers");
@@ -192,14 +192,14 @@ impl Scripts<'_> {
     }
 
     fn park(&self) -> anyhow::Result<()> {
-        let mut chat = self.web("inbox")?;
+        let mut chat = self.start_web_chat("inbox")?;
         let agent = self.accept_and_reply(&mut chat)?;
         chat.act(agent, "park", json!({"workbin": "soak", "after": last_seq(&chat, agent)?}))?;
         self.postpone(NextDayAction::Wake, chat);
         Ok(())
     }
 
-    fn library(&self) -> anyhow::Result<()> {
+    fn chat_via_library(&self) -> anyhow::Result<()> {
         let mut chat = Chat::new(self.soak, &self.canary(), |_| Customer::Web(String::new()));
         let question = chat.next_text("ask");
         let mut client = library::Client::start(self.soak, chat.number, &question)?;
@@ -220,7 +220,7 @@ impl Scripts<'_> {
     /// A customer writes about three subjects. One conversation is completed, one gets a whole email and is
     /// snoozed, and one is left unanswered until the next day.
     fn three_email_threads(&self) -> anyhow::Result<()> {
-        let address = format!("t{}@customer.test", self.number());
+        let address = format!("t{}@customer.test", self.next_number());
         let start = || Chat::new(self.soak, &self.canary(), |_| Customer::InboxEmail(address.clone()));
         let mut snoozed = start();
         let agent = self.ask_in_inbox(&mut snoozed)?;
@@ -279,7 +279,7 @@ impl Scripts<'_> {
 
     /// A customer leaves a message with the service of tomorrow's shift, which is closed today.
     fn leave_message(&self) -> anyhow::Result<()> {
-        let chat = self.web(clock::shift(self.soak.clock.day() + 1))?;
+        let chat = self.start_web_chat(clock::shift(self.soak.clock.day() + 1))?;
         STEP_WAIT.retry("the notice that the service is closed", || {
             let status = chat.web_client(self.soak)?.get(&format!("/v1/sessions/{}", chat.session))?;
             ensure!(status["reply"]["deferred"] == "closed", "the status is {status}");
@@ -290,7 +290,7 @@ impl Scripts<'_> {
     }
 
     fn abandon(&self) -> anyhow::Result<()> {
-        let chat = self.web("unstaffed")?;
+        let chat = self.start_web_chat("unstaffed")?;
         chat.act(&chat.web_client(self.soak)?, "close", json!({}))?;
         self.count("closed");
         self.count("follow_ups");
@@ -302,7 +302,7 @@ impl Scripts<'_> {
         let mut chat =
             Chat::new(self.soak, &self.canary(), |number| Customer::Email(format!("c{number}@gone.test")));
         chat.send_as_customer(self.soak)?;
-        let agent = self.assigned(&mut chat)?;
+        let agent = self.wait_for_agent(&mut chat)?;
         chat.reply(self.soak, agent)?;
         self.close(&chat, agent)?;
         self.count("follow_ups");
@@ -317,7 +317,7 @@ impl Scripts<'_> {
         let visit = || {
             let is_erased = canary == ERASED_CANARY;
             let (name, service) = if is_erased { (ERASED_CANARY, "refunds") } else { ("twin", "web") };
-            let email = format!("{name}.{}@example.com", self.number());
+            let email = format!("{name}.{}@example.com", self.next_number());
             let chat = Chat::start_web(self.soak, service, canary, &json!({"email": email}))?;
             let session = chat.session.clone();
             if is_erased { self.refund(chat) } else { self.serve(chat) }?;
@@ -338,12 +338,12 @@ impl Scripts<'_> {
     }
 
     /// Continues one of yesterday's conversations.
-    pub fn resume(&self, sequel: NextDayAction, chat: Chat) -> anyhow::Result<()> {
+    pub fn resume(&self, action: NextDayAction, chat: Chat) -> anyhow::Result<()> {
         let agent = self.any_agent(&chat);
         let entry = format!("/v1/follow-ups/{}", chat.session);
-        match sequel {
+        match action {
             NextDayAction::Answer => return self.serve(chat),
-            NextDayAction::Wake => return self.ask(chat),
+            NextDayAction::Wake => return self.send_and_serve(chat),
             NextDayAction::Unsnooze => return self.complete_in_inbox(chat),
             NextDayAction::Overdue => return self.reply_and_complete(chat),
             NextDayAction::Dismiss => drop(agent.post(&format!("{entry}/dismiss"), &json!({}))?),

@@ -13,8 +13,8 @@ use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::process::State;
 use holdfast_testkit::step;
 
-use super::clock::DAY;
-use super::link::Link;
+use super::clock::DAY_SECS;
+use super::link::CqlProxy;
 use super::schedule::{FULL_PRELOAD, Schedule};
 use super::{concurrently, stdout_of};
 use crate::drill::erasure::places::files_under;
@@ -35,7 +35,7 @@ case $SERVER in
 pub struct Servers {
     pub cluster: cassandra::KillGuard,
     pub store: Store,
-    pub link: Arc<Link>,
+    pub proxy: Arc<CqlProxy>,
     home: PathBuf,
     java: PathBuf,
 }
@@ -58,11 +58,11 @@ impl Servers {
         };
         let (java, _) = cassandra::ensure_installed(settings.version)?;
         let cluster = Cluster::start_guarded(LAYOUT, settings)?;
-        let link = Arc::<Link>::default();
+        let proxy = Arc::<CqlProxy>::default();
         let mut points = Vec::new();
         let mut script = NODETOOL_WRAPPER.to_owned();
         for server in cluster.nodes() {
-            points.push(Arc::clone(&link).listen(LAYOUT.cql(server))?.to_string());
+            points.push(Arc::clone(&proxy).listen(LAYOUT.cql(server))?.to_string());
             let arguments = std::path::absolute(LAYOUT.node_folder(server).join("nodetool.args"))?;
             let java = java.display();
             let arguments = arguments.display();
@@ -73,7 +73,7 @@ impl Servers {
         let nodetool = std::fs::read_to_string(LAYOUT.node_folder(1).join("nodetool.args"))?;
         std::fs::write(home.join(DUMP_ARGUMENTS), nodetool.replace("tools.NodeTool", "tools.SSTableExport"))?;
         let store = Store::on_servers(points.join(","), schedule.servers, "soak");
-        let servers = Self { cluster, store, link, home: home.to_owned(), java };
+        let servers = Self { cluster, store, proxy, home: home.to_owned(), java };
         // The first call writes the class archive, so it must run alone.
         servers.nodetool(1, &["flush", "system"])?;
         Ok(servers)
@@ -86,7 +86,7 @@ impl Servers {
         let keyspace = self.store.keyspace();
         let tables = "SELECT table_name, gc_grace_seconds FROM system_schema.tables";
         for row in client.run(&format!("{tables} WHERE keyspace_name = '{keyspace}'"), Consistency::One)? {
-            let grace = (row[1].parse::<u64>()? * day.as_secs()).div_ceil(DAY);
+            let grace = (row[1].parse::<u64>()? * day.as_secs()).div_ceil(DAY_SECS);
             let alter = format!("ALTER TABLE {keyspace}.{} WITH gc_grace_seconds = {grace}", row[0]);
             client.run(&alter, Consistency::One)?;
         }
@@ -125,7 +125,7 @@ impl Servers {
     fn backup_script(&self, server: u8) -> anyhow::Result<Command> {
         let mut script = Command::new(step::repo_root().join("deploy/holdfast-backup"));
         script.current_dir(&self.home).env("NODETOOL", "sh nodetool").env("SERVER", server.to_string());
-        script.env("KEYSPACE", self.store.keyspace()).env("DATA", data(server)?);
+        script.env("KEYSPACE", self.store.keyspace()).env("DATA", data_dir(server)?);
         Ok(script)
     }
 
@@ -154,7 +154,7 @@ impl Servers {
 
     /// The data files of the tables whose folder starts with `prefix`.
     pub fn sstables(&self, server: u8, prefix: &str) -> anyhow::Result<Vec<PathBuf>> {
-        let keyspace = data(server)?.join(self.store.keyspace());
+        let keyspace = data_dir(server)?.join(self.store.keyspace());
         let mut files = files_under(&keyspace)?;
         let start = format!("{}/{prefix}", keyspace.display());
         files.retain(|file| {
@@ -169,7 +169,7 @@ impl Servers {
     }
 }
 
-fn data(server: u8) -> std::io::Result<PathBuf> {
+fn data_dir(server: u8) -> std::io::Result<PathBuf> {
     std::path::absolute(LAYOUT.node_folder(server).join("data/data"))
 }
 

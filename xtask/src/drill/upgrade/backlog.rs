@@ -63,7 +63,7 @@ impl Backlog {
             let customer = self.public.with_key(&token);
             let chat = Chat { session, customer, is_parked: workbin.is_some(), customer_returns: returns };
             if chat.is_parked {
-                chat.take(&agent, "take")?;
+                chat.pull(&agent, "take")?;
                 let status = agent.get(&format!("/v1/sessions/{}", chat.session))?;
                 let park = json!({"id": "park", "workbin": workbin, "after": status["seq"]});
                 agent.act(&chat.session, "park", &park)?;
@@ -77,12 +77,16 @@ impl Backlog {
     pub fn check(&mut self, report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- find and answer {} parked and waiting conversations", self.chats.len());
         let agent = self.sign_in()?;
-        expect_none(report, "backlog in the inbox", &retry_until_equal(|| self.unlisted(&agent))?);
+        expect_none(report, "backlog in the inbox", &retry_until_equal(|| self.inbox_mismatches(&agent))?);
         for chat in self.chats.iter_mut().filter(|chat| chat.customer_returns) {
             chat.customer.act(&chat.session, "messages", &json!({"id": "back", "text": MESSAGES[1]}))?;
             chat.is_parked = false;
         }
-        expect_none(report, "backlog after customers return", &retry_until_equal(|| self.unlisted(&agent))?);
+        expect_none(
+            report,
+            "backlog after customers return",
+            &retry_until_equal(|| self.inbox_mismatches(&agent))?,
+        );
         let failures = self.chats.iter().filter_map(|chat| chat.answer(&agent).err());
         expect_none(report, "answers to the backlog", &Vec::from_iter(failures.map(|it| format!("{it:#}"))));
         expect_none(report, "failed backlog requests", &[self.public.errors(), self.staff.errors()].concat());
@@ -90,7 +94,7 @@ impl Backlog {
         Ok(())
     }
 
-    fn unlisted(&self, agent: &Api) -> anyhow::Result<Vec<String>> {
+    fn inbox_mismatches(&self, agent: &Api) -> anyhow::Result<Vec<String>> {
         agent.get("/v1/agents/me/events")?;
         let view = |name: &str| agent.listed_sessions(&format!("/v1/inbox?view={name}&limit=50"), "entries");
         // A conversation moves from its queue to the team inbox when its customer is away.
@@ -106,13 +110,13 @@ impl Backlog {
 }
 
 impl Chat {
-    fn take(&self, agent: &Api, id: &str) -> anyhow::Result<()> {
+    fn pull(&self, agent: &Api, id: &str) -> anyhow::Result<()> {
         agent.get("/v1/agents/me/events")?;
         agent.act(&self.session, "pull", &json!({"id": id}))
     }
 
     fn answer(&self, agent: &Api) -> anyhow::Result<()> {
-        self.take(agent, "resume")?;
+        self.pull(agent, "resume")?;
         agent.act(&self.session, "messages", &json!({"id": "answer", "text": MESSAGES[2]}))?;
         let page = self.customer.get(&format!("/v1/sessions/{}/events?from=0", self.session))?;
         let texts = items(&page["events"]).iter().map(|event| text(&event["text"]));

@@ -23,7 +23,7 @@ use super::observe::logs;
 use super::observe::timeline::Timeline;
 use super::observe::window::Span;
 use super::play::{LoadOptions, LoadProcess};
-use super::reports::figures::Figures;
+use super::reports::figures::ReportCheck;
 use super::reports::traffic::{self, EndedSession, Tally, Traffic};
 use super::reports::{expect_none, search};
 use super::scene::clock::{micros, unix_now};
@@ -73,7 +73,7 @@ pub struct Args {
 }
 
 impl Args {
-    fn people(&self) -> LoadOptions {
+    fn load_options(&self) -> LoadOptions {
         let sessions = self.sessions;
         let rate = self.rate;
         let transport = "mixed".to_owned();
@@ -111,7 +111,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let load_history = home.join("history.jsonl");
     let mut drill = Drill {
         operator: Operator::new(cluster, [previous, current]),
-        play: LoadProcess::start(cluster, &args.people(), None, &load_history)?,
+        load: LoadProcess::start(cluster, &args.load_options(), None, &load_history)?,
         records: Records::new(&cluster.plan, &key),
         backlog: Backlog::new(&cluster.plan),
         report: Report::new("upgrade"),
@@ -121,15 +121,22 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         is_short: args.short,
     };
     let sampler = Sampler::start();
-    drill.play.wait_for_acks(cluster, f64::from(args.sessions))?;
+    drill.load.wait_for_acks(cluster, f64::from(args.sessions))?;
     let traffic = Traffic::continuous(&cluster.plan, args.conversations, START_INTERVAL);
     tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
 
     let Drill {
-        mut operator, play, mut records, mut report, ended_before_load: old, restarts, kills, ..
+        mut operator,
+        load: load_process,
+        mut records,
+        mut report,
+        ended_before_load: old,
+        restarts,
+        kills,
+        ..
     } = drill;
     let pressure = sampler.stop();
-    let load = check_load(play, &load_history, &kills, &mut report)?;
+    let load = check_load(load_process, &load_history, &kills, &mut report)?;
     let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
     for (name, span, new_terms) in &restarts {
         if let Some(text) = timeline.explain(name, *span, *new_terms, &load, &pressure) {
@@ -176,7 +183,7 @@ fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<Str
 /// The part of the drill that runs under load.
 struct Drill {
     operator: Operator,
-    play: LoadProcess,
+    load: LoadProcess,
     records: Records,
     backlog: Backlog,
     report: Report,
@@ -227,7 +234,7 @@ impl Drill {
         self.check("at the new level", Release::Current, traffic)?;
 
         self.operator.enable_inbox()?;
-        self.play.wait(PAUSE_AFTER_STEP)?;
+        self.load.wait(PAUSE_AFTER_STEP)?;
         self.backlog.check(&mut self.report)
     }
 
@@ -243,7 +250,7 @@ impl Drill {
             term(&self.operator).saturating_sub(before),
         ));
         // Otherwise the next node to stop would have more than its share of the clients, and this one none.
-        self.play.rebalance_clients()
+        self.load.rebalance_clients()
     }
 
     /// Two nodes must run `release`. The survivors then differ, and need each other's vote.
@@ -267,12 +274,12 @@ impl Drill {
             .note(format!("killed the leader {node} of the {release:?} release: {new_terms} new Raft terms"));
         self.restarts.push((format!("kill ({node})"), span, new_terms));
         self.kills.push(Kill { node, span });
-        self.play.rebalance_clients()
+        self.load.rebalance_clients()
     }
 
     /// Adds to the backlog, and checks all conversations that have ended, while all nodes run `release`.
     fn check(&mut self, phase: &str, release: Release, traffic: &Traffic) -> anyhow::Result<()> {
-        self.play.wait(PAUSE_AFTER_STEP)?;
+        self.load.wait(PAUSE_AFTER_STEP)?;
         self.backlog.grow()?;
         ensure!(!traffic.is_over(), "a scripted conversation failed");
         let all = [self.ended_before_load.clone(), traffic.ended_sessions()].concat();
@@ -281,12 +288,12 @@ impl Drill {
 }
 
 fn check_load(
-    play: LoadProcess,
+    load_process: LoadProcess,
     history: &Path,
     kills: &[Kill],
     report: &mut Report,
 ) -> anyhow::Result<History> {
-    let (is_ok, verdict) = play.finish()?;
+    let (is_ok, verdict) = load_process.finish()?;
     report.note(verdict);
     report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), "", Bound::AtLeast(1.0));
     let history = History::read(history)?;
@@ -310,7 +317,7 @@ fn check_load(
 
 fn check_reports(cluster: &Cluster, key: &str, tally: &Tally, report: &mut Report) -> anyhow::Result<()> {
     let plan = &cluster.plan;
-    Figures { plan, staff: &Api::staff(plan, key), key, tally }.evaluate(report)
+    ReportCheck { plan, staff: &Api::staff(plan, key), key, tally }.evaluate(report)
 }
 
 fn check_nodes(operator: &Operator, kills: &[Kill], report: &mut Report) -> anyhow::Result<()> {

@@ -19,7 +19,7 @@ const RAISE_LEVEL_TOML: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[st
 const RELEASE_TOO_OLD_ERROR: &str = "needs-a-later-release-of-holdfast";
 const EXIT_TIMEOUT: Duration = Duration::from_secs(60);
 
-const FAILOVER: Wait = Wait::within(Duration::from_secs(60));
+const FAILOVER_WAIT: Wait = Wait::within(Duration::from_secs(60));
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Release {
@@ -89,7 +89,7 @@ impl Operator {
     pub fn replace_node(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
         eprintln!("--- node {number}: start the {} release", format!("{release:?}").to_lowercase());
         let node = self.cluster.node(number)?;
-        self.earlier_quarantines.extend(quarantined(node)?);
+        self.earlier_quarantines.extend(quarantine_report(node)?);
         node.terminate()?;
         self.start(number, release)
     }
@@ -105,9 +105,9 @@ impl Operator {
     pub fn kill_and_restart(&mut self, number: u8) -> anyhow::Result<()> {
         let node = self.cluster.node(number)?;
         let release = self.releases[usize::from(number - 1)];
-        self.earlier_quarantines.extend(quarantined(node)?);
+        self.earlier_quarantines.extend(quarantine_report(node)?);
         node.kill()?;
-        FAILOVER.until(&format!("the other nodes to take over from node {number}"), || {
+        FAILOVER_WAIT.until(&format!("the other nodes to take over from node {number}"), || {
             let others = snapshots(&self.cluster);
             let owned: usize = others.iter().map(|(_, snapshot)| snapshot.owned_shards()).sum();
             Ok((owned == ready::SHARDS && others.iter().any(|(_, snapshot)| snapshot.is_leader()))
@@ -130,7 +130,7 @@ impl Operator {
     pub fn quarantine_reports(&self) -> anyhow::Result<Vec<String>> {
         let mut found = self.earlier_quarantines.clone();
         for node in self.cluster.nodes() {
-            found.extend(quarantined(node)?);
+            found.extend(quarantine_report(node)?);
         }
         Ok(found)
     }
@@ -196,7 +196,7 @@ impl Operator {
     }
 }
 
-fn quarantined(node: Node<'_>) -> anyhow::Result<Option<String>> {
+fn quarantine_report(node: Node<'_>) -> anyhow::Result<Option<String>> {
     let count = node.snapshot()?.count("holdfast_sessions_quarantined");
     Ok((count > 0).then(|| format!("{} has {count}", node.slot.name())))
 }

@@ -72,11 +72,11 @@ impl Records {
         });
         let found = in_parallel(&Vec::from_iter(lists), |(filter, expected)| {
             let listed = self.staff.sessions(filter)?;
-            let wrong = expected.iter().filter_map(|session| {
+            let mismatches = expected.iter().filter_map(|session| {
                 let count = listed.iter().filter(|listed| listed == session).count();
                 (count != 1).then(|| format!("{filter} has {session} {count} times"))
             });
-            Ok(wrong.collect::<Vec<_>>())
+            Ok(mismatches.collect::<Vec<_>>())
         })?;
         Ok(found.concat())
     }
@@ -109,10 +109,10 @@ impl Records {
     /// Each email address must have one contact, whose history is exactly that address's conversations.
     pub fn check_contacts(&self, records: &[EndedSession], report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- read the history of every contact");
-        let people = group_by_keys(records, |record| vec![record.email.clone()]);
-        let wrong = retry_until_equal(|| {
+        let by_email = group_by_keys(records, |record| vec![record.email.clone()]);
+        let mismatches = retry_until_equal(|| {
             let mut found = Vec::new();
-            for (email, expected) in &people {
+            for (email, expected) in &by_email {
                 let contacts = self.staff.get(&format!("/v1/contacts?email={email}"))?;
                 let [contact] = items(&contacts["contacts"]) else {
                     found.push(format!("{email} has {} contacts", items(&contacts["contacts"]).len()));
@@ -125,7 +125,7 @@ impl Records {
             }
             Ok(found)
         })?;
-        expect_none(report, "contacts against the drill's customers", &wrong);
+        expect_none(report, "contacts against the drill's customers", &mismatches);
         Ok(())
     }
 
@@ -149,17 +149,17 @@ impl Records {
         let agents = group_by_keys(records, |record| {
             record.is_answered.then(|| format!("agent-{}", record.lane)).into_iter().collect()
         });
-        let mut wrong = Vec::new();
+        let mut mismatches = Vec::new();
         for (agent, sessions) in agents {
             let row = items(&figures["rows"]).iter().find(|row| row["id"] == agent);
             let metrics = row.map_or(&Value::Null, |row| &row["metrics"]);
             let handled = &metrics["handled"];
             let time = &metrics["signed_in_time"];
             if *handled != sessions.len() || time.as_f64() <= Some(0.0) {
-                wrong.push(format!("{agent} handled {handled} of {} in {time}", sessions.len()));
+                mismatches.push(format!("{agent} handled {handled} of {} in {time}", sessions.len()));
             }
         }
-        expect_none(report, "agents against the drill's counts", &wrong);
+        expect_none(report, "agents against the drill's counts", &mismatches);
         Ok(())
     }
 }

@@ -10,7 +10,7 @@ use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::process::{Process, State};
 use holdfast_testkit::wait::{now, pause};
 
-use super::place::{folder, log_file, namespace};
+use super::place::{log_file, namespace, state_dir};
 
 pub const TEARDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -18,12 +18,12 @@ pub const TEARDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 pub struct Machine(pub String);
 
 impl Machine {
-    fn file(&self) -> PathBuf {
-        folder().join("machines").join(&self.0)
+    fn process_file(&self) -> PathBuf {
+        state_dir().join("machines").join(&self.0)
     }
 
     fn process(&self) -> Option<Process> {
-        Process::load(&self.file())
+        Process::load(&self.process_file())
     }
 
     pub fn is_running(&self) -> bool {
@@ -33,13 +33,13 @@ impl Machine {
     /// Starts the machine by running `command`. The machine keeps running after xtask exits.
     pub fn start(&self, command: &mut Command) -> anyhow::Result<()> {
         ensure!(!self.is_running(), "{} is already running", self.0);
-        std::fs::create_dir_all(folder().join("machines"))?;
+        std::fs::create_dir_all(state_dir().join("machines"))?;
         let file = log_file(&self.0);
         let out = File::options().create(true).append(true).open(&file);
         let out = out.with_context(|| format!("cannot write {}", file.display()))?;
         command.stdin(Stdio::null()).stdout(out.try_clone()?).stderr(out);
         let child = command.spawn().with_context(|| format!("{} cannot be started", self.0))?;
-        Process::from_pid(child.id())?.save(&self.file())
+        Process::from_pid(child.id())?.save(&self.process_file())
     }
 
     pub fn command_in_network(&self, program: &str) -> Command {

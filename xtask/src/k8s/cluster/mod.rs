@@ -23,13 +23,13 @@ use super::{image, tools};
 use crate::test::chart;
 use machine::Machine;
 use node::Node;
-use place::{API_PORT, folder, kubeconfig};
+use place::{API_PORT, kubeconfig, state_dir};
 
 /// The directory for copies of the scripts that start the simulated machines. Copies are needed because the
 /// checkout may change while the cluster runs.
 const SCRIPTS_DIR: &str = "scripts";
 
-const MACHINES: [(&str, &str); 4] = [
+const MACHINE_SCRIPTS: [(&str, &str); 4] = [
     ("control.sh", include_str!("../machine/control.sh")),
     ("enter.sh", include_str!("../machine/enter.sh")),
     ("node.sh", include_str!("../machine/node.sh")),
@@ -82,7 +82,7 @@ pub fn up(count: u8) -> anyhow::Result<()> {
     if existing.is_empty() {
         tools::debian::install_missing()?;
         let tools = tools::ensure(&tools::cluster_programs(), false)?;
-        eprintln!("--- start a cluster of {count} nodes; logs: {}/log/*.log", folder().display());
+        eprintln!("--- start a cluster of {count} nodes; logs: {}/log/*.log", state_dir().display());
         prepare(count, &tools)?;
         network::create(count)?;
         start()?;
@@ -92,7 +92,7 @@ pub fn up(count: u8) -> anyhow::Result<()> {
     ready::wait_for_api(began)?;
     let nodes = Node::all();
     ready::wait_for_nodes(began, &nodes)?;
-    let basics = folder().join("basics.yaml");
+    let basics = state_dir().join("basics.yaml");
     fs::write(&basics, BASE_MANIFESTS)?;
     let mut apply = ready::kubectl(&["apply", "--filename"]);
     step::run("install DNS and volumes", apply.arg(&basics).stdout(std::process::Stdio::null()))?;
@@ -101,39 +101,39 @@ pub fn up(count: u8) -> anyhow::Result<()> {
 
 /// The shell commands that set `KUBECONFIG` and `PATH` for the cluster.
 pub fn shell_exports() -> String {
-    let bin = folder().join("bin");
-    let helm = folder().join("helm");
+    let bin = state_dir().join("bin");
+    let helm = state_dir().join("helm");
     let path = format!("{}:{}:\"$PATH\"", bin.display(), helm.display());
     format!("export KUBECONFIG={}\nexport PATH={path}", kubeconfig().display())
 }
 
 pub fn helm_path(version: u8) -> PathBuf {
-    folder().join(format!("helm/helm{version}"))
+    state_dir().join(format!("helm/helm{version}"))
 }
 
 /// Writes the machines' scripts, settings, certificates and images.
 fn prepare(count: u8, tools: &Path) -> anyhow::Result<()> {
     for inner in ["log", "images", "volumes", SCRIPTS_DIR] {
-        fs::create_dir_all(folder().join(inner))
-            .with_context(|| format!("cannot create {}", folder().display()))?;
+        fs::create_dir_all(state_dir().join(inner))
+            .with_context(|| format!("cannot create {}", state_dir().display()))?;
     }
-    std::os::unix::fs::symlink(tools, folder().join("bin"))?;
+    std::os::unix::fs::symlink(tools, state_dir().join("bin"))?;
     let helms = chart::ensure_tools()?;
-    let helm = folder().join("helm");
+    let helm = state_dir().join("helm");
     fs::create_dir(&helm)?;
     for (name, program) in [("helm", "helm4"), ("helm3", "helm3"), ("helm4", "helm4")] {
         std::os::unix::fs::symlink(helms.join(program), helm.join(name))?;
     }
-    for (name, text) in MACHINES {
-        let script = folder().join(SCRIPTS_DIR).join(name);
+    for (name, text) in MACHINE_SCRIPTS {
+        let script = state_dir().join(SCRIPTS_DIR).join(name);
         fs::write(&script, text)?;
         fs::set_permissions(&script, fs::Permissions::from_mode(0o755))?;
     }
-    fs::write(folder().join("resolv.conf"), RESOLV_CONF)?;
-    fs::write(folder().join("places"), MOUNT_POINTS.join("\n") + "\n")?;
+    fs::write(state_dir().join("resolv.conf"), RESOLV_CONF)?;
+    fs::write(state_dir().join("places"), MOUNT_POINTS.join("\n") + "\n")?;
     make_mount_points()?;
     pki::generate(count)?;
-    image::write_base_images(tools, &folder().join("images"))?;
+    image::write_base_images(tools, &state_dir().join("images"))?;
     (1..=count).try_for_each(|node| Node(node).write_config())
 }
 
@@ -147,16 +147,16 @@ fn make_mount_points() -> anyhow::Result<()> {
             made.push(format!("{}\n", path.display()));
         }
     }
-    fs::write(folder().join("made"), made.concat())?;
+    fs::write(state_dir().join("made"), made.concat())?;
     Ok(())
 }
 
 fn start() -> anyhow::Result<()> {
-    let script = |name: &str| folder().join(SCRIPTS_DIR).join(name);
+    let script = |name: &str| state_dir().join(SCRIPTS_DIR).join(name);
     let control = Machine("control".to_owned());
     let mut command = control.command_in_network("unshare");
     command.args(["--mount", "--pid", "--fork", "--kill-child=KILL"]).arg(script("control.sh"));
-    control.start(command.arg(folder()).arg(folder().join("bin")))?;
+    control.start(command.arg(state_dir()).arg(state_dir().join("bin")))?;
     for node in Node::all() {
         node.power_on()?;
     }
@@ -166,17 +166,17 @@ fn start() -> anyhow::Result<()> {
         .arg("socat")
         .arg(format!("TCP-LISTEN:{API_PORT},bind=127.0.0.1,reuseaddr,fork"))
         .arg("UNIX-CONNECT:api.sock");
-    Machine("door".to_owned()).start(forwarder.current_dir(folder()))?;
+    Machine("door".to_owned()).start(forwarder.current_dir(state_dir()))?;
     let outside = Machine("outside".to_owned());
-    let mut proxy = outside.command_in_network(&folder().join("bin/kube-proxy").to_string_lossy());
+    let mut proxy = outside.command_in_network(&state_dir().join("bin/kube-proxy").to_string_lossy());
     // The `outside` machine runs clients and is not a Kubernetes node. It has no settings, so its kube-proxy
     // uses the first node's settings.
-    outside.start(proxy.arg("--config").arg(folder().join("nodes/n1/settings/proxy.json")))
+    outside.start(proxy.arg("--config").arg(state_dir().join("nodes/n1/settings/proxy.json")))
 }
 
 /// Stops and removes the cluster, even if it was only partly created.
 pub fn down() -> anyhow::Result<()> {
-    if !folder().exists() {
+    if !state_dir().exists() {
         eprintln!("--- there is no cluster");
         return Ok(());
     }
@@ -188,12 +188,12 @@ pub fn down() -> anyhow::Result<()> {
     Node::all().into_iter().try_for_each(Node::power_off)?;
     Machine("control".to_owned()).kill(|| Ok(()))?;
     network::remove()?;
-    let lines = |file: &str| fs::read_to_string(folder().join(file)).unwrap_or_default();
-    for place in lines("made").lines().rev() {
+    let lines = |file: &str| fs::read_to_string(state_dir().join(file)).unwrap_or_default();
+    for path in lines("made").lines().rev() {
         // If another program has put files in the directory, the removal fails and the directory stays.
-        let _ = fs::remove_dir(place);
+        let _ = fs::remove_dir(path);
     }
-    fs::remove_dir_all(folder()).with_context(|| format!("cannot remove {}", folder().display()))?;
+    fs::remove_dir_all(state_dir()).with_context(|| format!("cannot remove {}", state_dir().display()))?;
     eprintln!("--- removed after {:.1} s", began.elapsed().as_secs_f64());
     Ok(())
 }
@@ -212,7 +212,7 @@ pub fn import_image(archive: &Path) -> anyhow::Result<()> {
     let nodes = Node::all();
     ensure!(!nodes.is_empty(), "there is no cluster; run `cargo xtask k8s up`");
     let name = archive.file_name().with_context(|| format!("{} is not a file", archive.display()))?;
-    let kept = folder().join("images").join(name);
+    let kept = state_dir().join("images").join(name);
     fs::copy(archive, &kept).with_context(|| format!("cannot read {}", archive.display()))?;
     for node in nodes.into_iter().filter(|node| node.machine().is_running()) {
         if !node.is_awake() {
@@ -232,7 +232,7 @@ pub fn command_in_network(program: &Path) -> anyhow::Result<Command> {
     let mut run = Command::new("setpriv");
     run.args(["--pdeathsig", "KILL", "nsenter"]);
     run.arg(format!("--net=/run/netns/{}", place::namespace(&outside.0))).args(["unshare", "--mount"]);
-    run.arg(folder().join(SCRIPTS_DIR).join("outside.sh")).arg(folder()).arg(program);
+    run.arg(state_dir().join(SCRIPTS_DIR).join("outside.sh")).arg(state_dir()).arg(program);
     Ok(run)
 }
 

@@ -45,7 +45,7 @@ fn attach_commands(name: &str, address: &str) -> [String; 7] {
     ]
 }
 
-fn ip(line: &str) -> anyhow::Result<()> {
+fn run_ip(line: &str) -> anyhow::Result<()> {
     let output =
         Command::new("ip").args(line.split(' ')).stdin(Stdio::null()).output().context("ip cannot be run")?;
     ensure!(output.status.success(), "ip {line}: {}", String::from_utf8_lossy(&output.stderr).trim());
@@ -53,11 +53,11 @@ fn ip(line: &str) -> anyhow::Result<()> {
 }
 
 pub fn create(nodes: u8) -> anyhow::Result<()> {
-    setup_commands(nodes).iter().try_for_each(|line| ip(line))
+    setup_commands(nodes).iter().try_for_each(|line| run_ip(line))
 }
 
 pub fn set_link(node: u8, is_up: bool) -> anyhow::Result<()> {
-    ip(&format!(
+    run_ip(&format!(
         "-n {} link set {} {}",
         namespace("control"),
         node_name(node),
@@ -76,7 +76,7 @@ pub fn is_up(node: u8) -> bool {
 pub fn remove() -> anyhow::Result<()> {
     let output = Command::new("ip").args(["netns", "list"]).output().context("ip cannot be run")?;
     let list = String::from_utf8_lossy(&output.stdout).into_owned();
-    cluster_namespaces(&list).try_for_each(|name| ip(&format!("netns delete {name}")))
+    cluster_namespaces(&list).try_for_each(|name| run_ip(&format!("netns delete {name}")))
 }
 
 /// The cluster's namespaces in the output of `ip netns list`.

@@ -9,7 +9,7 @@ use holdfast_testkit::process::State;
 use holdfast_testkit::wait::{now, pause};
 
 use super::machine::{Machine, TEARDOWN_TIMEOUT};
-use super::place::{folder, node_address, node_name, pod_cidr};
+use super::place::{node_address, node_name, pod_cidr, state_dir};
 use super::{SCRIPTS_DIR, network};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,7 +32,7 @@ impl Node {
     }
 
     fn disk(self) -> PathBuf {
-        folder().join("nodes").join(node_name(self.0))
+        state_dir().join("nodes").join(node_name(self.0))
     }
 
     pub fn write_config(self) -> anyhow::Result<()> {
@@ -47,9 +47,9 @@ impl Node {
 
     pub fn power_on(self) -> anyhow::Result<()> {
         let machine = self.machine();
-        let enter = folder().join(SCRIPTS_DIR).join("enter.sh");
+        let enter = state_dir().join(SCRIPTS_DIR).join("enter.sh");
         let mut command = machine.command_in_network(&enter.to_string_lossy());
-        machine.start(command.arg(folder()).arg(folder().join("bin")).arg(&machine.0))
+        machine.start(command.arg(state_dir()).arg(state_dir().join("bin")).arg(&machine.0))
     }
 
     pub fn power_off(self) -> anyhow::Result<()> {
@@ -67,21 +67,23 @@ impl Node {
 
     pub fn freeze(self) -> anyhow::Result<()> {
         ensure!(self.machine().is_running(), "node {} is not running", self.0);
-        self.set("FROZEN")
+        self.set_freezer_state("FROZEN")
     }
 
     pub fn thaw(self) -> anyhow::Result<()> {
-        self.set("THAWED")
+        self.set_freezer_state("THAWED")
     }
 
-    fn set(self, state: &str) -> anyhow::Result<()> {
+    fn set_freezer_state(self, state: &str) -> anyhow::Result<()> {
         let Some(group) = self.freezer_cgroup() else { return Ok(()) };
         std::fs::write(group.join("freezer.state"), state)
             .with_context(|| format!("{} cannot be set", group.display()))
     }
 
     fn freezer_cgroup(self) -> Option<PathBuf> {
-        freezer(&cgroup_paths(), &self.machine().0).map(PathBuf::from).filter(|group| group.is_dir())
+        find_freezer_cgroup(&cgroup_paths(), &self.machine().0)
+            .map(PathBuf::from)
+            .filter(|group| group.is_dir())
     }
 
     pub fn disconnect(self) -> anyhow::Result<()> {
@@ -115,7 +117,7 @@ impl Node {
 
 /// The cgroup paths of all nodes, one per line.
 fn cgroup_paths() -> String {
-    std::fs::read_to_string(folder().join("cgroups")).unwrap_or_default()
+    std::fs::read_to_string(state_dir().join("cgroups")).unwrap_or_default()
 }
 
 /// Removes a cgroup and its descendants. All processes in these cgroups must have exited.
@@ -134,13 +136,13 @@ fn remove_cgroup(group: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn freezer<'a>(groups: &'a str, node: &str) -> Option<&'a str> {
+fn find_freezer_cgroup<'a>(groups: &'a str, node: &str) -> Option<&'a str> {
     let end = format!("/holdfast-{node}");
     groups.lines().find(|group| group.contains("/freezer/") && group.ends_with(&end))
 }
 
 fn render_template(text: &str, node: u8) -> String {
-    text.replace("%STATE%", &folder().to_string_lossy())
+    text.replace("%STATE%", &state_dir().to_string_lossy())
         .replace("%NODE%", &node_name(node))
         .replace("%PODS%", &pod_cidr(node))
 }
@@ -165,7 +167,7 @@ mod tests {
     #[test]
     fn a_node_is_frozen_through_its_own_cgroup() {
         let groups = "/sys/fs/cgroup/cpu/holdfast-n1\n/sys/fs/cgroup/freezer/holdfast-n1\n/sys/fs/cgroup/freezer/holdfast-n2\n";
-        assert_eq!(freezer(groups, "n2"), Some("/sys/fs/cgroup/freezer/holdfast-n2"));
-        assert_eq!(freezer(groups, "n3"), None);
+        assert_eq!(find_freezer_cgroup(groups, "n2"), Some("/sys/fs/cgroup/freezer/holdfast-n2"));
+        assert_eq!(find_freezer_cgroup(groups, "n3"), None);
     }
 }

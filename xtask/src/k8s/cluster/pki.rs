@@ -7,21 +7,21 @@ use holdfast_testkit::{cluster, tls};
 use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair, KeyUsagePurpose};
 use serde_json::json;
 
-use super::place::{API_PORT, API_SERVICE_IP, CONTROL_PLANE_IP, folder, node_address, node_name};
+use super::place::{API_PORT, API_SERVICE_IP, CONTROL_PLANE_IP, node_address, node_name, state_dir};
 
 const ADMIN_GROUP: &str = "system:masters";
 
-fn file(name: &str) -> PathBuf {
-    folder().join("pki").join(name)
+fn pki_path(name: &str) -> PathBuf {
+    state_dir().join("pki").join(name)
 }
 
 fn write(name: &str, text: &str) -> anyhow::Result<()> {
-    cluster::tls::write_private(&file(name), text)
+    cluster::tls::write_private(&pki_path(name), text)
 }
 
 /// Generates all keys, certificates and kubeconfigs for `nodes` nodes.
 pub fn generate(nodes: u8) -> anyhow::Result<()> {
-    std::fs::create_dir_all(file(""))?;
+    std::fs::create_dir_all(pki_path(""))?;
     let authority = Authority::new()?;
     authority.sign("apiserver", "kube-apiserver", None, &server_names())?;
     authority.sign("front-proxy", "front-proxy", None, &[])?;
@@ -58,18 +58,17 @@ fn server_names() -> Vec<String> {
         .collect()
 }
 
-/// Writes the kubeconfig `name`, which connects to `server` with the certificate of the user `who`.
-fn write_kubeconfig(name: &str, who: &str, server: &str) -> anyhow::Result<()> {
-    let cluster = json!({"server": format!("https://{server}"), "certificate-authority": file("ca.pem")});
-    let user =
-        json!({"client-certificate": file(&format!("{who}.pem")), "client-key": file(&format!("{who}.key"))});
+/// Writes the kubeconfig `name`, which connects to `server` with the certificate of the user `user_name`.
+fn write_kubeconfig(name: &str, user_name: &str, server: &str) -> anyhow::Result<()> {
+    let cluster = json!({"server": format!("https://{server}"), "certificate-authority": pki_path("ca.pem")});
+    let user = json!({"client-certificate": pki_path(&format!("{user_name}.pem")), "client-key": pki_path(&format!("{user_name}.key"))});
     let config = json!({
         "apiVersion": "v1",
         "kind": "Config",
         "current-context": "holdfast",
         "clusters": [{"name": "holdfast", "cluster": cluster}],
-        "users": [{"name": who, "user": user}],
-        "contexts": [{"name": "holdfast", "context": {"cluster": "holdfast", "user": who}}],
+        "users": [{"name": user_name, "user": user}],
+        "contexts": [{"name": "holdfast", "context": {"cluster": "holdfast", "user": user_name}}],
     });
     write(&format!("{name}.json"), &config.to_string())
 }
@@ -85,10 +84,10 @@ impl Authority {
     }
 
     /// Issues a certificate for a user and an optional group, with `names` as its subject alternative names.
-    fn sign(&self, file: &str, who: &str, group: Option<&str>, names: &[String]) -> anyhow::Result<()> {
+    fn sign(&self, file: &str, user_name: &str, group: Option<&str>, names: &[String]) -> anyhow::Result<()> {
         let mut params = CertificateParams::new(names.to_vec())?;
         params.distinguished_name = rcgen::DistinguishedName::new();
-        params.distinguished_name.push(DnType::CommonName, who);
+        params.distinguished_name.push(DnType::CommonName, user_name);
         if let Some(group) = group {
             params.distinguished_name.push(DnType::OrganizationName, group);
         }

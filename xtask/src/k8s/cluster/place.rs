@@ -14,16 +14,16 @@ pub const OUTSIDE_MACHINE_IP: &str = "10.89.0.2";
 /// The API server's Service address, which pods use.
 pub const API_SERVICE_IP: &str = "10.96.0.1";
 
-pub fn folder() -> &'static Path {
+pub fn state_dir() -> &'static Path {
     Path::new(STATE_DIR)
 }
 
 pub fn log_file(name: &str) -> PathBuf {
-    folder().join("log").join(format!("{name}.log"))
+    state_dir().join("log").join(format!("{name}.log"))
 }
 
 pub fn kubeconfig() -> PathBuf {
-    folder().join("pki/admin.json")
+    state_dir().join("pki/admin.json")
 }
 
 pub fn namespace(machine: &str) -> String {

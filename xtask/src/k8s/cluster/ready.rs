@@ -9,25 +9,25 @@ use holdfast_testkit::wait::Wait;
 
 use super::machine::Machine;
 use super::node::Node;
-use super::place::{API_PORT, API_SERVICE_IP, folder, kubeconfig};
+use super::place::{API_PORT, API_SERVICE_IP, kubeconfig, state_dir};
 
 /// The timeout for one condition. On a busy two-core machine, a condition is met after about a tenth of this
 /// time.
 const TIMEOUT: Duration = Duration::from_secs(180);
 
 pub fn kubectl(arguments: &[&str]) -> Command {
-    let mut kubectl = Command::new(folder().join("bin/kubectl"));
+    let mut kubectl = Command::new(state_dir().join("bin/kubectl"));
     kubectl.arg("--kubeconfig").arg(kubeconfig()).args(arguments).stdin(Stdio::null());
     kubectl
 }
 
 /// Fetches a path from the API server with `curl`, which needs a quarter of `kubectl`'s CPU time. Use this
 /// function for polling during a measurement.
-pub fn api_get(path: &str, query: &[(&str, &str)], within: Duration) -> anyhow::Result<String> {
+pub fn api_get(path: &str, query: &[(&str, &str)], timeout: Duration) -> anyhow::Result<String> {
     let mut curl = Command::new("curl");
-    curl.args(["--silent", "--show-error", "--fail", "--get", "--max-time", &within.as_secs().to_string()]);
+    curl.args(["--silent", "--show-error", "--fail", "--get", "--max-time", &timeout.as_secs().to_string()]);
     for (option, file) in [("--cacert", "ca.pem"), ("--cert", "admin.pem"), ("--key", "admin.key")] {
-        curl.arg(option).arg(folder().join("pki").join(file));
+        curl.arg(option).arg(state_dir().join("pki").join(file));
     }
     curl.args(
         query.iter().flat_map(|(name, value)| ["--data-urlencode".to_owned(), format!("{name}={value}")]),
@@ -41,22 +41,26 @@ fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-fn until(what: &str, began: Instant, check: impl FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    let waited = Wait::within(TIMEOUT).every(200).retry(&format!("\"{what}\""), check);
-    waited.with_context(|| format!("the logs are in {}", folder().join("log").display()))?;
-    eprintln!("    {what} after {:.1} s", began.elapsed().as_secs_f64());
+fn wait_until(
+    condition: &str,
+    began: Instant,
+    check: impl FnMut() -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    let waited = Wait::within(TIMEOUT).every(200).retry(&format!("\"{condition}\""), check);
+    waited.with_context(|| format!("the logs are in {}", state_dir().join("log").display()))?;
+    eprintln!("    {condition} after {:.1} s", began.elapsed().as_secs_f64());
     Ok(())
 }
 
 pub fn wait_for_api(began: Instant) -> anyhow::Result<()> {
-    until("the API server responds", began, || {
+    wait_until("the API server responds", began, || {
         stdout_of(&mut kubectl(&["get", "--raw", "/readyz"])).map(|_| ())
     })
 }
 
 /// Waits until every node is ready and can reach Services.
 pub fn wait_for_nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
-    until("all nodes are ready", began, || {
+    wait_until("all nodes are ready", began, || {
         let output = stdout_of(&mut kubectl(&["get", "nodes", "--no-headers"]))?;
         let pending = nodes.iter().map(|node| node.machine().0).find(|name| !is_ready(&output, name));
         pending.map_or(Ok(()), |name| bail!("{name} is not ready"))
@@ -65,14 +69,14 @@ pub fn wait_for_nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
     // seconds.
     let machines = nodes.iter().map(|node| node.machine()).chain([Machine("outside".to_owned())]);
     let mut pending: Vec<_> = machines.collect();
-    until("Services are reachable from every node", began, || {
-        pending.retain(|machine| !reaches(machine));
+    wait_until("Services are reachable from every node", began, || {
+        pending.retain(|machine| !reaches_services(machine));
         pending.first().map_or(Ok(()), |machine| bail!("{} cannot reach Services", machine.0))
     })
 }
 
 pub fn wait_for_dns(began: Instant) -> anyhow::Result<()> {
-    until("DNS resolves names", began, || {
+    wait_until("DNS resolves names", began, || {
         let ready = stdout_of(&mut kubectl(&[
             "-n",
             "kube-system",
@@ -87,7 +91,7 @@ pub fn wait_for_dns(began: Instant) -> anyhow::Result<()> {
     })
 }
 
-fn reaches(machine: &Machine) -> bool {
+fn reaches_services(machine: &Machine) -> bool {
     let mut curl = machine.command_in_network("curl");
     curl.args(["-sfk", "-m", "1", &format!("https://{API_SERVICE_IP}/readyz")]);
     curl.stdin(Stdio::null())

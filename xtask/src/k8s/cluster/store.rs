@@ -37,7 +37,7 @@ impl Store {
         {
             step::run("the namespace", &mut ready::kubectl(&["create", "namespace", &self.namespace]))?;
         }
-        let manifest = place::folder().join("cassandra.yaml");
+        let manifest = place::state_dir().join("cassandra.yaml");
         std::fs::write(&manifest, MANIFEST.replace("%NODES%", &self.nodes))?;
         step::run("start Cassandra", in_namespace(&["apply", "--filename"]).arg(&manifest))?;
         let wait = ["rollout", "status", "statefulset/cassandra", "--timeout=240s"];

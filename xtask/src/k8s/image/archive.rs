@@ -89,11 +89,11 @@ impl Archive {
     }
 
     pub fn write_for(&self, architecture: Architecture, file: &Path) -> anyhow::Result<String> {
-        let layer = layer(&self.entries)?;
+        let layer = build_layer(&self.entries)?;
         let layer_hash = sha256_hex(&layer);
         // A fixed time keeps the image reproducible.
         let created = "1970-01-01T00:00:00Z";
-        let about = json!({
+        let image_config = json!({
             "architecture": architecture.name(),
             "os": "linux",
             "created": created,
@@ -101,8 +101,8 @@ impl Archive {
             "rootfs": {"type": "layers", "diff_ids": [format!("sha256:{layer_hash}")]},
             "history": [{"created": created}],
         });
-        let about = about.to_string().into_bytes();
-        let config = format!("{}.json", sha256_hex(&about));
+        let image_config = image_config.to_string().into_bytes();
+        let config = format!("{}.json", sha256_hex(&image_config));
         let layer_file = format!("{layer_hash}/layer.tar");
         let manifest =
             json!([{"Config": config, "RepoTags": [self.name], "Layers": [layer_file]}]).to_string();
@@ -110,19 +110,19 @@ impl Archive {
         let out = std::fs::File::create(file).with_context(|| format!("cannot write {}", file.display()))?;
         let mut archive = Builder::new(out);
         for (name, bytes) in
-            [(&config, &about), (&layer_file, &layer), (&"manifest.json".into(), &manifest.into())]
+            [(&config, &image_config), (&layer_file, &layer), (&"manifest.json".into(), &manifest.into())]
         {
             append(&mut archive, &Entry::text(name, Vec::new()), bytes)?;
         }
         archive.finish()?;
-        Ok(format!("sha256:{}", sha256_hex(&about)))
+        Ok(format!("sha256:{}", sha256_hex(&image_config)))
     }
 }
 
 /// Writes the entries into a directory, from which a `Dockerfile` can copy them. Only the `Dockerfile` sets
 /// the files' owners.
 pub fn unpack(entries: &[Entry], folder: &Path) -> anyhow::Result<()> {
-    let mut archive = tar::Archive::new(std::io::Cursor::new(layer(entries)?));
+    let mut archive = tar::Archive::new(std::io::Cursor::new(build_layer(entries)?));
     archive.set_preserve_permissions(true);
     archive.unpack(folder).with_context(|| format!("cannot write into {}", folder.display()))
 }
@@ -132,7 +132,7 @@ pub fn sha256_hex(bytes: &[u8]) -> String {
 }
 
 /// The layer as a tar archive, with each directory before its contents.
-pub fn layer(entries: &[Entry]) -> anyhow::Result<Vec<u8>> {
+pub fn build_layer(entries: &[Entry]) -> anyhow::Result<Vec<u8>> {
     let mut layer = Builder::new(Vec::new());
     let mut made = std::collections::BTreeSet::new();
     for entry in entries {
@@ -165,7 +165,7 @@ fn append<W: std::io::Write>(archive: &mut Builder<W>, entry: &Entry, bytes: &[u
 mod tests {
     use super::*;
 
-    fn made(entries: Vec<Entry>) -> (String, Vec<u8>) {
+    fn build_archive(entries: Vec<Entry>) -> (String, Vec<u8>) {
         static NEXT: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
         let next = NEXT.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
         let file = std::env::temp_dir().join(format!("holdfast-image-{}-{next}.tar", std::process::id()));
@@ -179,14 +179,15 @@ mod tests {
     #[test]
     fn the_same_files_give_the_same_image() {
         let entries = |text: &str| [base_entries(), vec![Entry::text("etc/a/b", text)]].concat();
-        assert_eq!(made(entries("1")), made(entries("1")));
-        assert_ne!(made(entries("1")).0, made(entries("2")).0);
+        assert_eq!(build_archive(entries("1")), build_archive(entries("1")));
+        assert_ne!(build_archive(entries("1")).0, build_archive(entries("2")).0);
     }
 
     #[test]
     fn each_folder_appears_once_before_its_contents() {
         let layer =
-            layer(&[Entry::text("a/b/c", "x"), Entry::user_folder("a/data"), Entry::folder("a/b")]).unwrap();
+            build_layer(&[Entry::text("a/b/c", "x"), Entry::user_folder("a/data"), Entry::folder("a/b")])
+                .unwrap();
         let mut archive = tar::Archive::new(layer.as_slice());
         let seen: Vec<_> = archive
             .entries()

@@ -53,7 +53,7 @@ pub fn ensure_image() -> anyhow::Result<PathBuf> {
     }
     entries.push(Entry::text("cassandra/jvm.args", jvm_options(&jars)));
     entries.push(Entry::program("bin/sh", Path::new("/bin/sh")));
-    entries.extend(linked::entries(&linked::libraries(&["/bin/sh".into()])?));
+    entries.extend(linked::image_entries(&linked::libraries(&["/bin/sh".into()])?));
     entries.extend(["cassandra/data", "cassandra/tmp"].map(Entry::user_folder));
     let config = json!({
         "User": archive::USER_ID.to_string(),
@@ -125,5 +125,5 @@ fn libraries(runtime: &Path) -> anyhow::Result<Vec<Entry>> {
     ];
     let mut needed = linked::libraries(&programs.map(|program| runtime.join(program)))?;
     needed.retain(|path| !path.starts_with(runtime));
-    Ok(linked::entries(&needed))
+    Ok(linked::image_entries(&needed))
 }

@@ -20,7 +20,7 @@ pub fn libraries(programs: &[PathBuf]) -> anyhow::Result<BTreeSet<PathBuf>> {
 }
 
 /// Image entries for the libraries, and for the cache that finds those outside the default directories.
-pub fn entries(libraries: &BTreeSet<PathBuf>) -> Vec<Entry> {
+pub fn image_entries(libraries: &BTreeSet<PathBuf>) -> Vec<Entry> {
     let entry =
         |path: &PathBuf| Entry::program(path.to_string_lossy().trim_start_matches('/'), Path::new(path));
     let cache = Some(PathBuf::from("/etc/ld.so.cache")).filter(|cache| cache.is_file());

@@ -99,7 +99,7 @@ pub fn build_image(args: &Args) -> anyhow::Result<PathBuf> {
     } else {
         architecture.rust_target().to_owned()
     };
-    let bill = serde_json::to_vec_pretty(&sbom::build(&metadata(&target)?, &lock()?)?)?;
+    let sbom_json = serde_json::to_vec_pretty(&sbom::build(&cargo_metadata(&target)?, &read_lockfile()?)?)?;
     let mut entries = archive::base_entries();
     entries.extend(if is_static {
         vec![Entry::program(BINARY_PATH, &binary)]
@@ -107,7 +107,7 @@ pub fn build_image(args: &Args) -> anyhow::Result<PathBuf> {
         plain::entries(&binary)?
     });
     entries.extend([
-        Entry::text("usr/share/holdfast/sbom.cdx.json", bill.clone()),
+        Entry::text("usr/share/holdfast/sbom.cdx.json", sbom_json.clone()),
         Entry::file("usr/share/holdfast/LICENSE", &step::repo_root().join("LICENSE")),
         Entry::user_folder("var/lib/holdfast"),
         Entry::user_folder("var/lib/holdfast-decisions"),
@@ -120,8 +120,9 @@ pub fn build_image(args: &Args) -> anyhow::Result<PathBuf> {
     let (file, tag) = if args.next { ("holdfast-next", "next") } else { ("holdfast", "dev") };
     let out = args.out.clone().map_or_else(|| default_archive_path(file), Ok)?;
     let name = args.name.clone().unwrap_or_else(|| format!("localhost/holdfast:{tag}"));
-    let digest = Archive { name: name.clone(), entries, config: config() }.write_for(architecture, &out)?;
-    std::fs::write(out.with_extension("cdx.json"), bill)?;
+    let digest =
+        Archive { name: name.clone(), entries, config: container_config() }.write_for(architecture, &out)?;
+    std::fs::write(out.with_extension("cdx.json"), sbom_json)?;
     eprintln!("    {name} is {digest}, {} MB", std::fs::metadata(&out)?.len() / 1_000_000);
     Ok(out)
 }
@@ -137,7 +138,7 @@ fn root_certificates<'a>(candidates: &[&'a Path]) -> anyhow::Result<&'a Path> {
 }
 
 /// The container configuration, which must match the `Dockerfile`.
-fn config() -> Value {
+fn container_config() -> Value {
     json!({
         "User": archive::USER_ID.to_string(),
         "WorkingDir": "/var/lib/holdfast",
@@ -163,8 +164,8 @@ pub fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
 }
 
 fn host_target() -> anyhow::Result<String> {
-    let about = stdout_of(Command::new("rustc").arg("-vV"))?;
-    let host = about.lines().find_map(|line| line.strip_prefix("host: "));
+    let version_info = stdout_of(Command::new("rustc").arg("-vV"))?;
+    let host = version_info.lines().find_map(|line| line.strip_prefix("host: "));
     Ok(host.context("rustc did not print its host target")?.to_owned())
 }
 
@@ -185,20 +186,20 @@ fn compiler_flags() -> anyhow::Result<Vec<String>> {
     let home = home.or_else(|| Some(PathBuf::from(std::env::var_os("HOME")?).join(".cargo")));
     let sysroot = stdout_of(Command::new("rustc").args(["--print", "sysroot"]))?;
     let mut flags = vec!["-Ctarget-feature=+crt-static".to_owned()];
-    let places =
+    let remaps =
         [(Some(step::repo_root()), "/holdfast"), (home, "/cargo"), (Some(sysroot.trim().into()), "/rust")];
-    for (from, to) in places {
+    for (from, to) in remaps {
         flags.extend(from.map(|from| format!("--remap-path-prefix={}={to}", from.display())));
     }
     Ok(flags)
 }
 
-fn metadata(target: &str) -> anyhow::Result<Value> {
+fn cargo_metadata(target: &str) -> anyhow::Result<Value> {
     let arguments = ["metadata", "--format-version", "1", "--locked", "--filter-platform", target];
     Ok(serde_json::from_str(&stdout_of(&mut step::cargo(&arguments))?)?)
 }
 
-fn lock() -> anyhow::Result<String> {
+fn read_lockfile() -> anyhow::Result<String> {
     std::fs::read_to_string(step::repo_root().join("Cargo.lock")).context("cannot read Cargo.lock")
 }
 

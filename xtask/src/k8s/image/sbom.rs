@@ -21,19 +21,19 @@ pub fn build(metadata: &Value, lock: &str) -> anyhow::Result<Value> {
         .context("the package holdfast is not in Cargo's metadata")?
         .0;
     let hashes = crate_checksums(lock);
-    let inside = reached(root, &nodes);
+    let inside = reachable_from(root, &nodes);
     let component = |id: &String| component(&packages[id], &hashes);
     let edges = inside.iter().map(|id| {
-        let needs: Vec<_> = nodes.get(id).into_iter().flatten().map(|id| url(&packages[id])).collect();
-        json!({"ref": url(&packages[id]), "dependsOn": needs})
+        let needs: Vec<_> = nodes.get(id).into_iter().flatten().map(|id| purl(&packages[id])).collect();
+        json!({"ref": purl(&packages[id]), "dependsOn": needs})
     });
-    let mut whole = component(root);
-    whole["type"] = "application".into();
+    let mut application = component(root);
+    application["type"] = "application".into();
     Ok(json!({
         "bomFormat": "CycloneDX",
         "specVersion": "1.6",
         "version": 1,
-        "metadata": {"component": whole},
+        "metadata": {"component": application},
         "components": inside.iter().filter(|id| *id != root).map(component).collect::<Vec<_>>(),
         "dependencies": edges.collect::<Vec<_>>(),
     }))
@@ -59,7 +59,7 @@ fn linked_dependencies(node: &Value) -> BTreeSet<String> {
         .collect()
 }
 
-fn reached(root: &str, nodes: &BTreeMap<String, BTreeSet<String>>) -> BTreeSet<String> {
+fn reachable_from(root: &str, nodes: &BTreeMap<String, BTreeSet<String>>) -> BTreeSet<String> {
     let (mut inside, mut next) = (BTreeSet::new(), vec![root.to_owned()]);
     while let Some(id) = next.pop() {
         if inside.insert(id.clone()) {
@@ -69,7 +69,7 @@ fn reached(root: &str, nodes: &BTreeMap<String, BTreeSet<String>>) -> BTreeSet<S
     inside
 }
 
-fn url(package: &Value) -> String {
+fn purl(package: &Value) -> String {
     format!("pkg:cargo/{}@{}", text(&package["name"]), text(&package["version"]))
 }
 
@@ -78,10 +78,10 @@ fn component(package: &Value, hashes: &BTreeMap<(String, String), String>) -> Va
     let version = text(&package["version"]);
     let mut component = json!({
         "type": "library",
-        "bom-ref": url(package),
+        "bom-ref": purl(package),
         "name": name,
         "version": version,
-        "purl": url(package),
+        "purl": purl(package),
     });
     // `/` is the deprecated spelling of `OR`.
     let licence = text(&package["license"]).replace('/', " OR ");

@@ -79,9 +79,9 @@ impl AlertMonitor {
         run.arg(format!("--storage.tsdb.path={}", data.display()));
         run.arg(format!("--web.listen-address={PROMETHEUS_ADDRESS}"));
         let process = run.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log).spawn()?;
-        let watch = Self(process);
-        watch.wait_for_scrapes(pods)?;
-        Ok(Some(watch))
+        let monitor = Self(process);
+        monitor.wait_for_scrapes(pods)?;
+        Ok(Some(monitor))
     }
 
     fn wait_for_scrapes(&self, pods: usize) -> anyhow::Result<()> {
@@ -119,7 +119,7 @@ impl AlertMonitor {
         let term = self.highest_term(span.to)?;
         let slow_failovers = self.slow_failovers(span.to)?;
         // Term 1 is the initial election, which does not count.
-        let wrong_alerts = wrong(&self.fired_alerts(span)?, step, term - 1.0, slow_failovers);
+        let wrong_alerts = alert_mismatches(&self.fired_alerts(span)?, step, term - 1.0, slow_failovers);
         Ok(Observations { elections: term - self.highest_term(span.from)?, slow_failovers, wrong_alerts })
     }
 
@@ -155,7 +155,12 @@ impl AlertMonitor {
 
 /// Lists the expected alerts that did not fire, and the alerts that fired without a known cause. The known
 /// causes are the step itself, earlier elections and earlier failovers.
-fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f64) -> Vec<String> {
+fn alert_mismatches(
+    fired: &BTreeSet<String>,
+    step: Step,
+    elections: f64,
+    slow_failovers: f64,
+) -> Vec<String> {
     let due: BTreeSet<_> = step.expected_alerts().iter().map(|name| (*name).to_owned()).collect();
     let missing = due.difference(fired).map(|name| format!("no {name}"));
     let is_wrong = |name: &&String| match name.as_str() {
@@ -180,7 +185,7 @@ impl Drop for AlertMonitor {
 fn prometheus_config(guide: &str) -> anyhow::Result<String> {
     let example = guide.split("```yaml\n").nth(2).and_then(|rest| rest.split("```").next());
     let example = example.context("the runbook must have a second YAML example")?;
-    let account = cluster::place::folder().join("pki/admin-inside.json");
+    let account = cluster::place::state_dir().join("pki/admin-inside.json");
     let rules = step::repo_root().join("helm/holdfast/rules");
     let changes = [
         ("role: pod", format!("role: pod, kubeconfig_file: {}", account.display())),
@@ -202,7 +207,7 @@ mod tests {
     #[test]
     fn unexpected_and_missing_alerts_are_reported() {
         let wrong = |fired: &[&str], step, elections| {
-            wrong(&fired.iter().map(|name| (*name).to_owned()).collect(), step, elections, 0.0)
+            alert_mismatches(&fired.iter().map(|name| (*name).to_owned()).collect(), step, elections, 0.0)
         };
         let store = "HoldfastStoreAway";
         let repeat = "HoldfastElectionsRepeat";
@@ -219,8 +224,8 @@ mod tests {
     #[test]
     fn the_failover_alert_needs_a_slow_failover() {
         let fired = BTreeSet::from([SLOW_FAILOVERS_ALERT.to_owned()]);
-        assert_eq!(wrong(&fired, Step::Drain, 0.0, 0.0), [SLOW_FAILOVERS_ALERT]);
-        assert!(wrong(&fired, Step::Drain, 0.0, 1.0).is_empty());
+        assert_eq!(alert_mismatches(&fired, Step::Drain, 0.0, 0.0), [SLOW_FAILOVERS_ALERT]);
+        assert!(alert_mismatches(&fired, Step::Drain, 0.0, 1.0).is_empty());
     }
 
     #[test]

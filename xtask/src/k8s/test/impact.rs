@@ -49,14 +49,19 @@ impl CompletedStep {
         }
         let failed = impact.failures(Group::All).count() as f64;
         report.figure(format!("{name}: failed requests, total"), failed, "");
-        if let Some(Observations { elections, wrong_alerts: wrong, .. }) = &self.observations {
+        if let Some(Observations { elections, wrong_alerts, .. }) = &self.observations {
             // Each node may hand over the leadership once. After a leader's failure, a split vote may add an
             // election.
             let each = if self.step.is_planned() { 1.0 } else { 2.0 };
-            let most = Bound::AtMost(each * NODES as f64);
-            report.bounded(format!("{name}: elections"), *elections, "", most);
-            let label = format!("{name}: unexpected or missing alerts: {}", wrong.join(", "));
-            report.bounded(label.trim_end_matches([':', ' ']), wrong.len() as f64, "", Bound::AtMost(0.0));
+            let bound = Bound::AtMost(each * NODES as f64);
+            report.bounded(format!("{name}: elections"), *elections, "", bound);
+            let label = format!("{name}: unexpected or missing alerts: {}", wrong_alerts.join(", "));
+            report.bounded(
+                label.trim_end_matches([':', ' ']),
+                wrong_alerts.len() as f64,
+                "",
+                Bound::AtMost(0.0),
+            );
         }
         Ok(())
     }

@@ -18,7 +18,7 @@ const OUTAGE_TIME: Duration = Duration::from_secs(20);
 /// affect no client.
 const VICTIM_CUSTOMERS_MIN: usize = 10;
 
-type Act = fn(Node) -> anyhow::Result<()>;
+type NodeAction = fn(Node) -> anyhow::Result<()>;
 
 /// The machine that fails, with the Holdfast node and any edge that run on it.
 struct Victim {
@@ -29,12 +29,13 @@ struct Victim {
 
 impl Victim {
     fn choose() -> anyhow::Result<Self> {
-        let store: Vec<_> = pods::matching("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
+        let store: Vec<_> =
+            pods::matching("app=cassandra")?.into_iter().filter_map(|pod| pod.machine).collect();
         let mut edges = pods::edges()?;
         edges.sort_by_key(|edge| std::cmp::Reverse(edge.public_connections()));
-        let beside = pods::nodes()?.into_iter().filter_map(|node| Some((node.node?, node)));
+        let beside = pods::nodes()?.into_iter().filter_map(|node| Some((node.machine?, node)));
         let each = beside.filter(|(machine, _)| !store.contains(machine)).map(|(machine, node)| {
-            let edge = edges.iter().find(|edge| edge.node == Some(machine)).cloned();
+            let edge = edges.iter().find(|edge| edge.machine == Some(machine)).cloned();
             Self { machine, node, edge }
         });
         let rank = |victim: &Self| victim.edge.as_ref().map(Pod::public_connections);
@@ -44,7 +45,7 @@ impl Victim {
     /// If the victim's edge has too few customers, moves more customers to that edge by gracefully deleting
     /// the other edges. Earlier steps may have left this edge without customers, because clients that have
     /// reconnected to another edge stay there.
-    fn attract_customers(&self, play: &mut LoadProcess) -> anyhow::Result<()> {
+    fn attract_customers(&self, load: &mut LoadProcess) -> anyhow::Result<()> {
         let Some(edge) = self.edge.as_ref().filter(|edge| edge.public_connections() < VICTIM_CUSTOMERS_MIN)
         else {
             return Ok(());
@@ -52,21 +53,21 @@ impl Victim {
         for other in pods::edges()?.iter().filter(|other| other.name != edge.name) {
             delete("pod", &other.name)?;
         }
-        pods::wait_for_customers(edge, VICTIM_CUSTOMERS_MIN, &mut || play.ensure_running())?;
-        pods::wait_for_recovery(NODES, &mut || play.ensure_running())
+        pods::wait_for_customers(edge, VICTIM_CUSTOMERS_MIN, &mut || load.ensure_running())?;
+        pods::wait_for_recovery(NODES, &mut || load.ensure_running())
     }
 }
 
 /// Makes a machine unavailable for a while, and restores it.
-pub fn outage(play: &mut LoadProcess, fail: Act, restore: Act) -> anyhow::Result<()> {
+pub fn outage(load: &mut LoadProcess, fail: NodeAction, restore: NodeAction) -> anyhow::Result<()> {
     let victim = Victim::choose()?;
     let also = victim.edge.as_ref().map_or_else(String::new, |edge| format!(" and {}", edge.name));
     eprintln!("--- machine {}, with {}{also}", victim.machine.0, victim.node.name);
-    victim.attract_customers(play)?;
+    victim.attract_customers(load)?;
     fail(victim.machine)?;
-    let mut result = pods::wait_until_unrouted(victim.machine, &mut || play.ensure_running());
-    result = result.and_then(|()| pods::wait_for_takeover(&victim.node, &mut || play.ensure_running()));
-    result = result.and_then(|()| play.wait(OUTAGE_TIME));
+    let mut result = pods::wait_until_unrouted(victim.machine, &mut || load.ensure_running());
+    result = result.and_then(|()| pods::wait_for_takeover(&victim.node, &mut || load.ensure_running()));
+    result = result.and_then(|()| load.wait(OUTAGE_TIME));
     // Restore the machine even after an error, because the next steps need all machines.
     restore(victim.machine)?;
     result

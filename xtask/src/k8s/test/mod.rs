@@ -185,10 +185,15 @@ fn test(args: &Args) -> anyhow::Result<Report> {
 }
 
 /// Records a failure as a missed limit, so that the run goes on and keeps its other results.
-fn record_result(report: &mut Report, what: &str, result: anyhow::Result<()>) {
-    report.bounded(format!("{what}: failures"), f64::from(u8::from(result.is_err())), "", Bound::AtMost(0.0));
+fn record_result(report: &mut Report, label: &str, result: anyhow::Result<()>) {
+    report.bounded(
+        format!("{label}: failures"),
+        f64::from(u8::from(result.is_err())),
+        "",
+        Bound::AtMost(0.0),
+    );
     if let Err(error) = result {
-        report.note(format!("{what} FAILED: {error:#}"));
+        report.note(format!("{label} FAILED: {error:#}"));
     }
 }
 
@@ -207,8 +212,8 @@ fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
 }
 
 /// Ends the load run, whose verdict must be ok.
-fn end_load(play: LoadProcess, report: &mut Report) -> anyhow::Result<()> {
-    let (is_ok, verdict) = play.finish()?;
+fn end_load(load_process: LoadProcess, report: &mut Report) -> anyhow::Result<()> {
+    let (is_ok, verdict) = load_process.finish()?;
     report.note(verdict);
     report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::AtLeast(1.0));
     Ok(())
@@ -236,15 +241,15 @@ fn run_steps(
     // A debug build is so slow that alerts fire without any fault. Alerts are therefore checked only with a
     // release build.
     let pods = pods::nodes()?.len() + pods::edges()?.len();
-    let watch = (!args.debug).then(|| AlertMonitor::start(folder, pods)).transpose()?.flatten();
-    let mut play = LoadProcess::spawn(load, Vec::new(), &folder.join("history.jsonl"))?;
-    play.wait(Duration::from_secs(10))?;
+    let monitor = (!args.debug).then(|| AlertMonitor::start(folder, pods)).transpose()?.flatten();
+    let mut load_process = LoadProcess::spawn(load, Vec::new(), &folder.join("history.jsonl"))?;
+    load_process.wait(Duration::from_secs(10))?;
     let mut done = Vec::new();
     for step in args.steps() {
         let from = unix_now();
-        if let Err(error) = step.run(release, &mut play) {
+        if let Err(error) = step.run(release, &mut load_process) {
             record_result(report, &format!("step {step:?}"), Err(error));
-            if pods::wait_for_recovery(step::NODES, &mut || play.ensure_running()).is_ok() {
+            if pods::wait_for_recovery(step::NODES, &mut || load_process.ensure_running()).is_ok() {
                 continue;
             }
             report.note("the release has not recovered, so the remaining steps are skipped");
@@ -252,14 +257,14 @@ fn run_steps(
         }
         // Extend the step's window to cover requests in flight and the next evaluation of the alerts.
         let lasted = Duration::from_micros(unix_now() - from);
-        play.wait(
+        load_process.wait(
             OBSERVE_AFTER_STEP.max((alerts::EVALUATION_INTERVAL + OBSERVE_AFTER_STEP).saturating_sub(lasted)),
         )?;
         let span = Span { from, to: unix_now() };
-        let watched = watch.as_ref().map(|watch| watch.observe(*step, span)).transpose()?;
+        let watched = monitor.as_ref().map(|monitor| monitor.observe(*step, span)).transpose()?;
         done.push(CompletedStep { step: *step, span, observations: watched });
     }
-    end_load(play, report)?;
+    end_load(load_process, report)?;
     ensure!(!done.is_empty(), "no step succeeded");
     Ok(done)
 }

@@ -29,7 +29,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 pub struct Pod {
     pub name: String,
     /// The machine that the pod is scheduled on, if any.
-    pub node: Option<Node>,
+    pub machine: Option<Node>,
     pub container_id: String,
     is_ready: bool,
 }
@@ -38,7 +38,7 @@ pub fn matching(selector: &str) -> anyhow::Result<Vec<Pod>> {
     let path = format!("/api/v1/namespaces/{NAMESPACE}/pods");
     let pods = api_get(&path, &[("labelSelector", selector)], API_TIMEOUT)?;
     let list: Value = serde_json::from_str(&pods)?;
-    Ok(list["items"].as_array().context("no list of pods")?.iter().map(Pod::of).collect())
+    Ok(list["items"].as_array().context("no list of pods")?.iter().map(Pod::from_json).collect())
 }
 
 pub fn nodes() -> anyhow::Result<Vec<Pod>> {
@@ -50,7 +50,7 @@ pub fn edges() -> anyhow::Result<Vec<Pod>> {
 }
 
 impl Pod {
-    fn of(pod: &Value) -> Self {
+    fn from_json(pod: &Value) -> Self {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let conditions = pod["status"]["conditions"].as_array().map_or(&[][..], Vec::as_slice);
         let is_ready =
@@ -58,7 +58,7 @@ impl Pod {
         let container = text(&pod["status"]["containerStatuses"][0]["containerID"]);
         Self {
             name: text(&pod["metadata"]["name"]),
-            node: text(&pod["spec"]["nodeName"])
+            machine: text(&pod["spec"]["nodeName"])
                 .strip_prefix('n')
                 .and_then(|node| node.parse().ok())
                 .map(Node),
@@ -82,13 +82,16 @@ impl Pod {
 }
 
 /// Waits until `count` nodes and all edges are ready, and every shard has an owner.
-pub fn wait_for_recovery(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    let what = format!("{count} nodes are ready and own every shard, and {EDGES} edges are ready");
-    until(&what, RECOVERY_TIMEOUT, alive, || {
+pub fn wait_for_recovery(
+    count: usize,
+    ensure_running: &mut dyn FnMut() -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    let condition = format!("{count} nodes are ready and own every shard, and {EDGES} edges are ready");
+    wait_until(&condition, RECOVERY_TIMEOUT, ensure_running, || {
         let nodes = nodes()?;
-        are_ready(&nodes, count)?;
-        are_ready(&edges()?, EDGES)?;
-        owned(&nodes)
+        check_ready(&nodes, count)?;
+        check_ready(&edges()?, EDGES)?;
+        check_all_shards_owned(&nodes)
     })
 }
 
@@ -96,15 +99,20 @@ pub fn wait_for_recovery(count: usize, alive: &mut dyn FnMut() -> anyhow::Result
 pub fn wait_until_ready(
     selector: &str,
     count: usize,
-    alive: &mut dyn FnMut() -> anyhow::Result<()>,
+    ensure_running: &mut dyn FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    until(&format!("{count} pods are ready, and every shard has an owner"), RECOVERY_TIMEOUT, alive, || {
-        are_ready(&matching(selector)?, count)?;
-        owned(&nodes()?)
-    })
+    wait_until(
+        &format!("{count} pods are ready, and every shard has an owner"),
+        RECOVERY_TIMEOUT,
+        ensure_running,
+        || {
+            check_ready(&matching(selector)?, count)?;
+            check_all_shards_owned(&nodes()?)
+        },
+    )
 }
 
-fn are_ready(pods: &[Pod], count: usize) -> anyhow::Result<()> {
+fn check_ready(pods: &[Pod], count: usize) -> anyhow::Result<()> {
     let ready = pods.iter().filter(|pod| pod.is_ready).count();
     ensure!(ready == count && pods.len() == count, "{ready} of {} pods are ready", pods.len());
     Ok(())
@@ -112,57 +120,65 @@ fn are_ready(pods: &[Pod], count: usize) -> anyhow::Result<()> {
 
 pub fn wait_until_unrouted(
     machine: Node,
-    alive: &mut dyn FnMut() -> anyhow::Result<()>,
+    ensure_running: &mut dyn FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    until("no Service routes to the machine", ENDPOINT_REMOVAL_TIMEOUT, alive, || {
+    wait_until("no Service routes to the machine", ENDPOINT_REMOVAL_TIMEOUT, ensure_running, || {
         let ready_pod =
-            nodes()?.into_iter().chain(edges()?).find(|pod| pod.is_ready && pod.node == Some(machine));
+            nodes()?.into_iter().chain(edges()?).find(|pod| pod.is_ready && pod.machine == Some(machine));
         ensure!(ready_pod.is_none(), "{} is still ready", ready_pod.map_or_else(String::new, |pod| pod.name));
         Ok(())
     })
 }
 
-/// Waits until at least `least` customers are connected to the pod.
+/// Waits until at least `min` customers are connected to the pod.
 pub fn wait_for_customers(
     pod: &Pod,
-    least: usize,
-    alive: &mut dyn FnMut() -> anyhow::Result<()>,
+    min: usize,
+    ensure_running: &mut dyn FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    until(&format!("{least} customers are connected to {}", pod.name), RECOVERY_TIMEOUT, alive, || {
-        let customers = pod.public_connections();
-        ensure!(customers >= least, "only {customers} customers are connected");
-        Ok(())
-    })
+    wait_until(
+        &format!("{min} customers are connected to {}", pod.name),
+        RECOVERY_TIMEOUT,
+        ensure_running,
+        || {
+            let customers = pod.public_connections();
+            ensure!(customers >= min, "only {customers} customers are connected");
+            Ok(())
+        },
+    )
 }
 
-pub fn wait_for_takeover(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    until("the other nodes own every shard", RECOVERY_TIMEOUT, alive, || {
+pub fn wait_for_takeover(
+    gone: &Pod,
+    ensure_running: &mut dyn FnMut() -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    wait_until("the other nodes own every shard", RECOVERY_TIMEOUT, ensure_running, || {
         let others: Vec<_> = nodes()?.into_iter().filter(|pod| pod.name != gone.name).collect();
-        owned(&others)
+        check_all_shards_owned(&others)
     })
 }
 
-pub fn owned(nodes: &[Pod]) -> anyhow::Result<()> {
+pub fn check_all_shards_owned(nodes: &[Pod]) -> anyhow::Result<()> {
     let owned: usize = nodes.iter().filter_map(|pod| Some(pod.snapshot().ok()?.owned_shards())).sum();
     ensure!(owned == SHARDS, "expected {SHARDS} owned shards, found {owned}");
     Ok(())
 }
 
-pub fn until(
-    what: &str,
+pub fn wait_until(
+    condition: &str,
     timeout: Duration,
-    alive: &mut dyn FnMut() -> anyhow::Result<()>,
+    ensure_running: &mut dyn FnMut() -> anyhow::Result<()>,
     mut check: impl FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let began = now();
     Wait::within(timeout).every(POLL_INTERVAL.as_millis() as u64).poll(
-        &format!("\"{what}\""),
+        &format!("\"{condition}\""),
         || match check() {
             Ok(()) => Ok(Ok(())),
-            Err(missing) => alive().map(|()| Err(missing)),
+            Err(missing) => ensure_running().map(|()| Err(missing)),
         },
     )?;
-    eprintln!("    {what} after {:.1} s", began.elapsed().as_secs_f64());
+    eprintln!("    {condition} after {:.1} s", began.elapsed().as_secs_f64());
     Ok(())
 }
 
@@ -182,10 +198,10 @@ mod tests {
                 "containerStatuses": [{"containerID": "containerd://ab12"}],
             },
         });
-        let read = Pod::of(&pod);
-        assert_eq!((read.node, read.container_id.as_str(), read.is_ready), (Some(Node(3)), "ab12", true));
+        let read = Pod::from_json(&pod);
+        assert_eq!((read.machine, read.container_id.as_str(), read.is_ready), (Some(Node(3)), "ab12", true));
         pod["metadata"]["deletionTimestamp"] = json!("2026-01-01T00:00:00Z");
-        assert!(!Pod::of(&pod).is_ready);
-        assert_eq!(Pod::of(&json!({})).node, None);
+        assert!(!Pod::from_json(&pod).is_ready);
+        assert_eq!(Pod::from_json(&json!({})).machine, None);
     }
 }

@@ -58,7 +58,7 @@ impl Release {
             "restrict the namespace",
             silent(&mut kubectl(&["label", "namespace", NAMESPACE, strict])),
         )?;
-        std::fs::write(release.values(), format!("{values:#}\n"))?;
+        std::fs::write(release.values_file(), format!("{values:#}\n"))?;
         Ok(release)
     }
 
@@ -68,22 +68,27 @@ impl Release {
         Ok(Self { preset, ..Self::new(binary, folder, helm, values)? })
     }
 
-    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people`
+    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `sessions_and_agents`
     /// holds the number of sessions and the number of agents.
-    pub fn prepare(binary: &Path, folder: &Path, helm: u8, people: (u32, u32)) -> anyhow::Result<Self> {
+    pub fn prepare(
+        binary: &Path,
+        folder: &Path,
+        helm: u8,
+        sessions_and_agents: (u32, u32),
+    ) -> anyhow::Result<Self> {
         let release = Self::new(binary, folder, helm, &values())?;
         Store { nodes: "1".to_owned(), namespace: NAMESPACE.to_owned() }.up()?;
         taint()?;
-        release.claim_for_reports()?;
-        release.secrets(people)?;
+        release.create_reports_claim()?;
+        release.create_secrets(sessions_and_agents)?;
         Ok(release)
     }
 
-    fn values(&self) -> PathBuf {
+    fn values_file(&self) -> PathBuf {
         self.folder.join("values.json")
     }
 
-    fn claim_for_reports(&self) -> anyhow::Result<()> {
+    fn create_reports_claim(&self) -> anyhow::Result<()> {
         let claim = json!({
             "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": REPORTS_VOLUME_CLAIM},
             "spec": {
@@ -97,7 +102,7 @@ impl Release {
         step::run("create the volume claim for drill reports", silent(create.arg(file))).map(drop)
     }
 
-    fn secrets(&self, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
+    fn create_secrets(&self, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
         let binary = &self.binary;
         let file = self.folder.join("center.toml");
         center::write(binary, &file, sessions, agents)?;
@@ -105,34 +110,34 @@ impl Release {
         std::fs::write(self.folder.join("product-key"), product_key)?;
         let center = std::fs::read_to_string(&file)?
             + &canary_center(binary)?
-            + &product::configuration(&hash, provider()?);
+            + &product::configuration(&hash, provider_address()?);
         let channel = self.folder.join("channel-secret");
         std::fs::write(&channel, product::CHANNEL_SECRET)?;
-        secret("holdfast-secrets", &[(product::SECRET_NAME, &channel)])?;
+        create_secret("holdfast-secrets", &[(product::SECRET_NAME, &channel)])?;
         let key = self.folder.join("key");
         let password = self.folder.join("password");
         std::fs::write(&key, key::write_with_admin_key(binary, center, &file)?)?;
         std::fs::write(&password, center::PASSWORD)?;
-        secret("holdfast-center", &[("center.toml", &file)])?;
-        secret("holdfast-drill", &[("key", &key), ("password", &password)])?;
+        create_secret("holdfast-center", &[("center.toml", &file)])?;
+        create_secret("holdfast-drill", &[("key", &key), ("password", &password)])?;
         let agents_file = self.folder.join("agents");
         let each = |number| format!("{}{number} {}\n", center::AGENT_PREFIX, center::PASSWORD);
         std::fs::write(&agents_file, (1..=agents).map(each).collect::<String>())?;
-        secret("holdfast-agents", &[("agents", &agents_file)])?;
+        create_secret("holdfast-agents", &[("agents", &agents_file)])?;
         let edge_secret = self.folder.join("edge");
         std::fs::write(&edge_secret, EDGE_SECRET)?;
-        secret("holdfast-edge", &[("secret", &edge_secret)])?;
+        create_secret("holdfast-edge", &[("secret", &edge_secret)])?;
         // In a multi-site cluster, nodes verify peer certificates against the Service's short name, so
         // include that name too.
         let peers = format!("{RELEASE_NAME}-peers");
-        self.certificate("peer", &[&format!("{peers}.{NAMESPACE}.svc.cluster.local"), &peers])?;
-        self.certificate("edge-peer", &["edge"])
+        self.create_tls_secret("peer", &[&format!("{peers}.{NAMESPACE}.svc.cluster.local"), &peers])?;
+        self.create_tls_secret("edge-peer", &["edge"])
     }
 
-    fn certificate(&self, of: &str, names: &[&str]) -> anyhow::Result<()> {
+    fn create_tls_secret(&self, of: &str, names: &[&str]) -> anyhow::Result<()> {
         let files = tls::ensure_for(&self.folder.join("tls"), of, names)?;
         let entries = [("ca.crt", &files.ca), ("tls.crt", &files.certificate), ("tls.key", &files.key)];
-        secret(&format!("holdfast-{of}"), &entries.map(|(key, file)| (key, file.as_path())))
+        create_secret(&format!("holdfast-{of}"), &entries.map(|(key, file)| (key, file.as_path())))
     }
 
     /// Fails if the cluster was bootstrapped more than once on this store.
@@ -167,7 +172,12 @@ impl Release {
             "--staff",
             &service_address("staff")?,
         ]);
-        check.args(["--provider", &provider()?.to_string(), "--conversations", &conversations.to_string()]);
+        check.args([
+            "--provider",
+            &provider_address()?.to_string(),
+            "--conversations",
+            &conversations.to_string(),
+        ]);
         step::run("check the features", check.arg("--key-file").arg(self.folder.join("product-key")))
     }
 
@@ -182,7 +192,7 @@ impl Release {
     fn helm_command(&self, action: &str, name: &str) -> Command {
         let mut helm = self.helm(&[action, name, "--wait", "--timeout", HELM_TIMEOUT]);
         helm.arg(step::repo_root().join("helm/holdfast"));
-        for file in self.preset.iter().chain([&self.values()]) {
+        for file in self.preset.iter().chain([&self.values_file()]) {
             helm.arg("--values").arg(file);
         }
         helm
@@ -239,7 +249,7 @@ fn silent(command: &mut Command) -> &mut Command {
     command.stdout(Stdio::null())
 }
 
-fn secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
+fn create_secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
     let mut create = kubectl(&["--namespace", NAMESPACE, "create", "secret", "generic", name]);
     for (key, file) in entries {
         create.arg(format!("--from-file={key}={}", file.display()));
@@ -255,14 +265,14 @@ pub fn service_url(listener: &str) -> anyhow::Result<String> {
 
 fn service_address(listener: &str) -> anyhow::Result<String> {
     let service = format!("{RELEASE_NAME}-{listener}");
-    let what = "jsonpath={.spec.clusterIP}:{.spec.ports[0].port}";
-    let output =
-        kubectl(&["--namespace", NAMESPACE, "get", "service", &service, "--output", what]).output()?;
+    let output_format = "jsonpath={.spec.clusterIP}:{.spec.ports[0].port}";
+    let output = kubectl(&["--namespace", NAMESPACE, "get", "service", &service, "--output", output_format])
+        .output()?;
     ensure!(output.status.success(), "there is no Service {service}");
     String::from_utf8(output.stdout).context("no address")
 }
 
-fn provider() -> anyhow::Result<SocketAddr> {
+fn provider_address() -> anyhow::Result<SocketAddr> {
     Ok(SocketAddr::new(OUTSIDE_MACHINE_IP.parse()?, PROVIDER_PORT))
 }
 

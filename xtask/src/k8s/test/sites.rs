@@ -42,12 +42,12 @@ pub fn test(
     let mut load = load_command(binary, &SITES.map(|(site, _)| format!("{site}-")))?;
     args.add_load(&mut load, agents);
     let history = folder.join("history.jsonl");
-    let mut play = LoadProcess::spawn(load, Vec::new(), &history)?;
-    play.wait(STEADY_LOAD_TIME)?;
+    let mut load_process = LoadProcess::spawn(load, Vec::new(), &history)?;
+    load_process.wait(STEADY_LOAD_TIME)?;
     let from = unix_now();
-    record_result(report, "the loss and return of a site", lose_site(&mut play));
+    record_result(report, "the loss and return of a site", lose_site(&mut load_process));
     let span = Span { from, to: unix_now() };
-    end_load(play, report)?;
+    end_load(load_process, report)?;
     let pauses = fault_pauses(&History::read(&history)?.customer_messages, span);
     report.headline("p99 pause", Percentiles::of(pauses.into_values()).p99, "ms");
     SITES.iter().try_for_each(|(site, _)| release.check_first_generation(&format!("{site}-ops")))?;
@@ -75,43 +75,53 @@ fn nodes() -> anyhow::Result<Vec<Pod>> {
     pods::matching("app.kubernetes.io/component=node")
 }
 
-fn lose_site(play: &mut LoadProcess) -> anyhow::Result<()> {
-    let store: Vec<_> = pods::matching("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
+fn lose_site(load_process: &mut LoadProcess) -> anyhow::Result<()> {
+    let store: Vec<_> = pods::matching("app=cassandra")?.into_iter().filter_map(|pod| pod.machine).collect();
     let (site, machine) = SITES
         .into_iter()
         .find(|(_, machine)| !store.contains(machine))
         .context("Cassandra is in every site")?;
     eprintln!("--- cut the power of {site}");
     machine.power_off()?;
-    let outage = pods::until(
+    let outage = pods::wait_until(
         "the other sites own every shard",
         pods::RECOVERY_TIMEOUT,
-        &mut || play.ensure_running(),
-        || pods::owned(&nodes()?.into_iter().filter(|pod| pod.node != Some(machine)).collect::<Vec<_>>()),
+        &mut || load_process.ensure_running(),
+        || {
+            pods::check_all_shards_owned(
+                &nodes()?.into_iter().filter(|pod| pod.machine != Some(machine)).collect::<Vec<_>>(),
+            )
+        },
     );
-    let outage = outage.and_then(|()| play.wait(STEADY_LOAD_TIME));
+    let outage = outage.and_then(|()| load_process.wait(STEADY_LOAD_TIME));
     machine.power_on()?;
     outage?;
-    wait_for_one_cluster(&mut || play.ensure_running())
+    wait_for_one_cluster(&mut || load_process.ensure_running())
 }
 
-fn wait_for_one_cluster(alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
+fn wait_for_one_cluster(ensure_running: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     let count = SITES.len() * NODES_PER_SITE;
-    pods::until("all nodes own shards, and each site has one voter", pods::RECOVERY_TIMEOUT, alive, || {
-        let nodes = nodes()?;
-        ensure!(nodes.len() == count, "there are {} nodes", nodes.len());
-        for pod in &nodes {
-            let snapshot = pod.snapshot()?;
-            let name = &pod.name;
-            ensure!(snapshot.is_ready, "{name} is not ready");
-            ensure!(
-                snapshot.owned_shards() >= SHARDS / count / 2,
-                "{name} owns {} shards",
-                snapshot.owned_shards()
-            );
-            let voters: Vec<_> = snapshot.series("holdfast_zone_voters").map(|(_, voters)| voters).collect();
-            ensure!(voters == [1.0; 3], "{name} counts these voters by site: {voters:?}");
-        }
-        pods::owned(&nodes)
-    })
+    pods::wait_until(
+        "all nodes own shards, and each site has one voter",
+        pods::RECOVERY_TIMEOUT,
+        ensure_running,
+        || {
+            let nodes = nodes()?;
+            ensure!(nodes.len() == count, "there are {} nodes", nodes.len());
+            for pod in &nodes {
+                let snapshot = pod.snapshot()?;
+                let name = &pod.name;
+                ensure!(snapshot.is_ready, "{name} is not ready");
+                ensure!(
+                    snapshot.owned_shards() >= SHARDS / count / 2,
+                    "{name} owns {} shards",
+                    snapshot.owned_shards()
+                );
+                let voters: Vec<_> =
+                    snapshot.series("holdfast_zone_voters").map(|(_, voters)| voters).collect();
+                ensure!(voters == [1.0; 3], "{name} counts these voters by site: {voters:?}");
+            }
+            pods::check_all_shards_owned(&nodes)
+        },
+    )
 }

@@ -84,7 +84,7 @@ impl Step {
     }
 
     /// Runs the step, and waits for full recovery.
-    pub fn run(self, release: &Release, play: &mut LoadProcess) -> anyhow::Result<()> {
+    pub fn run(self, release: &Release, load: &mut LoadProcess) -> anyhow::Result<()> {
         let scaled = |count: usize| release.upgrade(&[format!("nodes.replicas={count}")]);
         let mut nodes = NODES;
         match self {
@@ -103,16 +103,16 @@ impl Step {
             Self::DeletePod => delete("pod", &pods::nodes()?.last().context("no node pod")?.name)?,
             Self::KillLeader => signal(&leader()?, "KILL")?,
             Self::KillEdge => signal(&busiest(pods::edges()?)?, "KILL")?,
-            Self::Freeze => outage(play, Node::freeze, Node::thaw)?,
-            Self::Cut => outage(play, Node::disconnect, Node::reconnect)?,
-            Self::PowerOff => outage(play, Node::power_off, Node::power_on)?,
+            Self::Freeze => outage(load, Node::freeze, Node::thaw)?,
+            Self::Cut => outage(load, Node::disconnect, Node::reconnect)?,
+            Self::PowerOff => outage(load, Node::power_off, Node::power_on)?,
             Self::Drain => drain()?,
             Self::LoseVolume => lose_volume(release, NODES - 1)?,
             Self::LoseFirst => lose_volume(release, 0)?,
-            Self::Drills => run_drill_and_backup(play)?,
-            Self::HangStore => hang_store(play)?,
+            Self::Drills => run_drill_and_backup(load)?,
+            Self::HangStore => hang_store(load)?,
         }
-        pods::wait_for_recovery(nodes, &mut || play.ensure_running())?;
+        pods::wait_for_recovery(nodes, &mut || load.ensure_running())?;
         match self {
             Self::Rollback => check_later_events(),
             Self::LoseVolume | Self::LoseFirst => release.check_single_bootstrap(),
@@ -134,7 +134,7 @@ fn check_later_events() -> anyhow::Result<()> {
 
 /// Starts the chart's drill and backup manually. Both Jobs must succeed, and the drill's report must still
 /// exist after the drill's pod has exited.
-fn run_drill_and_backup(play: &mut LoadProcess) -> anyhow::Result<()> {
+fn run_drill_and_backup(load: &mut LoadProcess) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
     let from = format!("--from=cronjob/{RELEASE_NAME}-drill");
     let job = "job/drill-1";
@@ -144,7 +144,7 @@ fn run_drill_and_backup(play: &mut LoadProcess) -> anyhow::Result<()> {
     step::run("wait for the drills to start", &mut in_namespace(&ready))?;
     let follow = ["logs", "--follow", job];
     let logs = in_namespace(&follow).stderr(Stdio::inherit()).output()?;
-    play.ensure_running()?;
+    load.ensure_running()?;
     let logs = String::from_utf8_lossy(&logs.stdout);
     eprintln!("{logs}");
     let completion = |job| in_namespace(&["wait", "--for=condition=complete", "--timeout=90s", job]);
@@ -156,7 +156,7 @@ fn run_drill_and_backup(play: &mut LoadProcess) -> anyhow::Result<()> {
     let mut runs =
         std::fs::read_dir(&volume).with_context(|| format!("cannot read the volume {volume}"))?.flatten();
     ensure!(runs.any(|run| run.path().join("report.html").is_file()), "{volume} has no drill report");
-    pods::wait_for_recovery(NODES, &mut || play.ensure_running())?;
+    pods::wait_for_recovery(NODES, &mut || load.ensure_running())?;
     let from = format!("--from=cronjob/{RELEASE_NAME}-backup");
     step::run("start the backup", &mut in_namespace(&["create", "job", &from, "backup-1"]))?;
     step::run("wait for the backup's Job", &mut completion("job/backup-1")).map(drop)
@@ -190,7 +190,7 @@ fn busiest(pods: Vec<Pod>) -> anyhow::Result<Pod> {
 
 /// Sends a signal to a pod's process. Like the OOM killer, this function bypasses Kubernetes.
 fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
-    let node = pod.node.with_context(|| format!("{} is not scheduled on a node", pod.name))?;
+    let node = pod.machine.with_context(|| format!("{} is not scheduled on a node", pod.name))?;
     let mut ctr = node.machine().command("ctr")?;
     ctr.args([
         "--namespace",
@@ -204,10 +204,10 @@ fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
     step::run(&format!("send SIG{signal} to the process of {}", pod.name), &mut ctr).map(drop)
 }
 
-fn hang_store(play: &mut LoadProcess) -> anyhow::Result<()> {
+fn hang_store(load: &mut LoadProcess) -> anyhow::Result<()> {
     let servers = pods::matching("app=cassandra")?;
     let each = |name| servers.iter().try_for_each(|server| signal(server, name));
-    let result = each("STOP").and_then(|()| play.wait(HANG_TIME));
+    let result = each("STOP").and_then(|()| load.wait(HANG_TIME));
     // Resume Cassandra even after an error, because the next steps need the store.
     each("CONT")?;
     result

@@ -34,18 +34,18 @@ pub fn test(args: &Args, binary: &Path, folder: &Path, report: &mut Report) -> a
     pods::wait_until_ready(SERVER_SELECTOR, SERVER_COUNT, &mut || Ok(()))?;
 
     let history = folder.join("history.jsonl");
-    let mut play = LoadProcess::spawn(load_command(binary, folder, args.rate)?, Vec::new(), &history)?;
-    play.wait(OBSERVE_AFTER_STEP)?;
+    let mut load = LoadProcess::spawn(load_command(binary, folder, args.rate)?, Vec::new(), &history)?;
+    load.wait(OBSERVE_AFTER_STEP)?;
     let mut deletions = Vec::new();
     for pod in pods::matching(SERVER_SELECTOR)? {
         let from = unix_now();
         delete("pod", &pod.name)?;
-        pods::wait_until_ready(SERVER_SELECTOR, SERVER_COUNT, &mut || play.ensure_running())?;
-        play.wait(OBSERVE_AFTER_STEP)?;
+        pods::wait_until_ready(SERVER_SELECTOR, SERVER_COUNT, &mut || load.ensure_running())?;
+        load.wait(OBSERVE_AFTER_STEP)?;
         deletions.push((pod.name, Span { from, to: unix_now() }));
     }
-    record_result(report, "helm upgrade keeps the Secrets", upgrade(&release));
-    end_load(play, report)?;
+    record_result(report, "helm upgrade keeps the Secrets", check_upgrade_keeps_secrets(&release));
+    end_load(load, report)?;
 
     let mut history = History::read(&history)?;
     history.use_delivery_times();
@@ -70,7 +70,7 @@ fn values() -> Value {
 fn load_command(binary: &Path, folder: &Path, rate: f64) -> anyhow::Result<Command> {
     let agents = folder.join("agents");
     let template = "--output=go-template={{.data.agents | base64decode}}";
-    std::fs::write(&agents, secrets(&format!("{RELEASE_NAME}-password"), template)?)?;
+    std::fs::write(&agents, get_secrets(&format!("{RELEASE_NAME}-password"), template)?)?;
     let mut load = cluster::command_in_network(binary)?;
     load.args(["load", "--synthetic", "--duration", "86400", "--service", "support"]);
     load.args(["--url", &release::service_url("public")?, "--staff-url", &release::service_url("staff")?]);
@@ -78,9 +78,9 @@ fn load_command(binary: &Path, folder: &Path, rate: f64) -> anyhow::Result<Comma
     Ok(load)
 }
 
-fn upgrade(release: &Release) -> anyhow::Result<()> {
+fn check_upgrade_keeps_secrets(release: &Release) -> anyhow::Result<()> {
     let selector = format!("--selector=app.kubernetes.io/instance={RELEASE_NAME}");
-    let contents = || secrets(&selector, "--output=jsonpath={.items[*].data}");
+    let contents = || get_secrets(&selector, "--output=jsonpath={.items[*].data}");
     let before = contents()?;
     release.upgrade(&[])?;
     ensure!(contents()? == before, "the upgrade changed a generated Secret");
@@ -88,9 +88,9 @@ fn upgrade(release: &Release) -> anyhow::Result<()> {
 }
 
 /// The output of `kubectl get secrets`, which must not be empty.
-fn secrets(which: &str, format: &str) -> anyhow::Result<Vec<u8>> {
-    let output = kubectl(&["--namespace", NAMESPACE, "get", "secrets", which, format]).output()?;
+fn get_secrets(selector: &str, format: &str) -> anyhow::Result<Vec<u8>> {
+    let output = kubectl(&["--namespace", NAMESPACE, "get", "secrets", selector, format]).output()?;
     let error = String::from_utf8_lossy(&output.stderr);
-    ensure!(output.status.success() && !output.stdout.is_empty(), "found no Secret for {which}: {error}");
+    ensure!(output.status.success() && !output.stdout.is_empty(), "found no Secret for {selector}: {error}");
     Ok(output.stdout)
 }

@@ -42,7 +42,7 @@ pub fn build_flags(module: &str) -> anyhow::Result<Vec<String>> {
     };
     let mut link = "-s -w".to_owned();
     if module == "kubernetes" {
-        link.push_str(&kubernetes(&version("k8s.io/kubernetes")?));
+        link.push_str(&kubernetes_ldflags(&version("k8s.io/kubernetes")?));
     }
     let mut flags = vec![
         "-trimpath".into(),
@@ -57,7 +57,7 @@ pub fn build_flags(module: &str) -> anyhow::Result<Vec<String>> {
     Ok(flags)
 }
 
-fn kubernetes(version: &str) -> String {
+fn kubernetes_ldflags(version: &str) -> String {
     let minor = version.split('.').nth(1).unwrap_or_default();
     let of = |package: &str| {
         format!(
@@ -68,12 +68,12 @@ fn kubernetes(version: &str) -> String {
     ["k8s.io/component-base/version", "k8s.io/client-go/pkg/version"].map(of).concat()
 }
 
-fn scratch() -> anyhow::Result<PathBuf> {
+fn scratch_dir() -> anyhow::Result<PathBuf> {
     Ok(pins::cache_dir()?.join("scratch"))
 }
 
 pub fn remove_caches() -> anyhow::Result<()> {
-    let scratch = scratch()?;
+    let scratch = scratch_dir()?;
     if scratch.is_dir() {
         std::fs::remove_dir_all(&scratch).with_context(|| format!("cannot remove {}", scratch.display()))?;
     }
@@ -82,16 +82,16 @@ pub fn remove_caches() -> anyhow::Result<()> {
 
 /// Builds a program under a temporary name and then renames the binary to `file`, so that a partial binary
 /// never looks complete.
-pub fn build(tool: Tool, file: &Path, which: &str) -> anyhow::Result<()> {
+pub fn build(tool: Tool, file: &Path, progress: &str) -> anyhow::Result<()> {
     let partial = file.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(file.parent().unwrap_or(file))?;
     let mut go = Command::new("go");
     go.args(["build", "-v"]).args(build_flags(tool.module)?).arg("-o").arg(&partial).arg(tool.package);
     go.current_dir(pins::module_dir(tool.module)).env("CGO_ENABLED", "0").env("GOTOOLCHAIN", "local");
     go.env("GOFLAGS", "-modcacherw").env("GOWORK", "off");
-    go.env("GOCACHE", scratch()?.join("build")).env("GOMODCACHE", scratch()?.join("modules"));
+    go.env("GOCACHE", scratch_dir()?.join("build")).env("GOMODCACHE", scratch_dir()?.join("modules"));
     let began = now();
-    eprintln!("--- build {} ({which})", tool.name);
+    eprintln!("--- build {} ({progress})", tool.name);
     run_with_progress(&mut go, tool.name)?;
     std::fs::rename(&partial, file).with_context(|| format!("cannot write {}", file.display()))?;
     eprintln!("    built {} in {:.0} s", tool.name, began.elapsed().as_secs_f64());

@@ -46,9 +46,9 @@ pub fn cluster_programs() -> Vec<String> {
 }
 
 /// Downloads or builds each missing program that `only` lists, and returns a directory with links to the
-/// programs. An empty `only` selects all programs. If `sources` is true, programs are built from source even
+/// programs. An empty `only` selects all programs. If `from_source` is true, programs are built from source even
 /// when an older prebuilt version is available.
-pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
+pub fn ensure(only: &[String], from_source: bool) -> anyhow::Result<PathBuf> {
     for name in only {
         let names = TOOLS.map(|tool| tool.name).join(", ");
         ensure!(TOOLS.iter().any(|tool| tool.name == name), "unknown program {name}; available: {names}");
@@ -56,7 +56,7 @@ pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
     let wanted = TOOLS.iter().filter(|tool| only.is_empty() || only.iter().any(|name| name == tool.name));
     let mut missing = Vec::new();
     for tool in wanted {
-        if !built_path(tool)?.is_file() && (sources || !try_fetch(tool)?) {
+        if !built_path(tool)?.is_file() && (from_source || !try_fetch(tool)?) {
             missing.push((*tool, built_path(tool)?));
         }
     }
@@ -113,9 +113,9 @@ fn link_programs() -> anyhow::Result<PathBuf> {
 
 /// Replaces a link atomically, because another process may be starting the program.
 fn replace_link(file: &Path, link: &Path) -> anyhow::Result<()> {
-    let beside = link.with_extension(format!("new-{}", std::process::id()));
-    std::os::unix::fs::symlink(file, &beside)?;
-    std::fs::rename(&beside, link).with_context(|| format!("cannot link {}", link.display()))
+    let temporary = link.with_extension(format!("new-{}", std::process::id()));
+    std::os::unix::fs::symlink(file, &temporary)?;
+    std::fs::rename(&temporary, link).with_context(|| format!("cannot link {}", link.display()))
 }
 
 #[cfg(test)]

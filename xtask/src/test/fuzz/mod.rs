@@ -57,33 +57,33 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     eprintln!("--- {} targets, {} s each, {cores} in parallel", wanted.len(), args.seconds);
     let next = Mutex::new(wanted.iter());
-    let broken = Mutex::new(Vec::new());
+    let failures = Mutex::new(Vec::new());
     println!("{:<16} {:>12} {:>9} {:>8}", "target", "tried", "branches", "inputs");
     std::thread::scope(|scope| {
         for _ in 0..cores {
             scope.spawn(|| {
-                while let Some(name) = take(&next) {
+                while let Some(name) = next_target(&next) {
                     match fuzz_target(&engine, name, &seeds, args.seconds) {
                         Ok(line) => println!("{name:<16} {line}"),
-                        Err(error) => add(&broken, format!("{name}: {error:#}")),
+                        Err(error) => record_failure(&failures, format!("{name}: {error:#}")),
                     }
                 }
             });
         }
     });
-    let broken = broken.into_inner().unwrap_or_default();
-    ensure!(broken.is_empty(), "{} targets failed:\n{}", broken.len(), broken.join("\n"));
+    let failures = failures.into_inner().unwrap_or_default();
+    ensure!(failures.is_empty(), "{} targets failed:\n{}", failures.len(), failures.join("\n"));
     if args.keep { wanted.iter().try_for_each(|name| corpus::minimize(&engine, name)) } else { Ok(()) }
 }
 
-fn take<'n>(next: &Mutex<std::slice::Iter<'n, String>>) -> Option<&'n String> {
+fn next_target<'n>(next: &Mutex<std::slice::Iter<'n, String>>) -> Option<&'n String> {
     next.lock().ok()?.next()
 }
 
-fn add(broken: &Mutex<Vec<String>>, what: String) {
-    eprintln!("{what}");
-    if let Ok(mut broken) = broken.lock() {
-        broken.push(what);
+fn record_failure(failures: &Mutex<Vec<String>>, message: String) {
+    eprintln!("{message}");
+    if let Ok(mut failures) = failures.lock() {
+        failures.push(message);
     }
 }
 
@@ -146,8 +146,9 @@ fn fuzz_target(engine: &Path, name: &str, seeds: &Path, seconds: u32) -> anyhow:
         .map(|(_, path)| path.trim());
     let Some(input) = input else { bail!("the fuzzer ended with {status}, see {}", log.display()) };
     corpus::save_crash(name, &std::fs::read(input)?)?;
-    let why = printed.lines().find(|line| line.contains("panicked at") || line.contains("ERROR: libFuzzer"));
-    bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", why.unwrap_or("crashed"), log.display())
+    let reason =
+        printed.lines().find(|line| line.contains("panicked at") || line.contains("ERROR: libFuzzer"));
+    bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", reason.unwrap_or("crashed"), log.display())
 }
 
 /// The numbers of runs, covered branches and corpus entries, from libFuzzer's last status line, such as

@@ -6,8 +6,8 @@ use proptest::prelude::*;
 
 use super::*;
 
-const BEAT: u64 = 50;
-const STEP: u64 = 20;
+const BEAT_MS: u64 = 50;
+const TICK_MS: u64 = 20;
 
 fn ms(millis: u64) -> Duration {
     Duration::from_millis(millis)
@@ -19,7 +19,7 @@ fn peer(number: u64) -> PeerId {
 
 /// A detector and its peers, on a clock of milliseconds.
 struct Simulation {
-    suspicion: DetectorState,
+    detector: DetectorState,
     peers: Vec<PeerId>,
     now: u64,
     suspected: Vec<(u64, u64, SuspicionReason)>,
@@ -27,14 +27,14 @@ struct Simulation {
 }
 
 impl Simulation {
-    fn of(peers: u64) -> Self {
+    fn with_peers(peers: u64) -> Self {
         let peers: Vec<PeerId> = (1..=peers).map(peer).collect();
-        let mut suspicion = DetectorState::new();
-        suspicion.set_peers(&peers, ms(0));
-        Self { suspicion, peers, now: 0, suspected: Vec::new(), withdrawn: Vec::new() }
+        let mut detector = DetectorState::new();
+        detector.set_peers(&peers, ms(0));
+        Self { detector, peers, now: 0, suspected: Vec::new(), withdrawn: Vec::new() }
     }
 
-    fn note(&mut self, findings: impl IntoIterator<Item = Finding>) {
+    fn record(&mut self, findings: impl IntoIterator<Item = Finding>) {
         for finding in findings {
             match finding {
                 Finding::Evict { peer, reason } => self.suspected.push((self.now, peer.incarnation, reason)),
@@ -44,13 +44,13 @@ impl Simulation {
     }
 
     fn beat(&mut self, peer: &PeerId) {
-        let found = self.suspicion.on_heartbeat(peer, ms(self.now));
-        self.note(found);
+        let found = self.detector.on_heartbeat(peer, ms(self.now));
+        self.record(found);
     }
 
     fn link(&mut self, number: u64, state: LinkState) {
-        let found = self.suspicion.on_link_change(&peer(number), state, ms(self.now));
-        self.note(found);
+        let found = self.detector.on_link_change(&peer(number), state, ms(self.now));
+        self.record(found);
     }
 
     /// Advances the clock, with heartbeats from the peers that `beats` selects.
@@ -58,14 +58,14 @@ impl Simulation {
         let end = self.now + millis;
         while self.now < end {
             self.now += 10;
-            if self.now.is_multiple_of(BEAT) {
+            if self.now.is_multiple_of(BEAT_MS) {
                 for peer in self.peers.clone().iter().filter(|peer| beats(peer.incarnation)) {
                     self.beat(peer);
                 }
             }
-            if self.now.is_multiple_of(STEP) {
-                let found = self.suspicion.tick(ms(self.now));
-                self.note(found);
+            if self.now.is_multiple_of(TICK_MS) {
+                let found = self.detector.tick(ms(self.now));
+                self.record(found);
             }
         }
     }
@@ -75,7 +75,7 @@ impl Simulation {
 fn only_retransmissions_from_most_peers_count_as_lost_packets() {
     // Each round omits one of ten heartbeats of some peers, and then delivers `extra` ones at once.
     let loss_after = |lossy: u64, extra: usize, is_stalled: bool| {
-        let mut world = Simulation::of(2);
+        let mut world = Simulation::with_peers(2);
         for _ in 0..10 {
             world.advance(400, |_| true);
             if is_stalled {
@@ -86,7 +86,7 @@ fn only_retransmissions_from_most_peers_count_as_lost_packets() {
             world.advance(50, |_| true);
             (1..=lossy).for_each(|number| (0..extra).for_each(|_| world.beat(&peer(number))));
         }
-        [0, 5_000].map(|later| world.suspicion.loss_percent(ms(world.now + later)))
+        [0, 5_000].map(|later| world.detector.loss_percent(ms(world.now + later)))
     };
     assert_eq!(loss_after(2, 1, false), [10, 0]);
     assert_eq!(loss_after(1, 1, false), [0, 0], "one peer loses the packets");
@@ -96,20 +96,20 @@ fn only_retransmissions_from_most_peers_count_as_lost_packets() {
 
 #[test]
 fn peers_that_send_heartbeats_are_not_suspected() {
-    let mut world = Simulation::of(5);
+    let mut world = Simulation::with_peers(5);
     world.advance(60_000, |_| true);
     assert_eq!(world.suspected, []);
-    assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN);
+    assert_eq!(world.detector.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN);
 }
 
 #[test]
 fn a_silent_peer_is_suspected_at_the_timeout() {
-    let mut world = Simulation::of(3);
+    let mut world = Simulation::with_peers(3);
     world.advance(10_000, |_| true);
     world.advance(3_000, |number| number != 2);
     let [(at, 2, SuspicionReason::TimedOut)] = world.suspected[..] else { panic!("{:?}", world.suspected) };
     assert!((10_500..=10_540).contains(&at), "suspected at {at}, silent since 10000");
-    assert_eq!(world.suspicion.suspects()[&2], (peer(2), SuspicionReason::TimedOut));
+    assert_eq!(world.detector.suspects()[&2], (peer(2), SuspicionReason::TimedOut));
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_closed_port_after_a_lost_link_is_suspected_immediately() {
         (LinkState::PortClosed, SuspicionReason::PortClosed),
         (LinkState::Unreachable, SuspicionReason::Unreachable),
     ] {
-        let mut world = Simulation::of(3);
+        let mut world = Simulation::with_peers(3);
         world.link(2, LinkState::Connected);
         world.advance(1_000, |_| true);
         world.link(2, LinkState::Resetting);
@@ -134,7 +134,7 @@ fn a_closed_port_after_a_lost_link_is_suspected_immediately() {
 #[test]
 fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
     for silent_first in [false, true] {
-        let mut world = Simulation::of(3);
+        let mut world = Simulation::with_peers(3);
         world.link(2, LinkState::Connected);
         world.advance(1_000, |_| true);
         if silent_first {
@@ -146,7 +146,7 @@ fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
         (0..3).for_each(|_| world.beat(&peer(2)));
         world.advance(5_000, |number| number != 2);
         assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[][..]));
-        assert!(world.suspicion.suspects().contains_key(&2));
+        assert!(world.detector.suspects().contains_key(&2));
         // If heartbeats keep arriving, the suspicion is withdrawn even though the port is closed.
         world.advance(100, |_| true);
         assert_eq!(world.withdrawn, [2]);
@@ -155,7 +155,7 @@ fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
 
 #[test]
 fn a_false_alarm_refunds_its_token() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     // Without refunds, these two false alarms would empty the token bucket that limits suspicions.
     for silence in [700, 1_300] {
         world.advance(500, |_| true);
@@ -171,13 +171,13 @@ fn a_false_alarm_refunds_its_token() {
 
 #[test]
 fn an_isolated_node_rejoins_with_all_its_tokens() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     for _ in 0..3 {
         world.advance(5_000, |_| true);
         world.advance(2_000, |_| false);
         // The others have evicted this node, and it rejoins.
-        world.suspicion.set_peers(&[], ms(world.now));
-        world.suspicion.set_peers(&world.peers.clone(), ms(world.now));
+        world.detector.set_peers(&[], ms(world.now));
+        world.detector.set_peers(&world.peers.clone(), ms(world.now));
     }
     world.advance(5_000, |_| true);
     let (suspected, silent_since) = (world.suspected.len(), world.now);
@@ -192,7 +192,7 @@ fn an_isolated_node_rejoins_with_all_its_tokens() {
 
 #[test]
 fn inconclusive_link_states_cause_no_suspicion() {
-    let mut world = Simulation::of(3);
+    let mut world = Simulation::with_peers(3);
     world.link(1, LinkState::PortClosed);
     world.link(1, LinkState::Unreachable);
     world.link(2, LinkState::Connected);
@@ -207,28 +207,28 @@ fn inconclusive_link_states_cause_no_suspicion() {
 
 #[test]
 fn a_link_that_was_up_before_the_map_listed_the_peer_counts() {
-    let mut world = Simulation::of(1);
+    let mut world = Simulation::with_peers(1);
     world.link(9, LinkState::Connected);
-    world.suspicion.set_peers(&[peer(1), peer(9)], ms(0));
+    world.detector.set_peers(&[peer(1), peer(9)], ms(0));
     world.link(9, LinkState::PortClosed);
     assert_eq!(world.suspected, [(0, 9, SuspicionReason::PortClosed)]);
 }
 
 #[test]
 fn a_node_that_watches_again_remembers_whose_link_is_up() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     world.link(2, LinkState::Connected);
     world.advance(1_000, |_| true);
     // This node was evicted, and rejoins.
-    world.suspicion.set_peers(&[], ms(world.now));
-    world.suspicion.set_peers(&[peer(1), peer(2)], ms(world.now));
+    world.detector.set_peers(&[], ms(world.now));
+    world.detector.set_peers(&[peer(1), peer(2)], ms(world.now));
     world.link(2, LinkState::PortClosed);
     assert_eq!(world.suspected, [(1_000, 2, SuspicionReason::PortClosed)]);
 }
 
 #[test]
 fn the_first_heartbeat_has_a_longer_timeout() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     world.advance(10_000, |number| number == 1);
     let [(at, 2, SuspicionReason::NoHeartbeat)] = world.suspected[..] else {
         panic!("{:?}", world.suspected)
@@ -238,13 +238,13 @@ fn the_first_heartbeat_has_a_longer_timeout() {
 
 #[test]
 fn a_false_alarm_is_withdrawn_and_doubles_the_timeout() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     world.advance(5_000, |_| true);
     world.advance(1_000, |number| number == 1);
     assert_eq!(world.suspected.len(), 1);
     world.advance(20_000, |_| true);
     assert_eq!(world.withdrawn, [2]);
-    assert!(world.suspicion.suspects().is_empty());
+    assert!(world.detector.suspects().is_empty());
     let silent_since = world.now;
     world.advance(2_000, |number| number == 1);
     let waited = world.suspected[1].0 - silent_since;
@@ -253,35 +253,35 @@ fn a_false_alarm_is_withdrawn_and_doubles_the_timeout() {
 
 #[test]
 fn a_gap_that_caused_a_suspicion_is_not_sampled() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     world.advance(300, |_| true);
     world.advance(3_000, |number| number == 1);
     world.advance(100, |_| true);
     assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[2][..]));
-    assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN * 2);
+    assert_eq!(world.detector.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN * 2);
 }
 
 #[test]
 fn heartbeats_after_an_eviction_double_the_next_incarnations_timeout() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     world.advance(5_000, |_| true);
     world.advance(1_000, |number| number == 1);
     // The evicted incarnation keeps sending heartbeats, and then the node rejoins.
-    world.suspicion.set_peers(&[peer(1)], ms(world.now));
+    world.detector.set_peers(&[peer(1)], ms(world.now));
     world.beat(&peer(2));
     world.beat(&peer(2));
     let rejoined = PeerId::new("node-2", 3);
-    world.suspicion.set_peers(&[peer(1), rejoined.clone()], ms(world.now));
+    world.detector.set_peers(&[peer(1), rejoined.clone()], ms(world.now));
     world.peers[1] = rejoined;
     world.advance(20_000, |_| true);
     assert_eq!(
-        world.suspicion.longest_timeout(),
+        world.detector.longest_timeout(),
         limits::HEARTBEAT_TIMEOUT_MIN * 2,
         "several heartbeats count as one false alarm"
     );
     world.advance(limits::FALSE_ALARM_TTL.as_millis() as u64, |_| true);
     assert_eq!(
-        world.suspicion.longest_timeout(),
+        world.detector.longest_timeout(),
         limits::HEARTBEAT_TIMEOUT_MIN,
         "the false alarm has expired"
     );
@@ -290,43 +290,43 @@ fn heartbeats_after_an_eviction_double_the_next_incarnations_timeout() {
 #[test]
 fn a_hang_that_outlasts_the_longest_timeout_does_not_delay_the_next_eviction() {
     for is_evicted in [false, true] {
-        let mut world = Simulation::of(2);
+        let mut world = Simulation::with_peers(2);
         world.advance(5_000, |_| true);
         world.advance(1_000, |number| number == 1);
         if is_evicted {
-            world.suspicion.set_peers(&[peer(1)], ms(world.now));
+            world.detector.set_peers(&[peer(1)], ms(world.now));
         }
         world.advance(9_000, |number| number == 1);
         world.beat(&peer(2));
         world.peers[1] = PeerId::new("node-2", 3);
-        world.suspicion.set_peers(&world.peers, ms(world.now));
+        world.detector.set_peers(&world.peers, ms(world.now));
         world.advance(1_000, |_| true);
         assert_eq!(world.suspected.len(), 1);
-        assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN, "evicted: {is_evicted}");
+        assert_eq!(world.detector.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN, "evicted: {is_evicted}");
     }
 }
 
 #[test]
 fn a_restarted_process_starts_without_history() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     world.link(2, LinkState::Connected);
     world.advance(5_000, |_| true);
     world.link(2, LinkState::PortClosed);
     // Until the new process learns of its eviction, its heartbeats name the old incarnation.
-    world.suspicion.set_peers(&[peer(1)], ms(world.now));
+    world.detector.set_peers(&[peer(1)], ms(world.now));
     world.advance(1_000, |number| number == 1);
     world.beat(&peer(2));
     let rejoined = PeerId::new("node-2", 3);
-    world.suspicion.set_peers(&[peer(1), rejoined.clone()], ms(world.now));
+    world.detector.set_peers(&[peer(1), rejoined.clone()], ms(world.now));
     world.peers[1] = rejoined;
     world.advance(5_000, |_| true);
     assert_eq!(world.suspected.len(), 1);
-    assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN);
+    assert_eq!(world.detector.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN);
 }
 
 #[test]
 fn suspicions_by_timeout_are_rate_limited() {
-    let mut world = Simulation::of(30);
+    let mut world = Simulation::with_peers(30);
     (1..=30).for_each(|number| world.link(number, LinkState::Connected));
     world.advance(5_000, |_| true);
     world.advance(2_000, |number| number > 25);
@@ -340,19 +340,19 @@ fn suspicions_by_timeout_are_rate_limited() {
 
 #[test]
 fn a_hang_after_flapping_is_suspected_within_the_longest_timeout() {
-    let mut world = Simulation::of(2);
+    let mut world = Simulation::with_peers(2);
     for _ in 0..12 {
         world.advance(2_000, |_| true);
         world.advance(3_000, |number| number == 1);
     }
     world.advance(100, |_| true);
     world.advance(4_040, |number| number == 1);
-    assert!(world.suspicion.suspects().contains_key(&2), "{:?}", world.suspicion.longest_timeout());
+    assert!(world.detector.suspects().contains_key(&2), "{:?}", world.detector.longest_timeout());
 }
 
 #[test]
 fn an_empty_budget_delays_no_suspicion_beyond_the_longest_timeout() {
-    let mut world = Simulation::of(6);
+    let mut world = Simulation::with_peers(6);
     world.advance(1_000, |_| true);
     world.advance(3_900, |number| number > 3);
     assert_eq!(world.suspected.len(), 2);
@@ -362,7 +362,7 @@ fn an_empty_budget_delays_no_suspicion_beyond_the_longest_timeout() {
 
 #[test]
 fn irregular_heartbeats_lengthen_the_timeout() {
-    let mut world = Simulation::of(1);
+    let mut world = Simulation::with_peers(1);
     for _ in 0..300 {
         world.advance(250, |_| false);
         world.beat(&peer(1));
@@ -376,16 +376,16 @@ fn irregular_heartbeats_lengthen_the_timeout() {
 
 #[test]
 fn the_longest_gap_and_stall_are_reported_once() {
-    let mut world = Simulation::of(1);
+    let mut world = Simulation::with_peers(1);
     world.advance(1_000, |_| true);
     world.advance(300, |_| false);
     world.beat(&peer(1));
-    assert_eq!(world.suspicion.take_longest_gap_and_stall(), (ms(300), ms(0)));
+    assert_eq!(world.detector.take_longest_gap_and_stall(), (ms(300), ms(0)));
     world.now += 1_000;
     world.beat(&peer(1));
-    let (gap, stall) = world.suspicion.take_longest_gap_and_stall();
+    let (gap, stall) = world.detector.take_longest_gap_and_stall();
     assert_eq!((gap, stall), (limits::TICK_INTERVAL, ms(1_000) - limits::TICK_INTERVAL));
-    assert_eq!(world.suspicion.take_longest_gap_and_stall(), (ms(0), ms(0)));
+    assert_eq!(world.detector.take_longest_gap_and_stall(), (ms(0), ms(0)));
 }
 
 proptest! {
@@ -395,14 +395,14 @@ proptest! {
     fn a_stalled_node_suspects_no_peer(
         stalls in prop::collection::vec((0_u64..3_000, 41_u64..60_000, any::<bool>(), 0_usize..20), 1..20),
     ) {
-        let mut world = Simulation::of(4);
+        let mut world = Simulation::with_peers(4);
         world.advance(2_000, |_| true);
         for (quiet, stall, tick_first, queued) in stalls {
             world.advance(quiet, |_| true);
             world.now += stall;
             if tick_first {
-                let found = world.suspicion.tick(ms(world.now));
-                world.note(found);
+                let found = world.detector.tick(ms(world.now));
+                world.record(found);
             }
             for peer in world.peers.clone() {
                 // After a long stall, the socket holds at least one buffered heartbeat.
@@ -418,7 +418,7 @@ proptest! {
     fn heartbeats_delayed_by_load_cause_no_suspicion(
         gaps in prop::collection::vec(1_u64..=49, 1..200),
     ) {
-        let mut world = Simulation::of(3);
+        let mut world = Simulation::with_peers(3);
         for gap in gaps {
             world.advance(gap * 10, |_| false);
             for peer in world.peers.clone() {
@@ -432,21 +432,21 @@ proptest! {
     fn the_reported_timeout_is_exact(
         gaps in prop::collection::vec(1_u64..=40, 1..300),
     ) {
-        let mut world = Simulation::of(1);
+        let mut world = Simulation::with_peers(1);
         for gap in &gaps {
             world.advance(gap * 10, |_| false);
             world.beat(&peer(1));
         }
-        let (silent_since, bound) = (world.now, world.suspicion.longest_timeout().as_millis() as u64);
+        let (silent_since, bound) = (world.now, world.detector.longest_timeout().as_millis() as u64);
         world.advance(bound + 100, |_| false);
         prop_assert_eq!(world.suspected.len(), 1);
         let waited = world.suspected[0].0 - silent_since;
-        prop_assert!(waited > bound && waited <= bound + 2 * STEP, "{} of {}", waited, bound);
+        prop_assert!(waited > bound && waited <= bound + 2 * TICK_MS, "{} of {}", waited, bound);
     }
 
     #[test]
     fn simultaneous_timeouts_stay_within_the_budget(peers in 1_u64..60) {
-        let mut world = Simulation::of(peers);
+        let mut world = Simulation::with_peers(peers);
         world.advance(1_000, |_| true);
         world.advance(3_000, |_| false);
         let most = (peers as usize / limits::EVICTION_BUDGET_DIVISOR).max(limits::EVICTION_BUDGET_MIN).min(peers as usize);
@@ -458,21 +458,21 @@ proptest! {
     fn inputs_may_arrive_in_any_order(
         inputs in prop::collection::vec((0_u8..6, 0_u64..6, 0_u64..2_000), 0..300),
     ) {
-        let mut world = Simulation::of(3);
+        let mut world = Simulation::with_peers(3);
         for (kind, number, step) in inputs {
             world.now = if kind == 5 { world.now.saturating_sub(step) } else { world.now + step };
             match kind {
                 0 => world.beat(&peer(number)),
                 1 => world.link(number, LinkState::Connected),
                 2 => world.link(number, LinkState::PortClosed),
-                3 => world.suspicion.set_peers(&[peer(number), peer(0), peer(number + 1)], ms(world.now)),
+                3 => world.detector.set_peers(&[peer(number), peer(0), peer(number + 1)], ms(world.now)),
                 _ => {
-                    let found = world.suspicion.tick(ms(world.now));
-                    world.note(found);
+                    let found = world.detector.tick(ms(world.now));
+                    world.record(found);
                 }
             }
-            prop_assert!(!world.suspicion.suspects().contains_key(&0));
-            prop_assert!(world.suspicion.suspects().keys().all(|key| world.suspicion.subjects.contains_key(key)));
+            prop_assert!(!world.detector.suspects().contains_key(&0));
+            prop_assert!(world.detector.suspects().keys().all(|key| world.detector.peers.contains_key(key)));
         }
     }
 }

@@ -4,15 +4,15 @@ use super::*;
 
 /// Each character is the zone of a node, or `-` for none. The detector runs on node 0.
 fn with_zones(zones: &str) -> Simulation {
-    let mut world = Simulation::of(8);
+    let mut world = Simulation::with_peers(8);
     let entry = |(number, zone): (usize, char)| (format!("node-{number}"), zone.to_string().replace('-', ""));
-    world.suspicion.set_zones("node-0", zones.chars().enumerate().map(entry).collect());
+    world.detector.set_zones("node-0", zones.chars().enumerate().map(entry).collect());
     world.advance(5_000, |_| true);
     world
 }
 
 fn suspects(world: &Simulation) -> Vec<u64> {
-    world.suspicion.suspects().into_keys().collect()
+    world.detector.suspects().into_keys().collect()
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn a_zones_token_outlasts_the_eviction_of_its_first_node() {
     world.advance(150, |number| number != 8);
     world.advance(400, |number| number < 6);
     assert_eq!(suspects(&world), [8]);
-    world.suspicion.set_peers(&world.peers[..7], ms(world.now));
+    world.detector.set_peers(&world.peers[..7], ms(world.now));
     world.advance(600, |number| number < 5);
     assert_eq!(suspects(&world), [5, 6, 7]);
 }
@@ -57,9 +57,9 @@ fn a_returning_zone_is_refunded_one_token_and_charged_for_its_next_outage() {
 #[test]
 fn a_distant_site_is_suspected_after_25_round_trips() {
     let mut world = with_zones("aaabbbccc");
-    world.suspicion.set_peers(&[], ms(world.now));
-    world.suspicion.set_round_trip(ms(40));
-    world.suspicion.set_peers(&world.peers, ms(world.now));
+    world.detector.set_peers(&[], ms(world.now));
+    world.detector.set_round_trip(ms(40));
+    world.detector.set_peers(&world.peers, ms(world.now));
     world.advance(1_000, |_| true);
     world.advance(1_000, |number| number < 6);
     assert!(suspects(&world).is_empty());

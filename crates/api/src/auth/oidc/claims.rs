@@ -67,7 +67,7 @@ pub enum InvalidToken {
 
 /// Verifies an ID token. The signature algorithm must be asymmetric, and must match the key that the token
 /// names.
-pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Claims, InvalidToken> {
+pub fn verify(token: &str, sign_in: &SignIn, keys: &JwkSet, now: Time) -> Result<Claims, InvalidToken> {
     let header = decode_header(token).map_err(|_| InvalidToken::Signature)?;
     let key = match &header.kid {
         Some(kid) => keys.find(kid),
@@ -94,7 +94,7 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
     validation.required_spec_claims.clear();
     let key = DecodingKey::from_jwk(key).map_err(|_| InvalidToken::UnknownKey)?;
     let claims = decode::<Claims>(token, &key, &validation).map_err(|_| InvalidToken::Signature)?.claims;
-    if !claims.is_for(way) {
+    if !claims.is_for(sign_in) {
         return Err(InvalidToken::Audience);
     }
     if claims.exp.saturating_add(CLOCK_SKEW_SECS) <= now.0 / 1_000 {
@@ -105,11 +105,11 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
 }
 
 impl Claims {
-    fn is_for(&self, way: &SignIn) -> bool {
+    fn is_for(&self, sign_in: &SignIn) -> bool {
         let audience = string_list(&self.aud);
-        self.iss.trim_end_matches('/') == way.issuer.trim_end_matches('/')
-            && audience.contains(&way.client)
-            && (audience.len() == 1 || self.azp.as_ref() == Some(&way.client))
+        self.iss.trim_end_matches('/') == sign_in.issuer.trim_end_matches('/')
+            && audience.contains(&sign_in.client)
+            && (audience.len() == 1 || self.azp.as_ref() == Some(&sign_in.client))
     }
 
     /// A claim by its name, or by a dotted path such as `realm_access.roles`.
@@ -128,10 +128,10 @@ impl Claims {
     /// Whether the ID token lacks a claim that the sign-in needs. If so, the caller should query the UserInfo
     /// endpoint.
     #[must_use]
-    pub fn is_incomplete(&self, way: &SignIn) -> bool {
-        let needs_proof = way.name == "email" && way.email_verified == EmailVerification::Required;
-        self.text(&way.name).is_none()
-            || (!way.group.is_empty() && self.get(&way.groups).is_none())
+    pub fn is_incomplete(&self, sign_in: &SignIn) -> bool {
+        let needs_proof = sign_in.name == "email" && sign_in.email_verified == EmailVerification::Required;
+        self.text(&sign_in.name).is_none()
+            || (!sign_in.group.is_empty() && self.get(&sign_in.groups).is_none())
             || (needs_proof && self.is_email_verified().is_none())
     }
 
@@ -163,14 +163,14 @@ impl Claims {
     }
 
     /// Returns the user that the claims describe, or a message that explains why the user cannot sign in.
-    pub fn identity(&self, way: &SignIn) -> Result<Identity, String> {
-        let claim = &way.name;
+    pub fn identity(&self, sign_in: &SignIn) -> Result<Identity, String> {
+        let claim = &sign_in.name;
         let name = self.text(claim).ok_or_else(|| {
             format!(
                 "The identity provider sent no `{claim}` claim. Ask an admin to check `name` and `scope`."
             )
         })?;
-        let is_trusted = match way.email_verified {
+        let is_trusted = match sign_in.email_verified {
             EmailVerification::Required => self.is_email_verified() == Some(true),
             EmailVerification::IfPresent => self.is_email_verified() != Some(false),
             EmailVerification::Ignored => true,
@@ -193,14 +193,14 @@ impl Claims {
         let nick = ["given_name", "name", "preferred_username"].into_iter().find_map(|name| self.text(name));
         let nick: String =
             nick.unwrap_or(&agent).chars().filter(|c| !c.is_control()).take(NICK_CHARS_MAX).collect();
-        Ok(Identity { subject, agent: AgentId(agent), nick, groups: self.groups(way) })
+        Ok(Identity { subject, agent: AgentId(agent), nick, groups: self.groups(sign_in) })
     }
 
-    fn groups(&self, way: &SignIn) -> Groups {
-        let is_elsewhere = self.get("_claim_names").is_some_and(|names| names.get(&way.groups).is_some());
-        match self.get(&way.groups) {
+    fn groups(&self, sign_in: &SignIn) -> Groups {
+        let is_overage = self.get("_claim_names").is_some_and(|names| names.get(&sign_in.groups).is_some());
+        match self.get(&sign_in.groups) {
             Some(groups) => Groups::Listed(string_list(groups)),
-            None if is_elsewhere || self.get("hasgroups").is_some() => Groups::Overage,
+            None if is_overage || self.get("hasgroups").is_some() => Groups::Overage,
             None => Groups::Absent,
         }
     }
@@ -210,7 +210,7 @@ impl Claims {
 fn string_list(value: &Value) -> Vec<String> {
     match value {
         Value::String(text) => vec![text.clone()],
-        Value::Array(all) => all.iter().filter_map(|one| one.as_str().map(str::to_owned)).collect(),
+        Value::Array(all) => all.iter().filter_map(|item| item.as_str().map(str::to_owned)).collect(),
         _ => Vec::new(),
     }
 }

@@ -77,7 +77,7 @@ struct Provider {
 #[derive(Default)]
 pub struct Providers {
     http: Http,
-    known: Mutex<BTreeMap<String, Arc<Provider>>>,
+    by_issuer: Mutex<BTreeMap<String, Arc<Provider>>>,
 }
 
 impl std::fmt::Debug for Providers {
@@ -90,67 +90,74 @@ impl Providers {
     /// The provider's URL to which the sign-in page redirects the user.
     pub async fn authorization_endpoint(
         &self,
-        way: &SignIn,
+        sign_in: &SignIn,
         runtime: &dyn Runtime,
     ) -> Result<String, Problem> {
-        Ok(self.metadata(way, runtime, CACHE_TTL_MS).await?.discovery.authorization_endpoint.clone())
+        Ok(self.metadata(sign_in, runtime, CACHE_TTL_MS).await?.discovery.authorization_endpoint.clone())
     }
 
     /// Exchanges a code for the user's identity.
     pub async fn exchange_code(
         &self,
-        way: &SignIn,
-        back: &AuthCallback,
+        sign_in: &SignIn,
+        callback: &AuthCallback,
         runtime: &dyn Runtime,
     ) -> Result<Identity, Problem> {
-        let provider = self.provider(way);
+        let provider = self.provider(sign_in);
         let Ok(_permit) = provider.exchanges.try_acquire() else {
             return Err(crate::http::meter::reject_as_busy("sign_ins", 2_000));
         };
-        let metadata = self.metadata(way, runtime, CACHE_TTL_MS).await?;
-        let tokens = self.tokens(way, &metadata.discovery, back).await;
-        let tokens = tokens.map_err(|failure| failure.report(&way.issuer, "token"))?;
-        let mut claims = self.claims(way, &tokens.id_token, &metadata.keys, runtime).await?;
-        if claims.nonce.as_deref() != Some(&back.nonce) {
-            return Err(reject(way, "The ID token belongs to another sign-in. Please sign in again.".into()));
+        let metadata = self.metadata(sign_in, runtime, CACHE_TTL_MS).await?;
+        let tokens = self.request_tokens(sign_in, &metadata.discovery, callback).await;
+        let tokens = tokens.map_err(|failure| failure.report(&sign_in.issuer, "token"))?;
+        let mut claims = self.verify_id_token(sign_in, &tokens.id_token, &metadata.keys, runtime).await?;
+        if claims.nonce.as_deref() != Some(&callback.nonce) {
+            return Err(reject(
+                sign_in,
+                "The ID token belongs to another sign-in. Please sign in again.".into(),
+            ));
         }
         let completed = match (&metadata.discovery.userinfo_endpoint, &tokens.access_token) {
-            (Some(url), Some(token)) if claims.is_incomplete(way) => {
-                self.complete(&mut claims, url, token).await
+            (Some(url), Some(token)) if claims.is_incomplete(sign_in) => {
+                self.add_user_info(&mut claims, url, token).await
             }
             _ => Ok(()),
         };
         // An agent who is in the configuration needs no groups, so UserInfo may fail without locking them out.
-        match (claims.identity(way), completed.map_err(|failure| failure.report(&way.issuer, "UserInfo"))) {
+        match (
+            claims.identity(sign_in),
+            completed.map_err(|failure| failure.report(&sign_in.issuer, "UserInfo")),
+        ) {
             (Ok(identity), Err(_)) if identity.groups == Groups::Absent => {
                 Ok(Identity { groups: Groups::Unavailable, ..identity })
             }
             (Ok(identity), _) => Ok(identity),
             (Err(_), Err(problem)) => Err(problem),
-            (Err(why), Ok(())) => Err(reject(way, why)),
+            (Err(reason), Ok(())) => Err(reject(sign_in, reason)),
         }
     }
 
     /// Tests the provider's configuration: fetches the discovery document and keys without the cache, and
     /// checks the client credentials by sending a token request with an invalid code.
-    pub async fn check(&self, way: &SignIn) -> Result<&'static str, TestFailure> {
-        let Metadata { discovery, keys } = self.read_metadata(way).await.map_err(|error| match error {
-            MetadataError::Request(request, failure) => failure.to_test_failure(request),
-            MetadataError::IssuerMismatch(why) => TestFailure::new(Stage::Configuration, why),
-        })?;
+    pub async fn check(&self, sign_in: &SignIn) -> Result<&'static str, TestFailure> {
+        let Metadata { discovery, keys } =
+            self.read_metadata(sign_in).await.map_err(|error| match error {
+                MetadataError::Request(request, failure) => failure.to_test_failure(request),
+                MetadataError::IssuerMismatch(reason) => TestFailure::new(Stage::Configuration, reason),
+            })?;
         if keys.keys.is_empty() {
             return Err(TestFailure::new(Stage::Response, "the provider lists no supported signing key"));
         }
         let text = |text: &str| text.to_owned();
         let code = text("holdfast-test");
         let redirect = text("https://holdfast.invalid/");
-        let back = AuthCallback {
+        let callback = AuthCallback {
             code,
             pkce_verifier: "0".repeat(43),
             nonce: String::new(),
             redirect_uri: redirect,
         };
-        match self.tokens(way, &discovery, &back).await {
+        match self.request_tokens(sign_in, &discovery, &callback).await {
             Ok(_) => Err(TestFailure::new(
                 Stage::Response,
                 "token: the provider accepted a code that it never issued",
@@ -162,46 +169,46 @@ impl Providers {
         }
     }
 
-    async fn claims(
+    async fn verify_id_token(
         &self,
-        way: &SignIn,
+        sign_in: &SignIn,
         id_token: &str,
         keys: &JwkSet,
         runtime: &dyn Runtime,
     ) -> Result<Claims, Problem> {
-        let claims = match verify(id_token, way, keys, runtime.now()) {
+        let claims = match verify(id_token, sign_in, keys, runtime.now()) {
             // The provider may have rotated its keys.
             Err(InvalidToken::UnknownKey) => {
-                let metadata = self.metadata(way, runtime, KEY_REFETCH_INTERVAL_MS).await?;
-                verify(id_token, way, &metadata.keys, runtime.now())
+                let metadata = self.metadata(sign_in, runtime, KEY_REFETCH_INTERVAL_MS).await?;
+                verify(id_token, sign_in, &metadata.keys, runtime.now())
             }
             verified => verified,
         };
-        claims.map_err(|why| reject(way, why.to_string()))
+        claims.map_err(|reason| reject(sign_in, reason.to_string()))
     }
 
-    async fn tokens(
+    async fn request_tokens(
         &self,
-        way: &SignIn,
+        sign_in: &SignIn,
         discovery: &Discovery,
-        back: &AuthCallback,
+        callback: &AuthCallback,
     ) -> Result<Tokens, Failure> {
-        if way.secret.as_deref() == Some("") {
+        if sign_in.secret.as_deref() == Some("") {
             return Err(Failure::Unavailable("the file of the client secret is unavailable".into()));
         }
         let mut form = vec![
             ("grant_type", "authorization_code"),
-            ("code", &back.code),
-            ("redirect_uri", &back.redirect_uri),
-            ("code_verifier", &back.pkce_verifier),
+            ("code", &callback.code),
+            ("redirect_uri", &callback.redirect_uri),
+            ("code_verifier", &callback.pkce_verifier),
         ];
         let methods = &discovery.token_endpoint_auth_methods_supported;
         let has_basic = methods.is_empty() || methods.iter().any(|method| method == "client_secret_basic");
-        let basic = way.secret.as_ref().filter(|_| has_basic);
+        let basic = sign_in.secret.as_ref().filter(|_| has_basic);
         // Okta rejects a request that names the client both in the header and in the body.
         if basic.is_none() {
-            form.push(("client_id", &way.client));
-            if let Some(secret) = &way.secret {
+            form.push(("client_id", &sign_in.client));
+            if let Some(secret) = &sign_in.secret {
                 form.push(("client_secret", secret));
             }
         }
@@ -211,14 +218,16 @@ impl Providers {
             let request = client.post(&discovery.token_endpoint).body(body.join("&"));
             let request = request.header("content-type", "application/x-www-form-urlencoded");
             match basic {
-                Some(secret) => request.basic_auth(percent_encode(&way.client), Some(percent_encode(secret))),
+                Some(secret) => {
+                    request.basic_auth(percent_encode(&sign_in.client), Some(percent_encode(secret)))
+                }
                 None => request,
             }
         };
         self.http.fetch_json(build).await
     }
 
-    async fn complete(&self, claims: &mut Claims, url: &str, token: &str) -> Result<(), Failure> {
+    async fn add_user_info(&self, claims: &mut Claims, url: &str, token: &str) -> Result<(), Failure> {
         let info = self.http.fetch_json(|client| client.get(url).bearer_auth(token)).await?;
         if claims.merge_user_info(info) {
             Ok(())
@@ -227,32 +236,32 @@ impl Providers {
         }
     }
 
-    fn provider(&self, way: &SignIn) -> Arc<Provider> {
+    fn provider(&self, sign_in: &SignIn) -> Arc<Provider> {
         let new = || {
             Arc::new(Provider {
                 cache: tokio::sync::Mutex::default(),
                 exchanges: Semaphore::new(CONCURRENT_EXCHANGES_MAX),
             })
         };
-        Arc::clone(self.known.lock().entry(way.issuer.clone()).or_insert_with(new))
+        Arc::clone(self.by_issuer.lock().entry(sign_in.issuer.clone()).or_insert_with(new))
     }
 
     /// Returns the discovery document and keys, and fetches them again if the cached copy is older than
-    /// `max_age` milliseconds. Falls back to the stale copy while the provider is unavailable.
+    /// `max_age_ms` milliseconds. Falls back to the stale copy while the provider is unavailable.
     async fn metadata(
         &self,
-        way: &SignIn,
+        sign_in: &SignIn,
         runtime: &dyn Runtime,
-        max_age: u64,
+        max_age_ms: u64,
     ) -> Result<Arc<Metadata>, Problem> {
-        let provider = self.provider(way);
+        let provider = self.provider(sign_in);
         let mut cache = provider.cache.lock().await;
         let now = || runtime.monotonic_nanos() / 1_000_000;
-        let is_fresh = cache.fetched.as_ref().is_some_and(|(at, _)| now() < at + max_age);
+        let is_fresh = cache.fetched.as_ref().is_some_and(|(at, _)| now() < at + max_age_ms);
         let has_just_failed =
             cache.failed.as_ref().is_some_and(|(at, _)| now() < at + DISCOVERY_RETRY_DELAY_MS);
         if !is_fresh && !has_just_failed {
-            match self.fetch(way).await {
+            match self.fetch(sign_in).await {
                 Ok(metadata) => cache.fetched = Some((now(), Arc::new(metadata))),
                 Err(problem) => cache.failed = Some((now(), problem)),
             }
@@ -264,28 +273,28 @@ impl Providers {
         }
     }
 
-    async fn fetch(&self, way: &SignIn) -> Result<Metadata, Problem> {
-        let issuer = way.issuer.trim_end_matches('/');
-        self.read_metadata(way).await.map_err(|error| match error {
+    async fn fetch(&self, sign_in: &SignIn) -> Result<Metadata, Problem> {
+        let issuer = sign_in.issuer.trim_end_matches('/');
+        self.read_metadata(sign_in).await.map_err(|error| match error {
             MetadataError::Request(request, failure) => failure.report(issuer, request),
-            MetadataError::IssuerMismatch(why) => Problem {
-                detail: why.clone().into(),
-                ..Failure::Unavailable(why).report(issuer, "discovery")
+            MetadataError::IssuerMismatch(reason) => Problem {
+                detail: reason.clone().into(),
+                ..Failure::Unavailable(reason).report(issuer, "discovery")
             },
         })
     }
 
-    async fn read_metadata(&self, way: &SignIn) -> Result<Metadata, MetadataError> {
-        let issuer = way.issuer.trim_end_matches('/');
+    async fn read_metadata(&self, sign_in: &SignIn) -> Result<Metadata, MetadataError> {
+        let issuer = sign_in.issuer.trim_end_matches('/');
         let url = format!("{issuer}/.well-known/openid-configuration");
         let discovery = self.http.fetch_json::<Discovery>(|client| client.get(&url)).await;
         let discovery = discovery.map_err(|failure| MetadataError::Request("discovery", failure))?;
         if discovery.issuer.trim_end_matches('/') != issuer {
-            let why = format!(
+            let reason = format!(
                 "`issuer` is {issuer}, but the provider calls itself {}",
                 one_line_excerpt(&discovery.issuer)
             );
-            return Err(MetadataError::IssuerMismatch(why));
+            return Err(MetadataError::IssuerMismatch(reason));
         }
         let keys = self.http.fetch_json::<Keys>(|client| client.get(&discovery.jwks_uri)).await;
         // Key sets also list encryption keys, and key types that are not supported here.
@@ -296,7 +305,7 @@ impl Providers {
     }
 }
 
-fn reject(way: &SignIn, why: String) -> Problem {
-    tracing::warn!(outside = way.issuer, error = why, "single sign-on rejected");
-    Problem { detail: why.into(), ..Code::SignInFailed.into() }
+fn reject(sign_in: &SignIn, reason: String) -> Problem {
+    tracing::warn!(outside = sign_in.issuer, error = reason, "single sign-on rejected");
+    Problem { detail: reason.into(), ..Code::SignInFailed.into() }
 }

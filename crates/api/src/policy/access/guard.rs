@@ -30,7 +30,7 @@ pub async fn enforce(State(state): State<Arc<ApiState>>, request: Request, next:
     let (mut parts, body) = request.into_parts();
     match admit(&mut parts, &state).await.filter(|_| parts.uri.path() != SOCKET_PATH) {
         None => next.run(Request::from_parts(parts, body)).await,
-        Some(grant) if parts.method == Method::GET => read(&state, grant, parts, next).await,
+        Some(grant) if parts.method == Method::GET => guard_read(&state, grant, parts, next).await,
         Some(grant) => guard_write(&state, grant, Request::from_parts(parts, body), next).await,
     }
 }
@@ -42,7 +42,7 @@ async fn admit(parts: &mut Parts, state: &ApiState) -> Option<Grant> {
     grant
 }
 
-async fn read(state: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: Next) -> Response {
+async fn guard_read(state: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: Next) -> Response {
     for _ in 0..READ_ATTEMPTS_MAX {
         let handler = next.clone().run(Request::from_parts(parts.clone(), Body::empty()));
         let result = tokio::select! {
@@ -91,7 +91,7 @@ pub fn guard_response(state: &Arc<ApiState>, grant: Grant, response: Response) -
         return response;
     }
     let is_sse = response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind == "text/event-stream");
-    let last = move |lapse: LapseReason| -> Result<Bytes, BoxError> {
+    let final_chunk = move |lapse: LapseReason| -> Result<Bytes, BoxError> {
         match lapse {
             _ if !is_sse => Err(lapse.into()),
             LapseReason::CredentialInvalid => {
@@ -102,41 +102,42 @@ pub fn guard_response(state: &Arc<ApiState>, grant: Grant, response: Response) -
             }
         }
     };
-    response.map(|body| guard_body(state, grant, body, last))
+    response.map(|body| guard_body(state, grant, body, final_chunk))
 }
 
-/// Passes a body through while the grant is valid, and ends it with `last` when it is not.
+/// Passes a body through while the grant is valid, and ends it with `final_chunk` when it is not.
 fn guard_body(
     api: &Arc<ApiState>,
     grant: Grant,
     body: Body,
-    last: impl FnOnce(LapseReason) -> Result<Bytes, BoxError> + Send + 'static,
+    final_chunk: impl FnOnce(LapseReason) -> Result<Bytes, BoxError> + Send + 'static,
 ) -> Body {
-    let left = body.size_hint().exact();
+    let remaining_bytes = body.size_hint().exact();
     let lapsed = Box::pin(grant.clone().lapsed(Arc::clone(api)));
-    let state = (Arc::clone(api), grant, body.into_data_stream(), lapsed, last);
+    let state = (Arc::clone(api), grant, body.into_data_stream(), lapsed, final_chunk);
     let chunks = stream::unfold(Some(state), |state| async move {
-        let (api, grant, mut chunks, mut lapsed, last) = state?;
+        let (api, grant, mut chunks, mut lapsed, final_chunk) = state?;
         let next = tokio::select! {
             biased;
             chunk = chunks.next() => grant.check(&api).map(|()| chunk),
             lapse = &mut lapsed => Err(lapse),
         };
         match next {
-            Ok(chunk) => {
-                Some((chunk?.map_err(axum::Error::into_inner), Some((api, grant, chunks, lapsed, last))))
-            }
-            Err(lapse) => Some((last(lapse), None)),
+            Ok(chunk) => Some((
+                chunk?.map_err(axum::Error::into_inner),
+                Some((api, grant, chunks, lapsed, final_chunk)),
+            )),
+            Err(lapse) => Some((final_chunk(lapse), None)),
         }
     });
     // Handlers that drain a body may poll it again after its end.
-    Body::new(WithLength { body: Body::from_stream(chunks.fuse()), left })
+    Body::new(WithLength { body: Body::from_stream(chunks.fuse()), remaining_bytes })
 }
 
 /// Keeps a body's declared length, by which an oversized request is rejected unread.
 struct WithLength {
     body: Body,
-    left: Option<u64>,
+    remaining_bytes: Option<u64>,
 }
 
 impl HttpBody for WithLength {
@@ -148,13 +149,14 @@ impl HttpBody for WithLength {
         context: &mut Context<'_>,
     ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
         let polled = Pin::new(&mut self.body).poll_frame(context);
-        if let (Poll::Ready(Some(Ok(frame))), Some(left)) = (&polled, &mut self.left) {
-            *left = left.saturating_sub(frame.data_ref().map_or(0, |data| data.len() as u64));
+        if let (Poll::Ready(Some(Ok(frame))), Some(remaining_bytes)) = (&polled, &mut self.remaining_bytes) {
+            *remaining_bytes =
+                remaining_bytes.saturating_sub(frame.data_ref().map_or(0, |data| data.len() as u64));
         }
         polled
     }
 
     fn size_hint(&self) -> SizeHint {
-        self.left.map_or_else(SizeHint::default, SizeHint::with_exact)
+        self.remaining_bytes.map_or_else(SizeHint::default, SizeHint::with_exact)
     }
 }

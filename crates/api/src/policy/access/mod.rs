@@ -32,8 +32,11 @@ impl StaffCredential {
                     is_in_background: false,
                 })
             }
-            Self::ApiKey { name, key_fingerprint: mark } => {
-                let key = center.keys.get(name).filter(|key| password_fingerprint(&key.hash) == *mark)?;
+            Self::ApiKey { name, key_fingerprint } => {
+                let key = center
+                    .keys
+                    .get(name)
+                    .filter(|key| password_fingerprint(&key.hash) == *key_fingerprint)?;
                 Some(Principal {
                     by: Actor::Integration(name.clone()),
                     roles: key.roles.clone(),
@@ -66,9 +69,9 @@ pub enum LapseReason {
 impl Grant {
     /// The grant of a caller who is being admitted as `principal`.
     #[must_use]
-    pub fn new(holder: StaffCredential, principal: &Principal, expires: Option<Time>) -> Self {
+    pub fn new(credential: StaffCredential, principal: &Principal, expires: Option<Time>) -> Self {
         Self {
-            credential: holder,
+            credential,
             rights_fingerprint: fingerprint(&principal.roles, &principal.units),
             expires_at: expires,
         }
@@ -105,16 +108,20 @@ impl Grant {
         if is_current { Ok(()) } else { Err(LapseReason::RightsChanged) }
     }
 
-    /// Like [`Self::check`], but cheap enough for every frame of a socket. `passed` remembers the configuration
+    /// Like [`Self::check`], but cheap enough for every frame of a socket. `checked_under` remembers the configuration
     /// of the last success; until that changes, only an expiry or a revocation can end the grant.
-    pub(crate) fn recheck(&self, state: &ApiState, passed: &mut Weak<Center>) -> Result<(), LapseReason> {
+    pub(crate) fn recheck(
+        &self,
+        state: &ApiState,
+        checked_under: &mut Weak<Center>,
+    ) -> Result<(), LapseReason> {
         let center = state.center();
-        if passed.as_ptr() != Arc::as_ptr(&center)
+        if checked_under.as_ptr() != Arc::as_ptr(&center)
             || self.expires_at.is_some()
             || self.credential.is_revoked(state)
         {
             self.check(state)?;
-            *passed = Arc::downgrade(&center);
+            *checked_under = Arc::downgrade(&center);
         }
         Ok(())
     }

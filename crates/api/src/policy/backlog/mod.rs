@@ -6,7 +6,7 @@ use std::collections::HashSet;
 
 use futures_util::{StreamExt as _, stream};
 use holdfast_api_types::errors::Problem;
-use holdfast_shard_api::backlog::{WaitPlace, WaitingCustomer};
+use holdfast_shard_api::backlog::{WaitLocation, WaitingCustomer};
 use holdfast_shard_api::overview::SessionOverview;
 use holdfast_statistics::query::Selection;
 
@@ -51,7 +51,7 @@ fn waiting_customer(line: &SessionOverview) -> Option<WaitingCustomer> {
     Some(WaitingCustomer {
         session: line.id,
         since: line.waiting_since.filter(|_| !line.is_wrapping_up)?,
-        place: WaitPlace::Queue,
+        location: WaitLocation::Queue,
         service: line.service.clone(),
         channel: line.channel.clone(),
         queue: line.queue.clone(),

@@ -4,20 +4,20 @@ use std::collections::BTreeMap;
 
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
-use holdfast_shard_api::backlog::{WaitPlace, WaitingCustomer};
+use holdfast_shard_api::backlog::{WaitLocation, WaitingCustomer};
 use holdfast_statistics::query::Selection;
 use holdfast_statistics::reports::Dimension;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 const AGE_CLASS_START_HOURS: [u64; 6] = [0, 1, 4, 24, 72, 168];
-const HOUR: u64 = 3_600_000;
+const HOUR_MS: u64 = 3_600_000;
 
 /// The customers who wait now.
 #[derive(Serialize, ToSchema)]
 pub struct Backlog {
     total: BacklogFigures,
-    /// By the value of the dimension in `of`. Values for which nobody waits are omitted.
+    /// By the value of the dimension in `group_by`. Values for which nobody waits are omitted.
     rows: BTreeMap<String, BacklogFigures>,
     /// The total by the length of the wait, shortest first.
     ages: Vec<BacklogAge>,
@@ -65,7 +65,7 @@ impl<'a> Tally<'a> {
         Self { selection, now, total, rows, ages: [0; AGE_CLASS_START_HOURS.len()], is_partial: false }
     }
 
-    /// As in a report, a customer without a value in the dimension `of` does not count.
+    /// As in a report, a customer without a value in the dimension `group_by` does not count.
     pub fn add(&mut self, unit: &str, customer: &WaitingCustomer) {
         let value = |dimension: Dimension| match dimension {
             Dimension::Unit => Some(unit),
@@ -79,19 +79,19 @@ impl<'a> Tally<'a> {
         if !filters.all(|(dimension, wanted)| value(*dimension).is_some_and(|value| wanted.contains(value))) {
             return;
         }
-        if let Some(of) = self.selection.group_by {
-            let Some(id) = value(of) else { return };
+        if let Some(group_by) = self.selection.group_by {
+            let Some(id) = value(group_by) else { return };
             self.rows.entry(id.to_owned()).or_default().add(customer);
         }
         self.total.add(customer);
         let age = self.now.since(customer.since);
-        self.ages[AGE_CLASS_START_HOURS.partition_point(|hours| hours * HOUR <= age) - 1] += 1;
+        self.ages[AGE_CLASS_START_HOURS.partition_point(|hours| hours * HOUR_MS <= age) - 1] += 1;
     }
 
     /// Adds queued customers of whom the board knows only the number. They have no agent.
     pub fn add_omitted(&mut self, count: u32) {
-        let Selection { group_by: of, filters, .. } = self.selection;
-        if *of == Some(Dimension::Agent) || filters.contains_key(&Dimension::Agent) {
+        let Selection { group_by, filters, .. } = self.selection;
+        if *group_by == Some(Dimension::Agent) || filters.contains_key(&Dimension::Agent) {
             return;
         }
         self.is_partial |= count > 0;
@@ -111,11 +111,11 @@ impl<'a> Tally<'a> {
 
 impl BacklogFigures {
     fn add(&mut self, customer: &WaitingCustomer) {
-        let count = match customer.place {
-            WaitPlace::Queue => &mut self.queued,
-            WaitPlace::Inbox => &mut self.inbox,
-            WaitPlace::Snoozed => &mut self.snoozed,
-            WaitPlace::FollowUp => &mut self.follow_up,
+        let count = match customer.location {
+            WaitLocation::Queue => &mut self.queued,
+            WaitLocation::Inbox => &mut self.inbox,
+            WaitLocation::Snoozed => &mut self.snoozed,
+            WaitLocation::FollowUp => &mut self.follow_up,
         };
         *count += 1;
         self.waiting += 1;

@@ -62,7 +62,7 @@ struct GroupKey {
 }
 
 impl GroupKey {
-    fn of(view: &CallerView<'_>) -> Self {
+    fn from_view(view: &CallerView<'_>) -> Self {
         let is_bot = view.account().is_some_and(|(_, own)| own.is_bot);
         Self {
             roles: view.principal.roles.clone(),
@@ -93,20 +93,20 @@ impl Boards {
         })
     }
 
-    pub(super) fn snapshot(&self, router: &dyn StaffRouter, seen: &OverviewSnapshot) -> Arc<Snapshot> {
+    pub(super) fn snapshot(&self, router: &dyn StaffRouter, source: &OverviewSnapshot) -> Arc<Snapshot> {
         let center = router.center();
         let mut latest = self.latest.lock();
-        let index = match latest.as_ref().filter(|it| Arc::ptr_eq(&it.seen.overview, &seen.overview)) {
-            Some(it) if it.seen.collected_at == seen.collected_at && Arc::ptr_eq(&it.center, &center) => {
+        let index = match latest.as_ref().filter(|it| Arc::ptr_eq(&it.seen.overview, &source.overview)) {
+            Some(it) if it.seen.collected_at == source.collected_at && Arc::ptr_eq(&it.center, &center) => {
                 return Arc::clone(it);
             }
             Some(it) => Arc::clone(&it.index),
-            None => Arc::new(OverviewIndex::new(&seen.overview)),
+            None => Arc::new(OverviewIndex::new(&source.overview)),
         };
-        let seen = seen.clone();
+        let source = source.clone();
         let queues = router.queues();
         Arc::clone(latest.insert(Arc::new(Snapshot {
-            seen,
+            seen: source,
             center,
             index,
             queues,
@@ -122,7 +122,7 @@ pub struct BoardFeed(pub(super) Arc<dyn StaffRouter>);
 impl BoardFeed {
     /// The overview of all nodes, which [`board_frame`] filters for an account.
     pub fn overview(&self) -> watch::Receiver<OverviewSnapshot> {
-        self.0.overview()
+        self.0.watch_overview()
     }
 }
 
@@ -130,14 +130,14 @@ impl BoardFeed {
 pub fn board_frame(
     state: &Arc<ApiState>,
     feed: &BoardFeed,
-    seen: &OverviewSnapshot,
+    source: &OverviewSnapshot,
     principal: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
 ) -> Option<(u64, Utf8Bytes)> {
     let router = &*feed.0;
-    let snapshot = state.boards.snapshot(router, seen);
+    let snapshot = state.boards.snapshot(router, source);
     let view = CallerView { center: &snapshot.center, principal, parts };
-    let group = Arc::clone(snapshot.groups.lock().entry(GroupKey::of(&view)).or_insert_with(|| {
+    let group = Arc::clone(snapshot.groups.lock().entry(GroupKey::from_view(&view)).or_insert_with(|| {
         Arc::new(Group {
             today: if view.shows(BoardPart::Today) {
                 today::cached_figures(state, router, principal)
@@ -153,7 +153,7 @@ pub fn board_frame(
         let board = Board {
             follow_ups: group.follow_ups,
             unattended: group.unattended.as_ref().and_then(|it| it.count(view.center, principal)),
-            ..view.board(seen, &snapshot.index, &snapshot.queues, group.today.as_deref())
+            ..view.board(source, &snapshot.index, &snapshot.queues, group.today.as_deref())
         };
         let text = serialize(&StaffServerFrame::Board { board })?;
         // The time is the first field.
@@ -163,7 +163,7 @@ pub fn board_frame(
     if view.is_shared() { group.frame.get_or_init(render).clone() } else { render() }
 }
 
-/// Completes when an agent's board may differ from the frame with the hash `shown`. A board of only queues is
+/// Completes when an agent's board may differ from the frame with the hash `shown_hash`. A board of only queues is
 /// the same for a whole team, so one task renders it at each refresh, and the team's sockets sleep. Other boards
 /// get `None`.
 pub fn team_board_changed(
@@ -171,17 +171,17 @@ pub fn team_board_changed(
     feed: &BoardFeed,
     principal: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
-    shown: u64,
+    shown_hash: u64,
 ) -> Option<BoxFuture<()>> {
     let parts = parts.filter(|parts| parts.iter().eq([&BoardPart::Queues]))?;
     let mut teams = state.boards.team_hashes.lock();
     let center = feed.0.center();
     let view = CallerView { center: &center, principal, parts: Some(parts) };
-    let key = (GroupKey::of(&view), view.account()?.1.queues.clone());
+    let key = (GroupKey::from_view(&view), view.account()?.1.queues.clone());
     let mut hash = match teams.entry(key) {
         Entry::Occupied(team) => team.get().subscribe(),
         Entry::Vacant(team) => {
-            let (sender, receiver) = watch::channel(shown);
+            let (sender, receiver) = watch::channel(shown_hash);
             let task =
                 render_for_team(state.clone(), feed.clone(), principal.clone(), center, sender.clone());
             let (state, key) = (state.clone(), team.key().clone());
@@ -194,7 +194,7 @@ pub fn team_board_changed(
         }
     };
     // The channel closes when the task ends, which also wakes the follower.
-    Some(Box::pin(async move { drop(hash.wait_for(|hash| *hash != shown).await) }))
+    Some(Box::pin(async move { drop(hash.wait_for(|hash| *hash != shown_hash).await) }))
 }
 
 /// Publishes the hash of a team's board, until nobody waits for it or the configuration changes the teams.
@@ -206,16 +206,16 @@ async fn render_for_team(
     sender: watch::Sender<u64>,
 ) {
     let parts = BTreeSet::from([BoardPart::Queues]);
-    let mut seen = feed.overview();
+    let mut source = feed.overview();
     loop {
         let is_refreshed = tokio::select! {
-            refreshed = seen.changed() => refreshed.is_ok(),
+            refreshed = source.changed() => refreshed.is_ok(),
             () = sender.closed() => false,
         };
         if !is_refreshed || !Arc::ptr_eq(&center, &feed.0.center()) {
             return;
         }
-        let now = seen.borrow().clone();
+        let now = source.borrow().clone();
         let Some((hash, _)) = board_frame(&state, &feed, &now, &principal, Some(&parts)) else { return };
         sender.send_if_modified(|known| std::mem::replace(known, hash) != hash);
     }

@@ -51,11 +51,11 @@ fn current_day(state: &ApiState, center: &Center) -> Option<Period> {
     Period::day(zone, date).ok()
 }
 
-async fn read(rows: &dyn Rows, center: &Center, period: Period) -> Result<DayFigures, QueryError> {
+async fn read_figures(rows: &dyn Rows, center: &Center, period: Period) -> Result<DayFigures, QueryError> {
     let as_of = progress::status(rows).await?.as_of;
     let units = || center.units.keys().cloned().collect();
     let queues = query::totals_by_unit(rows, Dimension::Queue, units(), &period).await?;
-    let channels = if center.services.values().any(|service| center.features(service).inbox) {
+    let channels = if center.services.values().any(|service| center.features(service).has_inbox) {
         query::totals_by_unit(rows, Dimension::Channel, units(), &period).await?
     } else {
         BTreeMap::new()
@@ -76,7 +76,7 @@ fn refresh_if_due(api: &Arc<ApiState>, router: &dyn StaffRouter, period: Period)
     let center = router.center();
     api.runtime.spawn(Box::pin(async move {
         let cache = &state.today;
-        match read(&*rows, &center, period).await {
+        match read_figures(&*rows, &center, period).await {
             Ok(figures) => drop(cache.figures.send_replace(Some(Arc::new(figures)))),
             Err(error) => tracing::warn!(error = %error, "cannot read today's figures for the board"),
         }
@@ -123,7 +123,7 @@ pub async fn fresh_figures(
 
 impl DayFigures {
     /// The figures of the caller's queues, counting only conversations of the caller's units.
-    pub fn json<'a>(&'a self, center: &'a Center, principal: &Principal) -> Today<'a> {
+    pub fn to_json<'a>(&'a self, center: &'a Center, principal: &Principal) -> Today<'a> {
         let visible = center.queues.iter().filter(|(_, queue)| principal.units.contains(&queue.unit));
         let queues = visible.map(|(name, queue)| {
             let mut sum = Vector::default();

@@ -30,15 +30,15 @@ const REFRESH_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The overview of all nodes, which is refreshed first if it is old.
 pub(crate) async fn recent_overview(state: &ApiState, router: &dyn StaffRouter) -> OverviewSnapshot {
-    let mut seen = router.overview();
-    let is_stale = state.runtime.now().since(seen.borrow_and_update().collected_at) > OVERVIEW_AGE_MAX_MS;
+    let mut snapshot = router.watch_overview();
+    let is_stale = state.runtime.now().since(snapshot.borrow_and_update().collected_at) > OVERVIEW_AGE_MAX_MS;
     if is_stale {
         tokio::select! {
-            _ = seen.changed() => {}
+            _ = snapshot.changed() => {}
             () = state.runtime.sleep(REFRESH_TIMEOUT) => {}
         }
     }
-    seen.borrow().clone()
+    snapshot.borrow().clone()
 }
 
 /// Data that is derived once from an overview, so that building each board needs only lookups.
@@ -79,7 +79,7 @@ impl OverviewIndex {
     }
 
     /// An agent's state and the capacity in use.
-    pub(crate) fn status(&self, agent: &AgentId) -> (AgentRowState, u32) {
+    pub(crate) fn agent_status(&self, agent: &AgentId) -> (AgentRowState, u32) {
         let line = self.overview.agent(agent);
         (agent_state(agent, line, &self.overview), line.map_or(0, AgentOverview::load))
     }
@@ -132,31 +132,32 @@ impl<'a> CallerView<'a> {
     /// matchmaker's figures, which are used while a node does not report.
     pub(crate) fn board(
         &self,
-        seen: &'a OverviewSnapshot,
+        snapshot: &'a OverviewSnapshot,
         index: &OverviewIndex,
         queues: &BTreeMap<String, QueueStatus>,
         today: Option<&'a DayFigures>,
     ) -> Board<'a> {
-        let all = &*seen.overview;
-        let (waiting, more_waiting) = self.sessions(all, index, BoardPart::Waiting, |totals| totals.waiting);
-        let (open, more_open) = self.sessions(all, index, BoardPart::Open, |totals| totals.open);
+        let overview = &*snapshot.overview;
+        let (waiting, more_waiting) =
+            self.sessions(overview, index, BoardPart::Waiting, |totals| totals.waiting);
+        let (open, more_open) = self.sessions(overview, index, BoardPart::Open, |totals| totals.open);
         let (agents, omitted) =
-            if self.shows(BoardPart::Agents) { self.agents(all) } else { (Vec::new(), 0) };
+            if self.shows(BoardPart::Agents) { self.agents(overview) } else { (Vec::new(), 0) };
         // On a channel, a nickname may be the customer's address.
         let has_nicks = !self.account().is_some_and(|(_, own)| own.is_bot);
         Board {
-            at: Moment(seen.collected_at),
+            at: Moment(snapshot.collected_at),
             queues: if self.shows(BoardPart::Queues) { self.queues(index, queues) } else { Vec::new() },
             more: More { waiting: more_waiting, agents: omitted, open: more_open },
             waiting: waiting.into_iter().map(|line| waiting_row(line, has_nicks)).collect(),
             agents,
             open: open.into_iter().map(|line| open_row(line, has_nicks)).collect(),
-            partial: !all.silent_shards.is_empty(),
+            partial: !overview.silent_shards.is_empty(),
             follow_ups: None,
             unattended: None,
             today: today
                 .filter(|_| self.shows(BoardPart::Today))
-                .map(|it| it.json(self.center, self.principal)),
+                .map(|it| it.to_json(self.center, self.principal)),
         }
     }
 
@@ -188,7 +189,7 @@ impl<'a> CallerView<'a> {
     /// The visible conversations of a part, and how many the overview omits.
     fn sessions(
         &self,
-        all: &'a Overview,
+        overview: &'a Overview,
         index: &OverviewIndex,
         part: BoardPart,
         total: fn(&UnitTotals) -> u32,
@@ -202,12 +203,16 @@ impl<'a> CallerView<'a> {
         };
         if !self.supervises() {
             return (
-                self.own_sessions(index).into_iter().map(|at| &all.sessions[at]).filter(is_visible).collect(),
+                self.own_sessions(index)
+                    .into_iter()
+                    .map(|at| &overview.sessions[at])
+                    .filter(is_visible)
+                    .collect(),
                 0,
             );
         }
-        let lines: Vec<_> = all.sessions.iter().filter(is_visible).collect();
-        let units = all.units.iter().filter(|(unit, _)| self.principal.units.contains(unit));
+        let lines: Vec<_> = overview.sessions.iter().filter(is_visible).collect();
+        let units = overview.units.iter().filter(|(unit, _)| self.principal.units.contains(unit));
         let shown = u32::try_from(lines.len()).unwrap_or(u32::MAX);
         (lines, units.map(|(_, totals)| total(totals)).sum::<u32>().saturating_sub(shown))
     }
@@ -223,7 +228,7 @@ impl<'a> CallerView<'a> {
 
     /// The queues that an agent serves; for other callers, all queues of their units.
     fn queues(&self, index: &OverviewIndex, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
-        let all = &*index.overview;
+        let overview = &*index.overview;
         let configured = &self.center.queues;
         let visible: BTreeSet<&'a String> = match self.account().filter(|_| !self.supervises()) {
             Some((_, agent)) => agent.queues.iter().filter(|name| configured.contains_key(*name)).collect(),
@@ -234,11 +239,11 @@ impl<'a> CallerView<'a> {
                 .collect(),
         };
         let row = |name: &'a String| {
-            let known = all.queues.get(name).copied().unwrap_or_default();
+            let known = overview.queues.get(name).copied().unwrap_or_default();
             let (staffed, ready) = index.staffing.get(name).copied().unwrap_or_default();
             // The overview is incomplete while a node does not report.
             let fallback =
-                queues.get(name).copied().filter(|_| !all.silent_shards.is_empty()).unwrap_or_default();
+                queues.get(name).copied().filter(|_| !overview.silent_shards.is_empty()).unwrap_or_default();
             QueueRow {
                 queue: name,
                 waiting: known.count.max(fallback.waiting),
@@ -252,13 +257,13 @@ impl<'a> CallerView<'a> {
     }
 
     /// The visible agents, and how many of them were omitted.
-    fn agents(&self, all: &'a Overview) -> (Vec<AgentRow<'a>>, u32) {
+    fn agents(&self, overview: &'a Overview) -> (Vec<AgentRow<'a>>, u32) {
         if !self.supervises() {
-            return (Vec::from_iter(self.account().map(|own| agent_row(own, all))), 0);
+            return (Vec::from_iter(self.account().map(|own| agent_row(own, overview))), 0);
         }
-        let seen =
+        let snapshot =
             self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || self.is_colleague(agent));
-        let mut rows: Vec<_> = seen.map(|agent| agent_row(agent, all)).collect();
+        let mut rows: Vec<_> = snapshot.map(|agent| agent_row(agent, overview)).collect();
         rows.sort_by_key(|row| row.state == AgentRowState::SignedOut);
         let omitted = rows.len().saturating_sub(AGENTS_MAX);
         rows.truncate(AGENTS_MAX);
@@ -266,21 +271,21 @@ impl<'a> CallerView<'a> {
     }
 }
 
-fn agent_state(name: &AgentId, line: Option<&AgentOverview>, all: &Overview) -> AgentRowState {
+fn agent_state(name: &AgentId, line: Option<&AgentOverview>, overview: &Overview) -> AgentRowState {
     match line {
         Some(line) if line.is_signed_in && line.is_ready => AgentRowState::Ready,
         Some(line) if line.is_signed_in => AgentRowState::NotReady,
-        None if all.is_silent_about(name) => AgentRowState::Unknown,
+        None if overview.is_silent_about(name) => AgentRowState::Unknown,
         Some(_) | None => AgentRowState::SignedOut,
     }
 }
 
-fn agent_row<'a>((name, agent): (&'a AgentId, &'a Agent), all: &'a Overview) -> AgentRow<'a> {
-    let line = all.agent(name);
+fn agent_row<'a>((name, agent): (&'a AgentId, &'a Agent), overview: &'a Overview) -> AgentRow<'a> {
+    let line = overview.agent(name);
     AgentRow {
         agent: &name.0,
         nick: &agent.nick,
-        state: agent_state(name, line, all),
+        state: agent_state(name, line, overview),
         reason: line.and_then(|line| line.reason.as_deref()),
         since: line.and_then(|line| line.state_since).map(Moment),
         capacity: line.map_or(agent.capacity, |line| line.capacity),

@@ -11,7 +11,7 @@ pub fn unavailable(_: ReadError) -> Problem {
 }
 
 /// The API error for a failure of the contact directory.
-pub fn problem(error: DirectoryError) -> Problem {
+pub fn directory_problem(error: DirectoryError) -> Problem {
     match error {
         DirectoryError::Request(error) => error.into(),
         DirectoryError::Rejected(error) => error.into(),

@@ -85,8 +85,8 @@ fn search_term(params: &Params) -> Result<(Option<IdentifierKind>, &ParamValue),
         let detail = "Exactly one of `q`, `email`, `phone` and `customer` is required.";
         return Err(Problem::field(Code::MalformedQuery, "q", detail));
     };
-    if term.literal.len() > limits::IDENTIFIER_BYTES {
-        let detail = format!("`{name}` must have at most {} bytes.", limits::IDENTIFIER_BYTES);
+    if term.literal.len() > limits::IDENTIFIER_BYTES_MAX {
+        let detail = format!("`{name}` must have at most {} bytes.", limits::IDENTIFIER_BYTES_MAX);
         return Err(Problem::field(Code::MalformedQuery, name, detail));
     }
     Ok((kind, term))

@@ -23,11 +23,11 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{RecordState, Rejection};
 use holdfast_search::Request;
 use holdfast_search::indexer::{DocumentKind, Search};
-use holdfast_shard_api::background::supplied::supplied_by;
+use holdfast_shard_api::background::supplied::read_supplied_facts;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
 
-use self::errors::{problem, unavailable};
+use self::errors::{directory_problem, unavailable};
 use self::find::find_contacts;
 use self::summary::ContactSummary;
 use super::contact_log::ContactLog;
@@ -42,17 +42,17 @@ pub struct ContactUser {
     pub state: Arc<ApiState>,
     router: Arc<dyn StaffRouter>,
     pub center: Arc<Center>,
-    pub staff: Caller,
-    readable: Vec<String>,
+    pub caller: Caller,
+    readable_units: Vec<String>,
 }
 
 /// The contact that the path names.
 pub struct ContactPath(pub ContactId);
 
 /// A contact whose profile, notes and history the caller may read.
-pub struct OpenContact(Contact);
+pub struct ReadableContact(Contact);
 
-impl Deref for OpenContact {
+impl Deref for ReadableContact {
     type Target = Contact;
 
     fn deref(&self) -> &Contact {
@@ -72,7 +72,7 @@ impl LinkableSession {
 
 /// A contact that the caller may change.
 pub struct EditableContact {
-    pub contact: OpenContact,
+    pub contact: ReadableContact,
     /// The id to send to the directory. A retry gets the same one, even after a merge.
     pub id: ContactId,
     /// The caller's units that know the contact, starting with that of the `through` conversation.
@@ -83,12 +83,12 @@ impl FromRequestParts<Arc<ApiState>> for ContactUser {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        let staff = Caller::from_request_parts(parts, state).await?;
-        staff.rights().require(Permission::FindContacts)?;
-        let router = Arc::clone(&staff.router);
+        let caller = Caller::from_request_parts(parts, state).await?;
+        caller.rights().require(Permission::FindContacts)?;
+        let router = Arc::clone(&caller.router);
         let center = state.center();
-        let readable = readable_units(&center, &staff.principal.units);
-        Ok(Self { state: state.clone(), router, center, staff, readable })
+        let readable = readable_units(&center, &caller.principal.units);
+        Ok(Self { state: state.clone(), router, center, caller, readable_units: readable })
     }
 }
 
@@ -124,11 +124,11 @@ pub async fn find_contact(router: &dyn StaffRouter, id: ContactId) -> Result<Opt
 impl ContactUser {
     /// The caller's units, and those that they list under `reads`.
     pub fn readable_units(&self) -> &[String] {
-        &self.readable
+        &self.readable_units
     }
 
     fn uses_any_contact(&self) -> bool {
-        self.staff.rights().is_unit_wide(Permission::UseContact)
+        self.caller.rights().is_unit_wide(Permission::UseContact)
     }
 
     /// Records the outcome in the audit log, and returns it.
@@ -138,32 +138,32 @@ impl ContactUser {
         target: impl ToString,
         outcome: Result<T, Problem>,
     ) -> Result<T, Problem> {
-        self.state.audit_access(&self.staff.audit_event(action).object(target), outcome.is_ok());
+        self.state.audit_access(&self.caller.audit_event(action).object(target), outcome.is_ok());
         outcome
     }
 
     /// A contact whose names and identifiers the caller may see.
     async fn visible_contact(&self, id: ContactId) -> Result<Contact, Problem> {
         let contact = find_contact(&*self.router, id).await?;
-        Ok(contact.filter(|contact| contact.is_visible_in(&self.readable)).ok_or(Code::NoContact)?)
+        Ok(contact.filter(|contact| contact.is_visible_in(&self.readable_units)).ok_or(Code::NoContact)?)
     }
 
     /// A contact whose profile, notes and history the caller may read. This is audited.
-    pub async fn read(&self, id: ContactId, params: &Params) -> Result<OpenContact, Problem> {
+    pub async fn read(&self, id: ContactId, params: &Params) -> Result<ReadableContact, Problem> {
         let outcome = async {
             let contact = self.visible_contact(id).await?;
             self.check_through(params, &[&contact]).await?;
             Ok(contact)
         };
         let outcome: Result<Contact, Problem> = outcome.await;
-        let mut event = self.staff.audit_event("contact_read").object(id);
-        self.state.audit(self.staff.audit_name(), event.action, id.to_string(), outcome.is_ok());
+        let mut event = self.caller.audit_event("contact_read").object(id);
+        self.state.audit(self.caller.audit_name(), event.action, id.to_string(), outcome.is_ok());
         // The request may name a conversation or a merged contact, and auditors search by the contact's own id.
         if let Some(own) = outcome.as_ref().ok().map(Contact::id).filter(|own| *own != id) {
             event = event.detail(format!("contact {own}"));
         }
         self.state.audit_entry(Class::Access, &event, Outcome::done_if(outcome.is_ok()));
-        outcome.map(OpenContact)
+        outcome.map(ReadableContact)
     }
 
     /// A contact that the caller may change.
@@ -205,13 +205,13 @@ impl ContactUser {
 
     async fn in_own_units(&self, id: ContactId) -> Result<EditableContact, Problem> {
         let contact = self.visible_contact(id).await?;
-        let mut units = self.staff.principal.units.clone();
+        let mut units = self.caller.principal.units.clone();
         units.retain(|unit| contact.is_visible_in(std::slice::from_ref(unit)));
         if units.is_empty() {
             let detail = "Your units may read this contact but not change it.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
         }
-        Ok(EditableContact { id: stable_id(&contact, id), contact: OpenContact(contact), units })
+        Ok(EditableContact { id: stable_id(&contact, id), contact: ReadableContact(contact), units })
     }
 
     /// Checks that an agent holds a conversation of one of these contacts, and returns its unit.
@@ -222,9 +222,9 @@ impl ContactUser {
         let detail = "Agents must pass `through` with a conversation of this contact that they hold.";
         let denied = || Problem::field(Code::NotAllowed, "through", detail);
         let session = through_session(params)?
-            .filter(|_| self.staff.rights().may(Permission::UseContact))
+            .filter(|_| self.caller.rights().may(Permission::UseContact))
             .ok_or_else(denied)?;
-        let unit = held_summary(&self.state, &self.staff, session).await?.head.unit;
+        let unit = held_summary(&self.state, &self.caller, session).await?.head.unit;
         let own = contact_id_of(&*self.router, session).await?;
         if contacts.iter().any(|contact| contact.profile(own).is_some()) {
             Ok(Some(unit))
@@ -235,7 +235,7 @@ impl ContactUser {
 
     /// The unit that a request names, or else the caller's only one.
     pub fn resolve_unit(&self, named: Option<&str>) -> Result<String, Problem> {
-        let own = &self.staff.principal.units;
+        let own = &self.caller.principal.units;
         let unit = match named {
             Some(name) => find_by_typed_name(&self.center.units, name)
                 .map(|(unit, _)| unit)
@@ -249,7 +249,7 @@ impl ContactUser {
 
     /// Sends a change to the directory, which limits typed identifiers to the caller's units.
     pub async fn submit_change(&self, id: MessageId, change: Change) -> Result<ChangeResult, Problem> {
-        self.staff.change_contact(id, change).await
+        self.caller.change_contact(id, change).await
     }
 
     /// What the caller may see of contacts that they have not opened.
@@ -260,9 +260,10 @@ impl ContactUser {
     /// The contacts that match the request's search parameter. This is audited.
     pub async fn search(&self, params: &Params) -> Result<Vec<ContactSummary>, Problem> {
         let found =
-            find_contacts(&self.router.contacts(), &self.center, params, Some(&self.readable[..])).await?;
+            find_contacts(&self.router.contacts(), &self.center, params, Some(&self.readable_units[..]))
+                .await?;
         self.state.audit_access(
-            &self.staff.audit_event("contact_search").detail(format!("{} found", found.len())),
+            &self.caller.audit_event("contact_search").detail(format!("{} found", found.len())),
             true,
         );
         Ok(self.summaries(&found))
@@ -274,74 +275,82 @@ impl ContactUser {
         after: Option<ContactId>,
         limit: usize,
     ) -> Result<(Vec<ContactSummary>, Option<ContactId>), Problem> {
-        let event = self.staff.audit_event("contact_search").object("directory");
+        let event = self.caller.audit_event("contact_search").object("directory");
         self.state.audit_access(&event, self.uses_any_contact());
         if !self.uses_any_contact() {
             let detail = "Only supervisors can list all contacts. Search with `GET /v1/contacts`.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
         }
         let (found, next) =
-            self.router.contacts().browse(&self.readable, after, limit).await.map_err(unavailable)?;
+            self.router.contacts().browse(&self.readable_units, after, limit).await.map_err(unavailable)?;
         Ok((self.summaries(&found), next))
     }
 
     /// The possible duplicates that the caller may see.
-    pub async fn duplicates(&self, contact: &OpenContact) -> Result<Vec<ContactSummary>, Problem> {
+    pub async fn duplicates(&self, contact: &ReadableContact) -> Result<Vec<ContactSummary>, Problem> {
         Ok(self.summaries(
-            &self.router.contacts().duplicates(contact, &self.readable).await.map_err(unavailable)?,
+            &self.router.contacts().duplicates(contact, &self.readable_units).await.map_err(unavailable)?,
         ))
     }
 
-    /// A page of conversations, and with `items` also of items.
+    /// A page of conversations, and with `include_items` also of items.
     pub async fn history(
         &self,
-        contact: &OpenContact,
+        contact: &ReadableContact,
         limit: usize,
         cursor: Option<HistoryCursor>,
-        items: bool,
+        include_items: bool,
     ) -> Result<HistoryPage, Problem> {
-        let query = HistoryQuery { units: self.readable.clone(), limit, cursor, include_items: items };
+        let query = HistoryQuery { units: self.readable_units.clone(), limit, cursor, include_items };
         self.router.contacts().history(contact, &query).await.map_err(unavailable)
     }
 
     /// The notes that the caller may read.
-    pub async fn notes(&self, contact: &OpenContact) -> Result<Vec<Note>, Problem> {
+    pub async fn notes(&self, contact: &ReadableContact) -> Result<Vec<Note>, Problem> {
         let mut notes = self.router.contacts().notes(contact).await.map_err(unavailable)?;
-        notes.retain(|note| self.readable.contains(&note.unit));
+        notes.retain(|note| self.readable_units.contains(&note.unit));
         Ok(notes)
     }
 
     /// Whether the caller may delete this note.
     pub fn may_delete(&self, note: &Note) -> bool {
-        self.staff.rights().covers(Permission::DeleteNote, &note.unit, note.author == self.staff.audit_name())
+        self.caller.rights().covers(
+            Permission::DeleteNote,
+            &note.unit,
+            note.author == self.caller.audit_name(),
+        )
     }
 
     /// Limits a search of items to the caller's units, and to the contact of `contact_id` or `through`.
     pub async fn item_search(&self, params: &Params, mut request: Request) -> Result<ScopedSearch, Problem> {
         if let Some(contact) = selected_contact(self, params).await? {
-            request.ids =
-                Some(contact_entries(&*self.router, &contact, &self.readable, DocumentKind::Item).await?);
+            request.ids = Some(
+                contact_entries(&*self.router, &contact, &self.readable_units, DocumentKind::Item).await?,
+            );
         }
-        Ok(ScopedSearch(Search { kind: DocumentKind::Item, units: self.readable.clone(), request }))
+        Ok(ScopedSearch(Search { kind: DocumentKind::Item, units: self.readable_units.clone(), request }))
     }
 
     /// The item and contact of a hit of [`Self::item_search`], if they are still in the caller's units.
     pub async fn item(&self, id: EntryId) -> Result<Option<(ExternalItem, ContactSummary)>, Problem> {
         let item = self.router.contacts().item(id).await.map_err(unavailable)?;
-        let Some(item) = item.filter(|item| self.readable.contains(&item.unit)) else { return Ok(None) };
-        let contact =
-            find_contact(&*self.router, item.contact).await?.filter(|it| it.is_visible_in(&self.readable));
+        let Some(item) = item.filter(|item| self.readable_units.contains(&item.unit)) else {
+            return Ok(None);
+        };
+        let contact = find_contact(&*self.router, item.contact)
+            .await?
+            .filter(|it| it.is_visible_in(&self.readable_units));
         Ok(contact.map(|contact| (item, ContactSummary::new(&contact, false))))
     }
 
     /// A conversation that the caller may link to a contact.
     pub async fn linkable(&self, session: SessionId) -> Result<LinkableSession, Problem> {
         let summary = if self.uses_any_contact() {
-            own_summary(&self.state, &self.staff, session).await?.0
+            own_summary(&self.state, &self.caller, session).await?.0
         } else {
-            held_summary(&self.state, &self.staff, session).await?
+            held_summary(&self.state, &self.caller, session).await?
         };
-        self.staff.rights().require(Permission::UseContact)?;
+        self.caller.rights().require(Permission::UseContact)?;
         Ok(LinkableSession(summary))
     }
 
@@ -361,7 +370,7 @@ impl ContactUser {
             None => (None, None),
         };
         let head = &summary.head;
-        let conversation = supplied_by(&*self.router.journals(), &self.router.contacts(), head)
+        let conversation = read_supplied_facts(&*self.router.journals(), &self.router.contacts(), head)
             .await
             .map_err(|_| Code::Unknown)?;
         let change = Change::Relink { conversation, contact, identifiers: identifiers.clone() };
@@ -369,7 +378,7 @@ impl ContactUser {
         if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
             notify_session(&self.state, head.id, link).await?;
         }
-        self.staff.readdress_after_link(&id, summary, &identifiers, held.as_ref()).await?;
+        self.caller.readdress_after_link(&id, summary, &identifiers, held.as_ref()).await?;
         Ok(written)
     }
 }
@@ -390,7 +399,7 @@ impl Caller {
             return Err(Code::OnHold.into());
         }
         let request = ChangeRequest { author: self.audit_name(), id, change };
-        let written = self.router.change_contact(request.clone()).await.map_err(problem)?;
+        let written = self.router.change_contact(request.clone()).await.map_err(directory_problem)?;
         let log = ContactLog { state: &self.state, router: &*self.router, author: &request.author };
         log.record(&request.change, written.contact).await;
         Ok(written)
@@ -398,7 +407,7 @@ impl Caller {
 }
 
 /// The contact of `contact_id` or `through`. Only supervisors may search all contacts.
-async fn selected_contact(user: &ContactUser, params: &Params) -> Result<Option<OpenContact>, Problem> {
+async fn selected_contact(user: &ContactUser, params: &Params) -> Result<Option<ReadableContact>, Problem> {
     let invalid = || Problem::field(Code::MalformedQuery, "contact_id", "`contact_id` must be a contact ID.");
     let id = match (params.text("contact_id"), through_session(params)?) {
         (Some(text), _) => ContactId::parse(text).ok_or_else(invalid)?,

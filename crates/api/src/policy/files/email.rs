@@ -16,8 +16,8 @@ use holdfast_domain::session::event::{EMAIL_FILES_MAX, Notice};
 use holdfast_files::{FileCopy, Upload};
 use holdfast_shard_api::{Principal, Receipt, RequestError};
 
-use super::upload::{checked_file_name, count, drain_body, receive, uploaded_file_id};
-use super::{NewFile, UploadRules, file_store, text_for_staff};
+use super::upload::{checked_file_name, count_rejection, drain_body, receive, uploaded_file_id};
+use super::{NewFile, UploadRules, file_store, stream_without_links};
 use crate::http::meter;
 use crate::http::multipart::{FilePart, Parser};
 use crate::policy::ApiState;
@@ -52,7 +52,7 @@ pub(crate) struct PendingFiles {
     pub notices: Vec<Notice>,
 }
 
-fn misplaced() -> Problem {
+fn misplaced_part_error() -> Problem {
     Problem::malformed(
         "email",
         "The first part must be the text field `email` or `message`, and all others must be files.",
@@ -74,7 +74,7 @@ impl Form {
         }
     }
 
-    fn content(self: Arc<Self>, part: FilePart) -> Body {
+    fn into_body(self: Arc<Self>, part: FilePart) -> Body {
         Body::from_stream(stream::try_unfold((self, part), |(form, mut part)| async move {
             let chunk = form.parser.lock().await.next_chunk(&mut part).await;
             let chunk = chunk.map_err(|problem| problem.detail.into_owned())?;
@@ -114,7 +114,7 @@ impl EmailFiles {
                     },
                 ))
             }
-            _ => Err(misplaced()),
+            _ => Err(misplaced_part_error()),
         }
     }
 
@@ -132,7 +132,7 @@ impl EmailFiles {
     ) -> Result<PendingFiles, Problem> {
         let state = self.form.state.clone();
         let admission = UploadRules::for_service(&state, service, self.is_on_channel);
-        let mut attached = PendingFiles {
+        let mut pending = PendingFiles {
             state,
             principal: principal.clone(),
             session,
@@ -140,30 +140,30 @@ impl EmailFiles {
             uploads: Vec::new(),
             notices: Vec::new(),
         };
-        if let Err(problem) = self.receive_all(&mut attached).await {
-            attached.discard().await;
+        if let Err(problem) = self.receive_all(&mut pending).await {
+            pending.discard().await;
             return Err(problem);
         }
-        Ok(attached)
+        Ok(pending)
     }
 
-    async fn receive_all(&self, attached: &mut PendingFiles) -> Result<(), Problem> {
+    async fn receive_all(&self, pending: &mut PendingFiles) -> Result<(), Problem> {
         while let Some(part) = self.form.next_file().await? {
             let name = part.name().to_owned();
-            attached.add(name, None, self.form.clone().content(part)).await?;
+            pending.add(name, None, self.form.clone().into_body(part)).await?;
         }
         if !self.form.parser.lock().await.text_fields.is_empty() {
-            return Err(misplaced());
+            return Err(misplaced_part_error());
         }
         for (copy, name, bytes) in self.copied_files.clone() {
             // The file leaves the system, so it is cleaned whatever its type.
-            let content = text_for_staff(file_store(&self.form.state)?.clone(), copy, 0, bytes, bytes);
-            attached.add(name, Some(bytes), content).await?;
+            let content = stream_without_links(file_store(&self.form.state)?.clone(), copy, 0, bytes, bytes);
+            pending.add(name, Some(bytes), content).await?;
         }
-        if self.is_chat { Ok(()) } else { self.check(&attached.notices) }
+        if self.is_chat { Ok(()) } else { self.check_email_files(&pending.notices) }
     }
 
-    fn check(&self, notices: &[Notice]) -> Result<(), Problem> {
+    fn check_email_files(&self, notices: &[Notice]) -> Result<(), Problem> {
         let is_picture = |position: &usize| {
             let notice = position.checked_sub(1).and_then(|index| notices.get(index));
             matches!(notice, Some(Notice::File { mime, .. }) if mime.starts_with("image/"))
@@ -189,7 +189,7 @@ impl PendingFiles {
             return Err(Problem::malformed("file", "A message may have at most 32 files."));
         }
         self.receive(name, length, body).await.map_err(|problem| {
-            count(&problem);
+            count_rejection(&problem);
             Problem { field: Some(format!("file.{position}").into()), ..problem }
         })
     }
@@ -231,7 +231,7 @@ impl PendingFiles {
         } else if is_shared == Some(true) {
             for upload in self.uploads {
                 holdfast_metrics::files().accepted_uploads.inc();
-                self.state.runtime.spawn(Box::pin(upload.keep(self.admission.rules.keep)));
+                self.state.runtime.spawn(Box::pin(upload.keep(self.admission.rules.retention_ms)));
             }
         }
     }

@@ -16,7 +16,7 @@ pub(crate) async fn remove_copies(
     file: &SharedFileInfo,
 ) -> Result<(), Problem> {
     for forward in RedactPermit::forwards_of(state, session).await? {
-        if forward.ended_before(file.at) || forward.is_held(state).await? {
+        if forward.ended_before(file.at) || forward.is_on_hold(state).await? {
             continue;
         }
         let scan = match forward.scan().await {
@@ -25,11 +25,11 @@ pub(crate) async fn remove_copies(
         };
         let mut copies = Vec::new();
         let visits = scan.for_each(|event| {
-            let is_sent = event.what.meta().is_none_or(|meta| meta.provider_id.is_none());
+            let is_sent = event.kind.meta().is_none_or(|meta| meta.provider_id.is_none());
             let is_copy = |it: &SharedFileInfo| {
                 it.id.sha256 == file.id.sha256 || is_sent && (&it.name, it.bytes) == (&file.name, file.bytes)
             };
-            copies.extend(SharedFileInfo::of(event).filter(is_copy).map(|copy| (event.seq, copy)));
+            copies.extend(SharedFileInfo::from_event(event).filter(is_copy).map(|copy| (event.seq, copy)));
         });
         visits.await.map_err(unavailable)?;
         let session = forward.session();

@@ -19,7 +19,7 @@ use holdfast_shard_api::{BoxFuture, Principal, RequestError};
 
 use super::restored::reject_deleted;
 use super::serve::truncate_name;
-use super::upload::{NewFile, ReceivedFile, count, receive, submit_notice, uploaded_file_id};
+use super::upload::{NewFile, ReceivedFile, count_rejection, receive, submit_notice, uploaded_file_id};
 use super::{UploadRules, file_store};
 use crate::auth::token::{Claim, SharedFile};
 use crate::policy::ApiState;
@@ -47,7 +47,7 @@ impl FileHost for ChannelFiles {
         let download = download.clone();
         Box::pin(async move {
             let state = state.ok_or_else(|| ImportError::Temporary("the node is stopping".to_owned()))?;
-            import(&state, &download, file).await.map_err(classify)
+            import(&state, &download, file).await.map_err(to_import_error)
         })
     }
 }
@@ -84,14 +84,14 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
         return Err(problem);
     }
     let stored = AttachmentStored {
-        attachment: download.attachment,
+        attachment_seq: download.attachment,
         file_id: file_id.to_string(),
         name: given_name.unwrap_or_else(|| format!("{}.{}", incoming.kind, default_extension(mime))),
         bytes,
         mime: mime.to_owned(),
     };
     let file = NewFile { principal: Principal::from_actor(Actor::System), ..file };
-    report_stored_file(state, &file, stored, upload, admission.rules.keep).await
+    report_stored_file(state, &file, stored, upload, admission.rules.retention_ms).await
 }
 
 /// Reports the stored file to the conversation. If it remains unknown whether the conversation refers to this
@@ -120,7 +120,7 @@ async fn report_stored_file(
     if uploaded_file_id(&event).is_some_and(|id| id.key == upload.copy.key) {
         holdfast_metrics::files().accepted_uploads.inc();
         upload.keep(keep).await;
-    } else if matches!(event.what, EventKind::AttachmentFailed(_))
+    } else if matches!(event.kind, EventKind::AttachmentFailed(_))
         && event.request_id.as_ref() == Some(&file.id)
     {
         upload.discard().await;
@@ -128,8 +128,8 @@ async fn report_stored_file(
     Ok(())
 }
 
-fn classify(problem: Problem) -> ImportError {
-    count(&problem);
+fn to_import_error(problem: Problem) -> ImportError {
+    count_rejection(&problem);
     if let (Code::FileTooLarge, Some(limit)) = (problem.code, problem.limit) {
         return ImportError::TooLarge(limit);
     }

@@ -27,7 +27,7 @@ use holdfast_text::masking::Masks;
 pub use restored::withhold_unidentified;
 use serde::{Deserialize, Serialize};
 pub use serve::{Link, download, link, remove, replay_removal};
-pub(crate) use serve::{SharedFileInfo, text_for_staff};
+pub(crate) use serve::{SharedFileInfo, stream_without_links};
 pub use upload::{NewFile, upload};
 pub(crate) use upload::{upload_with_params, with_upload_announced};
 use utoipa::ToSchema;
@@ -88,7 +88,7 @@ impl UploadRules {
         let configured = service.and_then(|service| service.files.as_ref());
         let mut rules = FileRules::with_defaults(configured, is_on_channel);
         if let Some(files) = &state.files {
-            rules.largest = rules.largest.min(files.backend.max_file_size());
+            rules.max_file_bytes = rules.max_file_bytes.min(files.backend.max_file_size());
         }
         let sent = FilesSent::default();
         let masks = service.map(|service| center.masks_of(service)).unwrap_or_default();
@@ -124,12 +124,12 @@ pub async fn limits(
     let UploadRules { rules, sent, .. } = UploadRules::new(state, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
     Ok(FileLimits {
-        allowed: is_open && state.files.is_some() && rules.count > 0,
-        count: rules.count,
-        largest: rules.largest,
-        together: rules.together,
+        allowed: is_open && state.files.is_some() && rules.max_count > 0,
+        count: rules.max_count,
+        largest: rules.max_file_bytes,
+        together: rules.max_total_bytes,
         types: rules.types,
-        with_agent: rules.with_agent,
+        with_agent: rules.requires_agent,
         sent_count: sent.count,
         sent_bytes: sent.bytes,
     })

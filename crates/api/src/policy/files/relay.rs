@@ -60,7 +60,7 @@ pub async fn forward(state: &Arc<ApiState>, request: Request) -> Result<Response
     let relay = state.file_relay.get().ok_or(Code::NoFileStore)?;
     let mut request = request.map(|body| drained_on_abort(state, body));
     strip_hop_by_hop(request.headers_mut());
-    let mut response = relay.send(request).await.map_err(|why| match why {
+    let mut response = relay.send(request).await.map_err(|error| match error {
         RelayError::NoNode => Code::NoFileStore,
         RelayError::OutcomeUnknown => Code::Unknown,
     })?;
@@ -112,6 +112,6 @@ pub(super) async fn limits_from_node(
         .sign(&Claim::Customer { session, party: *party }, state.runtime.now().plus(FILE_LINK_TTL_MS));
     let request = Request::get(format!("/v1/sessions/{session}/files"))
         .header(header::AUTHORIZATION, format!("Bearer {token}"));
-    let answer = relay.send(request.body(Body::empty()).ok()?).await.ok()?;
-    serde_json::from_slice(&to_bytes(answer.into_body(), REQUEST_BYTES_MAX).await.ok()?).ok()
+    let response = relay.send(request.body(Body::empty()).ok()?).await.ok()?;
+    serde_json::from_slice(&to_bytes(response.into_body(), REQUEST_BYTES_MAX).await.ok()?).ok()
 }

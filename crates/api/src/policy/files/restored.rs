@@ -43,8 +43,8 @@ pub async fn withhold_unidentified(
     if is_in_backup {
         return Ok(());
     }
-    let prints = Fingerprints::new(router);
-    prints.store_unidentified(*session, at).await.map_err(unavailable)
+    let fingerprints = Fingerprints::new(router);
+    fingerprints.store_unidentified(*session, at).await.map_err(unavailable)
 }
 
 /// Fails with `no_file` if the file was, or may have been, deleted.
@@ -58,19 +58,19 @@ pub(super) async fn reject_deleted(
     if router.journals().status().get().restored_at.is_none() && !router.center().has_mailbox() {
         return Ok(());
     }
-    let prints = Fingerprints::new(&**router);
-    let removed = prints.read_redacted(thread).await.map_err(|_| Code::Unknown)?;
-    if prints.compute(&file.sha256_hex()).is_some_and(|it| removed.contains(&it)) {
+    let fingerprints = Fingerprints::new(&**router);
+    let removed = fingerprints.read_redacted(thread).await.map_err(|_| Code::Unknown)?;
+    if fingerprints.compute(&file.sha256_hex()).is_some_and(|it| removed.contains(&it)) {
         return Err(Code::NoFile.into());
     }
-    let deletions = prints.read_unidentified().await.map_err(|_| Code::Unknown)?;
+    let deletions = fingerprints.read_unidentified().await.map_err(|_| Code::Unknown)?;
     if deletions.is_empty() {
         return Ok(());
     }
     let mut deleted_at = None;
     for first in [thread, download.session] {
         for session in
-            successors(Some(first), |it| Some(successor_id(&prints.hasher, *it))).take(THREAD_STEPS_MAX)
+            successors(Some(first), |it| Some(successor_id(&fingerprints.hasher, *it))).take(THREAD_STEPS_MAX)
         {
             deleted_at = deleted_at.max(deletions.get(&session).copied());
         }
@@ -84,5 +84,5 @@ async fn sent_at(state: &ApiState, download: &Download) -> Result<Time, Problem>
     let page =
         state.sessions().page(Principal::from_actor(Actor::System), download.session, before, 1).await?;
     let event = page.events.first().ok_or(Code::Unknown)?;
-    Ok(event.what.meta().and_then(|meta| meta.provider_sent_at).unwrap_or(event.at))
+    Ok(event.kind.meta().and_then(|meta| meta.provider_sent_at).unwrap_or(event.at))
 }

@@ -64,7 +64,7 @@ pub(crate) struct SharedFileInfo {
 }
 
 /// The file that an event shares, if the caller may see the event.
-async fn find(
+async fn find_file(
     state: &ApiState,
     principal: &Principal,
     session: SessionId,
@@ -77,12 +77,12 @@ async fn find(
         page => page?,
     };
     let event = page.events.first().filter(|event| event.seq == seq);
-    event.and_then(|event| SharedFileInfo::of(event)).ok_or_else(|| Code::NoFile.into())
+    event.and_then(|event| SharedFileInfo::from_event(event)).ok_or_else(|| Code::NoFile.into())
 }
 
 impl SharedFileInfo {
-    pub(crate) fn of(event: &Event) -> Option<Self> {
-        let EventKind::Notice(Notice::File { name, bytes, mime, meta, .. }) = &event.what else {
+    pub(crate) fn from_event(event: &Event) -> Option<Self> {
+        let EventKind::Notice(Notice::File { name, bytes, mime, meta, .. }) = &event.kind else {
             return None;
         };
         Some(Self {
@@ -113,8 +113,8 @@ impl SharedFileInfo {
             None => Vec::new(),
         };
         let thread = Some(permit.map_or(session, |it| it.thread()));
-        let print = router.and_then(|it| Fingerprints::new(&**it).compute(&self.id.sha256_hex()));
-        let fingerprints = print.map(|it| it.to_bytes()).unwrap_or_default().into();
+        let fingerprint = router.and_then(|it| Fingerprints::new(&**it).compute(&self.id.sha256_hex()));
+        let fingerprints = fingerprint.map(|it| it.to_bytes()).unwrap_or_default().into();
         Ok(Decision::FileRemoved { session, seq, key: self.id.key, thread, fingerprints, merged })
     }
 }
@@ -133,7 +133,7 @@ async fn is_deleted(
         let found = page
             .events
             .iter()
-            .any(|event| matches!(event.what, EventKind::FileDeleted { file, .. } if file == seq));
+            .any(|event| matches!(event.kind, EventKind::FileDeleted { file_seq: file, .. } if file == seq));
         if found || !page.has_more {
             return Ok(found);
         }
@@ -153,7 +153,7 @@ pub async fn link(
     through: Option<SessionId>,
 ) -> Result<Link, Problem> {
     let files = file_store(state)?;
-    let SharedFileInfo { id, name, bytes, mime, .. } = find(state, &principal, session, seq).await?;
+    let SharedFileInfo { id, name, bytes, mime, .. } = find_file(state, &principal, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
     if is_deleted(state, &principal, session, seq).await? || !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
@@ -182,20 +182,20 @@ pub async fn link(
 
 /// Truncates a file name to fit in a download link, but keeps its extension.
 pub(super) fn truncate_name(name: &str) -> String {
-    const MOST: usize = 400;
-    if name.len() <= MOST {
+    const NAME_BYTES_MAX: usize = 400;
+    if name.len() <= NAME_BYTES_MAX {
         return name.to_owned();
     }
-    let ending =
-        name.rfind('.').map(|at| &name[at..]).filter(|ending| ending.len() <= 16).unwrap_or_default();
-    let mut begin = String::new();
-    for letter in name.chars() {
-        if begin.len() + letter.len_utf8() + ending.len() > MOST {
+    let extension =
+        name.rfind('.').map(|at| &name[at..]).filter(|extension| extension.len() <= 16).unwrap_or_default();
+    let mut stem = String::new();
+    for character in name.chars() {
+        if stem.len() + character.len_utf8() + extension.len() > NAME_BYTES_MAX {
             break;
         }
-        begin.push(letter);
+        stem.push(character);
     }
-    begin + ending
+    stem + extension
 }
 
 /// Serves a file, or a range of it.
@@ -234,18 +234,18 @@ pub async fn download(
     }
     let may_have_links = holdfast_mail::credentials::may_occur_in_type(&file.mime);
     let mut response = Response::new(if may_have_links && file.grant.is_some() {
-        text_for_staff(files.clone(), copy, from, to, file.bytes)
+        stream_without_links(files.clone(), copy, from, to, file.bytes)
     } else {
         Body::from_stream(files.read(copy, from, to))
     });
     if range.is_some() {
         *response.status_mut() = StatusCode::PARTIAL_CONTENT;
         let part = format!("bytes {from}-{}/{}", to - 1, file.bytes);
-        response.headers_mut().insert(header::CONTENT_RANGE, text(&part));
+        response.headers_mut().insert(header::CONTENT_RANGE, header_value(&part));
     }
-    let in_place = is_inline_image(&file.mime) && params.text("download").is_none();
+    let is_inline = is_inline_image(&file.mime) && params.text("download").is_none();
     response.headers_mut().insert(header::CONTENT_LENGTH, HeaderValue::from(to - from));
-    describe(response.headers_mut(), &file, in_place);
+    set_file_headers(response.headers_mut(), &file, is_inline);
     Ok(match file.grant {
         Some(grant) => guard_response(state, *grant, response),
         None => response,
@@ -255,7 +255,7 @@ pub async fn download(
 /// Streams a byte range of a text file, and overwrites private links, such as a customer's resume link. Each
 /// block is read with a margin on both sides to find links that cross the block's boundaries. Otherwise a
 /// caller could reassemble a link by requesting small ranges.
-pub(crate) fn text_for_staff(files: Files, copy: FileCopy, from: u64, to: u64, size: u64) -> Body {
+pub(crate) fn stream_without_links(files: Files, copy: FileCopy, from: u64, to: u64, size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
     Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {
@@ -288,16 +288,16 @@ async fn check_through(state: &ApiState, file: &SharedFile) -> Result<(), Proble
     if still_holds(state, &principal, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
 }
 
-fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
-    headers.insert(header::CONTENT_TYPE, text(content_type(&file.mime)));
-    headers.insert(header::CONTENT_DISPOSITION, text(&content_disposition(&file.name, in_place)));
+fn set_file_headers(headers: &mut HeaderMap, file: &SharedFile, is_inline: bool) {
+    headers.insert(header::CONTENT_TYPE, header_value(content_type(&file.mime)));
+    headers.insert(header::CONTENT_DISPOSITION, header_value(&content_disposition(&file.name, is_inline)));
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));
     // Even if a browser renders the file, the content can neither run scripts nor make requests.
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static("sandbox; default-src 'none'"));
 }
 
-fn text(value: &str) -> HeaderValue {
+fn header_value(value: &str) -> HeaderValue {
     HeaderValue::from_str(value).unwrap_or(HeaderValue::from_static("application/octet-stream"))
 }
 
@@ -315,13 +315,13 @@ fn parse_range(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
 }
 
 /// The `Content-Disposition` header, with the name in ASCII for old clients and in UTF-8 (RFC 6266).
-fn content_disposition(name: &str, in_place: bool) -> String {
-    let how = if in_place { "inline" } else { "attachment" };
-    let plain: String = name
+fn content_disposition(name: &str, is_inline: bool) -> String {
+    let disposition = if is_inline { "inline" } else { "attachment" };
+    let ascii_name: String = name
         .chars()
         .map(|c| if c == ' ' || (c.is_ascii_graphic() && !"\"\\/%".contains(c)) { c } else { '_' })
         .collect();
-    let whole: String = name
+    let encoded_name: String = name
         .bytes()
         .map(|b| {
             if b.is_ascii_alphanumeric() || b"-._~".contains(&b) {
@@ -331,7 +331,7 @@ fn content_disposition(name: &str, in_place: bool) -> String {
             }
         })
         .collect();
-    format!("{how}; filename=\"{plain}\"; filename*=UTF-8''{whole}")
+    format!("{disposition}; filename=\"{ascii_name}\"; filename*=UTF-8''{encoded_name}")
 }
 
 /// Records a file's deletion in the conversation, and then deletes the content and its forwarded copies.
@@ -346,15 +346,15 @@ pub async fn remove(
     id: MessageId,
 ) -> Result<(), Problem> {
     let files = file_store(state)?;
-    let file = find(state, &principal, session, seq).await?;
+    let file = find_file(state, &principal, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
     let decision = Box::pin(file.removal_decision(state, session, seq)).await?;
     // First record the file in the file store's ledger. If this process stops midway, a background sweep
     // finds the entry and checks whether to delete the file.
-    let noted = files.add_to_ledger(copy).await?;
+    let ledger_entry = files.add_to_ledger(copy).await?;
     let request =
-        ActRequest { by: principal.by.clone(), id, known_seq: None, act: Act::RemoveFile { file: seq } };
-    match state.sessions().ask(principal.clone(), session, request).await {
+        ActRequest { by: principal.by.clone(), id, known_seq: None, act: Act::RemoveFile { file_seq: seq } };
+    match state.sessions().act(principal.clone(), session, request).await {
         Ok(_) => {}
         // A stopped conversation accepts no events, but a supervisor may still delete its files.
         Err(RequestError::Rejected(Rejection::Stopped))
@@ -367,7 +367,7 @@ pub async fn remove(
     if let Some(log) = state.decisions.get() {
         log.record(&decision).await;
     }
-    files.delete_or_hide(&noted, state.runtime.now()).await?;
+    files.delete_or_hide(&ledger_entry, state.runtime.now()).await?;
     Box::pin(remove_copies(state, session, &file)).await
 }
 
@@ -380,21 +380,21 @@ pub async fn replay_removal(
     seq: Seq,
 ) -> Result<(), Problem> {
     let Some(files) = &state.files else { return Ok(()) };
-    let is_shared = match find(state, &principal, copy.session, seq).await {
+    let is_shared = match find_file(state, &principal, copy.session, seq).await {
         Ok(file) => file.id.key == copy.key,
         Err(problem) if problem.code == Code::NoFile => false,
         Err(problem) => return Err(problem),
     };
-    let noted = files.add_to_ledger(copy).await?;
+    let ledger_entry = files.add_to_ledger(copy).await?;
     if is_shared {
-        let act = Act::RemoveFile { file: seq };
+        let act = Act::RemoveFile { file_seq: seq };
         let request = ActRequest { by: principal.by.clone(), id: state.random_id(), known_seq: None, act };
-        match state.sessions().ask(principal, copy.session, request).await {
+        match state.sessions().act(principal, copy.session, request).await {
             Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::NoFile)) => {}
             Err(error) => return Err(error.into()),
         }
     }
-    Ok(files.delete_or_hide(&noted, state.runtime.now()).await?)
+    Ok(files.delete_or_hide(&ledger_entry, state.runtime.now()).await?)
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
-use holdfast_config::center::{FileRejection, Scan as Wanted};
+use holdfast_config::center::{FileRejection, ScanPolicy as Wanted};
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
@@ -54,12 +54,18 @@ pub(super) struct ReceivedFile {
 
 impl ReceivedFile {
     pub(super) fn notice(&self, id: FileId, name: String) -> Notice {
-        Notice::File { file: id.to_string(), name, bytes: self.bytes, mime: self.mime.to_owned(), meta: None }
+        Notice::File {
+            file_id: id.to_string(),
+            name,
+            bytes: self.bytes,
+            mime: self.mime.to_owned(),
+            meta: None,
+        }
     }
 }
 
 /// Stores a file and shares it in the conversation. The upload runs to completion even if the request is
-/// canceled. A file of unknown length has at least `at_least` bytes.
+/// canceled. A file of unknown length has at least `min_bytes` bytes.
 ///
 /// # Errors
 /// The file fails a check, or the outcome is unknown. Checks run as early as possible, so a file can be
@@ -67,10 +73,10 @@ impl ReceivedFile {
 pub async fn upload(
     state: &Arc<ApiState>,
     file: NewFile,
-    at_least: u64,
+    min_bytes: u64,
     body: Body,
 ) -> Result<Receipt, Problem> {
-    run(state, file, at_least, false, body).await
+    run_upload(state, file, min_bytes, false, body).await
 }
 
 /// Like [`upload`], but also reads the query parameter `unless_answered`. The value `true` makes the upload
@@ -82,25 +88,25 @@ pub(crate) async fn upload_with_params(
     body: Body,
 ) -> Result<Receipt, Problem> {
     const GUARD: &str = "unless_answered";
-    let is_guarded = params.choice(GUARD, &[("true", true), ("false", false)])? == Some(true);
-    if is_guarded && file.audience != Audience::All {
+    let unless_answered = params.choice(GUARD, &[("true", true), ("false", false)])? == Some(true);
+    if unless_answered && file.audience != Audience::All {
         return Err(Problem::field(Code::Malformed, GUARD, "`unless_answered` requires the audience `all`."));
     }
-    run(state, file, 0, is_guarded, body).await
+    run_upload(state, file, 0, unless_answered, body).await
 }
 
-async fn run(
+async fn run_upload(
     state: &Arc<ApiState>,
     mut file: NewFile,
-    at_least: u64,
-    is_guarded: bool,
+    min_bytes: u64,
+    unless_answered: bool,
     body: Body,
 ) -> Result<Receipt, Problem> {
     let mut body = body.into_data_stream();
-    let (admission, room) = match admit(state, &mut file, at_least).await {
-        Ok((admission, room)) => (UploadRules { unless_answered: is_guarded, ..admission }, room),
+    let (admission, slot) = match admit(state, &mut file, min_bytes).await {
+        Ok((admission, slot)) => (UploadRules { unless_answered, ..admission }, slot),
         Err(problem) => {
-            count(&problem);
+            count_rejection(&problem);
             // A client that is still sending receives the response only if the server keeps reading.
             state.runtime.spawn(Box::pin(drain_body(state.clone(), body)));
             return Err(problem);
@@ -109,16 +115,16 @@ async fn run(
     let (done, result) = oneshot::channel();
     let own = state.clone();
     state.runtime.spawn(Box::pin(async move {
-        let taking = store_and_share(&own, &file, &admission, &mut body);
-        let taken = with_upload_announced(&own, &file.principal, file.session, &file.id, taking).await;
-        match &taken {
+        let storing = store_and_share(&own, &file, &admission, &mut body);
+        let stored = with_upload_announced(&own, &file.principal, file.session, &file.id, storing).await;
+        match &stored {
             Ok(_) => holdfast_metrics::files().accepted_uploads.inc(),
-            Err(problem) => count(problem),
+            Err(problem) => count_rejection(problem),
         }
-        let refused = taken.is_err();
-        let _ = done.send(taken);
-        drop(room);
-        if refused {
+        let is_rejected = stored.is_err();
+        let _ = done.send(stored);
+        drop(slot);
+        if is_rejected {
             drain_body(own, body).await;
         }
     }));
@@ -138,11 +144,11 @@ pub(crate) async fn with_upload_announced<T>(
         return upload.await;
     }
     let report = async |is_running| {
-        let act = Act::UploadStatus { message: message.clone(), is_running };
+        let act = Act::UploadStatus { message_id: message.clone(), is_running };
         let request =
             ActRequest { by: principal.by.clone(), id: MessageId("upload".into()), known_seq: None, act };
         // The message itself gets the same error.
-        drop(state.sessions().ask(principal.clone(), session, request).await);
+        drop(state.sessions().act(principal.clone(), session, request).await);
     };
     loop {
         report(true).await;
@@ -156,7 +162,7 @@ pub(crate) async fn with_upload_announced<T>(
     }
 }
 
-pub(super) fn count(problem: &Problem) {
+pub(super) fn count_rejection(problem: &Problem) {
     holdfast_metrics::files().rejected_uploads.with_label_values(&[problem.code.spec().code]).inc();
 }
 
@@ -172,7 +178,7 @@ pub(super) async fn drain_body(state: Arc<ApiState>, mut body: BodyDataStream) {
 async fn admit(
     state: &Arc<ApiState>,
     file: &mut NewFile,
-    at_least: u64,
+    min_bytes: u64,
 ) -> Result<(UploadRules, Slot), Problem> {
     let files = file_store(state)?;
     file.name = checked_file_name(&file.name)?;
@@ -185,7 +191,7 @@ async fn admit(
         RecordState::Closed => return Err(Code::SessionStopped.into()),
     }
     let admission = UploadRules { is_retry: repeats, ..UploadRules::new(state, &summary) };
-    admission.admit(file, file.length.unwrap_or(at_least))?;
+    admission.admit(file, file.length.unwrap_or(min_bytes))?;
     let slot = files.upload_slots.acquire(file.session, !matches!(file.principal.by, Actor::Party(_)));
     Ok((admission, slot.ok_or_else(|| meter::reject_as_busy("uploads", limits::RESEND_INTERVAL_MS))?))
 }
@@ -194,12 +200,12 @@ async fn admit(
 /// some apps send such paths for photos. These checks protect clients that save a download under this name.
 /// The server never uses the name as a path.
 pub(super) fn checked_file_name(name: &str) -> Result<String, Problem> {
-    const BETWEEN: [char; 2] = ['/', '\\'];
-    if name.split(BETWEEN).any(|part| part.trim() == "..") {
+    const SEPARATORS: [char; 2] = ['/', '\\'];
+    if name.split(SEPARATORS).any(|part| part.trim() == "..") {
         let detail = "The file name is a path that contains `..`. Send only the name, such as `photo.png`.";
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
-    let last = name.rsplit(BETWEEN).next().filter(|_| name.trim_start().starts_with(BETWEEN));
+    let last = name.rsplit(SEPARATORS).next().filter(|_| name.trim_start().starts_with(SEPARATORS));
     let name = last.unwrap_or(name);
     if name.trim().is_empty() || name.chars().count() > limits::NAME_CHARS {
         let detail = format!("The file name must have 1 to {} characters.", limits::NAME_CHARS);
@@ -269,13 +275,13 @@ async fn share_upload(
     match &submitted {
         // A background task marks the copy as kept, so that the response need not wait.
         Ok(receipt) if !receipt.is_duplicate => {
-            state.runtime.spawn(Box::pin(upload.keep(admission.rules.keep)))
+            state.runtime.spawn(Box::pin(upload.keep(admission.rules.retention_ms)))
         }
         // An event with this message id already exists. Usually an earlier upload created the event, and this
         // copy is not needed. After a failover, however, the event may come from this request's own first
         // attempt. Keep this copy if the event names it.
         Ok(receipt) => match event_refers_to(state, file, receipt.seq, id).await {
-            Some(true) => upload.keep(admission.rules.keep).await,
+            Some(true) => upload.keep(admission.rules.retention_ms).await,
             Some(false) => upload.discard().await,
             None => {}
         },
@@ -300,7 +306,7 @@ pub(super) async fn receive(
     let mut scan = VirusScan::begin(files, admission.rules.scan).await?;
     let mut hash = Context::new(&SHA256);
     let mut bytes = 0;
-    let mut head = TypeDetector::default();
+    let mut detector = TypeDetector::default();
     let is_from_customer = admission.is_from_channel || matches!(file.principal.by, Actor::Party(_));
     // Staff send invoices, whose account number must reach the customer.
     let masks = admission.masks.clone();
@@ -312,13 +318,13 @@ pub(super) async fn receive(
         if let Some(part) = &part {
             bytes += part.len() as u64;
             admission.admit(file, bytes)?;
-            head.inspect(part, file, admission)?;
+            detector.inspect(part, file, admission)?;
             scan.feed(part).await?;
         }
         if is_complete || bytes >= limits::FILE_SNIFF_BYTES as u64 {
-            head.is_text.get_or_insert_with(|| head.detector.is_text(&file.name));
+            detector.is_text.get_or_insert_with(|| detector.detector.is_text(&file.name));
         }
-        let masked = buffer.push(state, part, head.is_text).await?;
+        let masked = buffer.push(state, part, detector.is_text).await?;
         if !masked.is_empty() {
             hash.update(&masked);
             upload.write(masked).await?;
@@ -330,12 +336,12 @@ pub(super) async fn receive(
     if file.length.is_some_and(|length| length != bytes) {
         return Err(Code::UploadIncomplete.into());
     }
-    let mime = head.mime(file, admission)?;
+    let mime = detector.mime(file, admission)?;
     let scanned = scan.finish(state).await?;
     upload.finish().await?;
     let mut sha256 = [0; 32];
     sha256.copy_from_slice(hash.finish().as_ref());
-    let received = ReceivedFile { bytes, mime, sha256, scanned, first_bytes: head.start };
+    let received = ReceivedFile { bytes, mime, sha256, scanned, first_bytes: detector.first_bytes };
     // Staff uploads skip the content check, so that staff can forward files that they received elsewhere.
     if is_from_customer {
         contents::check_container(state, upload.copy, &file.name, &received, &admission.rules).await?;
@@ -348,14 +354,14 @@ struct TypeDetector {
     detector: Detector,
     mime: Option<&'static str>,
     is_text: Option<bool>,
-    start: Vec<u8>,
+    first_bytes: Vec<u8>,
 }
 
 impl TypeDetector {
     /// Inspects the next chunk. Rejects the file as soon as its type is known and is not allowed.
     fn inspect(&mut self, part: &[u8], file: &NewFile, admission: &UploadRules) -> Result<(), Problem> {
         self.detector.push(part);
-        self.start.extend(part.iter().take(Contents::SNIFF_BYTES - self.start.len()));
+        self.first_bytes.extend(part.iter().take(Contents::SNIFF_BYTES - self.first_bytes.len()));
         if self.detector.has_enough() {
             self.mime(file, admission)?;
         }
@@ -382,24 +388,26 @@ async fn next_chunk(state: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<
 /// The virus scan of one upload, under the service's scan policy.
 pub(super) struct VirusScan {
     scan: Option<Scan>,
-    must: bool,
+    is_required: bool,
 }
 
 impl VirusScan {
-    pub(super) async fn begin(files: &Files, wanted: Option<Wanted>) -> Result<Self, Problem> {
-        let must = match wanted {
-            Some(Wanted::Off) => return Ok(Self { scan: None, must: false }),
+    pub(super) async fn begin(files: &Files, policy: Option<Wanted>) -> Result<Self, Problem> {
+        let is_required = match policy {
+            Some(Wanted::Off) => return Ok(Self { scan: None, is_required: false }),
             Some(Wanted::Required) => true,
             Some(Wanted::BestEffort) => false,
             None => files.scanner.is_some(),
         };
-        let mut scanned = Self { scan: None, must };
+        let mut scanned = Self { scan: None, is_required };
         match &files.scanner {
             Some(scanner) => match scanner.begin().await {
                 Ok(scan) => scanned.scan = Some(scan),
-                Err(away) => scanned.on_unavailable(&away)?,
+                Err(error) => scanned.on_unavailable(&error)?,
             },
-            None if must => scanned.on_unavailable(&ScannerUnavailable("files.scanner is not set".into()))?,
+            None if is_required => {
+                scanned.on_unavailable(&ScannerUnavailable("files.scanner is not set".into()))?
+            }
             None => {}
         }
         Ok(scanned)
@@ -410,14 +418,14 @@ impl VirusScan {
         self.scan = None;
         tracing::warn!(error = %why, "the virus scanner is unavailable");
         holdfast_metrics::files().scanner_unavailable.inc();
-        if self.must { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
+        if self.is_required { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
     }
 
     pub(super) async fn feed(&mut self, part: &[u8]) -> Result<(), Problem> {
         let Some(scan) = &mut self.scan else { return Ok(()) };
         match scan.send(part).await {
             Ok(()) => Ok(()),
-            Err(away) => self.on_unavailable(&away),
+            Err(error) => self.on_unavailable(&error),
         }
     }
 
@@ -438,9 +446,9 @@ impl VirusScan {
                 tracing::warn!(why = %limit, "a file was not scanned: it exceeds a limit in clamd.conf");
                 let detail = "This file is too large or too complex to be scanned for viruses.";
                 let rejected = Problem { detail: detail.into(), ..Code::FileTooLarge.into() };
-                if self.must { Err(rejected) } else { Ok(false) }
+                if self.is_required { Err(rejected) } else { Ok(false) }
             }
-            Err(away) => self.on_unavailable(&away).map(|()| false),
+            Err(error) => self.on_unavailable(&error).map(|()| false),
         }
     }
 }
@@ -452,9 +460,9 @@ pub(super) async fn submit_notice(
     file: &NewFile,
     request: ActRequest,
 ) -> Result<Receipt, RequestError> {
-    let mut tries = 0;
+    let mut attempts = 0;
     loop {
-        let submitted = state.sessions().ask(file.principal.clone(), file.session, request.clone()).await;
+        let submitted = state.sessions().act(file.principal.clone(), file.session, request.clone()).await;
         let pause = match &submitted {
             Err(
                 RequestError::Rejected(Rejection::TooFast { retry_ms }) | RequestError::Busy { retry_ms },
@@ -462,8 +470,8 @@ pub(super) async fn submit_notice(
             Err(RequestError::Unknown | RequestError::Closing) => limits::RESEND_INTERVAL_MS,
             _ => return submitted,
         };
-        tries += 1;
-        if tries >= limits::FILE_ATTACH_ATTEMPTS {
+        attempts += 1;
+        if attempts >= limits::FILE_ATTACH_ATTEMPTS {
             return submitted;
         }
         state.runtime.sleep(Duration::from_millis(pause)).await;
@@ -479,8 +487,8 @@ async fn event_refers_to(state: &Arc<ApiState>, file: &NewFile, seq: Seq, id: Fi
 }
 
 pub(super) fn uploaded_file_id(event: &Event) -> Option<FileId> {
-    match &event.what {
-        EventKind::Notice(Notice::File { file, .. }) => FileId::parse(file),
+    match &event.kind {
+        EventKind::Notice(Notice::File { file_id: file, .. }) => FileId::parse(file),
         _ => None,
     }
 }

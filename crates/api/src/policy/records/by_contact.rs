@@ -23,8 +23,8 @@ use crate::policy::{Permission, Rights};
 /// The first parts of a query that are looked up among the contacts.
 const QUERY_PARTS_MAX: usize = 6;
 /// The conversations that the matching contacts add to one part: of each contact, and together.
-const SESSIONS_PER_PART_MAX: usize = 1_000;
-const PER_PART_MAX: usize = 2_000;
+const SESSIONS_PER_CONTACT_MAX: usize = 1_000;
+const PART_SESSIONS_MAX: usize = 2_000;
 
 /// The first words, phrases and numbers of a query, as terms for contacts.
 pub fn contact_terms(center: &Center, text: &str) -> Vec<SearchTerm> {
@@ -45,14 +45,14 @@ pub async fn linked_sessions(
     let Some(kind) = IdentifierKind::for_attribute(key) else { return Ok(found) };
     let mut identifiers = typed_identifiers(center, Some(kind), value);
     // Earlier releases joined strangers under a placeholder.
-    identifiers.retain(|one| policy.is_identifying(key, &one.value));
+    identifiers.retain(|identifier| policy.is_identifying(key, &identifier.value));
     let contacts = if kind == IdentifierKind::Phone && policy.is_identifying(key, &value.form_decoded) {
         reader.search_phone(&identifiers, &value.literal, Some(units)).await
     } else {
         reader.search(&identifiers, None, Some(units)).await
     };
     for contact in contacts.map_err(unavailable)? {
-        let limit = PER_PART_MAX.saturating_sub(found.len());
+        let limit = PART_SESSIONS_MAX.saturating_sub(found.len());
         found.extend(reader.listed_sessions(&contact, units, limit).await.map_err(unavailable)?);
     }
     Ok(found)
@@ -82,7 +82,7 @@ impl TextQuery {
         let contacts = reader.matching_any(&self.terms, Some(units)).await.map_err(unavailable)?;
         let mut reads = Vec::new();
         for contact in &contacts {
-            reads.push(reader.listed_sessions(contact, units, SESSIONS_PER_PART_MAX));
+            reads.push(reader.listed_sessions(contact, units, SESSIONS_PER_CONTACT_MAX));
         }
         let mut by_part: BTreeMap<usize, Vec<Id>> = BTreeMap::new();
         let histories = try_join_all(reads).await.map_err(unavailable)?;
@@ -91,7 +91,7 @@ impl TextQuery {
                 by_part.entry(part).or_default().extend(sessions.iter().map(|(_, session)| session.0));
             }
         }
-        by_part.values_mut().for_each(|ids| ids.truncate(PER_PART_MAX));
+        by_part.values_mut().for_each(|ids| ids.truncate(PART_SESSIONS_MAX));
         Ok(self.query.with_forced_matches(by_part))
     }
 
@@ -108,14 +108,14 @@ impl TextQuery {
         Ok(self.query.with_forced_matches(parts.into_iter().map(|part| (part, vec![session.0]))))
     }
 
-    /// Like [`Self::for_session`], but without reads if `searched` found the hit by its text alone.
+    /// Like [`Self::for_session`], but without reads if `index_query` found the hit by its text alone.
     pub async fn for_hit(
         &self,
         reader: &ContactReader,
-        searched: &Query,
+        index_query: &Query,
         session: SessionId,
     ) -> Result<Query, Problem> {
-        if searched.has_forced_match(&session.0) {
+        if index_query.has_forced_match(&session.0) {
             self.for_session(reader, session).await
         } else {
             Ok(self.query.clone())

@@ -25,7 +25,7 @@ use super::list::RecordList;
 use crate::http::Params;
 use crate::policy::contacts::errors::unavailable;
 
-const NAME: &str = "changed_since";
+const SINCE_PARAM: &str = "changed_since";
 
 /// Parameters that select another list.
 const INCOMPATIBLE_PARAMS: [&str; 6] = ["q", "channel", "tag", "missed_deadline", "contact_id", "through"];
@@ -60,7 +60,7 @@ impl FeedPosition {
     /// Where a request continues, which must not be before the feed's `start`. As in other lists, an invalid
     /// cursor is ignored.
     fn from_params(params: &Params, start: Time, now: Time) -> Result<Self, Problem> {
-        let since = params.time(NAME)?.unwrap_or(now);
+        let since = params.time(SINCE_PARAM)?.unwrap_or(now);
         let until = now.plus(1);
         let resumed = params.text("cursor").map(Self::parse);
         if matches!(resumed, Some(None)) {
@@ -69,7 +69,7 @@ impl FeedPosition {
         let position = resumed.flatten().unwrap_or(Self { until, at: since, passed_rows: 0 });
         if position.at < start {
             let detail = format!("Changes are available from {} on.", Moment(start));
-            return Err(Problem::field(Code::ChangesExpired, NAME, detail));
+            return Err(Problem::field(Code::ChangesExpired, SINCE_PARAM, detail));
         }
         Ok(Self { until: position.until.min(until), ..position })
     }
@@ -109,12 +109,12 @@ impl FeedPosition {
         let mut scan = FeedScan::new(self.at, self.until);
         let mut found = ChangedSessions::default();
         let first = self.at;
-        let mut repeated = self.passed_rows;
+        let mut rows_to_skip = self.passed_rows;
         for _ in 0..FEED_READS_MAX {
             for change in scan.next(rows, ROWS_PER_READ).await.map_err(unavailable)? {
                 let at = change.at;
-                if at == first && repeated > 0 {
-                    repeated -= 1;
+                if at == first && rows_to_skip > 0 {
+                    rows_to_skip -= 1;
                     continue;
                 }
                 if units.contains(&change.unit) && !found.add(change, limit) {
@@ -133,18 +133,18 @@ impl FeedPosition {
 #[derive(Default)]
 struct ChangedSessions {
     changes: Vec<(SessionId, Change)>,
-    places: BTreeMap<SessionId, usize>,
+    indexes: BTreeMap<SessionId, usize>,
 }
 
 impl ChangedSessions {
     /// Returns false if the change belongs on the next page.
     fn add(&mut self, change: Change, limit: usize) -> bool {
         let Subject::Journal(JournalId::Session(id)) = change.subject else { return true };
-        match self.places.entry(id) {
-            Entry::Occupied(place) => self.changes[*place.get()].1.merge(change),
+        match self.indexes.entry(id) {
+            Entry::Occupied(entry) => self.changes[*entry.get()].1.merge(change),
             Entry::Vacant(_) if self.changes.len() >= limit => return false,
-            Entry::Vacant(place) => {
-                place.insert(self.changes.len());
+            Entry::Vacant(entry) => {
+                entry.insert(self.changes.len());
                 self.changes.push((id, change));
             }
         }
@@ -153,7 +153,7 @@ impl ChangedSessions {
 }
 
 pub(crate) fn is_requested(params: &Params) -> bool {
-    params.text(NAME).is_some()
+    params.text(SINCE_PARAM).is_some()
 }
 
 /// One page. The query's filters apply to each conversation's current head.
@@ -172,7 +172,7 @@ pub async fn list(
     let changes = position.advance(&*journals.rows(), &principal.units, limit).await?;
     let (erased, changed): (Vec<_>, Vec<_>) =
         changes.into_iter().partition(|(_, change)| change.state == ChangeState::Erased);
-    let mut page = heads(router, &changed).await?;
+    let mut page = read_heads(router, &changed).await?;
     page.heads.retain(|(_, head)| record_matches(query, principal, head));
     let stamps = link_page(router, &mut page).await?;
     let records = page
@@ -202,8 +202,8 @@ pub(crate) fn reject_combinations(params: &Params) -> Result<(), Problem> {
     other.map_or(Ok(()), |other| {
         Err(Problem::field(
             Code::MalformedQuery,
-            NAME,
-            format!("`{NAME}` cannot be combined with `{other}`."),
+            SINCE_PARAM,
+            format!("`{SINCE_PARAM}` cannot be combined with `{other}`."),
         ))
     })
 }
@@ -221,7 +221,10 @@ async fn feed_start(router: &dyn StaffRouter, now: Time) -> Result<Time, Problem
 }
 
 /// The stored heads. Messages alone do not rewrite a head, so each takes its change's seq if that is higher.
-async fn heads(router: &dyn StaffRouter, changed: &[(SessionId, Change)]) -> Result<RecordPage, Problem> {
+async fn read_heads(
+    router: &dyn StaffRouter,
+    changed: &[(SessionId, Change)],
+) -> Result<RecordPage, Problem> {
     let reader = router.contacts();
     let mut page = RecordPage::default();
     for chunk in changed.chunks(CONCURRENT_HEAD_READS) {

@@ -13,7 +13,7 @@ use holdfast_history::records::matches as record_matches;
 use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use holdfast_store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 
-use super::scan::readable;
+use super::scan::skip_unreadable;
 use crate::http::Params;
 use crate::policy::contacts::errors::unavailable;
 use crate::policy::contacts::find_contact;
@@ -76,7 +76,7 @@ async fn add_from_userdata(router: &dyn StaffRouter, head: &mut Head) -> Result<
     if head.contact_id.is_none() || is_known("email") || is_known("mail") {
         return Ok(());
     }
-    let Some(scan) = readable(router.journals().scan(head.id).await)? else { return Ok(()) };
+    let Some(scan) = skip_unreadable(router.journals().scan(head.id).await)? else { return Ok(()) };
     let mut late = scan.state.identifying_attributes();
     late.retain(|key, value| !is_known(key) && policy.is_identifying(key, value));
     head.contact_attributes.extend(late);

@@ -22,8 +22,8 @@ use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
 
 use self::by_contact::{TextQuery, linked_sessions};
 use self::contact_links::{add_late_identifiers, link_page, listed_contact, records_of};
-use self::scan::{excerpts, has_missed, readable};
-use super::audit::outcome;
+use self::scan::{excerpts, has_missed, skip_unreadable};
+use super::audit::outcome_of;
 use super::contacts::errors::unavailable;
 use super::contacts::find_contact;
 use super::search::contact_entries;
@@ -68,23 +68,23 @@ impl Caller {
         &self,
         params: &Params,
         filters: &RecordQuery,
-        usage: ListPurpose,
+        purpose: ListPurpose,
     ) -> Result<RecordScope, Problem> {
-        let scope = self.scope(params, filters).await;
+        let scope = self.resolve_scope(params, filters).await;
         let event = |action| self.audit_event(action).detail(self.principal.units.join(","));
-        match usage {
+        match purpose {
             ListPurpose::List => {
-                self.state.audit_entry(Class::Access, &event("record_list"), outcome(&scope))
+                self.state.audit_entry(Class::Access, &event("record_list"), outcome_of(&scope))
             }
             ListPurpose::Search => self.state.audit_access(&event("record_search"), scope.is_ok()),
             ListPurpose::Changes => {
-                self.state.audit_hourly(&self.audit_event("record_changes_read"), outcome(&scope))
+                self.state.audit_hourly(&self.audit_event("record_changes_read"), outcome_of(&scope))
             }
         }
         scope
     }
 
-    async fn scope(&self, params: &Params, filters: &RecordQuery) -> Result<RecordScope, Problem> {
+    async fn resolve_scope(&self, params: &Params, filters: &RecordQuery) -> Result<RecordScope, Problem> {
         let rights = self.rights();
         let caller = self.clone();
         let related = access_through(&self.state, &*self.router, self, through_session(params)?).await?;
@@ -258,7 +258,7 @@ impl RecordScope {
         if self.head_of_hit(&RecordQuery::default(), session).await?.is_none() {
             return Ok(None);
         }
-        readable(self.router().journals().scan(session).await)
+        skip_unreadable(self.router().journals().scan(session).await)
     }
 
     /// Where a query matches the text of a hit that the caller may read.
@@ -266,9 +266,9 @@ impl RecordScope {
         &self,
         head: &Head,
         text: &TextQuery,
-        searched: &Query,
+        index_query: &Query,
     ) -> Result<Option<Excerpts>, Problem> {
-        let query = text.for_hit(&self.router().contacts(), searched, head.id).await?;
+        let query = text.for_hit(&self.router().contacts(), index_query, head.id).await?;
         excerpts(self.router(), &self.principal, head.id, &query).await
     }
 }

@@ -16,14 +16,15 @@ pub async fn has_missed(
     session: SessionId,
     kind: DeadlineKind,
 ) -> Result<bool, Problem> {
-    let Some(scan) = readable(router.journals().scan(session).await)? else { return Ok(false) };
-    let is_it = |event: &Event| matches!(&event.what, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
+    let Some(scan) = skip_unreadable(router.journals().scan(session).await)? else { return Ok(false) };
+    let is_match =
+        |event: &Event| matches!(&event.kind, EventKind::ReplyDeadlineMissed(it) if it.kind == kind);
     let mut has_missed = false;
-    readable(scan.for_each(|event| has_missed |= is_it(event)).await.map(Some))?;
+    skip_unreadable(scan.for_each(|event| has_missed |= is_match(event)).await.map(Some))?;
     Ok(has_missed)
 }
 
-pub(crate) fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
+pub(crate) fn skip_unreadable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
     match read {
         Ok(found) => Ok(found),
         // One damaged conversation must not fail every search that it matches.
@@ -41,7 +42,7 @@ pub async fn excerpts(
 ) -> Result<Option<Excerpts>, Problem> {
     // Unlike a request to its owner, a scan does not load a dormant conversation into memory.
     let source = router.journals();
-    let Some(scan) = readable(source.scan(session).await)? else { return Ok(None) };
+    let Some(scan) = skip_unreadable(source.scan(session).await)? else { return Ok(None) };
     let is_in_unit = principal.units.iter().any(|unit| unit == scan.state.unit());
     let reader = scan.state.reader_with_center(
         &source.center(),
@@ -50,5 +51,5 @@ pub async fn excerpts(
     );
     // A match would reveal what is masked for a bot.
     let Some(reader) = reader.ok().filter(|reader| is_in_unit && !reader.is_bot()) else { return Ok(None) };
-    readable(scan_excerpts(&*source, &scan, reader, query.clone()).await)
+    skip_unreadable(scan_excerpts(&*source, &scan, reader, query.clone()).await)
 }

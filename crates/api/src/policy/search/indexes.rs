@@ -27,7 +27,7 @@ pub trait SearchPeers: Send + Sync + 'static {
     fn connected_nodes(&self) -> Vec<String>;
 
     /// The result of [`Indexes::serve_peer`] on that node.
-    fn call(&self, node: &str, request: Bytes, within: Duration) -> BoxFuture<Option<Bytes>>;
+    fn call(&self, node: &str, request: Bytes, time_limit: Duration) -> BoxFuture<Option<Bytes>>;
 }
 
 /// Sent between nodes as JSON.
@@ -82,8 +82,8 @@ impl Indexes {
                 Status::Unavailable => PeerResponse::Unavailable,
             },
             PeerRequest::Search(search) => match self.admit(runtime).await {
-                Ok(_turn) => {
-                    self.search_here(&search).await.map_or(PeerResponse::Unavailable, PeerResponse::Found)
+                Ok(_permit) => {
+                    self.search_local(&search).await.map_or(PeerResponse::Unavailable, PeerResponse::Found)
                 }
                 Err(_) => PeerResponse::Busy,
             },
@@ -102,7 +102,7 @@ impl Indexes {
 
     pub(super) async fn find(&self, search: &Search) -> Result<SearchResult, Problem> {
         if self.status() == Status::Complete
-            && let Some(found) = self.search_here(search).await
+            && let Some(found) = self.search_local(search).await
         {
             return Ok(found);
         }
@@ -128,7 +128,7 @@ impl Indexes {
                 rebuilding = rebuilding.or(Some(node));
             }
         }
-        if let Some(found) = self.search_here(search).await {
+        if let Some(found) = self.search_local(search).await {
             return Ok(found);
         }
         let Some(node) = rebuilding else { return Err(error.into()) };
@@ -145,7 +145,7 @@ impl Indexes {
         self.local.get().map_or(Status::Unavailable, Indexer::status)
     }
 
-    async fn search_here(&self, search: &Search) -> Option<SearchResult> {
+    async fn search_local(&self, search: &Search) -> Option<SearchResult> {
         match self.local.get()?.search(search.clone()).await {
             Ok(found) => Some(found),
             Err(SearchError::Unavailable) => None,
@@ -162,11 +162,11 @@ impl Indexes {
     }
 
     /// A peer that does not respond, or that rejects the request, has no index as far as this node knows.
-    async fn call_peer(&self, node: &str, request: &PeerRequest, within: Duration) -> PeerResponse {
+    async fn call_peer(&self, node: &str, request: &PeerRequest, time_limit: Duration) -> PeerResponse {
         let (Some(peers), Ok(request)) = (self.peers.get(), serde_json::to_vec(request)) else {
             return PeerResponse::Unavailable;
         };
-        let response = peers.call(node, request.into(), within).await;
+        let response = peers.call(node, request.into(), time_limit).await;
         response.and_then(|bytes| serde_json::from_slice(&bytes).ok()).unwrap_or(PeerResponse::Unavailable)
     }
 }

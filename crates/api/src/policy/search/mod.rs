@@ -28,7 +28,7 @@ const CONTACT_ENTRIES_MAX: usize = 10_000;
 const CONTACT_PAGES_MAX: usize = 200;
 
 /// One page of checked hits.
-pub(crate) struct Results<T> {
+pub(crate) struct HitPage<T> {
     pub entries: Vec<T>,
     pub cursor: Option<String>,
     pub coverage: Coverage,
@@ -44,17 +44,17 @@ pub(crate) struct Coverage {
 }
 
 /// Runs a search within the node's concurrency limit. `check` turns a hit into an entry, or drops it.
-pub(crate) async fn run<T, F>(
+pub(crate) async fn run_search<T, F>(
     state: &ApiState,
     search: ScopedSearch,
     check: impl Fn(Id) -> F,
-) -> Result<Results<T>, Problem>
+) -> Result<HitPage<T>, Problem>
 where
     F: Future<Output = Result<Option<T>, Problem>>,
 {
-    let _turn = state.indexes.admit(&*state.runtime).await?;
+    let _permit = state.indexes.admit(&*state.runtime).await?;
     let mut search = search.into_inner();
-    let mut results = Results { entries: Vec::new(), cursor: None, coverage: Coverage::default() };
+    let mut results = HitPage { entries: Vec::new(), cursor: None, coverage: Coverage::default() };
     let limit = search.request.limit;
     let mut dropped = 0;
     for _ in 0..SEARCH_ROUNDS_MAX {

@@ -18,7 +18,7 @@ use crate::http::limiter::Limiter;
 use crate::policy::ClientAddress;
 use crate::policy::files::relay;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::routes::staff::knowledge::problem;
+use crate::routes::staff::knowledge::to_problem;
 
 const QUERY_CHARS_MAX: usize = 200;
 const ARTICLES_MAX: usize = 5;
@@ -90,10 +90,10 @@ async fn search_articles(
     let language =
         params.text("language").and_then(holdfast_text::language::normalize_tag).unwrap_or_default();
     let scope = Scope { unit: Some(service.unit.clone()), service: Some(name), language, ..Scope::default() };
-    let library = state.knowledge.get().ok_or(Code::Closing)?.library().await.map_err(problem)?;
-    let turn = SEARCH_LIMITER.admit(&*state.runtime).await?;
+    let library = state.knowledge.get().ok_or(Code::Closing)?.library().await.map_err(to_problem)?;
+    let permit = SEARCH_LIMITER.admit(&*state.runtime).await?;
     let search = move || {
-        let _turn = turn;
+        let _permit = permit;
         let query = Query {
             text: &text,
             scope: &scope,
@@ -103,6 +103,6 @@ async fn search_articles(
         };
         library.index.search(&query).map(|hits| hits.iter().map(ArticleShown::from).collect())
     };
-    let articles = state.run_blocking(search).await?.map_err(problem)?;
+    let articles = state.run_blocking(search).await?.map_err(to_problem)?;
     Ok(Json(ArticlesShown { articles }).into_response())
 }

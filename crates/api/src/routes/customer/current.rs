@@ -13,7 +13,7 @@ use holdfast_base::types::SessionId;
 use holdfast_config::center::find_by_typed_name;
 use holdfast_shard_api::Receipt;
 
-use super::sessions::{entered, stays_open, unknown_service};
+use super::sessions::{entry_response, stays_open, unknown_service};
 use crate::auth::identity;
 use crate::http::Body;
 use crate::policy::files::relay;
@@ -99,7 +99,7 @@ async fn current(
     let Some((session, seq)) = found else { return Ok(StatusCode::NO_CONTENT.into_response()) };
     let receipt =
         Receipt { seq, at: state.runtime.now(), is_duplicate: true, added_party: None, masked_count: 0 };
-    Ok(entered(&state, session, &receipt, stays_open(&center, service)))
+    Ok(entry_response(&state, session, &receipt, stays_open(&center, service)))
 }
 
 /// List a signed-in customer's chats
@@ -126,7 +126,7 @@ async fn earlier(
     let chats =
         state.earlier_chats(name, service, &subject, None).await?.into_iter().map(|chat| EarlierChat {
             session: chat.head.id.to_string(),
-            started_at: Moment(chat.head.started),
+            started_at: Moment(chat.head.started_at),
             open: chat.head.closed_at.is_none(),
             preview: chat.preview,
         });

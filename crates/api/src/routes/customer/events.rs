@@ -56,5 +56,5 @@ async fn transcript(
         is_staff: false,
     };
     state.audit(format!("party:{}", caller.party.0), "transcript_read", caller.session.to_string(), true);
-    transcript::respond(state.0, reader, transcript::format(&headers, &params)?).await
+    transcript::respond(state.0, reader, transcript::requested_format(&headers, &params)?).await
 }

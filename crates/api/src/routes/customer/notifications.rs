@@ -24,7 +24,7 @@ use crate::policy::{ApiState, Customer, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
 const RESUMED_TOKEN_TTL_MS: u64 = 7 * 24 * 3_600_000;
-const DEVICE_BYTES: usize = 64;
+const DEVICE_BYTES_MAX: usize = 64;
 
 pub(super) fn routes() -> Routes {
     handlers![register_device, remove_device, resume, unsubscribe, unsubscribe_page]
@@ -80,7 +80,8 @@ impl<S: Send + Sync> FromRequestParts<S> for DevicePath {
         let params = RawPathParams::from_request_parts(parts, state).await.ok();
         let device = params.iter().flatten().find(|(key, _)| *key == "device").map(|(_, device)| device);
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
-        let valid = device.filter(|device| device.len() <= DEVICE_BYTES && device.bytes().all(is_allowed));
+        let valid =
+            device.filter(|device| device.len() <= DEVICE_BYTES_MAX && device.bytes().all(is_allowed));
         let detail = "The device name must be up to 64 letters, digits, `-`, `_` and `.`.";
         valid.map(|device| Self(device.to_owned())).ok_or_else(|| Problem::malformed("device", detail))
     }
@@ -96,7 +97,7 @@ async fn remove_device(
     caller: Customer,
     DevicePath(device): DevicePath,
 ) -> Result<StatusCode, Problem> {
-    remove(&state, caller.session, caller.party, TargetKind::Push, Some(device)).await
+    remove_target(&state, caller.session, caller.party, TargetKind::Push, Some(device)).await
 }
 
 /// Exchange the token of a resume link for a customer token
@@ -131,7 +132,7 @@ pub(super) async fn resumed_token(
     party: PartyId,
     presented: &Claim,
 ) -> Result<Response, Problem> {
-    let summary = state.sessions().summary(customer(party), session).await?;
+    let summary = state.sessions().summary(customer_principal(party), session).await?;
     let claim = if let Claim::Emailed { address, .. } = *presented {
         check_recipient(&summary, address)?;
         Claim::Emailed { session, party, address, purpose: Purpose::Resumed }
@@ -173,7 +174,7 @@ async fn unsubscribe(
             checked => checked?,
         }
     }
-    remove(&state, session, party, TargetKind::Email, None).await
+    remove_target(&state, session, party, TargetKind::Email, None).await
 }
 
 /// Open the page that stops resume emails
@@ -191,7 +192,7 @@ async fn unsubscribe_page(
     params: Params,
 ) -> Result<Redirect, Problem> {
     let (party, token, _) = verify_unsubscribe_token(&state, session, &params)?;
-    let service = state.sessions().summary(customer(party), session).await?.head.service;
+    let service = state.sessions().summary(customer_principal(party), session).await?.head.service;
     let service: String = form_urlencoded::byte_serialize(service.as_bytes()).collect();
     // Relative, so that it keeps a prefix that a proxy adds.
     Ok(Redirect::to(&format!("../../../chat?service={service}#session={session}&unsubscribe={token}")))
@@ -200,7 +201,7 @@ async fn unsubscribe_page(
 /// The party that a valid unsubscribe token names, the token, and the hash of its recipient's address.
 fn verify_unsubscribe_token<'a>(
     state: &ApiState,
-    addressed: SessionId,
+    path_session: SessionId,
     params: &'a Params,
 ) -> Result<(PartyId, &'a str, Option<u64>), Problem> {
     let token = params.text("token").ok_or(Code::TokenMissing)?;
@@ -211,17 +212,17 @@ fn verify_unsubscribe_token<'a>(
         }
         _ => return Err(Code::TokenInvalid.into()),
     };
-    if session == addressed { Ok((party, token, address)) } else { Err(Code::WrongSession.into()) }
+    if session == path_session { Ok((party, token, address)) } else { Err(Code::WrongSession.into()) }
 }
 
-async fn remove(
+async fn remove_target(
     state: &ApiState,
     session: SessionId,
     party: PartyId,
     kind: TargetKind,
     device: Option<String>,
 ) -> Result<StatusCode, Problem> {
-    let removal = RemoveDeliveryTarget { kind, id: None, device, why: TargetRemoval::CustomerRequest };
+    let removal = RemoveDeliveryTarget { kind, id: None, device, reason: TargetRemoval::CustomerRequest };
     match submit_act(state, session, party, Act::RemoveDeliveryTarget(removal)).await {
         // A conversation that has ended notifies nobody.
         Ok(()) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(StatusCode::NO_CONTENT),
@@ -237,9 +238,9 @@ pub(crate) async fn submit_act(
     act: Act,
 ) -> Result<(), RequestError> {
     let request = ActRequest { by: Actor::Party(party), id: state.random_id(), known_seq: None, act };
-    state.sessions().ask(customer(party), session, request).await.map(drop)
+    state.sessions().act(customer_principal(party), session, request).await.map(drop)
 }
 
-pub(super) const fn customer(party: PartyId) -> Principal {
+pub(super) const fn customer_principal(party: PartyId) -> Principal {
     Principal::from_actor(Actor::Party(party))
 }

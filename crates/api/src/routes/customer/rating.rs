@@ -13,14 +13,14 @@ use holdfast_shard_api::RequestError;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::notifications::customer;
+use super::notifications::customer_principal;
 use crate::auth::token::Claim;
 use crate::http::Body;
 use crate::policy::SessionPath;
 use crate::policy::recipient::Recipient;
 use crate::resource::{Routes, SharedState, handlers};
 
-const COMMENT_CHARS: usize = 1_000;
+const COMMENT_CHARS_MAX: usize = 1_000;
 
 pub(super) fn routes() -> Routes {
     handlers![rate]
@@ -64,7 +64,7 @@ async fn rate(
         Recipient { session, party, address_hash: address }.check(&state).await?;
     }
     let comment = body.comment.as_deref().map(str::trim).filter(|comment| !comment.is_empty());
-    if comment.is_some_and(|comment| comment.chars().count() > COMMENT_CHARS) {
+    if comment.is_some_and(|comment| comment.chars().count() > COMMENT_CHARS_MAX) {
         return Err(Problem::malformed("comment", "The comment must have at most 1,000 characters."));
     }
     let first = match (body.score, comment) {
@@ -78,7 +78,7 @@ async fn rate(
         let act = Act::Send { text, rich: None, audience: Audience::All, reply_to: None };
         let request =
             ActRequest { by: Actor::Party(party), id: MessageId(id.to_owned()), known_seq: None, act };
-        match state.sessions().ask(customer(party), session, request).await {
+        match state.sessions().act(customer_principal(party), session, request).await {
             Ok(_) => {}
             Err(RequestError::Rejected(Rejection::IdReused | Rejection::Stopped | Rejection::NoSession)) => {
                 return Err(Code::SessionClosed.into());

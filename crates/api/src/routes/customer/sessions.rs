@@ -88,7 +88,7 @@ async fn create(
         Some(claims) => Box::pin(create_with_claims(&state, &principal, session, id, act, claims)).await?,
         None => create_session(&state, &principal, session, id, act).await?,
     };
-    Ok(entered(&state, session, &receipt, stays_open(&center, service)))
+    Ok(entry_response(&state, session, &receipt, stays_open(&center, service)))
 }
 
 /// Like [`create_session`], and stores claims that the service does not trust, for the privacy search. An owner of
@@ -130,7 +130,7 @@ pub async fn create_session(
 ) -> Result<Receipt, Problem> {
     act.check_size()?;
     let request = ActRequest { by: principal.by.clone(), id, known_seq: None, act };
-    state.sessions().ask(principal.clone(), session, request).await.map_err(create_error)
+    state.sessions().act(principal.clone(), session, request).await.map_err(create_error)
 }
 
 /// The id of a creation is derived from its idempotency key, so a conflict means that the key was reused.
@@ -161,7 +161,12 @@ fn read_identity(
     }
 }
 
-pub(super) fn entered(state: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
+pub(super) fn entry_response(
+    state: &ApiState,
+    session: SessionId,
+    receipt: &Receipt,
+    is_async: bool,
+) -> Response {
     let party = receipt.added_party.unwrap_or(PartyId(1));
     let (token, expires) = state.customer_token(session, party, is_async);
     let entered = Entered {
@@ -214,12 +219,12 @@ async fn join(
     let principal = Principal::from_actor(Actor::System);
     // `after` 0 finds the first use of the invitation, however many events followed it.
     let request = ActRequest { by: Actor::System, id, known_seq: Some(Seq(0)), act };
-    let receipt = state.sessions().ask(principal, session, request).await?;
+    let receipt = state.sessions().act(principal, session, request).await?;
     let party = receipt.added_party.ok_or(Code::Internal)?;
     if receipt.is_duplicate && key.0.is_none() && !has_nick(&state, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
     }
-    Ok(entered(&state, session, &receipt, is_joined_session_async(&state, session, party).await?))
+    Ok(entry_response(&state, session, &receipt, is_joined_session_async(&state, session, party).await?))
 }
 
 /// Whether the session that a customer has joined is asynchronous. Asks its owner only if it can be.
@@ -288,7 +293,7 @@ async fn renew(
         added_party: Some(caller.party),
         masked_count: 0,
     };
-    Ok(entered(&state, caller.session, &receipt, is_async(&state, &summary.head.service)))
+    Ok(entry_response(&state, caller.session, &receipt, is_async(&state, &summary.head.service)))
 }
 
 /// Continue a closed conversation in a new session
@@ -310,7 +315,7 @@ async fn reopen(
     }
     state.creation_limiter.count(address)?;
     let (session, receipt) = state.sessions().reopen(&caller).await?;
-    Ok(entered(&state, session, &receipt, true))
+    Ok(entry_response(&state, session, &receipt, true))
 }
 
 /// The first message of the new session.
@@ -342,7 +347,7 @@ async fn continue_closed(
         text: multiline(&body.text).into_owned(),
     };
     let (session, receipt) = state.sessions().continue_closed(&caller, first).await?;
-    Ok(entered(&state, session, &receipt, true))
+    Ok(entry_response(&state, session, &receipt, true))
 }
 
 /// Get the conversation in which staff replied to a closed one
@@ -364,5 +369,5 @@ async fn follow_up(state: SharedState, caller: Customer) -> Result<Response, Pro
         added_party: None,
         masked_count: 0,
     };
-    Ok(entered(&state, session, &receipt, true))
+    Ok(entry_response(&state, session, &receipt, true))
 }

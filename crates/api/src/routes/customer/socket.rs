@@ -30,7 +30,7 @@ async fn socket(
 ) -> Result<Response, Problem> {
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let from = params.resume_seq()?;
-    let peer = Client {
+    let client = Client {
         principal: caller.follower_principal(&params)?,
         only_session: Some(caller.session),
         agent: None,
@@ -38,5 +38,5 @@ async fn socket(
         recipient: caller.recipient.map(Box::new),
         expires_at: Some(caller.expires_at),
     };
-    Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, peer, from)))
+    Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, client, from)))
 }

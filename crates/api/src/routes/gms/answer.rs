@@ -48,9 +48,9 @@ pub struct GmsError {
 impl GmsResponse {
     /// An error response. If a permanent error prevented the chat from starting, `chat_ended` is set.
     pub fn rejected(self, problem: &Problem) -> Self {
-        let answer = self.rejected_in_chat(problem);
-        let never_started = answer.status_code == 2 && answer.chat_id.is_empty();
-        Self { chat_ended: answer.chat_ended || never_started, ..answer }
+        let response = self.rejected_in_chat(problem);
+        let never_started = response.status_code == 2 && response.chat_id.is_empty();
+        Self { chat_ended: response.chat_ended || never_started, ..response }
     }
 
     /// An error response for an existing chat. Unlike in `rejected`, an empty `chat_id` does not mean that
@@ -84,7 +84,7 @@ impl GmsResponse {
 impl IntoResponse for GmsResponse {
     fn into_response(self) -> Response {
         // Web clients read an upload's error codes only from a response with status 400.
-        let is_file = self.errors.iter().any(|fault| (201..=203).contains(&fault.code));
+        let is_file = self.errors.iter().any(|error| (201..=203).contains(&error.code));
         let status = if is_file { StatusCode::BAD_REQUEST } else { StatusCode::OK };
         (status, Json(self)).into_response()
     }
@@ -131,15 +131,15 @@ mod tests {
     fn an_error_reports_whether_to_retry_and_whether_the_chat_has_ended() {
         let of = |code: Code| {
             let running = GmsResponse { chat_id: "c".into(), ..GmsResponse::default() };
-            let answer = running.rejected(&code.into());
-            (answer.status_code, answer.chat_ended, answer.errors[0].code)
+            let response = running.rejected(&code.into());
+            (response.status_code, response.chat_ended, response.errors[0].code)
         };
         assert_eq!(of(Code::Unknown), (1, false, 503));
         assert_eq!(of(Code::TooFast), (1, false, 503));
         assert_eq!(of(Code::TokenInvalid), (2, true, 404));
         assert_eq!(of(Code::SessionClosed), (2, true, 249));
         assert_eq!(of(Code::Malformed), (2, false, 249));
-        let answer = GmsResponse::default().rejected(&Code::NoService.into());
-        assert_eq!((answer.status_code, answer.chat_ended, answer.errors[0].code), (2, true, 306));
+        let response = GmsResponse::default().rejected(&Code::NoService.into());
+        assert_eq!((response.status_code, response.chat_ended, response.errors[0].code), (2, true, 306));
     }
 }

@@ -27,7 +27,7 @@ pub async fn rich_to_store(
     let attributes = form.get(ATTRIBUTES_FIELD).and_then(|text| serde_json::from_str::<Value>(text).ok());
     let attributes = attributes.filter(|all| all.as_object().is_some_and(|all| !all.is_empty()));
     if let (None, Some(index)) = (kind, attributes.as_ref().and_then(related_position))
-        && let Some(answer) = answer(state, chat, index, text).await?
+        && let Some(answer) = parse_answer(state, chat, index, text).await?
     {
         return Ok(Some(RichPart::Answer(answer)));
     }
@@ -46,7 +46,12 @@ fn related_position(attributes: &Value) -> Option<u64> {
 }
 
 /// Interprets `text` as an answer to the question at position `index`.
-async fn answer(state: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
+async fn parse_answer(
+    state: &ApiState,
+    chat: &Chat,
+    index: u64,
+    text: &str,
+) -> Result<Option<Answer>, Problem> {
     let page = match state
         .sessions()
         .page(chat.principal(), chat.session, position::last_seen_seq(index), 1)
@@ -55,9 +60,9 @@ async fn answer(state: &ApiState, chat: &Chat, index: u64, text: &str) -> Result
         Err(RequestError::Rejected(_)) => return Ok(None),
         page => page?,
     };
-    let asked = page.events.first().filter(|event| position::of_event(event.seq) == index);
-    Ok(asked.and_then(|event| {
-        let EventKind::Message { rich, .. } = &event.what else { return None };
+    let question = page.events.first().filter(|event| position::of_event(event.seq) == index);
+    Ok(question.and_then(|event| {
+        let EventKind::Message { rich, .. } = &event.kind else { return None };
         let RichPart::Content(content) = rich.as_deref()? else { return None };
         content.question(event.seq)?.parse_answer(text)
     }))

@@ -29,13 +29,13 @@ const KEY_RENEWAL_AGE_MS: u64 = 24 * 3_600_000;
 pub struct Chat {
     pub session: SessionId,
     pub party: PartyId,
-    key: Key,
+    key: SecureKey,
 }
 
 #[derive(Clone)]
-struct Key(String);
+struct SecureKey(String);
 
-impl std::fmt::Debug for Key {
+impl std::fmt::Debug for SecureKey {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Key")
     }
@@ -45,7 +45,7 @@ impl Chat {
     /// Issues a new key for this customer.
     pub fn with_new_key(state: &ApiState, session: SessionId, party: PartyId) -> Self {
         let expires = state.runtime.now().plus(KEY_TTL_MS);
-        let key = Key(state.signer.sign(&Claim::Customer { session, party }, expires));
+        let key = SecureKey(state.signer.sign(&Claim::Customer { session, party }, expires));
         Self { session, party, key }
     }
 
@@ -57,7 +57,7 @@ impl Chat {
         if expires.since(state.runtime.now()) < KEY_TTL_MS - KEY_RENEWAL_AGE_MS {
             return Ok(Self::with_new_key(state, session, party));
         }
-        Ok(Self { session, party, key: Key(key.to_owned()) })
+        Ok(Self { session, party, key: SecureKey(key.to_owned()) })
     }
 
     /// The customer's identity for the router.
@@ -100,25 +100,25 @@ impl Chat {
     /// A response with only the newest event that has a GMS representation.
     pub async fn newest_event(&self, state: &Arc<ApiState>) -> Result<GmsResponse, Problem> {
         let last = state.sessions().summary(self.principal(), self.session).await?.seq;
-        let mut back = 16;
+        let mut lookback = 16;
         loop {
-            let from = Seq(last.0.saturating_sub(back));
-            let mut answer = self.read(state, position::next_after(from)).await?;
-            let mut newest = answer.messages.pop();
+            let from = Seq(last.0.saturating_sub(lookback));
+            let mut response = self.read(state, position::next_after(from)).await?;
+            let mut newest = response.messages.pop();
             let mut reached = from;
-            while (reached.next()..last).contains(&position::last_seen_seq(answer.next_position)) {
-                reached = position::last_seen_seq(answer.next_position);
-                answer = self.read(state, answer.next_position).await?;
-                newest = answer.messages.pop().or(newest);
-                answer.messages.clear();
+            while (reached.next()..last).contains(&position::last_seen_seq(response.next_position)) {
+                reached = position::last_seen_seq(response.next_position);
+                response = self.read(state, response.next_position).await?;
+                newest = response.messages.pop().or(newest);
+                response.messages.clear();
             }
             if let Some(newest) = newest {
-                return Ok(GmsResponse { messages: vec![newest], ..answer });
+                return Ok(GmsResponse { messages: vec![newest], ..response });
             }
             if from == Seq(0) {
-                return Ok(answer);
+                return Ok(response);
             }
-            back *= 8;
+            lookback *= 8;
         }
     }
 

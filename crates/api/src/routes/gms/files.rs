@@ -38,8 +38,8 @@ impl FileOperation {
             "fileDelete" => return named(form.get("fileId")).map(Self::Delete),
             _ => {}
         }
-        let (id, what) = operation.strip_prefix("file/")?.split_once('/')?;
-        match what {
+        let (id, action) = operation.strip_prefix("file/")?.split_once('/')?;
+        match action {
             "download" => named(Some(id)).map(Self::Download),
             "delete" => named(Some(id)).map(Self::Delete),
             _ => None,
@@ -50,27 +50,27 @@ impl FileOperation {
 /// The upload limits, as a synthetic event that is not part of the transcript.
 pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<GmsResponse, Problem> {
     let limits = files::limits(state, chat.principal(), chat.session).await?;
-    let mut answer = chat.current_state(state).await?;
-    let last = position::last_seen_seq(answer.next_position);
-    answer.messages.push(VisibleParties::default().file_limits_message(
+    let mut response = chat.current_state(state).await?;
+    let last = position::last_seen_seq(response.next_position);
+    response.messages.push(VisibleParties::default().file_limits_message(
         last,
         state.runtime.now(),
         user_data(&limits),
     ));
-    Ok(answer)
+    Ok(response)
 }
 
 /// Performs a file operation.
 pub async fn perform(
     state: &Arc<ApiState>,
     chat: &Chat,
-    what: FileOperation,
+    operation: FileOperation,
     form: &Form,
     key: &IdempotencyHeader,
     headers: &HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    match what {
+    match operation {
         FileOperation::Upload => {
             upload(state, chat, form, key, headers, body).await.map(GmsResponse::into_response)
         }
@@ -103,7 +103,7 @@ async fn upload(
     // The rest of the form takes at most `REQUEST_BYTES_MAX`, so the file has at least `Content-Length - WIRE_BYTES`
     // bytes.
     let declared = headers.get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse().ok());
-    let at_least = declared.unwrap_or(0_u64).saturating_sub(REQUEST_BYTES_MAX as u64);
+    let min_bytes = declared.unwrap_or(0_u64).saturating_sub(REQUEST_BYTES_MAX as u64);
     let new = NewFile {
         principal: chat.principal(),
         session: chat.session,
@@ -113,10 +113,10 @@ async fn upload(
         audience: Audience::All,
         length: file.bytes,
     };
-    let receipt = files::upload(state, new, at_least, parser.stream(part)).await?;
-    let mut answer = chat.empty_response(position::next_after(receipt.seq));
-    answer.user_data.insert("file-id", receipt.seq.to_string());
-    Ok(answer)
+    let receipt = files::upload(state, new, min_bytes, parser.stream(part)).await?;
+    let mut response = chat.empty_response(position::next_after(receipt.seq));
+    response.user_data.insert("file-id", receipt.seq.to_string());
+    Ok(response)
 }
 
 const MIME_BY_EXTENSION: [(&str, &str); 26] = [

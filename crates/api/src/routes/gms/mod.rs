@@ -75,11 +75,11 @@ pub async fn cross_origin(State(state): State<Arc<ApiState>>, request: Request, 
     } else {
         next.run(request).await
     };
-    allow(response.headers_mut(), origin);
+    allow_origin(response.headers_mut(), origin);
     response
 }
 
-fn allow(headers: &mut HeaderMap, origin: HeaderValue) {
+fn allow_origin(headers: &mut HeaderMap, origin: HeaderValue) {
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);
     headers.insert(header::ACCESS_CONTROL_ALLOW_CREDENTIALS, HeaderValue::from_static("true"));
     headers.append(header::VARY, HeaderValue::from_static("origin"));

@@ -79,14 +79,14 @@ impl Operation {
 /// Creates a conversation, and returns it with its events so far.
 pub async fn create_chat(
     state: &Arc<ApiState>,
-    named: &str,
+    gms_name: &str,
     form: &Form,
     address: Option<IpAddr>,
     key: IdempotencyHeader,
 ) -> Result<(Chat, GmsResponse), Problem> {
     let center = state.center();
     let is_async = form.userdata().any(|data| data == ("GCTI_Chat_AsyncMode", "true"));
-    let (name, service) = resolve_service(&center, named, is_async).ok_or_else(unknown_service)?;
+    let (name, service) = resolve_service(&center, gms_name, is_async).ok_or_else(unknown_service)?;
     if !service.anonymous {
         return Err(Code::IdentityRequired.into());
     }
@@ -107,8 +107,8 @@ pub async fn create_chat(
     let receipt = begin_session(state, &principal, session, id, act).await?;
     let chat = Chat::with_new_key(state, session, receipt.added_party.unwrap_or(PartyId(1)));
     register_push_target(state, &chat, form).await?;
-    let answer = chat.read(state, 1).await?;
-    Ok((chat, answer))
+    let result = chat.read(state, 1).await?;
+    Ok((chat, result))
 }
 
 /// Checks the required fields of the service's form. Each field has its own GMS error code, so that clients
@@ -132,7 +132,7 @@ fn check_required_fields(service: &Service, form: &Form) -> Result<(), Problem> 
 }
 
 /// The customer's nickname and the session's initial data.
-fn session_init(name: &str, service: &Service, config: u64, form: &Form) -> (String, SessionInit) {
+fn session_init(name: &str, service: &Service, config_version: u64, form: &Form) -> (String, SessionInit) {
     let names = [form.get("firstName"), form.get("lastName")];
     let full = names.into_iter().flatten().collect::<Vec<_>>().join(" ");
     let known = [("name", full.as_str()), ("email", form.get("emailAddress").unwrap_or_default())];
@@ -144,7 +144,7 @@ fn session_init(name: &str, service: &Service, config: u64, form: &Form) -> (Str
     let init = SessionInit {
         service: name.to_owned(),
         unit: service.unit.clone(),
-        config_version: config,
+        config_version,
         contact_attributes: known.map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
         signed_subject: None,
         creator: Actor::Party(PartyId(1)),
@@ -160,12 +160,12 @@ fn session_init(name: &str, service: &Service, config: u64, form: &Form) -> (Str
 /// Resolves a GMS service name to a configured service.
 pub fn resolve_service<'a>(
     center: &'a Center,
-    named: &str,
+    gms_name: &str,
     is_async: bool,
 ) -> Option<(&'a String, &'a Service)> {
     let gms = center.gms.as_ref()?;
     let later = gms.later.as_deref().filter(|_| is_async);
-    let ours = later.or_else(|| gms.services.get(named).map(String::as_str)).unwrap_or(named);
+    let ours = later.or_else(|| gms.services.get(gms_name).map(String::as_str)).unwrap_or(gms_name);
     find_by_typed_name(&center.services, ours)
 }
 
@@ -265,10 +265,10 @@ async fn read(state: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Resu
 
 /// Sends a typing indicator. Errors are ignored, because a lost indicator is harmless.
 async fn send_typing(state: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
-    let act = Act::Typing { on, preview: preview.map(str::to_owned) };
+    let act = Act::Typing { is_typing: on, preview: preview.map(str::to_owned) };
     let request =
         ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), known_seq: None, act };
-    let _ = state.sessions().ask(chat.principal(), chat.session, request).await;
+    let _ = state.sessions().act(chat.principal(), chat.session, request).await;
 }
 
 /// Stores an act exactly once. Without an idempotency key, a request counts as a duplicate if the same
@@ -281,10 +281,10 @@ async fn submit_once(
     position: Option<i64>,
     key: &IdempotencyHeader,
 ) -> Result<Receipt, Problem> {
-    let sent = WriteTimer::start(&state.runtime);
-    let answer = write_once(state, chat, act, position, key).await;
-    sent.finish(answer.as_ref().err());
-    answer
+    let timer = WriteTimer::start(&state.runtime);
+    let result = write_once(state, chat, act, position, key).await;
+    timer.finish(result.as_ref().err());
+    result
 }
 
 async fn write_once(
@@ -295,14 +295,16 @@ async fn write_once(
     key: &IdempotencyHeader,
 ) -> Result<Receipt, Problem> {
     if key.0.is_some() {
-        return Ok(ask(state, chat, key.message_id(state, None)?, &act).await?);
+        return Ok(send_act(state, chat, key.message_id(state, None)?, &act).await?);
     }
-    let guesses = state.center().gms.as_ref().is_none_or(|gms| gms.repeats == DuplicatePolicy::TreatAsRetry);
-    let place =
-        position.and_then(|position| u64::try_from(position).ok()).filter(|place| *place > 0 && guesses);
-    if let (Some(place), Some(content)) = (place, dedup_content(&act)) {
+    let detects_retries =
+        state.center().gms.as_ref().is_none_or(|gms| gms.repeats == DuplicatePolicy::TreatAsRetry);
+    let known_position = position
+        .and_then(|position| u64::try_from(position).ok())
+        .filter(|known_position| *known_position > 0 && detects_retries);
+    if let (Some(known_position), Some(content)) = (known_position, dedup_content(&act)) {
         for attempt in 0..DERIVED_IDS_MAX {
-            match ask(state, chat, derived_id(place, &content, attempt), &act).await {
+            match send_act(state, chat, derived_id(known_position, &content, attempt), &act).await {
                 // The id belongs to a different text with the same short hash.
                 Err(RequestError::Rejected(Rejection::IdReused)) => {}
                 // The stored message is too old for this request to be a retry. Treat the request as a new
@@ -310,16 +312,16 @@ async fn write_once(
                 Ok(receipt)
                     if receipt.is_duplicate
                         && state.runtime.now().since(receipt.at) > DUPLICATE_WINDOW_MS => {}
-                answer => return Ok(answer?),
+                result => return Ok(result?),
             }
         }
     }
-    Ok(ask(state, chat, state.random_id(), &act).await?)
+    Ok(send_act(state, chat, state.random_id(), &act).await?)
 }
 
-async fn ask(state: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {
+async fn send_act(state: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {
     let request = ActRequest { by: Actor::Party(chat.party), id, known_seq: None, act: act.clone() };
-    state.sessions().ask(chat.principal(), chat.session, request).await
+    state.sessions().act(chat.principal(), chat.session, request).await
 }
 
 /// The content that distinguishes one message from another; `None` for acts that are safe to repeat.
@@ -334,9 +336,9 @@ fn dedup_content(act: &Act) -> Option<Cow<'_, str>> {
 /// Derives a message id from a position and the content. The id contains only 16 bits of the content's hash.
 /// With the full hash, a reader of the journal could recover masked content, such as a card number, by brute
 /// force.
-fn derived_id(place: u64, content: &str, attempt: u8) -> MessageId {
+fn derived_id(position: u64, content: &str, attempt: u8) -> MessageId {
     let whole = ids::hashed_message_id("", content).0;
-    MessageId(format!("gms-{place}-{}{}", &whole[..4], char::from(b'a' + attempt)))
+    MessageId(format!("gms-{position}-{}{}", &whole[..4], char::from(b'a' + attempt)))
 }
 
 /// A GMS chat has one device, which a new registration replaces.
@@ -345,7 +347,7 @@ const DEVICE_NAME: &str = "gms";
 /// Registers the device that the form names, if any. GMS clients cannot be told that push is unavailable, so
 /// an unknown, unconfigured or invalid device is dropped.
 pub async fn register_push_target(state: &ApiState, chat: &Chat, form: &Form) -> Result<(), Problem> {
-    let Some((registration, is_subscription)) = registration(form) else { return Ok(()) };
+    let Some((registration, is_subscription)) = parse_registration(form) else { return Ok(()) };
     let Ok(mut target) = notifications::push_target(state, chat.party, DEVICE_NAME.into(), registration)
     else {
         return Ok(());
@@ -363,7 +365,7 @@ pub async fn register_push_target(state: &ApiState, chat: &Chat, form: &Form) ->
 }
 
 /// The device, and whether it is a REST client's subscription, which replaces polling.
-fn registration(form: &Form) -> Option<(PushRegistration, bool)> {
+fn parse_registration(form: &Form) -> Option<(PushRegistration, bool)> {
     let get = |name: &str| form.userdata().filter(|(key, _)| *key == name).last().map(|(_, value)| value);
     let is_subscription = get("GCTI_Chat_PushSubscribe").is_some_and(|on| on.eq_ignore_ascii_case("true"));
     let (kind, token) = if is_subscription {

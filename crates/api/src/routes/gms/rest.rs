@@ -113,14 +113,15 @@ pub async fn handle(
     body: Body,
 ) -> Response {
     let route = Route::parse(rest);
-    let old = upstream::for_service(center, route.service());
+    let server = upstream::for_service(center, route.service());
     if route == Route::Other {
-        return other_api(old, rest, &parts, body).await.into_response();
+        return forward_other_api(server, rest, &parts, body).await.into_response();
     }
     if parts.method != Method::POST {
         return Problem::from(Code::WrongMethod).into_response();
     }
-    let (form, payload) = match payload::receive(state, &route, old.is_some(), &parts.headers, body).await {
+    let (form, payload) = match payload::receive(state, &route, server.is_some(), &parts.headers, body).await
+    {
         Ok(received) => received,
         Err(problem) if problem.code == Code::MediaType => return problem.into_response(),
         Err(problem) => return error_response(&route, &Form::default(), &problem),
@@ -130,27 +131,27 @@ pub async fn handle(
     let is_relayed = state.file_relay.get().is_some()
         && route.is_file_operation()
         && Chat::authenticate(state, form.get("secureKey")).is_ok();
-    let forwarded = match (old, payload) {
-        (Some(old), Payload::Buffered(body)) if belongs_upstream(state, old, &route, &form) => {
-            upstream::forward(old, rest, &parts, body).await
+    let forwarded = match (server, payload) {
+        (Some(server), Payload::Buffered(body)) if belongs_upstream(state, server, &route, &form) => {
+            upstream::forward(server, rest, &parts, body).await
         }
         (_, payload) if is_relayed => relay::forward(state, Request::from_parts(parts, payload.into())).await,
-        (_, payload) => return answer_here(state, &route, &form, parts, payload.into()).await,
+        (_, payload) => return handle_locally(state, &route, &form, parts, payload.into()).await,
     };
     forwarded.unwrap_or_else(|problem| error_response(&route, &form, &problem))
 }
 
-async fn other_api(
-    old: Option<&Upstream>,
+async fn forward_other_api(
+    server: Option<&Upstream>,
     rest: &str,
     parts: &Parts,
     body: Body,
 ) -> Result<Response, Problem> {
-    let old = old.ok_or(Code::NotFound)?;
-    upstream::forward(old, rest, parts, payload::receive_opaque(&parts.headers, body).await?).await
+    let server = server.ok_or(Code::NotFound)?;
+    upstream::forward(server, rest, parts, payload::receive_opaque(&parts.headers, body).await?).await
 }
 
-async fn answer_here(
+async fn handle_locally(
     state: &Arc<ApiState>,
     route: &Route,
     form: &Form,
@@ -164,10 +165,10 @@ async fn answer_here(
     let Ok(ClientAddress(address)) = ClientAddress::from_request_parts(&mut parts, state).await;
     if let Route::Create(service) = route {
         let begun = with_deadline(state, operations::create_chat(state, service, form, address, key)).await;
-        let answer = begun.map(|(_, answer)| answer);
-        return answer.unwrap_or_else(|problem| GmsResponse::default().rejected(&problem)).into_response();
+        let response = begun.map(|(_, response)| response);
+        return response.unwrap_or_else(|problem| GmsResponse::default().rejected(&problem)).into_response();
     }
-    in_chat(state, route, form, &key, &parts.headers, body).await
+    handle_in_chat(state, route, form, &key, &parts.headers, body).await
 }
 
 /// Builds an error response. It echoes the client's ids, key and position, because clients copy these values
@@ -188,14 +189,14 @@ fn error_response(route: &Route, form: &Form, problem: &Problem) -> Response {
 
 /// Whether a request belongs to the upstream server. A new conversation is assigned at random to Holdfast or
 /// to the upstream server. For an existing conversation, the `secureKey` identifies the server.
-fn belongs_upstream(state: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
+fn belongs_upstream(state: &ApiState, server: &Upstream, route: &Route, form: &Form) -> bool {
     if matches!(route, Route::Create(_)) {
-        return upstream::starts_upstream(state, old);
+        return upstream::starts_upstream(state, server);
     }
     upstream::owns_key(state, form.get("secureKey").unwrap_or_default())
 }
 
-async fn in_chat(
+async fn handle_in_chat(
     state: &Arc<ApiState>,
     route: &Route,
     form: &Form,
@@ -209,7 +210,7 @@ async fn in_chat(
     };
     let done = dispatch(state, &chat, route, form, key, headers, body).await;
     done.unwrap_or_else(|problem| {
-        let from = form.position().and_then(|place| u64::try_from(place).ok()).unwrap_or(1);
+        let from = form.position().and_then(|position| u64::try_from(position).ok()).unwrap_or(1);
         chat.empty_response(from).rejected(&problem).into_response()
     })
 }
@@ -227,9 +228,9 @@ async fn dispatch(
     if matches!(route, Route::Chat { chat: named, .. } if *named != chat.session.to_string()) {
         return Err(Code::WrongSession.into());
     }
-    if let Some(what) = FileOperation::parse(operation, form) {
+    if let Some(file_operation) = FileOperation::parse(operation, form) {
         // File transfers have no deadline.
-        return files::perform(state, chat, what, form, key, headers, body).await;
+        return files::perform(state, chat, file_operation, form, key, headers, body).await;
     }
     let operation = Operation::parse(operation).ok_or(Code::NotFound)?;
     with_deadline(state, operations::perform(state, chat, operation, form, key))
@@ -242,11 +243,11 @@ async fn dispatch(
 /// position.
 pub async fn with_deadline<T>(
     state: &ApiState,
-    answer: impl Future<Output = Result<T, Problem>>,
+    response: impl Future<Output = Result<T, Problem>>,
 ) -> Result<T, Problem> {
     tokio::select! {
         biased;
-        answer = answer => answer,
+        answer = response => answer,
         () = state.streams.until_isolated() => Err(Code::Partitioned.into()),
         () = state.runtime.sleep(Duration::from_millis(TIMEOUT_MS)) => Err(Code::Unknown.into()),
     }

@@ -36,8 +36,8 @@ pub fn for_service<'a>(center: &'a Center, service: Option<&str>) -> Option<&'a 
 }
 
 /// Decides at random, by `share`, whether a new conversation starts upstream.
-pub fn starts_upstream(state: &ApiState, old: &Upstream) -> bool {
-    state.runtime.random() % 100 >= u128::from(old.share)
+pub fn starts_upstream(state: &ApiState, server: &Upstream) -> bool {
+    state.runtime.random() % 100 >= u128::from(server.share)
 }
 
 /// Whether a `secureKey` belongs to the upstream server, which is true of any key that Holdfast did not
@@ -47,11 +47,11 @@ pub fn owns_key(state: &ApiState, key: &str) -> bool {
 }
 
 /// Forwards a request and returns the response, both unchanged.
-pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> Result<Response, Problem> {
+pub async fn forward(server: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> Result<Response, Problem> {
     let query = parts.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
     let parse = |url: String| reqwest::Url::parse(&url).map_err(|_| Code::NotFound);
-    let base = parse(format!("{}/", old.url))?;
-    let url = parse(format!("{}/{rest}{query}", old.url))?;
+    let base = parse(format!("{}/", server.url))?;
+    let url = parse(format!("{}/{rest}{query}", server.url))?;
     // Rejects paths whose dot segments would leave the base URL.
     if !url.as_str().starts_with(base.as_str()) {
         return Err(Code::NotFound.into());
@@ -94,14 +94,14 @@ fn client() -> Result<&'static reqwest::Client, Problem> {
 }
 
 async fn send(request: reqwest::RequestBuilder) -> Result<Response, Problem> {
-    let answer = request.send().await.map_err(|error| {
+    let received = request.send().await.map_err(|error| {
         let is_unreachable = error.is_connect() || error.is_timeout();
         let problem = report_failure(&describe_error(error));
         if is_unreachable { problem } else { Problem { detail: problem.detail, ..Code::Internal.into() } }
     })?;
-    let status = answer.status();
-    let headers = without_hop_by_hop(answer.headers());
-    let mut response = Body::new(reqwest::Body::from(answer)).into_response();
+    let status = received.status();
+    let headers = without_hop_by_hop(received.headers());
+    let mut response = Body::new(reqwest::Body::from(received)).into_response();
     *response.status_mut() = status;
     *response.headers_mut() = headers;
     Ok(response)

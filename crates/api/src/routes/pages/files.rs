@@ -20,11 +20,11 @@ struct Dist;
 pub(super) struct EmbeddedFile {
     /// The path relative to `web/dist/`.
     path: String,
-    kind: &'static str,
-    plain: Bytes,
+    content_type: &'static str,
+    content: Bytes,
     /// The gzip encoding, computed on first use.
     gzipped: OnceLock<Bytes>,
-    tag: HeaderValue,
+    etag: HeaderValue,
 }
 
 static FILES: LazyLock<Vec<EmbeddedFile>> =
@@ -36,14 +36,14 @@ fn read(path: &str) -> Option<EmbeddedFile> {
     let tag = format!("\"{}\"", hex::encode(&hash[..16]));
     Some(EmbeddedFile {
         path: path.to_owned(),
-        kind: kind(path),
-        plain: Bytes::from_owner(found.data),
+        content_type: content_type(path),
+        content: Bytes::from_owner(found.data),
         gzipped: OnceLock::new(),
-        tag: HeaderValue::try_from(tag).ok()?,
+        etag: HeaderValue::try_from(tag).ok()?,
     })
 }
 
-fn kind(path: &str) -> &'static str {
+fn content_type(path: &str) -> &'static str {
     match path.rsplit('.').next().unwrap_or_default() {
         "html" => "text/html; charset=utf-8",
         "js" => "text/javascript; charset=utf-8",
@@ -77,50 +77,50 @@ fn urls(path: &str) -> Vec<String> {
 impl EmbeddedFile {
     /// The response with the file, or 304 if the browser's copy is current.
     pub(super) fn response(&self, request_headers: &HeaderMap) -> Response {
-        let has = |name, what: &[u8]| {
+        let has = |name, needle: &[u8]| {
             request_headers
                 .get_all(name)
                 .iter()
-                .any(|value| value.as_bytes().windows(what.len()).any(|part| part == what))
+                .any(|value| value.as_bytes().windows(needle.len()).any(|part| part == needle))
         };
-        let is_known = has(header::IF_NONE_MATCH, self.tag.as_bytes());
+        let is_known = has(header::IF_NONE_MATCH, self.etag.as_bytes());
         let accepts_gzip = has(header::ACCEPT_ENCODING, b"gzip");
         let mut response = if is_known {
             StatusCode::NOT_MODIFIED.into_response()
         } else {
-            Body::from(if accepts_gzip { self.compress() } else { self.plain.clone() }).into_response()
+            Body::from(if accepts_gzip { self.compress() } else { self.content.clone() }).into_response()
         };
         response.extensions_mut().insert(crate::http::unread::SharedBody);
         let headers = response.headers_mut();
         if accepts_gzip && !is_known {
             headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
         }
-        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.content_type));
         headers.insert(header::VARY, HeaderValue::from_static("accept-encoding"));
         // Browsers must revalidate, because a file keeps its name when its content changes. File names
         // contain no content hash, because old and new nodes must serve the same URLs during a rolling
         // upgrade.
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
-        headers.insert(header::ETAG, self.tag.clone());
+        headers.insert(header::ETAG, self.etag.clone());
         response
     }
 
     pub(super) fn with_replaced(&self, from: &str, to: &str) -> Self {
-        let text = String::from_utf8_lossy(&self.plain).replace(from, to);
+        let text = String::from_utf8_lossy(&self.content).replace(from, to);
         let tag = format!("\"{:.32}\"", holdfast_config::center::version::text_hash(&text));
         Self {
             path: self.path.clone(),
-            kind: self.kind,
-            plain: Bytes::from(text),
+            content_type: self.content_type,
+            content: Bytes::from(text),
             gzipped: OnceLock::new(),
-            tag: HeaderValue::try_from(tag).expect("a hash has only hex digits"),
+            etag: HeaderValue::try_from(tag).expect("a hash has only hex digits"),
         }
     }
 
     fn compress(&self) -> Bytes {
         let compress = || {
             let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-            let compressed = encoder.write_all(&self.plain).and_then(|()| encoder.finish());
+            let compressed = encoder.write_all(&self.content).and_then(|()| encoder.finish());
             Bytes::from(compressed.expect("writing to a `Vec` cannot fail"))
         };
         self.gzipped.get_or_init(compress).clone()

@@ -60,7 +60,7 @@ fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<
             let widget = shows_widget.then(|| public_url(&state, &uri, &headers)).flatten();
             let policy = widget.and_then(|url| allow_frame(&policy, &url)).unwrap_or(policy);
             let script = loader.map(|loader| loader.script(file, &state.center()));
-            answer(script.as_deref().unwrap_or(file), &headers, policy)
+            file_response(script.as_deref().unwrap_or(file), &headers, policy)
         };
         router.route(&address, get(handler))
     })
@@ -76,7 +76,7 @@ fn allow_frame(policy: &HeaderValue, url: &str) -> Option<HeaderValue> {
     HeaderValue::try_from(format!("{}; frame-src {}://{host}", policy.to_str().ok()?, url.scheme_str()?)).ok()
 }
 
-fn answer(file: &EmbeddedFile, request_headers: &HeaderMap, policy: HeaderValue) -> Response {
+fn file_response(file: &EmbeddedFile, request_headers: &HeaderMap, policy: HeaderValue) -> Response {
     let mut response = file.response(request_headers);
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
     response

@@ -37,7 +37,7 @@ impl VerifiedRequest<'_> {
         if self.account.config.upstream.is_some() {
             return self.store_or_forward(threads, unassigned).await;
         }
-        count(&self.account, "ignored", unassigned);
+        count_events(&self.account, "ignored", unassigned);
         self.store(threads).await.map(|()| None)
     }
 
@@ -96,7 +96,7 @@ impl VerifiedRequest<'_> {
     }
 }
 
-pub(super) fn count(account: &Account, outcome: &str, events: usize) {
+pub(super) fn count_events(account: &Account, outcome: &str, events: usize) {
     if events > 0 {
         holdfast_metrics::messaging()
             .inbound_events

@@ -8,7 +8,7 @@ use holdfast_channel_adapters::{Address, Forward, InboundEvent, Job, Outcome, Re
 use holdfast_integrations::channels::has_our_correlation;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::batch::{CONCURRENT_CUSTOMERS, CustomerEvents, VerifiedRequest, count};
+use super::batch::{CONCURRENT_CUSTOMERS, CustomerEvents, VerifiedRequest, count_events};
 
 impl VerifiedRequest<'_> {
     /// Stores the events that are served here and forwards the rest. `unassigned` events, such as notices and
@@ -37,7 +37,7 @@ impl VerifiedRequest<'_> {
         let served_here = here.iter().flat_map(addresses).collect();
         let (stored, response) = join(self.store(here), self.forward(served_here)).await;
         let is_accepted = response.as_ref().is_ok_and(|response| response.status.is_success());
-        count(&self.account, if is_accepted { "forwarded" } else { "failed" }, forwarded);
+        count_events(&self.account, if is_accepted { "forwarded" } else { "failed" }, forwarded);
         stored.and(response).map(Some)
     }
 

@@ -129,7 +129,7 @@ async fn list_channels(state: SharedState, caller: Caller) -> Result<Json<Channe
             .flatten(),
         ..status(&center, name, channel, health(&center, name, &activity, now), &activity)
     });
-    let statuses = statuses.map(|status| with_bind(status, channels, now));
+    let statuses = statuses.map(|status| with_bind_failure(status, channels, now));
     Ok(Json(ChannelList { channels: statuses.collect() }))
 }
 
@@ -203,7 +203,7 @@ async fn release_email(
     Ok(StatusCode::NO_CONTENT)
 }
 
-fn with_bind(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelStatus {
+fn with_bind_failure(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelStatus {
     let Some(reason) = channels.bind_failure(&status.name) else { return status };
     let class = reason.class.name().to_owned();
     let detail = reason.to_string();
@@ -237,7 +237,7 @@ fn status(
         kind: channel.kind().name(),
         service: channel.service.clone(),
         account: channel.mailbox().map(|mailbox| mailbox.address().to_owned()),
-        can_start: center.can_start(channel),
+        can_start: center.can_start_outbound(channel),
         templates: templates.collect(),
         status: health,
         last_received_at: at(ActivityTopic::Received),

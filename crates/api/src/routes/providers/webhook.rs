@@ -76,7 +76,7 @@ async fn serve(
     let Ok(batch) = account.adapter.parse_webhook(&context, &request) else {
         // The set-up check is unsigned on purpose, and must not look like a wrong secret.
         if request.body != PROBE_BODY.as_bytes() {
-            channels.note_bad_signature(&account.name);
+            channels.record_bad_signature(&account.name);
         }
         return Err(Code::SignatureBad.into());
     };
@@ -86,8 +86,8 @@ async fn serve(
         return Err(Problem::too_large("body", limit as u64));
     }
     let _slot = InProgressGuard::acquire(&account.name)?;
-    let post = VerifiedRequest { state, channels, account, context, request };
-    let reply = post.submit(batch.events).await?.unwrap_or(batch.response);
+    let verified = VerifiedRequest { state, channels, account, context, request };
+    let reply = verified.submit(batch.events).await?.unwrap_or(batch.response);
     Ok((reply.status, without_hop_by_hop(&reply.headers), Body::from(reply.body)).into_response())
 }
 
@@ -103,8 +103,8 @@ struct InProgressGuard(String);
 
 impl InProgressGuard {
     fn acquire(channel: &str) -> Result<Self, Problem> {
-        let mut posts = REQUESTS_IN_PROGRESS.lock();
-        let count = posts.entry(channel.to_owned()).or_default();
+        let mut in_progress = REQUESTS_IN_PROGRESS.lock();
+        let count = in_progress.entry(channel.to_owned()).or_default();
         if *count >= REQUESTS_PER_CHANNEL_MAX {
             return Err(meter::reject_as_busy("webhooks", RESEND_INTERVAL_MS));
         }

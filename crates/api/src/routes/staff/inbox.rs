@@ -185,7 +185,7 @@ async fn list_inbox(state: SharedState, caller: Caller, params: Params) -> Resul
         }
         None => caller.inbox_page(view, agent, queue, paging).await?,
     };
-    let entries = page.rows.iter().map(|row| entry(row, &caller, state.runtime.now())).collect();
+    let entries = page.rows.iter().map(|row| entry_json(row, &caller, state.runtime.now())).collect();
     Ok(Json(InboxPage { entries, cursor: page.cursor.as_deref(), partial: page.is_partial }).into_response())
 }
 
@@ -209,14 +209,14 @@ async fn show_inbox_entry(
     SessionPath(session): SessionPath,
 ) -> Result<Response, Problem> {
     let row = caller.inbox_row(session).await?;
-    Ok(Json(entry(&row, &caller, state.runtime.now())).into_response())
+    Ok(Json(entry_json(&row, &caller, state.runtime.now())).into_response())
 }
 
-fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
+fn status_of(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
     let head = &row.head;
     let live = row.live.as_ref();
     if let Some(inbox) = head.inbox.as_deref() {
-        let due = head.parking.as_ref().map_or(head.started, |parking| parking.due_at);
+        let due = head.parking.as_ref().map_or(head.started_at, |parking| parking.due_at);
         let (status, at) =
             inbox.open_since.map_or((InboxStatus::Parked, due), |it| (InboxStatus::Open, it.at));
         return (status, at, inbox.assignee.as_ref());
@@ -226,7 +226,7 @@ fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
     }
     if let Some(agent) = live.and_then(|line| line.agent.as_ref()) {
         let status = if head.closed_at.is_some() { InboxStatus::WrapUp } else { InboxStatus::Active };
-        return (status, head.closed_at.unwrap_or(head.started), Some(agent));
+        return (status, head.closed_at.unwrap_or(head.started_at), Some(agent));
     }
     let last_agent = head.last_agent.as_ref().or(head.agents.last());
     match (head.open_follow_up(), head.closed_at, head.parking.as_deref()) {
@@ -235,16 +235,16 @@ fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
         (None, None, Some(parking)) if parking.is_paused() => (InboxStatus::Parked, parking.due_at, None),
         // It has been dormant since its owner changed.
         (None, None, None) if live.is_none() && head.state == RecordState::Open => {
-            (InboxStatus::Active, head.started, last_agent)
+            (InboxStatus::Active, head.started_at, last_agent)
         }
-        (None, None, _) => (InboxStatus::Unassigned, head.started, None),
+        (None, None, _) => (InboxStatus::Unassigned, head.started_at, None),
     }
 }
 
-fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
+fn entry_json<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
     let head = &row.head;
     let live = row.live.as_ref();
-    let (status, at, agent) = status(row);
+    let (status, at, agent) = status_of(row);
     let parking = head.parking.as_deref().filter(|_| status == InboxStatus::Parked);
     let inbox = head.inbox.as_deref();
     let excerpt = head.excerpt.as_deref();
@@ -269,7 +269,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
         priority_tag,
         language: head.language.as_deref(),
         overdue: live.is_some_and(|line| line.missed_deadline.is_some())
-            || wait.is_some_and(|it| it.due <= now),
+            || wait.is_some_and(|it| it.due_at <= now),
         readable: row.is_readable,
         unread,
         mentioned: head
@@ -284,7 +284,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
             unread,
             unattended: inbox.unattended_since.is_some(),
             waiting_since: wait.map(|wait| Moment(wait.since)),
-            reply_by: wait.map(|wait| Moment(wait.due)),
+            reply_by: wait.map(|wait| Moment(wait.due_at)),
             last_activity: (inbox.open_since.is_some() && wait.is_none())
                 .then_some(Moment(head.last_event_at)),
             with_bot: head.is_with_bot().then_some(true),

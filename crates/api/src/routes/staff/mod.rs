@@ -21,7 +21,7 @@ use super::admin;
 use crate::http::Surface;
 use crate::resource::Routes;
 
-pub use sessions::redact::repeat_redaction;
+pub use sessions::redact::replay_redaction;
 
 /// The routes of the staff API.
 pub fn routes() -> Routes {

@@ -71,7 +71,8 @@ impl NewTag {
     /// another title must not get it: a lossy name gets a hash, and a taken one the new version.
     fn unused_name(&self, center: &Center) -> String {
         let start: String = searchable(&self.title).chars().take(NAME_CHARS_MAX).collect();
-        let words = start.split(|one: char| !one.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+        let words =
+            start.split(|character: char| !character.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
         let words: Vec<&str> = words.collect();
         let mut stem = if words.is_empty() { "tag".to_owned() } else { words.join("-") };
         let title = fold_name(&self.title);
@@ -86,7 +87,7 @@ impl NewTag {
         name
     }
 
-    fn edit(&self, name: &str, units: &[String]) -> Edit {
+    fn config_edit(&self, name: &str, units: &[String]) -> Edit {
         let mut set = Map::from_iter([("title".to_owned(), json!(self.title))]);
         set.extend((self.priority != 0).then(|| ("priority".to_owned(), json!(self.priority))));
         set.extend((!units.is_empty()).then(|| ("units".to_owned(), json!(units))));
@@ -97,12 +98,12 @@ impl NewTag {
 /// The error of the new tag, without those of other entries.
 fn new_tag_problem(error: ConfigError) -> Problem {
     let ConfigError::Invalid { errors } = error else { return error.problem() };
-    let Some(own) = errors.into_iter().find(|error| error.path.split('.').next() == Some("tag")) else {
+    let Some(tag_error) = errors.into_iter().find(|error| error.path.split('.').next() == Some("tag")) else {
         let detail = "The configuration has an error that an admin must fix first.";
         return Problem { detail: detail.into(), ..Code::InvalidConfig.into() };
     };
-    let field = if own.key.as_deref() == Some("priority") { "priority" } else { "title" };
-    Problem::field(Code::Malformed, field, own.message)
+    let field = if tag_error.key.as_deref() == Some("priority") { "priority" } else { "title" };
+    Problem::field(Code::Malformed, field, tag_error.message)
 }
 
 /// Create a tag
@@ -139,7 +140,7 @@ async fn create_tag(
         let tag = new.unused_name(&center);
         let submission = Submission {
             base_version: center.version,
-            proposal: Proposal::Edits(vec![new.edit(&tag, &permit.new_tag_units)]),
+            proposal: Proposal::Edits(vec![new.config_edit(&tag, &permit.new_tag_units)]),
             source: VersionSource::Console,
             note: String::new(),
             idempotency_key: state.random_id().0,

@@ -63,7 +63,7 @@ async fn replay_webhook(
     let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
     let replayed = replay(&state.center(), &caller, name, session, Seq(body.from.unwrap_or(1))).await;
     state.audit_access(&caller.audit_event("webhook_replay").object(session), replayed.is_ok());
-    let ReplayProgress { sent_count: sent, next, error } = replayed?;
+    let ReplayProgress { sent_count: sent, next_seq, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
     Ok(Json(WebhookReplayed { sent, next: next.map(|seq| seq.0), reason, code }))
 }

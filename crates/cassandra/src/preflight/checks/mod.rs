@@ -68,8 +68,8 @@ fn schema(facts: &Facts) -> Finding {
 }
 
 fn join_truncated(items: &[String]) -> String {
-    const SHOWN: usize = 5;
-    let more = items.len().saturating_sub(SHOWN);
-    let shown = items.get(..SHOWN.min(items.len())).unwrap_or_default().join(", ");
+    const SHOWN_MAX: usize = 5;
+    let more = items.len().saturating_sub(SHOWN_MAX);
+    let shown = items.get(..SHOWN_MAX.min(items.len())).unwrap_or_default().join(", ");
     if more == 0 { shown } else { format!("{shown} and {more} more") }
 }

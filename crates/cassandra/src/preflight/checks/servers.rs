@@ -49,13 +49,13 @@ fn servers(facts: &Facts) -> Finding {
     Finding::warn("servers", format!("no response from: {} (of {count})", join_truncated(&silent)))
 }
 
-fn minor(version: &str) -> String {
+fn minor_version(version: &str) -> String {
     version.split(['.', '-']).take(2).collect::<Vec<_>>().join(".")
 }
 
 fn versions(facts: &Facts) -> Finding {
     let all: BTreeSet<String> = facts.responding_servers().map(|(_, info)| info.version.clone()).collect();
-    let minors: BTreeSet<String> = all.iter().map(|version| minor(version)).collect();
+    let minors: BTreeSet<String> = all.iter().map(|version| minor_version(version)).collect();
     let listed = join_truncated(&all.into_iter().collect::<Vec<_>>());
     if minors.is_empty() {
         return Finding::warn("versions", "no server reported its version");
@@ -118,20 +118,20 @@ fn durability(info: &ServerInfo) -> Option<Durability> {
 }
 
 pub(in crate::preflight) fn commitlog(facts: &Facts) -> Finding {
-    const SYNC: &str = "set `commitlog_sync: group` and `commitlog_sync_group_window: 5ms` in cassandra.yaml, \
+    const SYNC_ADVICE: &str = "set `commitlog_sync: group` and `commitlog_sync_group_window: 5ms` in cassandra.yaml, \
                         remove commitlog_sync_period, and restart the servers one at a time";
     let code = "commitlog";
     let found = group_servers(facts, durability);
     let risk = if let Some(servers) = found.get(&Some(Durability::InProcessMemory)) {
         format!(
             "commitlog_sync is periodic with a compressed, encrypted or direct log (auto is direct on an SSD) \
-             on {}: a killed process loses what it acknowledged in the last period; {SYNC}",
+             on {}: a killed process loses what it acknowledged in the last period; {SYNC_ADVICE}",
             join_truncated(servers)
         )
     } else if let Some(servers) = found.get(&Some(Durability::InPageCache)) {
         format!(
             "commitlog_sync is periodic on {}: acknowledged messages survive a process crash, but not a \
-             power failure; {SYNC}",
+             power failure; {SYNC_ADVICE}",
             join_truncated(servers)
         )
     } else if let Some(servers) = found.get(&None) {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_encryption::rows::{ENCRYPTED_MARKER, RowCipher};
 use holdfast_runtime::Runtime;
-use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
+use holdfast_store::cluster_rows::{ClusterRow, ROW_KEY};
 use holdfast_store::rows::{FenceKey, Table, fences};
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
@@ -137,17 +137,17 @@ impl RowReader<'_> {
 async fn read_cluster_row(
     reader: RowReader<'_>,
     consistency: Consistency,
-) -> Result<Option<Cluster>, SchemaError> {
+) -> Result<Option<ClusterRow>, SchemaError> {
     let row = reader.read(Table::Cluster, ROW_KEY, Some(consistency)).await?;
     let row = row.filter(|body| body.first() != Some(&ENCRYPTED_MARKER));
-    row.map(|body| with_context("read the cluster row", Cluster::read(&body))).transpose()
+    row.map(|body| with_context("read the cluster row", ClusterRow::read(&body))).transpose()
 }
 
 /// Reads the fence rows of the newest generation that is known to be fenced, one read per bucket.
 async fn read_fences(
     session: &Session,
     keyspace: &str,
-    cluster: &Cluster,
+    cluster: &ClusterRow,
 ) -> Result<Option<FenceRows>, SchemaError> {
     let operation = "read the fences";
     let Some(generation) = cluster.fenced_below.checked_sub(1).filter(|generation| *generation > 0) else {

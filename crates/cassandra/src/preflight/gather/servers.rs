@@ -66,13 +66,13 @@ async fn read_info(session: &Session, runtime: &Arc<dyn Runtime>, node: &Arc<Nod
     let local_time = i64::try_from(sent.midpoint(received)).unwrap_or(i64::MAX);
     Some(ServerInfo {
         version,
-        settings: settings(session, node).await?,
+        settings: read_settings(session, node).await?,
         clock_ahead_ms: server_time.saturating_sub(local_time),
     })
 }
 
 /// The checked settings; empty if this role may not read them, and `None` if the server does not respond.
-async fn settings(session: &Session, node: &Arc<Node>) -> Option<BTreeMap<String, String>> {
+async fn read_settings(session: &Session, node: &Arc<Node>) -> Option<BTreeMap<String, String>> {
     let text = "SELECT name, value FROM system_views.settings";
     let rows = match session.query_unpaged(statement_for_node(node, text), ()).await {
         Err(ExecutionError::LastAttemptError(RequestAttemptError::DbError(

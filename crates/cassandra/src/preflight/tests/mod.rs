@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_store::cluster_rows::Cluster;
+use holdfast_store::cluster_rows::ClusterRow;
 use holdfast_store::rows::Table;
 
 use super::checks::{CHECK_CODES, run, thresholds};
@@ -41,7 +41,7 @@ fn healthy() -> Facts {
             durable_writes: true,
         }),
         tables: expected::declared_tables(),
-        cluster: Some(Cluster {
+        cluster: Some(ClusterRow {
             generation: 4,
             fenced_below: 4,
             shard_count: 256,
@@ -71,7 +71,7 @@ fn assert_problem(code: &str, severity: Severity, expected_text: &str, change: i
     assert!(found[0].message.contains(expected_text), "{}", found[0].message);
 }
 
-fn keyspace(facts: &mut Facts, replication: &str) {
+fn set_keyspace(facts: &mut Facts, replication: &str) {
     let replication = replication.parse().expect("valid replication");
     facts.keyspace = Some(Keyspace { replication, durable_writes: true });
 }
@@ -99,7 +99,7 @@ fn an_unused_cluster_passes() {
 #[test]
 fn replicas_are_counted_in_one_datacenter() {
     let recorded = |facts: &mut Facts, replication: &str| {
-        keyspace(facts, replication);
+        set_keyspace(facts, replication);
         if let Some(cluster) = &mut facts.cluster {
             cluster.replication = Some(replication.into());
         }
@@ -108,7 +108,7 @@ fn replicas_are_counted_in_one_datacenter() {
     assert_problem("redundancy", Severity::Refuse, "even", |facts| recorded(facts, "dc1:2"));
     assert_problem("redundancy", Severity::Refuse, "a quorum is 2", |facts| facts.servers.truncate(1));
     assert_problem("redundancy", Severity::Warn, "none may fail", |facts| facts.servers.truncate(2));
-    let elsewhere = problems_after(|facts| keyspace(facts, "dc2:3"));
+    let elsewhere = problems_after(|facts| set_keyspace(facts, "dc2:3"));
     let codes: Vec<&str> = elsewhere.iter().map(|finding| finding.code).collect();
     assert_eq!(codes, ["redundancy", "replication_changed"]);
 }
@@ -116,7 +116,7 @@ fn replicas_are_counted_in_one_datacenter() {
 #[test]
 fn changed_replication_fails_with_instructions() {
     let raise = |facts: &mut Facts| {
-        keyspace(facts, "dc1:5");
+        set_keyspace(facts, "dc1:5");
         facts.servers.extend([server(4), server(5)]);
     };
     assert_problem(

@@ -50,7 +50,7 @@ fn every_step_is_idempotent_and_matches_its_file() {
     assert_eq!(folder.count(), STEPS.len(), "every CQL file must be listed in STEPS");
 }
 
-const TWO: [Step; 2] = [
+const TWO_STEPS: [Step; 2] = [
     Step {
         number: 1,
         name: "a",
@@ -59,7 +59,7 @@ const TWO: [Step; 2] = [
     Step { number: 2, name: "b", cql: "ALTER TABLE a ADD IF NOT EXISTS y int;" },
 ];
 
-fn note(step: &Step, statements: u32) -> StepProgress {
+fn progress(step: &Step, statements: u32) -> StepProgress {
     let of = u32::try_from(step.statements().len()).expect("the statement count should fit in a u32");
     StepProgress {
         applied_statements: statements,
@@ -73,22 +73,22 @@ fn note(step: &Step, statements: u32) -> StepProgress {
 #[test]
 fn a_run_resumes_after_the_last_recorded_statement() {
     let mut notes = ProgressByStep::new();
-    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Missing { steps: vec![1, 2] });
-    assert_eq!(next_statement(&notes, &TWO), Some((&TWO[0], 0)));
-    notes.insert(1, note(&TWO[0], 1));
-    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Missing { steps: vec![1, 2] });
-    assert_eq!(next_statement(&notes, &TWO), Some((&TWO[0], 1)));
-    notes.insert(1, note(&TWO[0], 2));
-    assert_eq!(next_statement(&notes, &TWO), Some((&TWO[1], 0)));
-    notes.insert(2, note(&TWO[1], 1));
-    assert_eq!(next_statement(&notes, &TWO), None);
-    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Current { step: 2 });
+    assert_eq!(status_of(&notes, &TWO_STEPS), SchemaStatus::Missing { steps: vec![1, 2] });
+    assert_eq!(next_statement(&notes, &TWO_STEPS), Some((&TWO_STEPS[0], 0)));
+    notes.insert(1, progress(&TWO_STEPS[0], 1));
+    assert_eq!(status_of(&notes, &TWO_STEPS), SchemaStatus::Missing { steps: vec![1, 2] });
+    assert_eq!(next_statement(&notes, &TWO_STEPS), Some((&TWO_STEPS[0], 1)));
+    notes.insert(1, progress(&TWO_STEPS[0], 2));
+    assert_eq!(next_statement(&notes, &TWO_STEPS), Some((&TWO_STEPS[1], 0)));
+    notes.insert(2, progress(&TWO_STEPS[1], 1));
+    assert_eq!(next_statement(&notes, &TWO_STEPS), None);
+    assert_eq!(status_of(&notes, &TWO_STEPS), SchemaStatus::Current { step: 2 });
 }
 
 #[test]
 fn a_newer_schema_is_usable_unless_it_needs_an_unknown_step() {
-    let mut notes = ProgressByStep::from([(1, note(&TWO[0], 2)), (2, note(&TWO[1], 1))]);
-    let old = &TWO[..1];
+    let mut notes = ProgressByStep::from([(1, progress(&TWO_STEPS[0], 2)), (2, progress(&TWO_STEPS[1], 1))]);
+    let old = &TWO_STEPS[..1];
     assert_eq!(status_of(&notes, old), SchemaStatus::Newer { applied_step: 2, known_step: 1 });
     assert!(status_of(&notes, old).is_usable());
     notes.insert(
@@ -105,15 +105,15 @@ fn a_newer_schema_is_usable_unless_it_needs_an_unknown_step() {
         SchemaStatus::TooNew { applied_step: 3, min_version: 2, known_step: 1 }
     );
     assert!(!status_of(&notes, old).is_usable());
-    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Newer { applied_step: 3, known_step: 2 });
+    assert_eq!(status_of(&notes, &TWO_STEPS), SchemaStatus::Newer { applied_step: 3, known_step: 2 });
 }
 
 #[test]
 fn a_changed_step_is_detected() {
-    let other = Step { cql: "CREATE TABLE IF NOT EXISTS c (x int)", ..TWO[0] };
-    let notes = ProgressByStep::from([(1, note(&other, 1))]);
-    assert_eq!(status_of(&notes, &TWO), SchemaStatus::StepMismatch { step: 1, release: "9".into() });
-    let spaced = Step { cql: "-- why\nCREATE  TABLE IF NOT EXISTS c (x int);\n", ..TWO[0] };
+    let other = Step { cql: "CREATE TABLE IF NOT EXISTS c (x int)", ..TWO_STEPS[0] };
+    let notes = ProgressByStep::from([(1, progress(&other, 1))]);
+    assert_eq!(status_of(&notes, &TWO_STEPS), SchemaStatus::StepMismatch { step: 1, release: "9".into() });
+    let spaced = Step { cql: "-- why\nCREATE  TABLE IF NOT EXISTS c (x int);\n", ..TWO_STEPS[0] };
     assert_eq!(spaced.digest(), other.digest());
 }
 
@@ -123,12 +123,12 @@ fn the_needs_header_is_parsed() {
         Step { number: 3, name: "c", cql: "-- Why.\n-- needs: 2\nDROP TABLE IF EXISTS a" }.min_version(),
         2
     );
-    assert_eq!(TWO[0].min_version(), 0);
+    assert_eq!(TWO_STEPS[0].min_version(), 0);
 }
 
 #[test]
 fn a_missing_step_is_reported_with_its_remedy() {
-    let text = status_of(&ProgressByStep::new(), &TWO).to_string();
+    let text = status_of(&ProgressByStep::new(), &TWO_STEPS).to_string();
     assert_eq!(text, "the schema lacks step 1, 2: run holdfast schema apply");
 }
 

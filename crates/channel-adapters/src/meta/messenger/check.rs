@@ -3,12 +3,12 @@
 use serde_json::Value;
 
 use super::{Messenger, Network};
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::meta::{failed_finding, secret_finding, secret_proof, success_body};
-use crate::{CheckReport, ErrorClass, Finding, Outcome, Reason, Response, Step};
+use crate::{CheckReport, ErrorClass, FailureReason, Finding, Outcome, Response, Step};
 
 impl Messenger {
-    pub(super) fn check(&self, responses: &[Response]) -> Result<Step, Reason> {
+    pub(super) fn check(&self, responses: &[Response]) -> Result<Step, FailureReason> {
         let get = |path: &str| Ok(Step::Request(self.get(path)));
         let Some((me, rest)) = responses.split_first() else {
             return get(match self.network {
@@ -16,7 +16,7 @@ impl Messenger {
                 Network::Instagram => "me?fields=user_id,username",
             });
         };
-        let mut findings = vec![self.identity(&success_body(me)?)?];
+        let mut findings = vec![self.check_identity(&success_body(me)?)?];
         match (rest, self.network) {
             ([], _) => return get(&format!("{}/subscribed_apps", self.account_id)),
             ([_], Network::Facebook) => {
@@ -24,13 +24,13 @@ impl Messenger {
             }
             ([apps, secret @ ..], _) => {
                 findings.extend(secret.first().map(secret_finding));
-                findings.push(self.subscription(apps));
+                findings.push(self.check_subscription(apps));
             }
         }
         Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() })))
     }
 
-    fn identity(&self, me: &Value) -> Result<Finding, Reason> {
+    fn check_identity(&self, me: &Value) -> Result<Finding, FailureReason> {
         let (key, token) = match self.network {
             Network::Facebook => ("page_id", "the page's own access token, not a user's"),
             Network::Instagram => ("account_id", "a token of that account"),
@@ -41,10 +41,11 @@ impl Messenger {
             return Ok(Finding::passed(format!("The token belongs to {name}.")));
         }
         let text = format!("The token belongs to the account {id}, which is not the channel's `{key}`.");
-        Err(Reason::new(ErrorClass::ConfigError, text).with_fix(format!("Correct `{key}`, or use {token}.")))
+        Err(FailureReason::new(ErrorClass::ConfigError, text)
+            .with_fix(format!("Correct `{key}`, or use {token}.")))
     }
 
-    fn subscription(&self, response: &Response) -> Finding {
+    fn check_subscription(&self, response: &Response) -> Finding {
         let apps = match success_body(response) {
             Ok(apps) => apps,
             Err(reason) => return failed_finding(&reason),

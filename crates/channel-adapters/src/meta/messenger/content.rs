@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::MEDIA_HOSTS;
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::render::payload;
 use crate::render::readable::{self, join_lines};
 use crate::{InboundMessage, MediaKind, MediaRef};
@@ -50,7 +50,7 @@ pub(super) fn parse_message(body: &Value) -> Result<InboundMessage, String> {
     Ok(message)
 }
 
-fn attachment(value: &Value, written: &str) -> Attachment {
+fn attachment(value: &Value, message_text: &str) -> Attachment {
     let payload = &value["payload"];
     let text = |text: String| Attachment { text, file: None };
     let file = |kind| Attachment { text: String::new(), file: media(&payload["url"], kind) };
@@ -75,8 +75,8 @@ fn attachment(value: &Value, written: &str) -> Attachment {
         "story_mention" => text("(Mentioned you in a story)".to_owned()),
         "story" | "ig_story" => text("(Shared a story)".to_owned()),
         "template" => text(template_text(payload)),
-        "reel" | "ig_reel" => shared_attachment(value, MediaKind::Video, written),
-        "fallback" | "share" | "post" | "ig_post" => shared_attachment(value, MediaKind::File, written),
+        "reel" | "ig_reel" => shared_attachment(value, MediaKind::Video, message_text),
+        "fallback" | "share" | "post" | "ig_post" => shared_attachment(value, MediaKind::File, message_text),
         _ => Attachment::default(),
     }
 }
@@ -94,7 +94,7 @@ fn media(url: &Value, kind: MediaKind) -> Option<MediaRef> {
 }
 
 /// A shared link, post or reel: a file if Meta serves its media, and otherwise its title and link.
-fn shared_attachment(value: &Value, kind: MediaKind, written: &str) -> Attachment {
+fn shared_attachment(value: &Value, kind: MediaKind, message_text: &str) -> Attachment {
     let field = |key: &str| value["payload"].get(key).filter(|it| it.is_string()).unwrap_or(&value[key]);
     let title = field("title").text();
     let url = field("url");
@@ -104,8 +104,8 @@ fn shared_attachment(value: &Value, kind: MediaKind, written: &str) -> Attachmen
         return Attachment { text: title.to_owned(), file: media(url, kind) };
     }
     // The preview of a link that the customer typed adds nothing.
-    let is_preview = value["type"] == "fallback" && written.contains("://");
-    let text = if is_preview { written.to_owned() } else { join_lines([title, url.text()]) };
+    let is_preview = value["type"] == "fallback" && message_text.contains("://");
+    let text = if is_preview { message_text.to_owned() } else { join_lines([title, url.text()]) };
     Attachment { text, file: None }
 }
 

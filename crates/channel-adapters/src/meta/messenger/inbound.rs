@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{USER_REF_PREFIX, content};
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::meta::{is_served_here, own_correlation_id, retain_in_array};
 use crate::render::{payload, readable};
 use crate::{
@@ -17,7 +17,7 @@ type IdAndKind = (String, InboundKind);
 /// comments and posts.
 pub(super) fn read_entry(entry: &Value) -> Vec<InboundEvent> {
     let account = entry["id"].non_blank().unwrap_or_default();
-    let ignored = |why| vec![InboundEvent::ignored(&account, why)];
+    let ignored = |reason| vec![InboundEvent::ignored(&account, reason)];
     match entry["messaging"].list() {
         [] => ignored(IgnoreReason::Notice),
         items => items.iter().flat_map(|item| read_item(&account, item).unwrap_or_else(ignored)).collect(),
@@ -43,7 +43,7 @@ fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, IgnoreRea
     let from_business = item["message"]["is_echo"] == true || sender.as_deref() == Some(account);
     let customer = recipient.filter(|recipient| from_business && recipient != account).or(sender);
 
-    let occurrences = occurrences(item, customer.as_deref().unwrap_or_default(), from_business)?;
+    let occurrences = parse_events(item, customer.as_deref().unwrap_or_default(), from_business)?;
     let customer = customer.ok_or(IgnoreReason::Malformed)?;
     let event = |(provider_id, kind)| InboundEvent {
         account: account.to_owned(),
@@ -81,7 +81,7 @@ fn entry_point(item: &Value) -> Option<Box<EntryPoint>> {
     entry.non_empty()
 }
 
-fn occurrences(item: &Value, customer: &str, from_business: bool) -> Result<Vec<IdAndKind>, IgnoreReason> {
+fn parse_events(item: &Value, customer: &str, from_business: bool) -> Result<Vec<IdAndKind>, IgnoreReason> {
     let time = item["timestamp"].non_blank().unwrap_or_default();
     let keys = ["message", "message_edit", "postback", "reaction", "delivery", "read", "referral"];
     let key = keys.into_iter().find(|key| item[*key].is_object()).ok_or(IgnoreReason::Notice)?;

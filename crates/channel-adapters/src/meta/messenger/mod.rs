@@ -9,9 +9,9 @@ mod profile;
 use std::time::Duration;
 
 use crate::{
-    Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, FileRule,
-    InboundBatch, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest, Reason, Request,
-    Response, Secret, Setup, Step,
+    Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context, ConversationInfo,
+    FailureReason, FileRule, InboundBatch, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile,
+    RawRequest, Request, Response, Secret, Setup, Step,
 };
 
 const MEDIA_HOSTS: &[&str] = &["*.fbsbx.com", "*.fbcdn.net", "*.cdninstagram.com"];
@@ -83,7 +83,7 @@ impl Messenger {
     }
 
     /// Exchanges a token that is at least a day old for one that lasts 60 days again.
-    fn refresh_token(&self, responses: &[Response]) -> Result<Step, Reason> {
+    fn refresh_token(&self, responses: &[Response]) -> Result<Step, FailureReason> {
         let Some(response) = responses.first() else {
             let query = [("grant_type", "ig_refresh_token"), ("access_token", self.token.expose())];
             let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
@@ -103,7 +103,7 @@ impl ChannelAdapter for Messenger {
         &self.account_id
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
             response_deadline: Duration::from_secs(5),
             media_hosts: MEDIA_HOSTS,
@@ -153,15 +153,15 @@ impl ChannelAdapter for Messenger {
                 min_cards: 1,
                 max_cards: 10,
                 text_max: 0,
-                title: 80,
-                description: 80,
+                title_max: 80,
+                description_max: 80,
                 max_actions: 3,
-                action_title: 20,
+                action_title_max: 20,
                 shape: CardShape::Any,
             }),
             link: Some(ChoiceLimits::new(1, 640, 20)),
-            quotes: true,
-            typing: true,
+            has_quotes: true,
+            has_typing: true,
             payload_bytes_max: 1000,
             ..Capabilities::text_only(text, unit)
         }
@@ -174,7 +174,9 @@ impl ChannelAdapter for Messenger {
         let step = match job {
             Job::Send(delivery) => self.send(cx, delivery, responses),
             Job::Download(media) => Ok(outbound::download(media, responses)),
-            Job::Typing { to, on, .. } => super::single_request(responses, || self.typing(to, *on)),
+            Job::Typing { to, is_typing: on, .. } => {
+                super::single_request(responses, || self.typing_request(to, *on))
+            }
             Job::Check => self.check(responses),
             Job::Register => super::single_request(responses, || {
                 self.post("subscribed_apps")

@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 use super::{IMAGE_BYTES_MAX, Messenger, Network, USER_REF_PREFIX};
 use crate::meta::id_in_response;
 use crate::{
-    Action, Address, Content, ContentKind, Context, Delivery, Download, ErrorClass, Item, MediaRef,
-    OutgoingFile, PartBody, Reason, Request, Response, Step,
+    Action, Address, Content, ContentKind, Context, Delivery, Download, ErrorClass, FailureReason, Item,
+    MediaRef, OutgoingFile, PartBody, Request, Response, Step,
 };
 
 /// What Instagram carries besides images.
@@ -32,9 +32,9 @@ impl Messenger {
         cx: &Context,
         delivery: &Delivery,
         responses: &[Response],
-    ) -> Result<Step, Reason> {
+    ) -> Result<Step, FailureReason> {
         let (attachment_id, responses) = match (&delivery.part.body, responses) {
-            (PartBody::File { file, .. }, []) => return Ok(Step::Request(self.upload(cx, file))),
+            (PartBody::File { file, .. }, []) => return Ok(Step::Request(self.upload_request(cx, file))),
             (PartBody::File { .. }, [upload, rest @ ..]) => (id_in_response(upload, "/attachment_id")?, rest),
             _ => (String::new(), responses),
         };
@@ -77,13 +77,13 @@ impl Messenger {
             && last.is_none_or(|at| cx.now.0.saturating_sub(at.0) >= REPLY_WINDOW_MS)
     }
 
-    fn upload(&self, cx: &Context, file: &OutgoingFile) -> Request {
+    fn upload_request(&self, cx: &Context, file: &OutgoingFile) -> Request {
         let message = attachment(attachment_type(file), &json!({"is_reusable": true})).to_string();
         self.post("message_attachments").multipart(&cx.random, &[("message", &message)], "filedata", file)
     }
 
-    pub(super) fn typing(&self, to: &Address, on: bool) -> Request {
-        let action = if on { "typing_on" } else { "typing_off" };
+    pub(super) fn typing_request(&self, to: &Address, is_typing: bool) -> Request {
+        let action = if is_typing { "typing_on" } else { "typing_off" };
         self.post("messages").json(&json!({"recipient": recipient(to), "sender_action": action}))
     }
 }
@@ -93,13 +93,13 @@ pub(super) fn download(media: &MediaRef, responses: &[Response]) -> Step {
     let Some(failed) = responses.first() else {
         return Step::Download(Download::new(Request::get(&media.locator), media));
     };
-    let reason = Reason::from_status(failed);
+    let reason = FailureReason::from_status(failed);
     if matches!(reason.class, ErrorClass::RateLimited | ErrorClass::Transient) {
         return Step::Retry(reason);
     }
-    Step::Fail(Reason {
+    Step::Fail(FailureReason {
         code: reason.code,
-        ..Reason::new(ErrorClass::ContentRejected, "The file is no longer available.")
+        ..FailureReason::new(ErrorClass::ContentRejected, "The file is no longer available.")
     })
 }
 
@@ -123,18 +123,18 @@ fn attachment(kind: &str, payload: &Value) -> Value {
     json!({"attachment": {"type": kind, "payload": payload}})
 }
 
-fn message(body: &PartBody, attachment_id: &str) -> Result<Value, Reason> {
+fn message(body: &PartBody, attachment_id: &str) -> Result<Value, FailureReason> {
     Ok(match body {
         PartBody::Text(text) | PartBody::Template { text, .. } => json!({"text": text}),
         PartBody::File { file, .. } => {
             attachment(attachment_type(file), &json!({"attachment_id": attachment_id}))
         }
         PartBody::Image { url, .. } => attachment("image", &json!({"url": url})),
-        PartBody::Content { text, content } => structured(text, content)?,
+        PartBody::Content { text, content } => structured_message(text, content)?,
     })
 }
 
-fn structured(text: &str, content: &Content) -> Result<Value, Reason> {
+fn structured_message(text: &str, content: &Content) -> Result<Value, FailureReason> {
     let items = content.items.iter();
     Ok(match content.kind {
         ContentKind::QuickReplies => {
@@ -152,7 +152,7 @@ fn structured(text: &str, content: &Content) -> Result<Value, Reason> {
             attachment("template", &json!({"template_type": "button", "text": text, "buttons": buttons}))
         }
         ContentKind::List | ContentKind::Form | ContentKind::Time | ContentKind::Media => {
-            return Err(Reason::new(
+            return Err(FailureReason::new(
                 ErrorClass::ContentRejected,
                 "This channel cannot display this content.",
             ));

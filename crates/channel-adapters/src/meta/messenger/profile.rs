@@ -3,9 +3,9 @@
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::{Messenger, Network, USER_REF_PREFIX};
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::meta::success_body;
-use crate::{InboundEvent, InboundKind, Outcome, Profile, Reason, Response, Step};
+use crate::{FailureReason, InboundEvent, InboundKind, Outcome, Profile, Response, Step};
 
 impl Messenger {
     /// Ends with an event that has only the profile of the message's sender.
@@ -13,7 +13,7 @@ impl Messenger {
         &self,
         message: &InboundEvent,
         responses: &[Response],
-    ) -> Result<Step, Reason> {
+    ) -> Result<Step, FailureReason> {
         let Some(sender) = message.addresses.first().filter(|it| !it.value.starts_with(USER_REF_PREFIX))
         else {
             return Ok(Step::Done(Outcome::Finished));

@@ -3,16 +3,16 @@
 use serde_json::Value;
 
 use super::WhatsApp;
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::meta::{failed_finding, secret_finding, secret_proof, success_body, with_wrong_id_fix};
-use crate::{ApprovedTemplate, CheckReport, Finding, Outcome, Reason, Response, Step};
+use crate::{ApprovedTemplate, CheckReport, FailureReason, Finding, Outcome, Response, Step};
 
-const PAGE_TEMPLATES: usize = 250;
+const TEMPLATES_PER_PAGE: usize = 250;
 /// An account can have 6,000 templates.
 const TEMPLATE_PAGES_MAX: usize = 24;
 
 impl WhatsApp {
-    pub(super) fn check(&self, responses: &[Response]) -> Result<Step, Reason> {
+    pub(super) fn check(&self, responses: &[Response]) -> Result<Step, FailureReason> {
         let number = &self.phone_number_id;
         let account = &self.business_account_id;
         let get = |path: String| Ok(Step::Request(self.get(&path)));
@@ -27,21 +27,21 @@ impl WhatsApp {
                 if let Some(cursor) = next_page_query(pages) {
                     return get(format!(
                         "{account}/message_templates?status=APPROVED&fields=name,language,status,components\
-                         &limit={PAGE_TEMPLATES}{cursor}"
+                         &limit={TEMPLATES_PER_PAGE}{cursor}"
                     ));
                 }
                 let name = found["verified_name"].text();
                 let number = found["display_phone_number"].text();
                 let token = Finding::passed(format!("The token has access to {name} ({number})."));
                 let (listed, templates) = approved_templates(pages);
-                let findings = vec![token, secret_finding(secret), subscription(apps), listed];
+                let findings = vec![token, secret_finding(secret), check_subscription(apps), listed];
                 Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates })))
             }
         }
     }
 }
 
-fn subscription(response: &Response) -> Finding {
+fn check_subscription(response: &Response) -> Finding {
     match success_body(response) {
         Ok(apps) if apps["data"].list().is_empty() => Finding::failed(
             "No app is subscribed to the business account, so Meta sends no webhooks.",

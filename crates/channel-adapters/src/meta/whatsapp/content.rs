@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::json::{self, Lenient, media_type};
+use crate::json::{self, LenientJson, media_type};
 use crate::render::payload;
 use crate::render::readable::{self, OrderLine, join_lines};
 use crate::{InboundMessage, MediaKind, MediaRef};
@@ -26,8 +26,10 @@ pub(super) fn parse_message(item: &Value) -> Option<InboundMessage> {
                 readable::location(body["latitude"].decimal()?, body["longitude"].decimal()?, &details);
             InboundMessage::text(text)
         }
-        "contacts" => InboundMessage::text(body.list().iter().map(contact).collect::<Vec<_>>().join("\n\n")),
-        "order" => InboundMessage::text(order(body)),
+        "contacts" => {
+            InboundMessage::text(body.list().iter().map(contact_text).collect::<Vec<_>>().join("\n\n"))
+        }
+        "order" => InboundMessage::text(order_text(body)),
         "button" => choice(&body["payload"], &body["text"])?,
         "interactive" => interactive(body)?,
         _ => return None,
@@ -82,26 +84,26 @@ fn form_reply_text(reply: &Value) -> String {
         other => other.clone(),
     };
     let fields = response.as_object().into_iter().flatten().filter(|(name, _)| *name != "flow_token");
-    let text = join_lines(fields.map(|(name, value)| format!("{name}: {}", field(value))));
+    let text = join_lines(fields.map(|(name, value)| format!("{name}: {}", field_text(value))));
     if text.is_empty() { reply["body"].text().trim().to_owned() } else { text }
 }
 
-fn field(value: &Value) -> String {
+fn field_text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(values) => values.iter().map(field).collect::<Vec<_>>().join(", "),
+        Value::Array(values) => values.iter().map(field_text).collect::<Vec<_>>().join(", "),
         // An uploaded file; its other fields are download details.
-        Value::Object(file) if file.contains_key("file_name") => field(&value["file_name"]),
+        Value::Object(file) if file.contains_key("file_name") => field_text(&value["file_name"]),
         Value::Object(fields) => fields
             .iter()
-            .map(|(name, value)| format!("{name}: {}", field(value)))
+            .map(|(name, value)| format!("{name}: {}", field_text(value)))
             .collect::<Vec<_>>()
             .join(", "),
         other => other.to_string(),
     }
 }
 
-fn contact(card: &Value) -> String {
+fn contact_text(card: &Value) -> String {
     let joined = |object: &Value, keys: &[&str], separator: &str| {
         keys.iter().filter_map(|key| object[*key].non_blank()).collect::<Vec<_>>().join(separator)
     };
@@ -120,7 +122,7 @@ fn contact(card: &Value) -> String {
     readable::contact(&name, &details)
 }
 
-fn order(body: &Value) -> String {
+fn order_text(body: &Value) -> String {
     let line = |item: &Value| OrderLine {
         product: item["product_retailer_id"].non_blank().unwrap_or_default(),
         quantity: item["quantity"].non_blank().unwrap_or_else(|| "1".to_owned()),

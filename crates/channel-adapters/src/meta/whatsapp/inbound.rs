@@ -3,31 +3,31 @@
 use serde_json::Value;
 
 use super::content;
-use crate::json::Lenient;
+use crate::json::LenientJson;
 use crate::meta::{errors, is_served_here, own_correlation_id, retain_in_array};
 use crate::render::readable;
 use crate::{
-    Address, AddressScheme, Echo, EntryPoint, ErrorClass, Forward, IgnoreReason, InboundEvent, InboundKind,
-    InboundMessage, Profile, Reason, Receipt, ReceiptStatus, ReceiptTarget, Time,
+    Address, AddressScheme, Echo, EntryPoint, ErrorClass, FailureReason, Forward, IgnoreReason, InboundEvent,
+    InboundKind, InboundMessage, Profile, Receipt, ReceiptStatus, ReceiptTarget, Time,
 };
 
 pub(super) const SUBSCRIBED_FIELDS: [&str; 3] = ["messages", "user_preferences", "smb_message_echoes"];
 /// The fields that are read. Meta sends `user_id_update` without a subscription.
 const PARSED_FIELDS: [&str; 4] = ["messages", "user_id_update", "user_preferences", "smb_message_echoes"];
 
-type Reader = fn(&Change<'_>, &Value) -> Result<InboundEvent, IgnoreReason>;
+type EventReader = fn(&ChangeContext<'_>, &Value) -> Result<InboundEvent, IgnoreReason>;
 
 /// The arrays of events in a change, each with its reader.
-const EVENT_READERS: [(&str, Reader); 5] = [
-    ("messages", message),
-    ("message_echoes", echo),
-    ("statuses", status),
-    ("user_preferences", preference),
+const EVENT_READERS: [(&str, EventReader); 5] = [
+    ("messages", message_event),
+    ("message_echoes", echo_event),
+    ("statuses", status_event),
+    ("user_preferences", preference_event),
     ("user_id_update", id_update),
 ];
 
 /// What the events of one change share.
-struct Change<'a> {
+struct ChangeContext<'a> {
     account: String,
     business_number: &'a Value,
     contacts: &'a [Value],
@@ -39,8 +39,8 @@ pub(super) fn read_entry(entry: &Value) -> Vec<InboundEvent> {
 
 fn read_change(change: &Value) -> Vec<InboundEvent> {
     let value = &change["value"];
-    let shared = Change::of(value);
-    let ignored = |why| InboundEvent::ignored(&shared.account, why);
+    let shared = ChangeContext::of(value);
+    let ignored = |reason| InboundEvent::ignored(&shared.account, reason);
     let mut events = Vec::new();
     if PARSED_FIELDS.contains(&change["field"].as_str().unwrap_or("messages")) {
         for (key, read) in EVENT_READERS {
@@ -63,7 +63,7 @@ pub(super) fn remove_served_here(entry: &mut Value, forward: &Forward) -> bool {
 
 fn prune_value(value: &mut Value, forward: &Forward) -> bool {
     let original = value.clone();
-    let shared = Change::of(&original);
+    let shared = ChangeContext::of(&original);
     let mut emptied = false;
     for (key, read) in EVENT_READERS {
         emptied |= retain_in_array(value, key, |item| {
@@ -103,7 +103,7 @@ fn contact_ids(contact: &Value) -> Vec<Address> {
     addresses(&contact["user_id"], &contact["wa_id"], &contact["parent_user_id"])
 }
 
-impl<'a> Change<'a> {
+impl<'a> ChangeContext<'a> {
     fn of(value: &'a Value) -> Self {
         let account = value["metadata"]["phone_number_id"].non_blank().unwrap_or_default();
         Self {
@@ -203,17 +203,17 @@ fn read_message(item: &Value) -> Result<(String, InboundKind), IgnoreReason> {
     Ok((derived_id(&id, if is_removal { "unreaction" } else { name }, item), kind))
 }
 
-fn message(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
+fn message_event(change: &ChangeContext<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
     let sender = addresses(&item["from_user_id"], &item["from"], &item["from_parent_user_id"]);
     if item["type"] == "system" {
-        return system(change, item, sender);
+        return system_event(change, item, sender);
     }
     let (id, kind) = read_message(item)?;
     change.event(item, sender, id, kind)
 }
 
 /// A message that was sent from the WhatsApp Business app on the same number.
-fn echo(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
+fn echo_event(change: &ChangeContext<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
     let echo = |message| InboundKind::Echo(Echo { message, correlation: None });
     let (id, kind) = read_message(item)?;
     let kind = match kind {
@@ -233,7 +233,11 @@ fn echo(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason>
     change.event(item, addresses(&item[user], &item[phone], &item[parent]), id, kind)
 }
 
-fn system(change: &Change<'_>, item: &Value, sender: Vec<Address>) -> Result<InboundEvent, IgnoreReason> {
+fn system_event(
+    change: &ChangeContext<'_>,
+    item: &Value,
+    sender: Vec<Address>,
+) -> Result<InboundEvent, IgnoreReason> {
     reject_group(item)?;
     let system = &item["system"];
     let phone = system.get("new_wa_id").unwrap_or(&system["wa_id"]);
@@ -248,7 +252,7 @@ fn system(change: &Change<'_>, item: &Value, sender: Vec<Address>) -> Result<Inb
     address_change(change, item, id, current, sorted_unique(named.into_iter().chain(sender)))
 }
 
-fn id_update(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
+fn id_update(change: &ChangeContext<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
     let user = &item["user_id"];
     let parent = &item["parent_user_id"];
     let current = addresses(&user["current"], &item["wa_id"], &parent["current"]);
@@ -258,7 +262,7 @@ fn id_update(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreRe
 }
 
 fn address_change(
-    change: &Change<'_>,
+    change: &ChangeContext<'_>,
     item: &Value,
     id: String,
     current: Vec<Address>,
@@ -272,7 +276,7 @@ fn address_change(
     if event.addresses.is_empty() { Err(IgnoreReason::Malformed) } else { Ok(event) }
 }
 
-fn status(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
+fn status_event(change: &ChangeContext<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
     reject_group(item)?;
     let id = item["id"].non_blank().ok_or(IgnoreReason::Malformed)?;
     let receipt = |status| {
@@ -286,7 +290,7 @@ fn status(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReaso
         "read" | "played" => receipt(ReceiptStatus::Read),
         "failed" => {
             let unexplained =
-                || Reason::new(ErrorClass::Unexpected, "WhatsApp could not deliver the message.");
+                || FailureReason::new(ErrorClass::Unexpected, "WhatsApp could not deliver the message.");
             receipt(ReceiptStatus::Failed(errors::classify(&item["errors"][0]).unwrap_or_else(unexplained)))
         }
         "deleted" => InboundKind::Delete { target: id.clone() },
@@ -297,7 +301,7 @@ fn status(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReaso
     change.event(item, recipient, format!("{id}:{name}"), kind)
 }
 
-fn preference(change: &Change<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
+fn preference_event(change: &ChangeContext<'_>, item: &Value) -> Result<InboundEvent, IgnoreReason> {
     let value = item["value"].text();
     let kind = match value {
         // WhatsApp itself then rejects marketing templates, and delivers everything else.

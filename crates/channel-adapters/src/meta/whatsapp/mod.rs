@@ -63,7 +63,7 @@ impl ChannelAdapter for WhatsApp {
         &self.phone_number_id
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile {
             response_deadline: Duration::from_secs(5),
             media_hosts: &["*.fbsbx.com", "*.fbcdn.net"],
@@ -108,16 +108,16 @@ impl ChannelAdapter for WhatsApp {
                 min_cards: 2,
                 max_cards: 10,
                 text_max: 1024,
-                title: 160,
-                description: 160,
+                title_max: 160,
+                description_max: 160,
                 max_actions: 2,
-                action_title: 20,
+                action_title_max: 20,
                 shape: CardShape::Uniform,
             }),
             link: Some(ChoiceLimits::new(1, 1024, 20)),
-            templates: true,
-            quotes: true,
-            typing: true,
+            has_templates: true,
+            has_quotes: true,
+            has_typing: true,
             ..Capabilities::text_only(4096, LengthUnit::Utf16)
         }
     }
@@ -126,7 +126,7 @@ impl ChannelAdapter for WhatsApp {
         let step = match job {
             Job::Send(delivery) => self.send(cx, delivery, responses),
             Job::Download(media) => self.download(media, responses),
-            Job::Typing { on, conversation, .. } => self.send_typing(*on, conversation, responses),
+            Job::Typing { is_typing: on, conversation, .. } => self.send_typing(*on, conversation, responses),
             Job::Check => self.check(responses),
             Job::Register => {
                 super::single_request(responses, || self.post(&self.business_account_id, "subscribed_apps"))

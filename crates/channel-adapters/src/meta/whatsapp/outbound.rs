@@ -6,13 +6,14 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
 use super::WhatsApp;
-use crate::json::{Lenient, media_type};
+use crate::json::{LenientJson, media_type};
 use crate::meta::{id_in_response, single_request, success_body};
 use crate::render::readable::join_lines;
 use crate::render::text::truncate;
 use crate::{
-    AddressScheme, Content, ContentKind, Context, ConversationInfo, Delivery, Download, ErrorClass, Item,
-    LengthUnit, MediaRef, Outcome, OutgoingFile, PartBody, Reason, Request, Response, Step, Template,
+    AddressScheme, Content, ContentKind, Context, ConversationInfo, Delivery, Download, ErrorClass,
+    FailureReason, Item, LengthUnit, MediaRef, Outcome, OutgoingFile, PartBody, Request, Response, Step,
+    Template,
 };
 
 /// WhatsApp processes media before delivering it, so text that is sent meanwhile arrives first.
@@ -26,10 +27,10 @@ impl WhatsApp {
         cx: &Context,
         delivery: &Delivery,
         responses: &[Response],
-    ) -> Result<Step, Reason> {
+    ) -> Result<Step, FailureReason> {
         let body = &delivery.part.body;
         let (media_id, responses) = match (body, responses) {
-            (PartBody::File { file, .. }, []) => return Ok(Step::Request(self.upload(cx, file))),
+            (PartBody::File { file, .. }, []) => return Ok(Step::Request(self.upload_request(cx, file))),
             (PartBody::File { .. }, [upload, rest @ ..]) => (id_in_response(upload, "/id")?, rest),
             _ => (String::new(), responses),
         };
@@ -46,7 +47,7 @@ impl WhatsApp {
         Ok(Step::Done(Outcome::Sent { provider_id, receipt_wait: has_media.then_some(MEDIA_RECEIPT_WAIT) }))
     }
 
-    fn upload(&self, cx: &Context, file: &OutgoingFile) -> Request {
+    fn upload_request(&self, cx: &Context, file: &OutgoingFile) -> Request {
         let mime = match file.mime.split(';').next().unwrap_or_default().trim() {
             "audio/opus" => "audio/ogg",
             "audio/m4a" | "audio/x-m4a" => "audio/mp4",
@@ -60,13 +61,13 @@ impl WhatsApp {
     /// The indicator names the message being answered and marks it as read. It ends by itself.
     pub(super) fn send_typing(
         &self,
-        on: bool,
+        is_typing: bool,
         conversation: &ConversationInfo,
         responses: &[Response],
-    ) -> Result<Step, Reason> {
+    ) -> Result<Step, FailureReason> {
         // The id of an unsupported message has a suffix after a colon.
         let id = conversation.last_inbound_id.as_ref().and_then(|id| id.split(':').next());
-        let Some(id) = id.filter(|_| on) else { return Ok(Step::Done(Outcome::Finished)) };
+        let Some(id) = id.filter(|_| is_typing) else { return Ok(Step::Done(Outcome::Finished)) };
         let body = json!({
             "messaging_product": "whatsapp",
             "status": "read",
@@ -76,7 +77,7 @@ impl WhatsApp {
         single_request(responses, || self.post(&self.phone_number_id, "messages").json(&body))
     }
 
-    pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, Reason> {
+    pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, FailureReason> {
         match responses {
             [] => Ok(Step::Request(
                 self.get(&utf8_percent_encode(&media.locator, NON_ALPHANUMERIC).to_string()),
@@ -91,19 +92,19 @@ impl WhatsApp {
                 }))
             }
             // The URL lasts five minutes, and the next attempt gets a new one.
-            [.., failed] => Err(Reason {
+            [.., failed] => Err(FailureReason {
                 retry_after: failed.retry_after(),
-                ..Reason::new(ErrorClass::Transient, "WhatsApp did not return the file.")
+                ..FailureReason::new(ErrorClass::Transient, "WhatsApp did not return the file.")
                     .with_code(format!("HTTP {}", failed.status.as_u16()))
             }),
         }
     }
 }
 
-fn message(delivery: &Delivery, media_id: &str) -> Result<Value, Reason> {
+fn message(delivery: &Delivery, media_id: &str) -> Result<Value, FailureReason> {
     let (kind, content) = match &delivery.part.body {
         PartBody::Text(text) => ("text", json!({"body": text, "preview_url": false})),
-        PartBody::File { file, caption } => uploaded(file, media_id, caption),
+        PartBody::File { file, caption } => uploaded_media(file, media_id, caption),
         PartBody::Image { url, caption } => ("image", captioned(json!({"link": url}), caption)),
         PartBody::Content { text, content } => ("interactive", interactive(text, content)?),
         PartBody::Template { template: approved, .. } => ("template", template(approved)),
@@ -131,7 +132,7 @@ fn captioned(mut media: Value, caption: &str) -> Value {
     media
 }
 
-fn uploaded(file: &OutgoingFile, id: &str, caption: &str) -> (&'static str, Value) {
+fn uploaded_media(file: &OutgoingFile, id: &str, caption: &str) -> (&'static str, Value) {
     let kind = ["image", "video", "audio"].into_iter().find(|kind| file.mime.starts_with(kind));
     let media = match kind {
         Some(_) => json!({"id": id}),
@@ -160,7 +161,7 @@ fn template(template: &Template) -> Value {
     value
 }
 
-fn interactive(text: &str, content: &Content) -> Result<Value, Reason> {
+fn interactive(text: &str, content: &Content) -> Result<Value, FailureReason> {
     let items = &content.items;
     let (kind, action) = match (content.kind, items.first()) {
         (ContentKind::QuickReplies, _) => {
@@ -180,7 +181,12 @@ fn interactive(text: &str, content: &Content) -> Result<Value, Reason> {
             ("carousel", json!({"cards": items.iter().enumerate().map(card).collect::<Vec<_>>()}))
         }
         (ContentKind::Link, Some(Item { title, url: Some(url), .. })) => ("cta_url", link(title, url)),
-        _ => return Err(Reason::new(ErrorClass::ContentRejected, "WhatsApp cannot display this content.")),
+        _ => {
+            return Err(FailureReason::new(
+                ErrorClass::ContentRejected,
+                "WhatsApp cannot display this content.",
+            ));
+        }
     };
     Ok(json!({"type": kind, "body": {"text": text}, "action": action}))
 }

@@ -3,7 +3,7 @@
 use holdfast_channel_adapters::messenger::{Messenger, Network};
 use holdfast_channel_adapters::{
     Address, ChannelAdapter, ContentKind, ConversationInfo, Delivery, ErrorClass, InboundEvent, Job,
-    MediaRef, Outcome, Outgoing, Step, Time,
+    MediaRef, Outcome, OutgoingMessage, Step, Time,
 };
 use serde_json::{Value, json};
 
@@ -234,7 +234,7 @@ fn a_file_is_uploaded_and_a_rejected_quote_is_dropped() {
     let job = send_job(
         &page(),
         &customer(),
-        &Outgoing { reply_to: Some("q".into()), ..file("a.png", "image/png", 9, "") },
+        &OutgoingMessage { reply_to: Some("q".into()), ..file("a.png", "image/png", 9, "") },
     );
     let rejected = response(400, &json!({"error": {"code": 100}}));
     let mut responses = [
@@ -262,7 +262,7 @@ fn downloads_carry_no_token_and_typing_can_stop() {
     assert!(first_request(&page(), &job).headers.is_empty());
     assert!(!failure(run(&page(), &job, &[response(403, &Value::Null)]).1).0);
     assert!(failure(run(&page(), &job, &[response(503, &Value::Null)]).1).0);
-    let typing = Job::Typing { to: customer(), on: false, conversation: ConversationInfo::default() };
+    let typing = Job::Typing { to: customer(), is_typing: false, conversation: ConversationInfo::default() };
     assert_eq!(
         body(&first_request(&page(), &typing)),
         json!({"recipient": {"id": "5"}, "sender_action": "typing_off"})

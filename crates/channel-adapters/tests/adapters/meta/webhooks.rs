@@ -76,9 +76,9 @@ fn forward(adapter: &dyn ChannelAdapter, body: &Value, served_here: Vec<Address>
     let mut request = meta_webhook(format!("{body:#}").as_bytes());
     request.headers.insert("host", "chat.example.com".parse().expect("a valid value"));
     let job = Job::Forward(Box::new(Forward { request, upstream_url: format!("{API}/old"), served_here }));
-    let answer = response(500, &json!({}));
-    let (requests, step) = run(adapter, &job, std::slice::from_ref(&answer));
-    assert_eq!(step, Step::Done(Outcome::Forwarded(answer)));
+    let upstream_response = response(500, &json!({}));
+    let (requests, step) = run(adapter, &job, std::slice::from_ref(&upstream_response));
+    assert_eq!(step, Step::Done(Outcome::Forwarded(upstream_response)));
     only(requests)
 }
 

@@ -28,7 +28,7 @@ fn assert_kinds(cases: &[(&str, Value, Value)]) {
     }
 }
 
-fn says(text: &str) -> Value {
+fn text_message(text: &str) -> Value {
     json!({"message": {"text": text}})
 }
 
@@ -97,7 +97,7 @@ fn files_and_choices_are_read() {
             answer.clone(),
         ),
         ("button", json!({"payload": "hf:7:y", "text": "Yes"}), answer),
-        ("button", json!({"payload": "other", "text": "Call me"}), says("Call me")),
+        ("button", json!({"payload": "other", "text": "Call me"}), text_message("Call me")),
     ]);
 }
 
@@ -108,7 +108,9 @@ fn locations_cards_orders_and_forms_become_text() {
         (
             "location",
             json!({"latitude": 48.123_456_789, "longitude": "-2.5", "name": "Depot", "address": "Main St 1"}),
-            says("Location: Depot\nMain St 1\nhttps://www.openstreetmap.org/?mlat=48.12346&mlon=-2.5"),
+            text_message(
+                "Location: Depot\nMain St 1\nhttps://www.openstreetmap.org/?mlat=48.12346&mlon=-2.5",
+            ),
         ),
         (
             "contacts",
@@ -117,18 +119,18 @@ fn locations_cards_orders_and_forms_become_text() {
                  "phones": [{"phone": "+1 555 0101"}], "emails": [{"email": "desk@example.com"}]},
                 {"vcard": "BEGIN:VCARD\r\nFN:Depot\r\nEND:VCARD"},
             ]),
-            says("Contact: Front desk\nShop\n+1 555 0101\ndesk@example.com\n\nContact: Depot"),
+            text_message("Contact: Front desk\nShop\n+1 555 0101\ndesk@example.com\n\nContact: Depot"),
         ),
         (
             "order",
             json!({"text": "Soon", "product_items": [
                 {"product_retailer_id": "MUG", "quantity": 2, "item_price": 4.5, "currency": "EUR"}]}),
-            says("Order:\n2 x MUG at 4.5 EUR\nSoon"),
+            text_message("Order:\n2 x MUG at 4.5 EUR\nSoon"),
         ),
         (
             "interactive",
             json!({"type": "nfm_reply", "nfm_reply": {"response_json": form}}),
-            says("rating: 4\ntopics: a, b"),
+            text_message("rating: 4\ntopics: a, b"),
         ),
     ]);
 }
@@ -148,7 +150,7 @@ fn changes_to_a_message_have_ids_of_their_own() {
         ("unsupported", json!({"type": "poll"}), json!({"unsupported": {"kind": "poll"}})),
         ("hologram", json!({}), json!({"unsupported": {"kind": "hologram"}})),
         ("interactive", Value::Null, json!({"unsupported": {"kind": "interactive"}})),
-        ("text", json!({"body": "hi"}), says("hi")),
+        ("text", json!({"body": "hi"}), text_message("hi")),
     ];
     assert_kinds(&cases);
     let ids: BTreeSet<String> = cases.iter().map(|(kind, body, _)| message(kind, body).provider_id).collect();
@@ -198,7 +200,7 @@ fn echoes_belong_to_their_recipient() {
     echo["to"] = json!("15550122");
     let event = only(change("smb_message_echoes", json!({"message_echoes": [echo]})));
     assert_eq!(addresses(&event), ["phone:15550122"]);
-    assert_eq!(compact_json(&event.kind), json!({"echo": says("From the app")}));
+    assert_eq!(compact_json(&event.kind), json!({"echo": text_message("From the app")}));
 }
 
 #[test]

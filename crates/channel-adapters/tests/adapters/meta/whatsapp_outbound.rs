@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_channel_adapters::{
     Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, Item, Job, MediaRef, Outcome,
-    Outgoing, Step, Template,
+    OutgoingMessage, Step, Template,
 };
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ fn phone() -> Address {
     Address::phone("15550100")
 }
 
-fn sent(name: &str, to: &Address, message: &Outgoing) -> Value {
+fn sent_body(name: &str, to: &Address, message: &OutgoingMessage) -> Value {
     let body = only(request_bodies(&whatsapp(), to, message));
     println!("oracle {}", json!({"name": name, "body": body}));
     body
@@ -26,13 +26,13 @@ fn accepted() -> holdfast_channel_adapters::Response {
 
 #[test]
 fn text_carries_its_quote_and_correlation_id() {
-    let message = Outgoing { reply_to: Some("wamid.1".into()), ..text("Hello") };
+    let message = OutgoingMessage { reply_to: Some("wamid.1".into()), ..text("Hello") };
     let expected = json!({
         "messaging_product": "whatsapp", "recipient_type": "individual", "to": "15550100", "type": "text",
         "text": {"body": "Hello", "preview_url": false},
         "context": {"message_id": "wamid.1"}, "biz_opaque_callback_data": "S.7.0",
     });
-    assert_eq!(sent("text", &phone(), &message), expected);
+    assert_eq!(sent_body("text", &phone(), &message), expected);
     let (requests, step) = run(&whatsapp(), &send_job(&whatsapp(), &phone(), &message), &[accepted()]);
     assert_eq!(requests[0].url, format!("{API}/104/messages"));
     assert!(requests[0].is_delivery && requests[0].header_value("authorization") == Some("Bearer token"));
@@ -41,14 +41,15 @@ fn text_carries_its_quote_and_correlation_id() {
 
 #[test]
 fn a_business_scoped_id_goes_in_recipient() {
-    let body = sent("to_user_id", &Address::user("US.13491"), &text("Hello"));
+    let body = sent_body("to_user_id", &Address::user("US.13491"), &text("Hello"));
     assert_eq!((&body["recipient"], body.get("to")), (&json!("US.13491"), None));
 }
 
 #[test]
 fn structured_messages_are_native() {
-    let action =
-        |name: &str, message: &Outgoing| sent(name, &phone(), message)["interactive"]["action"].clone();
+    let action = |name: &str, message: &OutgoingMessage| {
+        sent_body(name, &phone(), message)["interactive"]["action"].clone()
+    };
     let buttons = content(ContentKind::QuickReplies, "Solved?\n1 Yes\n2 No", items(&["Yes", "No"]));
     assert_eq!(
         action("buttons", &buttons)["buttons"][1],
@@ -84,7 +85,8 @@ fn template_values_have_their_white_space_collapsed() {
         values: vec![" a\n\tb ".into()],
         ..Template::default()
     };
-    let body = sent("template", &phone(), &Outgoing { template: Some(template), ..text("Hello a b") });
+    let body =
+        sent_body("template", &phone(), &OutgoingMessage { template: Some(template), ..text("Hello a b") });
     let components = json!([{"type": "body", "parameters": [{"type": "text", "text": "a b"}]}]);
     assert_eq!(
         body["template"],
@@ -140,7 +142,7 @@ fn typing_names_the_latest_message() {
     let job = |on, id: Option<&str>| {
         let conversation =
             ConversationInfo { last_inbound_id: id.map(Into::into), ..ConversationInfo::default() };
-        Job::Typing { to: phone(), on, conversation }
+        Job::Typing { to: phone(), is_typing: on, conversation }
     };
     let body = body(&first_request(&whatsapp(), &job(true, Some("wamid.1"))));
     assert_eq!(

@@ -54,14 +54,16 @@ fn parsed_reply(data: &Value) -> Value {
     json!([message(&event).text, message(&event).answer])
 }
 
-fn sent(kind: ContentKind, text: &str, items: Vec<Item>) -> Value {
+fn sent_body(kind: ContentKind, text: &str, items: Vec<Item>) -> Value {
     body_json(&request(&adapter(), &send("urn:mbid:1", content(kind, text, items)), &[]))
 }
 
 #[test]
 fn the_token_must_be_authentic_recent_and_for_us() {
     let accepts = |adapter: &Apple, seconds, authorization: &str| {
-        adapter.parse_webhook(&at(seconds), &post("", &[("authorization", authorization)], "{}")).is_ok()
+        adapter
+            .parse_webhook(&context_at(seconds), &post("", &[("authorization", authorization)], "{}"))
+            .is_ok()
     };
     let bearer = format!("Bearer {TOKEN}");
     assert_eq!(
@@ -92,7 +94,10 @@ fn a_message_names_its_business_and_the_capabilities_of_its_device() {
     let conversation = ConversationInfo { device: event.profile.device, ..ConversationInfo::default() };
     let device = adapter().capabilities(&cx(), &conversation);
     assert!(
-        device.quick_replies.is_some() && device.list.is_some() && device.time.is_none() && !device.forms
+        device.quick_replies.is_some()
+            && device.list.is_some()
+            && device.time_picker.is_none()
+            && !device.has_forms
     );
 }
 
@@ -178,7 +183,7 @@ fn a_retry_has_the_same_id_and_errors_are_classified() {
     });
     assert_eq!(body_json(&first), expected);
     assert_eq!(
-        adapter().next_step(&at(NOW + 9), &job, &[Response::default()]),
+        adapter().next_step(&context_at(NOW + 9), &job, &[Response::default()]),
         Step::sent(Some(id.to_owned()))
     );
     for (status, class) in [
@@ -200,14 +205,14 @@ fn a_retry_has_the_same_id_and_errors_are_classified() {
 #[test]
 fn choices_come_back_as_answers() {
     let answer = |picked: Value| json!({"question": 12, "picked": picked, "values": []});
-    let mut quick = sent(ContentKind::QuickReplies, "", yes_no())["interactiveData"]["data"].clone();
+    let mut quick = sent_body(ContentKind::QuickReplies, "", yes_no())["interactiveData"]["data"].clone();
     assert_eq!(quick["quick-reply"]["summaryText"], "Yes / No");
     quick["quick-reply"]["selectedIndex"] = json!(1);
     assert_eq!(parsed_reply(&quick), json!(["No", answer(json!([{"id": "no"}]))]));
     quick["quick-reply"]["selectedIdentifier"] = json!("hf:12:yes");
     assert_eq!(parsed_reply(&quick)[0], "Yes");
 
-    let list = sent(ContentKind::List, "Which?", yes_no())["interactiveData"].clone();
+    let list = sent_body(ContentKind::List, "Which?", yes_no())["interactiveData"].clone();
     assert_eq!(list["receivedMessage"], json!({"title": "Which?", "style": "icon"}));
     assert_eq!(parsed_reply(&list["data"]), json!(["Yes, No", answer(json!([{"id": "yes"}, {"id": "no"}]))]));
 
@@ -216,7 +221,7 @@ fn choices_come_back_as_answers() {
         duration_minutes: Some(60),
         ..item("hf:12:t", "Late")
     };
-    let time = sent(ContentKind::Time, "When?", vec![slot])["interactiveData"]["data"].clone();
+    let time = sent_body(ContentKind::Time, "When?", vec![slot])["interactiveData"]["data"].clone();
     assert_eq!(time["event"]["timeslots"][0]["duration"], 3_600);
     assert_eq!(parsed_reply(&time), json!(["2023-11-14T22:13+0000", answer(json!([{"id": "t"}]))]));
 }
@@ -225,7 +230,8 @@ fn choices_come_back_as_answers() {
 fn a_form_has_a_page_per_field_and_returns_their_values() {
     let size = Item { input: Some(FieldInput::Choice), choices: vec!["S".into()], ..item("size", "Size") };
     let data =
-        sent(ContentKind::Form, "Order", vec![size, item("note", "Note")])["interactiveData"]["data"].clone();
+        sent_body(ContentKind::Form, "Order", vec![size, item("note", "Note")])["interactiveData"]["data"]
+            .clone();
     let pages = &data["dynamic"]["data"]["pages"];
     assert_eq!(pages[0]["items"][0]["nextPageIdentifier"], "note");
     assert_eq!([&pages[0]["submitForm"], &pages[1]["submitForm"]], [false, true]);
@@ -239,7 +245,7 @@ fn a_form_has_a_page_per_field_and_returns_their_values() {
         parsed_reply(&filled),
         json!(["Size: S", {"question": 12, "picked": [], "values": [["size", "S"]]}])
     );
-    assert_eq!(sent(ContentKind::Form, "Order", vec![item(&"x".repeat(20), "Long")])["body"], "Order");
+    assert_eq!(sent_body(ContentKind::Form, "Order", vec![item(&"x".repeat(20), "Long")])["body"], "Order");
 }
 
 #[test]
@@ -256,7 +262,7 @@ fn a_large_reply_is_fetched_decrypted_and_decoded() {
         Step::Done(Outcome::Resolved(event)) => (event.provider_id.clone(), message(&event).text.clone()),
         step => panic!("not resolved: {step:?}"),
     };
-    responses.push(ok(&sent(ContentKind::List, "Which?", yes_no())["interactiveData"]));
+    responses.push(ok(&sent_body(ContentKind::List, "Which?", yes_no())["interactiveData"]));
     assert_eq!(resolved(&responses), ("m1".to_owned(), "Yes, No".to_owned()));
     assert_eq!(resolved(&[response(400, &Value::Null)]).1, "No");
     assert_eq!(failure_class(&adapter(), &job, &[response(503, &Value::Null)]), ErrorClass::Transient);

@@ -20,9 +20,9 @@ pub fn adapter() -> OpenChannel {
         outbound_url: API.into(),
         signature: SignatureScheme::Standard,
         secrets: vec![SECRET.into()],
-        content: vec![NativeContent::Files, NativeContent::Typing],
+        native_content: vec![NativeContent::Files, NativeContent::Typing],
         text_chars_max: 4_000,
-        receipts: true,
+        has_receipts: true,
     }
 }
 
@@ -54,7 +54,8 @@ fn parse(fields: Value) -> Vec<InboundEvent> {
 #[test]
 fn a_standard_signature_covers_id_time_and_body() {
     let request = signed("[]");
-    let accepts = |seconds, request: &RawRequest| adapter().parse_webhook(&at(seconds), request).is_ok();
+    let accepts =
+        |seconds, request: &RawRequest| adapter().parse_webhook(&context_at(seconds), request).is_ok();
     assert_eq!(
         [NOW - 301, NOW - 300, NOW + 300, NOW + 301].map(|now| accepts(now, &request)),
         [false, true, true, false]
@@ -209,9 +210,11 @@ fn a_retry_has_the_same_id_and_body() {
         "channel": channel,
     });
     assert_eq!(body_json(&sent), expected);
-    let Step::Request(again) = adapter().next_step(&at(NOW + 900), &job, &[]) else { panic!("no request") };
+    let Step::Request(again) = adapter().next_step(&context_at(NOW + 900), &job, &[]) else {
+        panic!("no request")
+    };
     assert_eq!(body(&again), body(&sent));
-    assert!(adapter().parse_webhook(&at(NOW + 900), &as_received(&again)).is_ok());
+    assert!(adapter().parse_webhook(&context_at(NOW + 900), &as_received(&again)).is_ok());
 }
 
 #[test]
@@ -248,7 +251,7 @@ fn every_kind_of_content_has_its_documented_form() {
         (&json!("hf:12"), &json!("Email"))
     );
     let capabilities = adapter().capabilities(&cx(), &ConversationInfo::default());
-    assert!(capabilities.typing && capabilities.quick_replies.is_none() && !capabilities.forms);
+    assert!(capabilities.has_typing && capabilities.quick_replies.is_none() && !capabilities.has_forms);
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! What each adapter's capabilities make of structured messages.
 
 use holdfast_channel_adapters::render::split;
-use holdfast_channel_adapters::{Action, Content, ContentKind, ConversationInfo, Item, Outgoing, Time};
+use holdfast_channel_adapters::{
+    Action, Content, ContentKind, ConversationInfo, Item, OutgoingMessage, Time,
+};
 
 use super::properties::adapters;
 use super::support::*;
@@ -22,7 +24,8 @@ fn every_channel_shows_the_question_and_its_choices() {
         (ContentKind::Link, link),
     ] {
         let content = Some(Content { kind, button_label: None, is_multi_select: false, items });
-        let message = Outgoing { seq: 12, text: "Which".to_owned(), content, ..Outgoing::default() };
+        let message =
+            OutgoingMessage { seq: 12, text: "Which".to_owned(), content, ..OutgoingMessage::default() };
         for (adapter, device) in adapters().iter().flat_map(|it| [(it, ""), (it, "QUICK,LIST")]) {
             let conversation =
                 ConversationInfo { device: Some(device.to_owned()), ..ConversationInfo::default() };

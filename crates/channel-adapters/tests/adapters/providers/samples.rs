@@ -34,8 +34,8 @@ fn wechat_samples_give_events() {
         let aes_keys = vec![key.as_str().into()];
         let adapter = WeChat { app_id, signing_token: token.as_str().into(), aes_keys, ..wechat::adapter() };
         let query = format!("timestamp={timestamp}&nonce={nonce}&msg_signature={signature}");
-        let batch =
-            adapter.parse_webhook(&at(timestamp.parse().unwrap()), &wechat::enveloped(&query, &encrypted));
+        let batch = adapter
+            .parse_webhook(&context_at(timestamp.parse().unwrap()), &wechat::enveloped(&query, &encrypted));
         batch.expect("a valid signature").events
     });
 }

@@ -60,8 +60,8 @@ fn a_grapheme_is_split_only_if_it_exceeds_a_segment() {
 #[test]
 fn a_keyword_must_be_the_whole_message() {
     for text in ["STOP", " stop! ", "Stop all", "opt-out", "Quit."] {
-        assert_eq!(sms::keyword(text), Some(Keyword::Stop), "{text}");
+        assert_eq!(sms::parse_keyword(text), Some(Keyword::Stop), "{text}");
     }
-    assert_eq!(["start", "UNSTOP"].map(sms::keyword), [Some(Keyword::Start); 2]);
-    assert_eq!(["", "yes", "stop?", "cancel my order"].map(sms::keyword), [None; 4]);
+    assert_eq!(["start", "UNSTOP"].map(sms::parse_keyword), [Some(Keyword::Start); 2]);
+    assert_eq!(["", "yes", "stop?", "cancel my order"].map(sms::parse_keyword), [None; 4]);
 }

@@ -15,10 +15,10 @@ pub const WEBHOOK: &str = "https://chat.example.com/channels/main";
 pub const UPSTREAM: &str = "https://old.example.com/hook";
 
 pub fn cx() -> Context {
-    at(NOW)
+    context_at(NOW)
 }
 
-pub fn at(seconds: u64) -> Context {
+pub fn context_at(seconds: u64) -> Context {
     let now = Time::from_seconds(seconds);
     let webhook_url = WEBHOOK.to_owned();
     Context { now, webhook_url, token: Some("ACCESS".into()), random: [7; 32] }
@@ -94,7 +94,7 @@ pub fn send(to: &str, body: PartBody) -> Job {
 }
 
 pub fn typing(to: &str, on: bool) -> Job {
-    Job::Typing { to: Address::user(to), on, conversation: ConversationInfo::default() }
+    Job::Typing { to: Address::user(to), is_typing: on, conversation: ConversationInfo::default() }
 }
 
 pub fn forward(request: RawRequest, served_here: &[&str]) -> Job {

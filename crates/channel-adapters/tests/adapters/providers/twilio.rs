@@ -22,7 +22,7 @@ pub fn adapter() -> Twilio {
         from: "+15550100123".to_owned(),
         messaging_service_sid: None,
         api_key: None,
-        mms: true,
+        has_mms: true,
     }
 }
 
@@ -155,7 +155,7 @@ fn a_send_is_normalized_and_carries_its_callback() {
         json!(["whatsapp:+15550100123", "MG1", "https://chat.example.com/files/f1", null])
     );
     assert!(
-        Twilio { mms: false, ..adapter() }
+        Twilio { has_mms: false, ..adapter() }
             .capabilities(&cx(), &ConversationInfo::default())
             .file_rules
             .is_empty()

@@ -76,7 +76,7 @@ fn the_challenge_is_answered_only_with_a_valid_recent_signature() {
         "signature=41b055ff0aa7544c647f528b1500241c8c90f3fd&timestamp=1700000000&nonce=nonce42&echostr=77";
     assert_eq!(adapter().parse_webhook(&cx(), &get(query)).unwrap().response.body, "77");
     assert!(adapter().parse_webhook(&cx(), &get(&flip_bit(query, 12))).is_err());
-    assert!(adapter().parse_webhook(&at(NOW + 301), &get(query)).is_err());
+    assert!(adapter().parse_webhook(&context_at(NOW + 301), &get(query)).is_err());
     // The challenge's signature is all that plaintext mode has.
     assert!(
         adapter().parse_webhook(&cx(), &post(query, &[], document("text", "<Content>Hi</Content>"))).is_err()
@@ -93,7 +93,7 @@ fn the_vectors_decrypt_and_a_flipped_bit_does_not() {
     for changed in [enveloped(&flip_bit(query, 20), ciphertext), enveloped(query, &flip_bit(ciphertext, 5))] {
         assert!(adapter().parse_webhook(&cx(), &changed).is_err());
     }
-    assert!(adapter().parse_webhook(&at(NOW + 301), &request).is_err());
+    assert!(adapter().parse_webhook(&context_at(NOW + 301), &request).is_err());
     assert!(WeChat { app_id: "wx0".into(), ..adapter() }.parse_webhook(&cx(), &request).is_err());
 
     // The last digit of this key has unused bits set.
@@ -104,10 +104,10 @@ fn the_vectors_decrypt_and_a_flipped_bit_does_not() {
         "msg_signature=dd6b9c95b495b3f7e2901bfbc76c664930ffdb96&timestamp=1411443780&nonce=437374425",
         "4ByGGj+sVCYcvGeQYhaKIk1o0pQRNbRjxybjTGblXrBaXlTXeOo1+bXFXDQQb1o6co6Yh9Bv41n7hOchLF6p+Q==",
     );
-    assert!(rotating.parse_webhook(&at(1_411_443_780), &request).is_ok());
+    assert!(rotating.parse_webhook(&context_at(1_411_443_780), &request).is_ok());
     assert!(
         WeChat { aes_keys: adapter().aes_keys, ..rotating }
-            .parse_webhook(&at(1_411_443_780), &request)
+            .parse_webhook(&context_at(1_411_443_780), &request)
             .is_err()
     );
 }

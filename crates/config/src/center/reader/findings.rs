@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::problem::{Origin, Problem, SourceLocation};
 use super::references::References;
-use crate::center::templates::Budget;
+use crate::center::templates::FuelBudget;
 
 /// Problems, references and other state of one reading.
 pub struct Findings {
@@ -16,7 +16,7 @@ pub struct Findings {
     pub references: References,
     pub step_locations: BTreeMap<String, Vec<SourceLocation>>,
     /// Bounds the trial runs of all templates in the current file.
-    pub template_budget: Budget,
+    pub template_budget: FuelBudget,
     /// Canonical forms of values in the current file: start offset to end offset and text.
     pub(super) replacements: BTreeMap<usize, (usize, String)>,
 }
@@ -31,14 +31,14 @@ impl Findings {
             highest_level_key: None,
             references: References::default(),
             step_locations: BTreeMap::new(),
-            template_budget: Budget::default(),
+            template_budget: FuelBudget::default(),
             replacements: BTreeMap::new(),
         }
     }
 
     /// Ends the current file, and returns its text with all values in canonical form.
     pub fn finish_file(&mut self, text: &str) -> String {
-        self.template_budget = Budget::default();
+        self.template_budget = FuelBudget::default();
         let mut canonical = String::with_capacity(text.len());
         let mut copied = 0;
         for (start, (end, value)) in std::mem::take(&mut self.replacements) {

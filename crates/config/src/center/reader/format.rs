@@ -36,13 +36,13 @@ pub trait Format: Sized {
     where
         R: Fn(Self::Value, &mut Input<'_>) -> Option<Self::Value>,
     {
-        Then(self, refine)
+        Refined(self, refine)
     }
 }
 
-struct Then<F, R>(F, R);
+struct Refined<F, R>(F, R);
 
-impl<F: Format, R: Fn(F::Value, &mut Input<'_>) -> Option<F::Value>> Format for Then<F, R> {
+impl<F: Format, R: Fn(F::Value, &mut Input<'_>) -> Option<F::Value>> Format for Refined<F, R> {
     type Value = F::Value;
 
     fn read(&self, input: &mut Input<'_>) -> Option<F::Value> {

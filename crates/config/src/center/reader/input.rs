@@ -16,13 +16,13 @@ use super::written::toml_string;
 use crate::center::level::FLOOR;
 
 /// A text with an index of its lines, so that locating a value does not scan it.
-pub struct File<'a> {
+pub struct SourceFile<'a> {
     name: &'a str,
     text: &'a str,
     line_ends: Vec<usize>,
 }
 
-impl<'a> File<'a> {
+impl<'a> SourceFile<'a> {
     /// Indexes the text.
     pub fn new(name: &'a str, text: &'a str) -> Self {
         Self { name, text, line_ends: text.match_indices('\n').map(|(offset, _)| offset).collect() }
@@ -51,7 +51,7 @@ pub struct Input<'a> {
     pub(super) path: Cow<'a, str>,
     pub(super) span: Range<usize>,
     pub(super) position: Position,
-    file: &'a File<'a>,
+    file: &'a SourceFile<'a>,
 }
 
 pub(super) fn join_path(path: &str, name: &str) -> String {
@@ -60,7 +60,7 @@ pub(super) fn join_path(path: &str, name: &str) -> String {
 
 impl<'a> Input<'a> {
     /// The top-level table of a file.
-    pub fn root(findings: &'a mut Findings, file: &'a File<'a>, value: &'a DeValue<'a>) -> Self {
+    pub fn root(findings: &'a mut Findings, file: &'a SourceFile<'a>, value: &'a DeValue<'a>) -> Self {
         let path = Cow::Borrowed("");
         let position = Position::Key;
         Self { findings, value, name: "", key: "", scope: "", path, span: 0..0, position, file }

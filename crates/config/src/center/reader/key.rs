@@ -46,7 +46,7 @@ impl<T: Section> Section for Option<T> {
         if names.iter().any(|name| table.has(name)) {
             *self = Some(T::from_table(table));
         } else {
-            table.allowed.extend(names);
+            table.allowed_keys.extend(names);
         }
     }
 
@@ -110,7 +110,7 @@ impl<T: PartialEq> Slot<T> for Option<T> {
 #[derive(Default)]
 struct Flags {
     required: bool,
-    always: bool,
+    always_exported: bool,
     hidden: bool,
     conditional: bool,
     computed_default: bool,
@@ -156,7 +156,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
     /// Exports the default too, so that an export keeps its meaning if the default changes. Not for a new key
     /// in a released table: every export would require the newest level.
     pub const fn always(mut self) -> Self {
-        self.flags.always = true;
+        self.flags.always_exported = true;
         self
     }
 
@@ -235,7 +235,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
 
     /// Appends the key to an export.
     pub fn write(&self, slot: &V, keys: &mut Keys) {
-        let always = self.flags.always || self.flags.computed_default || self.is_always_required();
+        let always = self.flags.always_exported || self.flags.computed_default || self.is_always_required();
         let value = slot.get().filter(|_| always || *slot != (self.default)());
         let written = value.map(|value| self.format.write(value));
         keys.push((

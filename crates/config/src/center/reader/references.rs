@@ -76,13 +76,13 @@ impl References {
     }
 
     fn describe_missing(&self, section: &str, name: &str) -> String {
-        let mut known: Vec<&str> = built_in_names(section).collect();
-        known.splice(0..0, self.tables(section).map(|(name, _)| name.as_str()));
-        let hint = did_you_mean(name, known.iter().copied());
-        let defined = match known.len() {
+        let mut known_names: Vec<&str> = built_in_names(section).collect();
+        known_names.splice(0..0, self.tables(section).map(|(name, _)| name.as_str()));
+        let hint = did_you_mean(name, known_names.iter().copied());
+        let defined = match known_names.len() {
             0 => format!("none are defined; add a [{section}.{name}] table"),
-            1..=10 => format!("defined: {}", known.join(", ")),
-            _ => format!("defined: {}, …", known[..10].join(", ")),
+            1..=10 => format!("defined: {}", known_names.join(", ")),
+            _ => format!("defined: {}, …", known_names[..10].join(", ")),
         };
         format!("there is no {section} `{name}`{hint} ({defined})")
     }

@@ -16,7 +16,7 @@ pub struct Table<'a> {
     entries: &'a DeTable<'a>,
     /// The path without names, such as `service.timers`.
     scope: String,
-    pub(super) allowed: Vec<&'static str>,
+    pub(super) allowed_keys: Vec<&'static str>,
     allows_any_key: bool,
 }
 
@@ -34,7 +34,7 @@ impl Table<'_> {
             variant: "",
             entries,
             scope,
-            allowed: Vec::new(),
+            allowed_keys: Vec::new(),
             allows_any_key: false,
         };
         let value = read(&mut table);
@@ -65,7 +65,7 @@ impl Table<'_> {
 
     /// Allows a key, and returns its value if it is present.
     pub(super) fn take(&mut self, key: &'static str) -> Option<Input<'_>> {
-        self.allowed.push(key);
+        self.allowed_keys.push(key);
         self.has(key).then(|| self.input_at(key))
     }
 
@@ -73,16 +73,16 @@ impl Table<'_> {
         if self.allows_any_key {
             return;
         }
-        self.allowed.sort_unstable();
+        self.allowed_keys.sort_unstable();
         for (key, value) in
-            self.entries.iter().filter(|(key, _)| !self.allowed.contains(&key.get_ref().as_ref()))
+            self.entries.iter().filter(|(key, _)| !self.allowed_keys.contains(&key.get_ref().as_ref()))
         {
             let hint = match Lookalike::find_in(key.get_ref()) {
                 Some(lookalike) => format!("; {lookalike}."),
-                None => did_you_mean(key.get_ref(), self.allowed.iter().copied()),
+                None => did_you_mean(key.get_ref(), self.allowed_keys.iter().copied()),
             };
-            let stop = if hint.is_empty() { "." } else { "" };
-            let message = format!("unknown key{hint}{stop} Allowed: {}", self.allowed.join(", "));
+            let period = if hint.is_empty() { "." } else { "" };
+            let message = format!("unknown key{hint}{period} Allowed: {}", self.allowed_keys.join(", "));
             self.input.child(key.get_ref(), value.get_ref(), key.span()).error(message);
         }
     }

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 /// A value on one line.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Toml {
+pub struct InlineToml {
     pub text: String,
     /// A diff must not show it.
     pub is_hidden: bool,
@@ -15,7 +15,7 @@ pub type Keys = Vec<(&'static str, Option<ExportedValue>)>;
 
 /// The value of a key. A table stays structured, because its position decides how it is written.
 pub enum ExportedValue {
-    Value(Toml),
+    Value(InlineToml),
     Table(Keys),
     /// Tables by name.
     Tables(Vec<(String, Keys)>),
@@ -24,7 +24,7 @@ pub enum ExportedValue {
 impl ExportedValue {
     /// A number, a Boolean, or text that is TOML already.
     pub fn plain(value: impl ToString) -> Self {
-        Self::Value(Toml { text: value.to_string(), is_hidden: false })
+        Self::Value(InlineToml { text: value.to_string(), is_hidden: false })
     }
 
     /// A string.
@@ -34,40 +34,40 @@ impl ExportedValue {
 
     /// Hides the value in diffs.
     pub fn hide_if(self, hide: bool) -> Self {
-        let Toml { text, is_hidden: hidden } = self.inline();
-        Self::Value(Toml { text, is_hidden: hidden || hide })
+        let InlineToml { text, is_hidden } = self.into_inline();
+        Self::Value(InlineToml { text, is_hidden: is_hidden || hide })
     }
 
     /// An array, which is hidden if any entry is.
     pub fn list(entries: impl IntoIterator<Item = Self>) -> Self {
-        Self::Value(join(entries.into_iter().map(Self::inline), "[", "]"))
+        Self::Value(join(entries.into_iter().map(Self::into_inline), "[", "]"))
     }
 
     /// An inline table, which is hidden if any value is.
     pub fn map<K: AsRef<str>>(entries: impl IntoIterator<Item = (K, Self)>) -> Self {
         let pairs = entries.into_iter().map(|(key, value)| {
-            let Toml { text, is_hidden: hidden } = value.inline();
-            Toml { text: format!("{} = {text}", toml_key(key.as_ref())), is_hidden: hidden }
+            let InlineToml { text, is_hidden } = value.into_inline();
+            InlineToml { text: format!("{} = {text}", toml_key(key.as_ref())), is_hidden }
         });
         Self::Value(join(pairs, "{ ", " }"))
     }
 
     /// Writes tables as inline tables.
-    pub fn inline(self) -> Toml {
+    pub fn into_inline(self) -> InlineToml {
         match self {
             Self::Value(toml) => toml,
             Self::Table(keys) => {
-                Self::map(keys.into_iter().filter_map(|(key, value)| Some((key, value?)))).inline()
+                Self::map(keys.into_iter().filter_map(|(key, value)| Some((key, value?)))).into_inline()
             }
             Self::Tables(tables) => {
-                Self::map(tables.into_iter().map(|(name, keys)| (name, Self::Table(keys)))).inline()
+                Self::map(tables.into_iter().map(|(name, keys)| (name, Self::Table(keys)))).into_inline()
             }
         }
     }
 }
 
-fn join(parts: impl Iterator<Item = Toml>, open: &str, close: &str) -> Toml {
-    let mut all = Toml { text: open.to_owned(), is_hidden: false };
+fn join(parts: impl Iterator<Item = InlineToml>, open: &str, close: &str) -> InlineToml {
+    let mut all = InlineToml { text: open.to_owned(), is_hidden: false };
     for (index, part) in parts.enumerate() {
         all.text.extend([if index == 0 { "" } else { ", " }, &part.text]);
         all.is_hidden |= part.is_hidden;

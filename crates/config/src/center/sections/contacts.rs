@@ -5,7 +5,7 @@ use holdfast_text::phone;
 use crate::center::reader::formats::{Choice, List, TITLE};
 use crate::center::reader::{Format, Input, Section, Table};
 
-const IGNORED_MAX: usize = 1_000;
+const IGNORED_VALUES_MAX: usize = 1_000;
 
 /// A kind of value that identifies a contact. By default they are tried in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,8 +48,8 @@ impl Contacts {
         if (1..self.identify.len()).any(|index| self.identify[..index].contains(&self.identify[index])) {
             table.input_at("identify").error("must list each kind at most once");
         }
-        if self.ignore.len() > IGNORED_MAX {
-            table.input_at("ignore").error(format!("must list at most {IGNORED_MAX} values"));
+        if self.ignore.len() > IGNORED_VALUES_MAX {
+            table.input_at("ignore").error(format!("must list at most {IGNORED_VALUES_MAX} values"));
         }
     }
 }

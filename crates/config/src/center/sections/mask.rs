@@ -37,9 +37,9 @@ impl Section for Pattern {
                 .error("cannot be combined with `replace` or `live`: it leaves matches unmasked");
         }
         if !self.pattern.is_empty()
-            && let Err(why) = self.check()
+            && let Err(reason) = self.check()
         {
-            table.input_at("pattern").error(format!("is invalid: {why}"));
+            table.input_at("pattern").error(format!("is invalid: {reason}"));
         }
     }
 

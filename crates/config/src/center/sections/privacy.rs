@@ -3,22 +3,22 @@
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Duration, Flag};
 
-const SECOND: u64 = 1000;
-const DAY: u64 = 86_400 * SECOND;
+const SECOND_MS: u64 = 1000;
+const DAY_MS: u64 = 86_400 * SECOND_MS;
 
 /// The longest retention period: ten years.
-const RETENTION_MAX_MS: u64 = 3660 * DAY;
+const RETENTION_MAX_MS: u64 = 3660 * DAY_MS;
 
-pub(super) const RETENTION_FORMAT: Duration = Duration(SECOND..=RETENTION_MAX_MS);
+pub(super) const RETENTION_FORMAT: Duration = Duration(SECOND_MS..=RETENTION_MAX_MS);
 
 /// The default of `retention_delay`, which also applies without a `[privacy]` table.
-pub const RETENTION_DELAY_DEFAULT_MS: u64 = DAY;
+pub const RETENTION_DELAY_DEFAULT_MS: u64 = DAY_MS;
 
 /// Retention settings. Nothing is deleted unless a period is set.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Privacy {
     /// How long a new or shorter retention period waits before it takes effect, so that a mistake can be undone.
-    #[key(Duration(0..=30 * DAY), default = RETENTION_DELAY_DEFAULT_MS)]
+    #[key(Duration(0..=30 * DAY_MS), default = RETENTION_DELAY_DEFAULT_MS)]
     pub retention_delay: u64,
     /// How long a contact without conversations is kept after its last change. By default it is kept forever.
     #[key(RETENTION_FORMAT)]

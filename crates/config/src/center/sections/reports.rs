@@ -1,6 +1,6 @@
 //! `[reports]`, and the keys of other tables that only reports use.
 
-use super::routing::hours::zone;
+use super::routing::hours::check_zone;
 use crate::center::reader::formats::{CodeList, TITLE};
 use crate::center::reader::{Format as _, Section, Table};
 
@@ -11,7 +11,7 @@ pub const SURVEY_SCORES_MAX: usize = 11;
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Reports {
     /// The IANA time zone of reports that name none, of the wallboard's totals and of the nightly export.
-    #[key(TITLE.refine(zone), default = "UTC".to_owned())]
+    #[key(TITLE.refine(check_zone), default = "UTC".to_owned())]
     pub zone: String,
 }
 

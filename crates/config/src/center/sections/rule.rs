@@ -12,12 +12,12 @@ use holdfast_text::phrases::Phrases;
 use super::flow::formats::is_userdata_key;
 use super::service::asynchronous::PARK_FOR_MAX_MS;
 use crate::center::reader::formats::{
-    Choice, Duration, Flag, Integer, List, Localized, MINUTE, Map, Reference, Scalar, TITLE, Text, Verbatim,
-    named, sorted,
+    Choice, Duration, Flag, Integer, List, Localized, MINUTE_MS, Map, Reference, Scalar, TITLE, Text,
+    Verbatim, named, sorted,
 };
 use crate::center::reader::{ExportedValue, Format, Input, Section, Shape, Table};
 use crate::center::templates::{
-    SPEAKS_FUNCTION, TemplateKind, arguments_of, check_rule_condition, check_text,
+    SPEAKS_FUNCTION, TemplateKind, check_rule_condition, check_text, literal_arguments,
 };
 use crate::center::values::TranslatedText;
 
@@ -91,10 +91,10 @@ pub struct Rule {
     #[key(List(Reference("service")))]
     pub services: Vec<String>,
     /// The message or the subject must have one of these phrases. Quotes and signatures do not count.
-    #[key(List(TITLE).refine(bounded))]
+    #[key(List(TITLE).refine(check_length))]
     pub words: Vec<String>,
     /// The email must come from one of these addresses or domains. A domain includes its subdomains.
-    #[key(List(Text(320).refine(sender_pattern)).refine(bounded))]
+    #[key(List(Text(320).refine(sender_pattern)).refine(check_length))]
     pub from: Vec<String>,
     /// The email's sender must be authenticated, or the customer must have a signed identity.
     #[key(Flag)]
@@ -104,7 +104,7 @@ pub struct Rule {
     pub channels: Vec<String>,
     /// The customer must have one of these languages; `fr` includes `fr-FR`. With this condition, `queue` also
     /// routes a live chat that no agent has yet.
-    #[key(List(Text(20).refine(language_tag)).refine(bounded), level = 7)]
+    #[key(List(Text(20).refine(language_tag)).refine(check_length), level = 7)]
     pub languages: Vec<String>,
     /// The conversation must have one of these tags.
     #[key(List(Reference("tag")))]
@@ -128,25 +128,25 @@ pub struct Rule {
     #[key(List(Reference("tag")))]
     pub remove_tags: Vec<String>,
     /// Sets userdata from templates (`"staff.tier" = "gold"`). An empty value removes the key.
-    #[key(Map(Scalar(limits::SERVICE_TEXT_BYTES).refine(userdata)))]
+    #[key(Map(Scalar(limits::SERVICE_TEXT_BYTES).refine(check_userdata)))]
     pub set: BTreeMap<String, String>,
     /// An internal note, as a template.
-    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(template))]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(refine_template))]
     pub note: Option<String>,
     /// The colleagues whom the note notifies. The default note is the rule's title.
     #[key(List(AgentNameFormat).refine(sorted))]
     pub mention: Vec<AgentId>,
     /// Shares conversations among these agents. Each gets about the same number, and none while away.
-    #[key(List(AgentNameFormat).refine(sorted).refine(bounded))]
+    #[key(List(AgentNameFormat).refine(sorted).refine(check_length))]
     pub assign: Vec<AgentId>,
     /// Moves the conversation to the team of this queue.
     #[key(Reference("queue"))]
     pub queue: Option<String>,
     /// An automatic reply, as a template. It is sent once in a conversation, and never to a machine.
-    #[key(Localized(limits::SERVICE_TEXT_BYTES).refine(templates))]
+    #[key(Localized(limits::SERVICE_TEXT_BYTES).refine(refine_templates))]
     pub say: Option<TranslatedText>,
     /// Snoozes the conversation for this long.
-    #[key(Duration(MINUTE..=PARK_FOR_MAX_MS))]
+    #[key(Duration(MINUTE_MS..=PARK_FOR_MAX_MS))]
     pub snooze: Option<u64>,
     /// Closes the conversation without a reply or a follow-up. It requires `from`, or a machine as `sender`.
     #[key(Flag)]
@@ -234,7 +234,7 @@ impl Rule {
     }
 }
 
-fn bounded<T>(entries: Vec<T>, input: &mut Input<'_>) -> Option<Vec<T>> {
+fn check_length<T>(entries: Vec<T>, input: &mut Input<'_>) -> Option<Vec<T>> {
     if entries.len() > LIST_ENTRIES_MAX {
         input.error(format!("must have at most {LIST_ENTRIES_MAX} entries, not {}", entries.len()));
     }
@@ -266,7 +266,7 @@ fn language_tag(text: String, input: &mut Input<'_>) -> Option<String> {
 
 /// Checks the languages that a condition passes to `speaks`.
 pub(super) fn check_languages(condition: &str, input: &mut Input<'_>) {
-    for name in arguments_of(SPEAKS_FUNCTION, condition) {
+    for name in literal_arguments(SPEAKS_FUNCTION, condition) {
         input.require_level(7);
         language_tag(name, input);
     }
@@ -286,23 +286,23 @@ fn check_template(text: &str, input: &mut Input<'_>) {
     }
 }
 
-fn template(text: String, input: &mut Input<'_>) -> Option<String> {
+fn refine_template(text: String, input: &mut Input<'_>) -> Option<String> {
     check_template(&text, input);
     Some(text)
 }
 
-fn templates(label: TranslatedText, input: &mut Input<'_>) -> Option<TranslatedText> {
+fn refine_templates(label: TranslatedText, input: &mut Input<'_>) -> Option<TranslatedText> {
     label.0.values().for_each(|text| check_template(text, input));
     Some(label)
 }
 
-fn userdata(text: String, input: &mut Input<'_>) -> Option<String> {
+fn check_userdata(text: String, input: &mut Input<'_>) -> Option<String> {
     if !is_userdata_key(input.name) {
         input.error(
             "must be a quoted key that starts with customer., staff. or system., such as \"staff.tier\"",
         );
     }
-    template(text, input)
+    refine_template(text, input)
 }
 
 /// An agent's name. It needs no table, because single sign-on adds agents.
@@ -337,14 +337,14 @@ pub struct Rules {
 impl Rules {
     fn new(mut ordered: Vec<(String, Rule)>) -> Self {
         ordered.sort_by(|a, b| (a.1.order, &a.0).cmp(&(b.1.order, &b.0)));
-        let mut wordless = Vec::new();
+        let mut rules_without_words = Vec::new();
         let mut words = Vec::new();
         for (position, (_, rule)) in ordered.iter().enumerate() {
-            wordless.extend(rule.words.is_empty().then_some((rule.trigger, position)));
+            rules_without_words.extend(rule.words.is_empty().then_some((rule.trigger, position)));
             words.extend(rule.words.iter().map(|phrase| (position, phrase.as_str())));
         }
         let phrases = Phrases::new(words);
-        Self { ordered, rules_without_words: wordless, phrases }
+        Self { ordered, rules_without_words, phrases }
     }
 
     /// The rules with their names.

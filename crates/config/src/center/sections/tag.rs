@@ -1,6 +1,6 @@
 //! `[tag.NAME]`: a label for conversations and contacts.
 
-use super::routing::deadlines::DEADLINE;
+use super::routing::deadlines::DEADLINE_FORMAT;
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Integer, List, Reference, TITLE};
 
@@ -17,7 +17,7 @@ pub struct Tag {
     #[key(Integer(0..=1_000), level = 7)]
     pub priority: i32,
     /// Shortens the time for a reply in the inbox to this, in opening hours.
-    #[key(DEADLINE, level = 7)]
+    #[key(DEADLINE_FORMAT, level = 7)]
     pub reply_target: Option<u64>,
     /// The units that may set the tag. By default all.
     #[key(List(Reference("unit")))]

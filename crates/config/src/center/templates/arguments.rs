@@ -10,12 +10,16 @@ use serde_json::{Map, Value as Json};
 
 use super::check::{BUILT_IN_NAMES, unknown_operation};
 use super::program::{Environments, Program};
-use super::{Budget, Context, TemplateError, Value, map_value};
+use super::{FuelBudget, TemplateContext, TemplateError, Value, map_value};
 
 const ARGS: &str = "args";
 
 /// Checks a template or condition, and returns the arguments that it names.
-pub fn check(source: &str, is_condition: bool, budget: &mut Budget) -> Result<Vec<String>, TemplateError> {
+pub fn check(
+    source: &str,
+    is_condition: bool,
+    budget: &mut FuelBudget,
+) -> Result<Vec<String>, TemplateError> {
     let program = if is_condition { Program::condition(source)? } else { Program::template(source)? };
     let unknown =
         program.free_variables().into_iter().find(|name| *name != ARGS && !BUILT_IN_NAMES.contains(name));
@@ -37,7 +41,7 @@ pub fn check(source: &str, is_condition: bool, budget: &mut Budget) -> Result<Ve
 
 /// Renders a message to the customer. A value cannot add lines or Markdown to it.
 pub fn render(template: &str, arguments: &Map<String, Json>) -> Result<String, TemplateError> {
-    let text = context(arguments).render_markdown(template, &mut Budget::default())?;
+    let text = context(arguments).render_markdown(template, &mut FuelBudget::default())?;
     if text.trim().is_empty() || text.len() > limits::TEXT_BYTES / 2 {
         return Err(TemplateError::LimitExceeded("the message is empty or too long".to_owned()));
     }
@@ -59,23 +63,26 @@ pub fn evaluate(condition: &str, arguments: &Map<String, Json>) -> Result<bool, 
     let mut environment = Environments::get().text.clone();
     environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
     let context = context(arguments);
-    Ok(Program::condition(condition)?.run(&environment, &context, &mut Budget::default())?.is_true)
+    Ok(Program::condition(condition)?.run(&environment, &context, &mut FuelBudget::default())?.is_true)
 }
 
-fn context(arguments: &Map<String, Json>) -> Context {
-    let mut context = Context::default();
-    context.put(ARGS, object(arguments));
+fn context(arguments: &Map<String, Json>) -> TemplateContext {
+    let mut context = TemplateContext::default();
+    context.put(ARGS, object_value(arguments));
     context
 }
 
 /// A member that is `null` counts as absent.
-fn object(members: &Map<String, Json>) -> Value {
+fn object_value(members: &Map<String, Json>) -> Value {
     map_value(
-        members.iter().filter(|(_, json)| !json.is_null()).map(|(key, json)| (key.clone(), value(json))),
+        members
+            .iter()
+            .filter(|(_, json)| !json.is_null())
+            .map(|(key, json)| (key.clone(), template_value(json))),
     )
 }
 
-fn value(json: &Json) -> Value {
+fn template_value(json: &Json) -> Value {
     match json {
         Json::Null => Value::UNDEFINED,
         Json::Bool(flag) => (*flag).into(),
@@ -83,8 +90,8 @@ fn value(json: &Json) -> Value {
             number.as_i128().map_or_else(|| number.as_f64().unwrap_or_default().into(), Value::from)
         }
         Json::String(string) => string.as_str().into(),
-        Json::Array(items) => items.iter().map(value).collect::<Vec<_>>().into(),
-        Json::Object(members) => object(members),
+        Json::Array(items) => items.iter().map(template_value).collect::<Vec<_>>().into(),
+        Json::Object(members) => object_value(members),
     }
 }
 

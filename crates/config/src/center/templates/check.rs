@@ -7,7 +7,7 @@ use minijinja::machinery::Instruction;
 use minijinja::tests::{is_filter, is_test};
 
 use super::program::{Environments, Program};
-use super::{Budget, Context, FUEL_MAX, TemplateError, is_template};
+use super::{FUEL_MAX, FuelBudget, TemplateContext, TemplateError, is_template};
 
 pub(super) const BUILT_IN_NAMES: [&str; 4] = ["range", "dict", "namespace", "loop"];
 /// The function of conditions that tests the customer's language: `speaks('fr')` also holds for `fr-FR`.
@@ -30,7 +30,7 @@ pub enum TemplateKind {
 }
 
 impl TemplateKind {
-    fn names(self) -> impl Iterator<Item = &'static str> + Clone {
+    fn variable_names(self) -> impl Iterator<Item = &'static str> + Clone {
         let own = match self {
             Self::Flow => {
                 "nick identity service language disposition last_agent last_nick why result now open queue \
@@ -46,9 +46,9 @@ impl TemplateKind {
     }
 
     /// Values for a trial run.
-    fn sample_context(self) -> Context {
-        let mut context = Context::default();
-        self.names().for_each(|name| context.put(name, "x"));
+    fn sample_context(self) -> TemplateContext {
+        let mut context = TemplateContext::default();
+        self.variable_names().for_each(|name| context.put(name, "x"));
         MAP_VARIABLES.iter().for_each(|name| context.put_map::<String>(name, []));
         LOOKUP_FUNCTIONS.iter().for_each(|name| context.put_lookup(name, Default::default()));
         context
@@ -59,15 +59,15 @@ impl TemplateKind {
 ///
 /// # Errors
 /// The first mistake.
-pub fn check_text(text: &str, variables: TemplateKind, budget: &mut Budget) -> Result<(), TemplateError> {
-    if is_template(text) { check(&Program::template(text)?, variables, &[], budget) } else { Ok(()) }
+pub fn check_text(text: &str, kind: TemplateKind, budget: &mut FuelBudget) -> Result<(), TemplateError> {
+    if is_template(text) { check(&Program::template(text)?, kind, &[], budget) } else { Ok(()) }
 }
 
 /// Checks the condition of a flow step.
 ///
 /// # Errors
 /// The first mistake.
-pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
+pub fn check_condition(condition: &str, budget: &mut FuelBudget) -> Result<(), TemplateError> {
     check(&Program::condition(condition)?, TemplateKind::Flow, &[SPEAKS_FUNCTION], budget)
 }
 
@@ -75,13 +75,13 @@ pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), Templ
 ///
 /// # Errors
 /// The first mistake.
-pub fn check_rule_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
+pub fn check_rule_condition(condition: &str, budget: &mut FuelBudget) -> Result<(), TemplateError> {
     check(&Program::condition(condition)?, TemplateKind::Rule, &[SPEAKS_FUNCTION], budget)
 }
 
 /// The literal names that a template or condition passes to a function, such as `office` in `open('office')`.
 #[must_use]
-pub fn arguments_of(function: &str, source: &str) -> Vec<String> {
+pub fn literal_arguments(function: &str, source: &str) -> Vec<String> {
     if !source.contains(function) {
         return Vec::new();
     }
@@ -98,17 +98,17 @@ pub fn arguments_of(function: &str, source: &str) -> Vec<String> {
 
 fn check(
     program: &Program<'_>,
-    variables: TemplateKind,
+    kind: TemplateKind,
     functions: &[&str],
-    budget: &mut Budget,
+    budget: &mut FuelBudget,
 ) -> Result<(), TemplateError> {
     let used = program.free_variables();
     let is_known = |name: &str| {
-        functions.contains(&name) || variables.names().chain(BUILT_IN_NAMES).any(|known| known == name)
+        functions.contains(&name) || kind.variable_names().chain(BUILT_IN_NAMES).any(|known| known == name)
     };
     if let Some(name) = used.iter().find(|name| !is_known(name)) {
-        let hint = did_you_mean(name, variables.names());
-        let all = variables.names().collect::<Vec<_>>().join(", ");
+        let hint = did_you_mean(name, kind.variable_names());
+        let all = kind.variable_names().collect::<Vec<_>>().join(", ");
         return Err(TemplateError::UnknownName(format!(
             "unknown variable `{name}`{hint} (available: {all})"
         )));
@@ -118,7 +118,7 @@ fn check(
     }
     let has_all_fuel = budget.available() == FUEL_MAX;
     let before = *budget;
-    match program.run(&Environments::get().text, &variables.sample_context(), budget) {
+    match program.run(&Environments::get().text, &kind.sample_context(), budget) {
         Err(error @ (TemplateError::LimitExceeded(_) | TemplateError::Unsupported(_))) => Err(error),
         Err(error @ TemplateError::OutOfFuel) if has_all_fuel => Err(error),
         // The sample lacks a value that a conversation may have. That must not use up the other trials.

@@ -59,6 +59,6 @@ pub(super) fn check_format(format: &str) -> Result<(), Error> {
     Ok(())
 }
 
-fn unsupported(what: &'static str) -> Error {
-    Error::new(UNSUPPORTED_ERROR_KIND, what)
+fn unsupported(reason: &'static str) -> Error {
+    Error::new(UNSUPPORTED_ERROR_KIND, reason)
 }

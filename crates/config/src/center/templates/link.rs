@@ -3,12 +3,12 @@
 use minijinja::{Error, ErrorKind, escape_formatter};
 
 use super::program::{Environments, Program};
-use super::{Budget, Context, TemplateError};
+use super::{FuelBudget, TemplateContext, TemplateError};
 
 /// Marks a missing value. The engine reports the same kind for an operation on an undefined value.
 const MISSING_VALUE_KIND: ErrorKind = ErrorKind::UndefinedError;
 
-impl Context {
+impl TemplateContext {
     /// Renders a URL like [`Self::render_url`]. Returns `None` if the template prints an empty value, or one
     /// that a browser would resolve as a relative path segment.
     ///
@@ -22,7 +22,7 @@ impl Context {
             }
             escape_formatter(out, state, value)
         });
-        match Program::template(template)?.run(&strict, self, &mut Budget::default()) {
+        match Program::template(template)?.run(&strict, self, &mut FuelBudget::default()) {
             Ok(_) => self.render_url(template).map(Some),
             Err(TemplateError::Failed(MISSING_VALUE_KIND)) => Ok(None),
             Err(error) => Err(error),

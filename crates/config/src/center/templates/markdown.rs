@@ -5,18 +5,18 @@ use holdfast_text::normalize::multiline;
 use minijinja::value::ValueKind;
 
 use super::program::{Environments, Program};
-use super::url::{encode, masked_char, unmasked};
-use super::{Budget, Context, TemplateError, Value, is_template, map_value};
+use super::url::{encode, masked_char, unmasked_char};
+use super::{FuelBudget, TemplateContext, TemplateError, Value, is_template, map_value};
 
 /// No emphasis marker is this long, so such a run of stars is a masked value.
 const MASK_STARS: &str = "****";
 
-impl Context {
+impl TemplateContext {
     /// Renders a message or a note. Each value appears as it was typed, on one line, unless it is `| safe`.
     ///
     /// # Errors
     /// As [`Self::render`].
-    pub fn render_markdown(&self, template: &str, budget: &mut Budget) -> Result<String, TemplateError> {
+    pub fn render_markdown(&self, template: &str, budget: &mut FuelBudget) -> Result<String, TemplateError> {
         if !is_template(template) {
             return Ok(template.to_owned());
         }
@@ -77,7 +77,7 @@ fn escape_word(word: &str) -> String {
     let url = ["http://", "https://", "www."].iter().filter_map(|start| lower.find(start)).min();
     let mut escaped = String::new();
     for (at, c) in word.char_indices() {
-        match (unmasked(c), url.is_some_and(|url| url < at)) {
+        match (unmasked_char(c), url.is_some_and(|url| url < at)) {
             (None, _) => escaped.push(c),
             // It would give the template's own brackets a target.
             (Some('('), _) if word[..at].ends_with(']') => escaped.push_str("\\("),

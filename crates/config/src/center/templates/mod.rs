@@ -16,7 +16,7 @@ mod url;
 mod values;
 
 pub use check::{
-    SPEAKS_FUNCTION, TemplateKind, arguments_of, check_condition, check_rule_condition, check_text,
+    SPEAKS_FUNCTION, TemplateKind, check_condition, check_rule_condition, check_text, literal_arguments,
 };
 pub use markdown::escape_markdown;
 pub use minijinja::value::Value;
@@ -57,15 +57,15 @@ pub enum TemplateError {
 
 /// Work shared by many templates, so that a file or a listing has a bound as a whole.
 #[derive(Clone, Copy, Debug)]
-pub struct Budget(u64);
+pub struct FuelBudget(u64);
 
-impl Default for Budget {
+impl Default for FuelBudget {
     fn default() -> Self {
         Self(5 * FUEL_MAX)
     }
 }
 
-impl Budget {
+impl FuelBudget {
     /// A spent budget: each template gets only what ordinary placeholders need.
     #[must_use]
     pub const fn minimal() -> Self {
@@ -89,9 +89,9 @@ pub fn is_template(text: &str) -> bool {
 
 /// The variables that a template sees.
 #[derive(Clone, Debug, Default)]
-pub struct Context(BTreeMap<String, Value>);
+pub struct TemplateContext(BTreeMap<String, Value>);
 
-impl Context {
+impl TemplateContext {
     /// Sets a text or number.
     pub fn put(&mut self, name: &str, value: impl Into<Value>) {
         self.0.insert(name.to_owned(), value.into());
@@ -113,14 +113,14 @@ impl Context {
     /// # Errors
     /// If it is invalid, fails or exceeds a limit.
     pub fn render(&self, template: &str) -> Result<String, TemplateError> {
-        self.render_within(template, &mut Budget::default())
+        self.render_within(template, &mut FuelBudget::default())
     }
 
     /// Renders one of many templates that share a budget.
     ///
     /// # Errors
     /// As [`Self::render`].
-    pub fn render_within(&self, template: &str, budget: &mut Budget) -> Result<String, TemplateError> {
+    pub fn render_within(&self, template: &str, budget: &mut FuelBudget) -> Result<String, TemplateError> {
         if !is_template(template) {
             return Ok(template.to_owned());
         }
@@ -132,14 +132,14 @@ impl Context {
     /// # Errors
     /// As [`Self::render`].
     pub fn evaluate(&self, condition: &str) -> Result<bool, TemplateError> {
-        self.evaluate_within(condition, &mut Budget::default())
+        self.evaluate_within(condition, &mut FuelBudget::default())
     }
 
     /// Evaluates one of many conditions that share a budget.
     ///
     /// # Errors
     /// As [`Self::render`].
-    pub fn evaluate_within(&self, condition: &str, budget: &mut Budget) -> Result<bool, TemplateError> {
+    pub fn evaluate_within(&self, condition: &str, budget: &mut FuelBudget) -> Result<bool, TemplateError> {
         Ok(Program::condition(condition)?.run(&Environments::get().text, self, budget)?.is_true)
     }
 }

@@ -1,14 +1,14 @@
 //! The customer's name in a message to them.
 
-use super::{Budget, Context, TemplateError, Value};
+use super::{FuelBudget, TemplateContext, TemplateError, Value};
 
-impl Context {
+impl TemplateContext {
     /// Renders a message to the customer. An email address is not used as `nick`, and an unknown name also
     /// removes the space before it, so that "Hello {{ first_name }}," becomes "Hello,".
     ///
     /// # Errors
     /// As [`Self::render`].
-    pub fn render_message(&self, template: &str, budget: &mut Budget) -> Result<String, TemplateError> {
+    pub fn render_message(&self, template: &str, budget: &mut FuelBudget) -> Result<String, TemplateError> {
         let mut context = self.clone();
         let mut template = template.to_owned();
         for variable in ["nick", "first_name"] {

@@ -9,18 +9,18 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Rest, ValueOrKwargs};
 use minijinja::{AutoEscape, Environment, Error, ErrorKind, State, UndefinedBehavior, Value};
 
-use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, guards, syntax, url, values};
+use super::{FuelBudget, OUTPUT_BYTES_MAX, TemplateContext, TemplateError, guards, syntax, url, values};
 
 /// Names of the checking filters. A template cannot spell them.
 const SIZE_CHECK_FILTER: &str = "<bounded>";
-const BOUNDED_MEMBER: &str = "<bounded-member>";
-const SLICE_STEP: &str = "<slice-step>";
-const EMPTY_CYCLE: &str = "<empty-cycle>";
-const ON_PLAIN: &str = "<on-plain>";
-const PLAIN: &str = "<plain>";
+const MEMBER_SIZE_FILTER: &str = "<bounded-member>";
+const SLICE_STEP_FILTER: &str = "<slice-step>";
+const EMPTY_CYCLE_FILTER: &str = "<empty-cycle>";
+const APPLY_UNMASKED_FILTER: &str = "<on-plain>";
+const UNMASK_FILTER: &str = "<plain>";
 /// Tells the engine not to cache a filter lookup.
 const UNCACHED: u8 = u8::MAX;
-const NAME: &str = "template";
+const TEMPLATE_NAME: &str = "template";
 
 /// The filters, tests and functions that templates can use.
 pub(super) struct Environments {
@@ -37,9 +37,9 @@ impl Environments {
             // It prints every variable, however large.
             text.remove_global("debug");
             text.add_filter(SIZE_CHECK_FILTER, values::check_size);
-            text.add_filter(BOUNDED_MEMBER, values::check_member_size);
-            text.add_filter(SLICE_STEP, guards::checked_slice_step);
-            text.add_filter(EMPTY_CYCLE, guards::empty_cycle);
+            text.add_filter(MEMBER_SIZE_FILTER, values::check_member_size);
+            text.add_filter(SLICE_STEP_FILTER, guards::checked_slice_step);
+            text.add_filter(EMPTY_CYCLE_FILTER, guards::empty_cycle);
             text.add_function("range", guards::checked_range);
             text.add_function(super::SPEAKS_FUNCTION, |state: &State<'_, '_>, wanted: String| {
                 let language = state.lookup("language").unwrap_or_default();
@@ -54,8 +54,8 @@ impl Environments {
             let mut masked = text.clone();
             masked.add_filter("urlencode", |value: Value| url::encode(&url::unmask(&value.to_string())));
             masked.add_filter("safe", |value: Value| url::unmask(&value.to_string()));
-            masked.add_filter(ON_PLAIN, url::apply_to_plain);
-            masked.add_filter(PLAIN, |value: Value| url::map_texts(&value, &url::unmask));
+            masked.add_filter(APPLY_UNMASKED_FILTER, url::apply_unmasked);
+            masked.add_filter(UNMASK_FILTER, |value: Value| url::map_texts(&value, &url::unmask));
             Environments { text, masked }
         });
         &ALL
@@ -91,9 +91,9 @@ impl<'source> Program<'source> {
 
     fn compile_template(source: &'source str) -> Result<Self, TemplateError> {
         syntax::check_depth(source, false)?;
-        let tree =
-            machinery::parse(source, NAME, SyntaxConfig::default()).map_err(|e| syntax_error(&e, source))?;
-        let mut generator = CodeGenerator::new(NAME, source);
+        let tree = machinery::parse(source, TEMPLATE_NAME, SyntaxConfig::default())
+            .map_err(|e| syntax_error(&e, source))?;
+        let mut generator = CodeGenerator::new(TEMPLATE_NAME, source);
         generator.compile_stmt(&tree);
         Self::new(&generator.finish().0, source)
     }
@@ -101,7 +101,7 @@ impl<'source> Program<'source> {
     fn compile_condition(source: &'source str) -> Result<Self, TemplateError> {
         syntax::check_depth(source, true)?;
         let tree = machinery::parse_expr(source).map_err(|e| syntax_error(&e, source))?;
-        let mut generator = CodeGenerator::new(NAME, source);
+        let mut generator = CodeGenerator::new(TEMPLATE_NAME, source);
         generator.compile_expr(&tree);
         Self::new(&generator.finish().0, source)
     }
@@ -109,7 +109,8 @@ impl<'source> Program<'source> {
     fn new(all: &Instructions<'source>, source: &'source str) -> Result<Self, TemplateError> {
         let instructions: Vec<_> = (0..).map_while(|at| all.get(at).cloned()).collect();
         // It stores its arguments in the loop, unchecked.
-        if instructions.iter().any(|one| matches!(one, Instruction::CallMethod("changed", _))) {
+        if instructions.iter().any(|instruction| matches!(instruction, Instruction::CallMethod("changed", _)))
+        {
             return Err(TemplateError::UnknownName("`loop.changed` is not supported".to_owned()));
         }
         Ok(Self { instructions, source, is_masked: false })
@@ -132,8 +133,8 @@ impl<'source> Program<'source> {
     pub(super) fn run(
         &self,
         environment: &Environment<'static>,
-        context: &Context,
-        budget: &mut Budget,
+        context: &TemplateContext,
+        budget: &mut FuelBudget,
     ) -> Result<Output, TemplateError> {
         let fuel = budget.available();
         let mut environment = environment.clone();
@@ -162,7 +163,7 @@ impl<'source> Program<'source> {
 
     /// The instructions with the checks inserted and the jumps adjusted.
     fn guarded_instructions(&self) -> Instructions<'source> {
-        let mut guarded = Instructions::new(NAME, self.source);
+        let mut guarded = Instructions::new(TEMPLATE_NAME, self.source);
         let mut starts = Vec::with_capacity(self.instructions.len() + 1);
         let mut length = 0;
         for instruction in &self.instructions {
@@ -197,7 +198,7 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
     match instruction {
         // The namespace is on top of the stack, and the value below it.
         Instruction::SetAttr(_) => {
-            vec![Instruction::Swap, filter(BOUNDED_MEMBER), Instruction::Swap, instruction]
+            vec![Instruction::Swap, filter(MEMBER_SIZE_FILTER), Instruction::Swap, instruction]
         }
         Instruction::ApplyFilter(name, arguments, id) => {
             let checked = values::MULTIPLYING_FILTERS.iter().find(|(known, _)| *known == name);
@@ -205,9 +206,9 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
             vec![Instruction::ApplyFilter(name, arguments, id), filter(SIZE_CHECK_FILTER)]
         }
         // The step is on top of the stack.
-        Instruction::Slice => vec![filter(SLICE_STEP), instruction, filter(SIZE_CHECK_FILTER)],
+        Instruction::Slice => vec![filter(SLICE_STEP_FILTER), instruction, filter(SIZE_CHECK_FILTER)],
         // The only argument is the loop itself.
-        Instruction::CallMethod("cycle", Some(1)) => vec![filter(EMPTY_CYCLE)],
+        Instruction::CallMethod("cycle", Some(1)) => vec![filter(EMPTY_CYCLE_FILTER)],
         Instruction::BuildList(_)
         | Instruction::BuildTuple(_)
         | Instruction::BuildMap(_)
@@ -224,21 +225,23 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
 
 /// Makes a filter, test, comparison or lookup see masked values as they were typed.
 fn with_unmasked_operands(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
-    let plain = || Instruction::ApplyFilter(PLAIN, Some(1), UNCACHED);
+    let unmask = || Instruction::ApplyFilter(UNMASK_FILTER, Some(1), UNCACHED);
     match instruction {
         Instruction::ApplyFilter(
-            SIZE_CHECK_FILTER | BOUNDED_MEMBER | SLICE_STEP | EMPTY_CYCLE | "safe" | "urlencode",
+            SIZE_CHECK_FILTER | MEMBER_SIZE_FILTER | SLICE_STEP_FILTER | EMPTY_CYCLE_FILTER | "safe"
+            | "urlencode",
             ..,
         ) => {
             vec![instruction]
         }
         Instruction::ApplyFilter(name, Some(arguments), _) => {
-            let apply = Instruction::ApplyFilter(ON_PLAIN, Some(arguments.saturating_add(1)), UNCACHED);
+            let apply =
+                Instruction::ApplyFilter(APPLY_UNMASKED_FILTER, Some(arguments.saturating_add(1)), UNCACHED);
             vec![Instruction::LoadConst(name.into()), apply]
         }
-        Instruction::GetItem => vec![plain(), instruction],
+        Instruction::GetItem => vec![unmask(), instruction],
         Instruction::Eq | Instruction::Ne | Instruction::In | Instruction::PerformTest(_, Some(2), _) => {
-            vec![plain(), Instruction::Swap, plain(), Instruction::Swap, instruction]
+            vec![unmask(), Instruction::Swap, unmask(), Instruction::Swap, instruction]
         }
         _ => vec![instruction],
     }

@@ -18,20 +18,20 @@ const BLOCK_WORDS: [&str; 5] = ["if", "for", "with", "filter", "autoescape"];
 
 /// Checks a template, or a bare expression. Syntax errors are left to the parser.
 pub(super) fn check_depth(source: &str, is_expression: bool) -> Result<(), TemplateError> {
-    at_most(source.len(), SOURCE_BYTES_MAX, "bytes")?;
+    check_limit(source.len(), SOURCE_BYTES_MAX, "bytes")?;
     let mut depth = Depth::default();
     for (token, _) in tokenize(source, is_expression, SyntaxConfig::default()).map_while(Result::ok) {
         depth.count(&token);
-        at_most(depth.operators, OPERATORS_PER_TAG_MAX, "operators and filters in one expression")?;
-        at_most(depth.brackets, BRACKET_DEPTH_MAX, "nested brackets")?;
-        at_most(depth.branch_counts.iter().sum(), BLOCK_DEPTH_MAX, "nested blocks and `elif` branches")?;
+        check_limit(depth.operators, OPERATORS_PER_TAG_MAX, "operators and filters in one expression")?;
+        check_limit(depth.brackets, BRACKET_DEPTH_MAX, "nested brackets")?;
+        check_limit(depth.branch_counts.iter().sum(), BLOCK_DEPTH_MAX, "nested blocks and `elif` branches")?;
     }
     Ok(())
 }
 
-fn at_most(count: usize, limit: usize, what: &str) -> Result<(), TemplateError> {
+fn check_limit(count: usize, limit: usize, label: &str) -> Result<(), TemplateError> {
     if count > limit {
-        Err(TemplateError::LimitExceeded(format!("more than {limit} {what}")))
+        Err(TemplateError::LimitExceeded(format!("more than {limit} {label}")))
     } else {
         Ok(())
     }
@@ -56,7 +56,7 @@ impl Depth {
                 (self.operators, self.brackets, self.is_open_set) = (0, 0, false);
                 self.expects_keyword = matches!(token, Token::BlockStart);
             }
-            Token::Ident(word) if expects_keyword => self.keyword(word),
+            Token::Ident(word) if expects_keyword => self.count_keyword(word),
             Token::Ident(word) => self.operators += usize::from(OPERATOR_WORDS.contains(word)),
             Token::ParenOpen | Token::BracketOpen | Token::BraceOpen => {
                 self.operators += 1;
@@ -80,7 +80,7 @@ impl Depth {
         }
     }
 
-    fn keyword(&mut self, word: &str) {
+    fn count_keyword(&mut self, word: &str) {
         self.is_open_set = word == "set";
         if self.is_open_set || BLOCK_WORDS.contains(&word) {
             self.branch_counts.push(1);

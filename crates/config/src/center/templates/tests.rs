@@ -2,8 +2,8 @@
 
 use super::*;
 
-fn context() -> Context {
-    let mut context = Context::default();
+fn context() -> TemplateContext {
+    let mut context = TemplateContext::default();
     context.put("nick", "Zoë Lee");
     context.put_map("customer", [("order".to_owned(), "1&shop=2#"), ("topic".to_owned(), "A bill")]);
     context.put_map("system", [("link".to_owned(), "https://example.com/a?b=1%202")]);
@@ -11,7 +11,7 @@ fn context() -> Context {
 }
 
 fn check(template: &str) -> Result<(), TemplateError> {
-    check_text(template, TemplateKind::Flow, &mut Budget::default())
+    check_text(template, TemplateKind::Flow, &mut FuelBudget::default())
 }
 
 #[track_caller]
@@ -223,10 +223,10 @@ fn a_panic_of_the_engine_is_an_ordinary_failure() {
 }
 
 fn markdown(template: &str, value: &str) -> String {
-    let mut context = Context::default();
+    let mut context = TemplateContext::default();
     context.put("v", value);
     context.put("list", vec![value.to_owned()]);
-    context.render_markdown(template, &mut Budget::default()).unwrap()
+    context.render_markdown(template, &mut FuelBudget::default()).unwrap()
 }
 
 #[test]

@@ -10,7 +10,7 @@ use minijinja::{Error, State};
 use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::program::{Environments, Program};
-use super::{Budget, Context, TemplateError, is_template, map_value};
+use super::{FuelBudget, TemplateContext, TemplateError, is_template, map_value};
 
 /// Everything but the unreserved characters of RFC 3986.
 const COMPONENT_ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
@@ -21,7 +21,7 @@ const FINAL_ENCODE_SET: &AsciiSet = &CONTROLS.add(b' ');
 /// The masks are this far from their punctuation marks, in a private-use plane.
 const MASK_OFFSET: u32 = 0xF_0000;
 
-impl Context {
+impl TemplateContext {
     /// Renders a URL. A variable that supplies the start of the URL, as in `{{ system.link }}`, is not
     /// encoded.
     ///
@@ -37,7 +37,7 @@ impl Context {
         let output = Program::compile_masked(template)?.run(
             &Environments::get().masked,
             &encoded,
-            &mut Budget::default(),
+            &mut FuelBudget::default(),
         )?;
         let url = output.text.trim();
         // Two variables may share a prefix. The one that was inserted is a prefix of the plain rendering too.
@@ -47,7 +47,7 @@ impl Context {
         let (start, rest) = starts.min_by_key(|(_, rest)| rest.len()).unwrap_or(("", url));
         let mut url = start.to_owned();
         for c in rest.chars() {
-            match unmasked(c) {
+            match unmasked_char(c) {
                 Some(mark) => url.push_str(&encode(mark.encode_utf8(&mut [0; 4]))),
                 None => url.push(c),
             }
@@ -73,7 +73,7 @@ fn mask_value(value: &Value, links: &mut Vec<String>) -> Value {
 }
 
 /// Applies the filter that the last argument names to unmasked values, and masks its result.
-pub(super) fn apply_to_plain(
+pub(super) fn apply_unmasked(
     state: &mut State<'_, '_>,
     arguments: Rest<ValueOrKwargs>,
 ) -> Result<Value, Error> {
@@ -81,7 +81,7 @@ pub(super) fn apply_to_plain(
     let filter = masked.pop().unwrap_or_default().to_string();
     let seen = RefCell::new(BTreeSet::new());
     let record = |text: &str| {
-        seen.borrow_mut().extend(text.chars().filter(|c| is_maskable(*c) || unmasked(*c).is_some()));
+        seen.borrow_mut().extend(text.chars().filter(|c| is_maskable(*c) || unmasked_char(*c).is_some()));
         unmask(text)
     };
     let plain: Vec<Value> = masked.iter().map(|value| map_texts(value, &record)).collect();
@@ -128,7 +128,7 @@ pub(super) fn masked_char(c: char) -> char {
     char::from_u32(MASK_OFFSET + u32::from(c)).filter(|_| is_maskable(c)).unwrap_or(c)
 }
 
-pub(super) fn unmasked(c: char) -> Option<char> {
+pub(super) fn unmasked_char(c: char) -> Option<char> {
     char::from_u32(u32::from(c).checked_sub(MASK_OFFSET)?).filter(|mark| is_maskable(*mark))
 }
 
@@ -137,7 +137,7 @@ fn mask(text: &str) -> String {
 }
 
 pub(super) fn unmask(text: &str) -> String {
-    text.chars().map(|c| unmasked(c).unwrap_or(c)).collect()
+    text.chars().map(|c| unmasked_char(c).unwrap_or(c)).collect()
 }
 
 pub(super) fn encode(text: &str) -> String {

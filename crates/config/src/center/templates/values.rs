@@ -49,7 +49,7 @@ pub(super) fn apply_multiplying(
     }
     let product = input.saturating_mul(others);
     if product > FILTER_SIZE_PRODUCT_MAX {
-        return Err(limit(format!("the input and arguments of `{filter}` are too large")));
+        return Err(limit_error(format!("the input and arguments of `{filter}` are too large")));
     }
     state.consume_fuel((product / PRODUCT_PER_FUEL + (input + others) / BYTES_PER_FUEL) as u64)?;
     state.apply_filter(filter, &arguments)
@@ -85,17 +85,17 @@ fn check(state: &State<'_, '_>, value: Value, depth: usize) -> Result<Value, Err
 fn measure(value: &Value, depth: usize, bytes: &mut usize) -> Result<(), Error> {
     *bytes += ITEM_OVERHEAD_BYTES + value.as_bytes().map_or(0, <[u8]>::len);
     if *bytes > VALUE_BYTES_MAX {
-        return Err(limit(format!("a value of more than {VALUE_BYTES_MAX} bytes")));
+        return Err(limit_error(format!("a value of more than {VALUE_BYTES_MAX} bytes")));
     }
     if !matches!(value.kind(), ValueKind::Seq | ValueKind::Iterable | ValueKind::Map) {
         return Ok(());
     }
     if depth >= VALUE_DEPTH_MAX {
-        return Err(limit(format!("more than {VALUE_DEPTH_MAX} nested lists and maps")));
+        return Err(limit_error(format!("more than {VALUE_DEPTH_MAX} nested lists and maps")));
     }
     // These two change after they were measured, and could come to contain themselves.
     if depth > 0 && (has_type(value, "Namespace") || has_type(value, "Loop")) {
-        return Err(limit("a namespace or `loop` inside another value".to_owned()));
+        return Err(limit_error("a namespace or `loop` inside another value".to_owned()));
     }
     for item in value.try_iter()? {
         measure(&item, depth + 1, bytes)?;
@@ -118,6 +118,6 @@ fn has_type(value: &Value, name: &str) -> bool {
 /// The kind that marks errors of this module. Templates render into a string, so nothing else produces it.
 pub(super) const LIMIT_ERROR_KIND: ErrorKind = ErrorKind::WriteFailure;
 
-fn limit(what: String) -> Error {
-    Error::new(LIMIT_ERROR_KIND, what)
+fn limit_error(reason: String) -> Error {
+    Error::new(LIMIT_ERROR_KIND, reason)
 }

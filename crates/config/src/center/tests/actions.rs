@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::super::{Origin, Source, export, read};
-use super::{error_lines, good};
+use super::{error_lines, parse_valid};
 
 const BASE: &str = r#"
 unit.shop.title = "Shop"
@@ -21,7 +21,7 @@ approve_if = "args.amount > 50"
 
 #[test]
 fn an_action_survives_an_export_and_hides_its_bound_arguments() {
-    let center = good(BASE);
+    let center = parse_valid(BASE);
     let exported = read(&[Source { name: "c.toml", text: &export(&center) }], Origin::New).unwrap();
     assert_eq!(exported.center, center);
     let action = center.action("pay_back", "shop").unwrap();
@@ -79,7 +79,7 @@ fn with_amount(schema: &Value) -> String {
 }
 
 fn check_amount(schema: &Value, amount: &Value) -> Result<(), String> {
-    let center = good(&with_amount(schema));
+    let center = parse_valid(&with_amount(schema));
     let arguments = json!({"amount": amount}).to_string();
     center.action("pay_back", "shop").unwrap().check_arguments(&arguments).map(drop)
 }
@@ -131,8 +131,8 @@ fn references_cannot_fan_out_or_overflow_the_stack() {
 
 #[test]
 fn a_schema_that_is_too_costly_to_compile_is_rejected_and_a_stored_one_accepts_nothing() {
-    good(&with_amount(&json!({"pattern": "^[\\p{L} ]{1,40}\\w{1,200}$"})));
-    good(&with_amount(&nested(29, json!({}), |it| json!({"not": it}))));
+    parse_valid(&with_amount(&json!({"pattern": "^[\\p{L} ]{1,40}\\w{1,200}$"})));
+    parse_valid(&with_amount(&nested(29, json!({}), |it| json!({"not": it}))));
     for (schema, expected) in [
         (json!({"allOf": vec![json!({"pattern": "(a{200}){200}"}); 400]}), "patterns that are too large"),
         (json!({"pattern": "\\w".repeat(4_000)}), "patterns that are too large"),

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::super::level::NEWEST;
-use super::super::reader::formats::{Duration, Integer, List, Reference, SECOND, named, nested, secret};
-use super::super::reader::{ExportedValue, File, Findings, Input, SecretVisitor, Section, Table};
+use super::super::reader::formats::{Duration, Integer, List, Reference, SECOND_MS, named, nested, secret};
+use super::super::reader::{ExportedValue, Findings, Input, SecretVisitor, Section, SourceFile, Table};
 use super::super::{KeyInfo, Origin, Secret, Shape, Source, keys, read};
 
 /// Calls `visit` with the header, tag line and keys of every table and variant.
@@ -75,7 +75,7 @@ struct Root {
 #[derive(Debug, PartialEq, Section)]
 struct Extended {
     /// A duration.
-    #[key(Duration(SECOND..=9 * SECOND), default = 5 * SECOND)]
+    #[key(Duration(SECOND_MS..=9 * SECOND_MS), default = 5 * SECOND_MS)]
     keep: u64,
     /// References.
     #[key(List(Reference("service")))]
@@ -99,7 +99,7 @@ fn read_extended(keys: &str) -> (Root, Findings) {
     let text = format!("[service.s]\n{keys}");
     let value = toml::de::DeValue::Table(toml::de::DeTable::parse(&text).unwrap().into_inner());
     let mut findings = Findings::new(Origin::New);
-    let file = File::new("c.toml", &text);
+    let file = SourceFile::new("c.toml", &text);
     let root = Table::read(&mut Input::root(&mut findings, &file, &value), "a table", Root::from_table);
     (root.unwrap(), findings)
 }
@@ -113,7 +113,7 @@ fn a_new_key_requires_the_newest_level_and_is_exported_only_when_set() {
     ] {
         let (root, findings) = read_extended(keys);
         assert_eq!(findings.highest_level_key, new_key.map(|(level, key)| (level, key.to_owned())));
-        assert_eq!(ExportedValue::Table(root.service["s"].keys()).inline().text, exported);
+        assert_eq!(ExportedValue::Table(root.service["s"].keys()).into_inline().text, exported);
     }
 }
 
@@ -128,7 +128,7 @@ fn a_new_key_has_its_bounds_and_references_checked() {
 #[test]
 fn a_new_secret_is_hidden_and_fails_closed() {
     let (mut root, _) = read_extended("tokens = ['literal', 'file:token']");
-    assert!(ExportedValue::Table(root.service["s"].keys()).inline().is_hidden);
+    assert!(ExportedValue::Table(root.service["s"].keys()).into_inline().is_hidden);
     let mut visited = Vec::new();
     root.visit_secrets(&mut SecretVisitor::new(&mut |key, secret| {
         visited.push(key.to_owned());

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::super::{OnMissedDeadline, SsoUser, export};
-use super::{error_lines, good};
+use super::{error_lines, parse_valid};
 
 const BASE: &str = "[unit.u]\ntitle = 'U'\n[queue.general]\nunit = 'u'\n[skill.contracts]\n[tag.refund]\n";
 const SERVICE: &str = "[service.s]\nunit = 'u'\nqueue = 'general'\n";
@@ -59,8 +59,8 @@ group.senior = { units = ["u"], roles = ["agent"], skills = { contracts = 4 }, q
 
 #[test]
 fn the_keys_are_read_and_survive_an_export() {
-    let center = good(&format!("{BASE}{ALL}"));
-    assert_eq!(good(&export(&center)), center);
+    let center = parse_valid(&format!("{BASE}{ALL}"));
+    assert_eq!(parse_valid(&export(&center)), center);
     assert_eq!(center.contact_rules().phone_region.as_deref(), Some("DE"));
     assert_eq!(center.queues["vip"].overflow[0].skills, Some(BTreeMap::new()));
     let service = &center.services["vip"];

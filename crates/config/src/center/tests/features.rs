@@ -1,6 +1,6 @@
 //! The switches of a service, their warnings, and the built-in texts.
 
-use super::good;
+use super::parse_valid;
 use crate::center::sections::service::texts::TRANSLATIONS;
 use crate::center::{Features, Source, Texts, export, level, pin_defaults, read, reader::Section as _};
 
@@ -16,19 +16,19 @@ fn warnings(more: &str) -> String {
 
 #[test]
 fn a_service_overrides_the_defaults() {
-    let center = good(&format!(
+    let center = parse_valid(&format!(
         "{BASE}ask_rating = false\n[service_defaults]\nleave_message = true\nask_rating = true"
     ));
-    let expected = Features { leave_message: true, ask_rating: false, inbox: true };
+    let expected = Features { leave_message: true, ask_rating: false, has_inbox: true };
     assert_eq!(center.features(&center.services["s"]), expected);
-    assert_eq!(good(&export(&center)), center);
+    assert_eq!(parse_valid(&export(&center)), center);
 }
 
 #[test]
 fn the_inbox_is_on_unless_the_service_has_a_messaging_app() {
     let has_inbox = |text: &str| {
-        let center = good(text);
-        center.features(&center.services["s"]).inbox
+        let center = parse_valid(text);
+        center.features(&center.services["s"]).has_inbox
     };
     let sms = "[channel.sms]\nkind = 'twilio'\nservice = 's'\naccount_sid = 'AC1'\n\
                auth_token = 'file:token'\nfrom = '+15550100123'\n";
@@ -46,7 +46,7 @@ fn a_pinned_text_behaves_as_before_the_raise_in_every_notation() {
         "[routing]\nbalance_load = true\n[service_defaults]\nleave_message = true\n",
     ] {
         let behavior = |text: &str, level| {
-            let center = crate::center::Center { level, ..good(text) };
+            let center = crate::center::Center { level, ..parse_valid(text) };
             (center.features(&center.services["s"]), center.balances_load(), center.missed_offers_max())
         };
         let text = format!("{head}{BASE}");
@@ -99,7 +99,7 @@ fn every_text_has_every_language_of_the_widget() {
 
 #[test]
 fn an_exported_default_is_still_translated() {
-    let center = good(&export(&good(BASE)));
+    let center = parse_valid(&export(&parse_valid(BASE)));
     assert!(
         center.services["s"].localized(crate::center::ServiceText::Idle, "de-AT").starts_with("Sind Sie")
     );

@@ -5,61 +5,73 @@ use super::*;
 const BASE: &str = "[unit.u]\ntitle = \"U\"\n[queue.q]\nunit = \"u\"\n";
 
 #[track_caller]
-fn wrong(flow: &str, expected: &str) {
+fn assert_error(flow: &str, expected: &str) {
     let found = error_lines(&format!("{BASE}{flow}"));
     assert!(found.contains(expected), "{found}\n--- lacks\n{expected}");
 }
 
 #[test]
 fn both_syntaxes_of_a_flow_are_equivalent() {
-    let short = good(&format!(
+    let short = parse_valid(&format!(
         "{BASE}[flow]\nf = [{{ step = \"a\", say = \"Hi\" }}, {{ step = \"b\", queue = \"q\" }}]\n"
     ));
-    let long = good(&format!(
+    let long = parse_valid(&format!(
         "{BASE}[[flow.f]]\nstep = \"a\"\nsay = \"Hi\"\n[[flow.f]]\nstep = \"b\"\nqueue = \"Q\"\n"
     ));
     assert_eq!(short.flows, long.flows);
-    assert_eq!(good(&crate::center::export(&long)), Center { flows: short.flows, ..long });
+    assert_eq!(parse_valid(&crate::center::export(&long)), Center { flows: short.flows, ..long });
 }
 
 #[test]
 fn invalid_jumps_and_references() {
-    wrong(
+    assert_error(
         "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nnext = \"bb\"\n[[flow.f]]\nstep = \"b\"\nqueue = \"q\"\n",
         "c.toml:5: flow.f.1.next: there is no step `bb`; did you mean `b`?",
     );
-    wrong("[[flow.f]]\nstep = \"a\"\nqueue = \"p\"\n", "there is no queue `p`");
-    wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nnext = \"a\"\n", "loops back to itself without waiting");
-    wrong(
+    assert_error("[[flow.f]]\nstep = \"a\"\nqueue = \"p\"\n", "there is no queue `p`");
+    assert_error(
+        "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nnext = \"a\"\n",
+        "loops back to itself without waiting",
+    );
+    assert_error(
         "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\n[[flow.f]]\nstep = \"a\"\nqueue = \"q\"\n",
         "there is another step `a`",
     );
-    wrong("[[flow.f]]\nstep = \"closed\"\nclose = \"x\"\n", "is allowed only before the step `closed`");
-    wrong(
+    assert_error(
+        "[[flow.f]]\nstep = \"closed\"\nclose = \"x\"\n",
+        "is allowed only before the step `closed`",
+    );
+    assert_error(
         "[[flow.f]]\nstep = \"closed\"\nqueue = \"q\"\nannounce = \"x\"\n",
         "`announce` and `bot` are not allowed",
     );
-    wrong("[service.s]\nunit = \"u\"\nqueue = \"q\"\nflow = \"f\"\n", "there is no flow `f`");
+    assert_error("[service.s]\nunit = \"u\"\nqueue = \"q\"\nflow = \"f\"\n", "there is no flow `f`");
 }
 
 #[test]
 fn invalid_templates_and_conditions() {
-    wrong(
+    assert_error(
         "[[flow.f]]\nstep = \"a\"\nsay = \"Hi {{ nik }}\"\n",
         "c.toml:7: flow.f.1.say: unknown variable `nik`; did you mean `nick`?",
     );
-    wrong("[[flow.f]]\nstep = \"a\"\nif = \"nick ==\"\nqueue = \"q\"\n", "flow.f.1.if: must be a condition");
-    wrong("[[flow.f]]\nstep = \"a\"\nsay = \"Hi {{ nick\"\n", "flow.f.1.say: ");
+    assert_error(
+        "[[flow.f]]\nstep = \"a\"\nif = \"nick ==\"\nqueue = \"q\"\n",
+        "flow.f.1.if: must be a condition",
+    );
+    assert_error("[[flow.f]]\nstep = \"a\"\nsay = \"Hi {{ nick\"\n", "flow.f.1.say: ");
 }
 
 #[test]
 fn a_step_has_only_one_action() {
-    wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nqueue = \"q\"\n", "cannot be combined with `say`");
-    wrong(
+    assert_error("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nqueue = \"q\"\n", "cannot be combined with `say`");
+    assert_error(
         "[[flow.f]]\nstep = \"a\"\n",
         "has no action: expected one of say, set, ask, queue, bot, call, mail, wait, close, or `next`",
     );
-    wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nchoices = [\"y\"]\n", "flow.f.1.choices: unknown key");
+    assert_error(
+        "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nchoices = [\"y\"]\n",
+        "flow.f.1.choices: unknown key",
+    );
 }
 
 fn read_as(origin: crate::center::Origin, text: &str) -> (crate::center::ParsedConfig, String) {
@@ -78,7 +90,7 @@ fn a_template_over_a_limit_is_rejected_when_new_and_loads_when_stored() {
         "say = \"{{ 'x' * 1500000 }}\"".to_owned(),
     ] {
         let flow = format!("[[flow.f]]\nstep = \"a\"\n{step}\n");
-        wrong(&flow, "template limit exceeded");
+        assert_error(&flow, "template limit exceeded");
         assert!(read_as(crate::center::Origin::Stored, &flow).1.contains("template limit exceeded"));
     }
 }
@@ -86,16 +98,19 @@ fn a_template_over_a_limit_is_rejected_when_new_and_loads_when_stored() {
 #[test]
 fn every_text_with_placeholders_is_checked() {
     let service = "[service.s]\nunit = \"u\"\nqueue = \"q\"\n";
-    wrong(
+    assert_error(
         &format!("{service}greeting = \"{{{{ nik }}}}\"\n"),
         "c.toml:8: service.s.greeting: unknown variable",
     );
-    wrong(&format!("{service}texts.idle.de = \"{{{{ nik }}}}\"\n"), "service.s.texts.idle: unknown variable");
-    wrong(
+    assert_error(
+        &format!("{service}texts.idle.de = \"{{{{ nik }}}}\"\n"),
+        "service.s.texts.idle: unknown variable",
+    );
+    assert_error(
         "[[flow.f]]\nstep = \"a\"\nmail = \"a@b.example\"\nsubject = \"{{ nik }}\"\n",
         "subject: unknown variable",
     );
-    wrong("[[flow.f]]\nstep = \"a\"\nask = \"x\"\nretry = \"{{ nik }}\"\n", "retry: unknown variable");
+    assert_error("[[flow.f]]\nstep = \"a\"\nask = \"x\"\nretry = \"{{ nik }}\"\n", "retry: unknown variable");
     let flow = "[[flow.f]]\nstep = \"a\"\nif = \"open('ofice')\"\nask = \"x\"\nchoices = [\"Yes\"]\non = { yes = \"a\" }\n";
     let (_, warnings) = read_as(crate::center::Origin::New, flow);
     assert!(warnings.contains("[hours.ofice]") && warnings.contains("did you mean `Yes`?"), "{warnings}");
@@ -109,6 +124,6 @@ fn texts_by_language_and_question_options_are_exported() {
         "[[flow.f]]\nstep = \"a\"\nask = \"x\"\nexpect = \"email\"\nretry = \"y\"\n",
     ] {
         let (parsed, _) = read_as(crate::center::Origin::New, text);
-        assert_eq!(good(&crate::center::export(&parsed.center)), parsed.center);
+        assert_eq!(parse_valid(&crate::center::export(&parsed.center)), parsed.center);
     }
 }

@@ -1,7 +1,7 @@
 //! Bots, webhooks and email: what is accepted, and what it exports.
 
 use super::super::{Origin, ParsedConfig, Source, export, read};
-use super::{error_lines, good};
+use super::{error_lines, parse_valid};
 
 const BASE: &str = "[unit.shop]\ntitle = \"Shop\"\n[queue.desk]\nunit = \"shop\"\n";
 const SECRET: &str = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
@@ -11,7 +11,7 @@ const LEX_KEYS: &str = "access_key_id = \"a\"\nsecret_access_key = \"s\"\n";
 const MAIL: &str = "[mail]\nfrom = \"chat@example.com\"\nsmtp = \"smtp://mail.example.com\"\n";
 const WEBHOOK: &str = "[webhook.w]\nurl = \"https://example.com\"\n";
 
-fn stored(tables: &str) -> ParsedConfig {
+fn read_stored(tables: &str) -> ParsedConfig {
     read(&[Source { name: "c.toml", text: &format!("{BASE}{tables}") }], Origin::Stored).expect("it is valid")
 }
 
@@ -39,7 +39,7 @@ fn settings_survive_an_export() {
         format!("{MAIL}{step}text = {{ de = \"Danke\" }}\n"),
     ];
     for tables in cases {
-        let center = good(&format!("{BASE}{tables}"));
+        let center = parse_valid(&format!("{BASE}{tables}"));
         let exported =
             read(&[Source { name: "c.toml", text: &export(&center) }], Origin::New).expect(&tables);
         assert_eq!(exported.center, center, "{tables}");
@@ -52,7 +52,7 @@ fn an_invalid_signing_secret_is_rejected_but_a_stored_one_still_loads() {
         let tables = format!("{WEBHOOK}secret = \"whsec_{key}\"\n");
         let found = error_lines(&format!("{BASE}{tables}"));
         assert!(found.contains("webhook.w.secret: must be `whsec_`") && !found.contains(&key), "{found}");
-        assert!(stored(&tables).warnings.iter().any(|warning| warning.to_string().contains("Base64")));
+        assert!(read_stored(&tables).warnings.iter().any(|warning| warning.to_string().contains("Base64")));
     }
 }
 
@@ -72,7 +72,7 @@ fn incomplete_credentials_are_rejected() {
 #[test]
 fn risky_bot_defaults_get_a_warning() {
     let warns = |tables: &str, text: &str| {
-        stored(tables).warnings.iter().any(|warning| warning.to_string().contains(text))
+        read_stored(tables).warnings.iter().any(|warning| warning.to_string().contains(text))
     };
     let dialogflow = |path: &str| {
         format!(

@@ -2,7 +2,7 @@
 
 use super::super::messaging::{ChannelKind, ReplyWindow};
 use super::super::{Origin, SecretFiles, Source, diff, export, read};
-use super::{error_lines, good};
+use super::{error_lines, parse_valid};
 
 const BASE: &str = r#"
 [unit.u]
@@ -60,8 +60,8 @@ events = ["message"]
 
 #[test]
 fn channels_are_read_with_their_providers_defaults_and_survive_an_export() {
-    let center = good(&[BASE, WHATSAPP, OTHERS].concat());
-    assert_eq!(good(&export(&center)), center);
+    let center = parse_valid(&[BASE, WHATSAPP, OTHERS].concat());
+    assert_eq!(parse_valid(&export(&center)), center);
     assert_eq!(center.public_url(), Some("https://chat.example.com"));
     let whatsapp = &center.channels["wa"];
     let wechat = &center.channels["wechat"];
@@ -77,7 +77,7 @@ fn channels_are_read_with_their_providers_defaults_and_survive_an_export() {
 
 #[test]
 fn a_template_takes_values_literally() {
-    let center = good(&[BASE, WHATSAPP, OTHERS].concat());
+    let center = parse_valid(&[BASE, WHATSAPP, OTHERS].concat());
     let template = &center.channels["wa"].templates["follow-up"];
     assert_eq!(template.placeholder_count(), 2);
     assert_eq!(template.fill(&["{{2}}".into(), "7".into()]), "Hello {{2}}, order 7 is here.");
@@ -85,7 +85,7 @@ fn a_template_takes_values_literally() {
 
 #[test]
 fn a_table_with_an_unreadable_secret_is_suspended_and_not_removed() {
-    let mut center = good(&[BASE, WHATSAPP, OTHERS].concat());
+    let mut center = parse_valid(&[BASE, WHATSAPP, OTHERS].concat());
     assert!(center.resolve_secrets(&SecretFiles::new()).contains_key("channel.wa.token"));
     assert_eq!(center.channels.keys().collect::<Vec<_>>(), ["partner"]);
     assert!(center.configured_channel("wa").is_some() && center.configured_channel("other").is_none());
@@ -135,7 +135,7 @@ fn a_synchronous_service_a_missing_url_and_a_removed_channel_get_warnings() {
     let parsed = read(&[Source { name: "c.toml", text: &text }], Origin::New).unwrap();
     assert!(parsed.warnings.iter().any(|warning| warning.message.contains("is not `async`")));
     assert!(parsed.warnings.iter().any(|warning| warning.message.contains("needs a public URL")));
-    let changes = diff(&good(&[BASE, WHATSAPP].concat()), &good(BASE));
+    let changes = diff(&parse_valid(&[BASE, WHATSAPP].concat()), &parse_valid(BASE));
     assert!(changes[0].warning().unwrap().contains("channel `wa`"));
 }
 
@@ -143,7 +143,7 @@ fn a_synchronous_service_a_missing_url_and_a_removed_channel_get_warnings() {
 fn the_defaults_reach_test_builds_of_chrome_and_spare_the_small_quota_of_x() {
     let x = "[channel.x]\nkind = 'x'\nservice = 's'\nuser_id = 1\nconsumer_key = 'file:a'\n\
              consumer_secret = 'file:b'\ntoken = 'file:c'\ntoken_secret = 'file:d'\n";
-    let center = good(&[BASE, WHATSAPP, OTHERS, x].concat());
+    let center = parse_valid(&[BASE, WHATSAPP, OTHERS, x].concat());
     assert!(center.channels["x"].is_paid());
     assert!(center.push.unwrap().web.unwrap().hosts.iter().any(|host| host == "jmt17.google.com"));
 }

@@ -26,7 +26,7 @@ fn error_lines(text: &str) -> String {
 }
 
 #[track_caller]
-fn good(text: &str) -> Center {
+fn parse_valid(text: &str) -> Center {
     match parse(&[Source { name: "c.toml", text }]) {
         Ok(center) => center,
         Err(problems) => {

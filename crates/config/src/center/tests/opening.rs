@@ -3,11 +3,11 @@
 use holdfast_base::types::Time;
 
 use super::super::Hours;
-use super::good;
+use super::parse_valid;
 
 fn hours(open: &str, closed: &str) -> Hours {
     let text = format!("[hours.h]\nzone = \"Europe/Berlin\"\nopen = [{open}]\nclosed = [{closed}]\n");
-    good(&text).hours["h"].clone()
+    parse_valid(&text).hours["h"].clone()
 }
 
 fn at(text: &str) -> Time {

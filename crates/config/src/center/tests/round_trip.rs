@@ -8,7 +8,7 @@ use holdfast_text::normalize::multiline;
 use proptest::prelude::*;
 
 use super::super::*;
-use super::good;
+use super::parse_valid;
 
 fn name() -> impl Strategy<Value = String> {
     "[a-z0-9-]{1,8}"
@@ -106,7 +106,7 @@ fn title_and_fields() -> impl Strategy<Value = (Option<String>, Vec<FormField>)>
     })
 }
 
-fn way() -> impl Strategy<Value = SignIn> {
+fn sign_in_provider() -> impl Strategy<Value = SignIn> {
     let group = (roles(), 0..9_u32).prop_map(|(roles, capacity)| Group {
         units: Vec::new(),
         roles,
@@ -161,7 +161,7 @@ prop_compose! {
         agents in prop::collection::btree_map("[a-z0-9._@-]{1,8}", (text(), roles(), 0..9_u32), 0..3),
         keys in prop::collection::btree_map(name(), ("[0-9a-f]{64}", roles()), 0..2),
         (title, fields) in title_and_fields(),
-        sign_in in prop::collection::btree_map(name(), way(), 0..2),
+        sign_in in prop::collection::btree_map(name(), sign_in_provider(), 0..2),
         (gms, upstream) in (prop::option::of(gms()), prop::option::of(upstream())),
         (hides, live, keep) in any::<(bool, bool, bool)>(),
     ) -> Center {
@@ -180,7 +180,7 @@ prop_compose! {
             let (unit, queue) = (unit.clone(), queue.clone());
             let (title, fields) = (title.clone(), fields.clone());
             let masks = hides.then(|| vec!["iban".to_owned(), "own".to_owned()]);
-            let files = anonymous.then(|| Files { count: Some(rate.burst % 200), keep: Some(7_200_000), scan: Some(Scan::BestEffort), ..Files::default() });
+            let files = anonymous.then(|| Files { count: Some(rate.burst % 200), keep: Some(7_200_000), scan: Some(ScanPolicy::BestEffort), ..Files::default() });
             (name, Service { title, fields, unit, queue, greeting: greeting.as_deref().map(TranslatedText::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key: identity_key.map(Into::into), files, gms: upstream.clone(), ..Service::default() })
         }).collect::<std::collections::BTreeMap<_, _>>();
         let gms = gms.map(|gms: Gms| Gms { later: services.keys().next().cloned(), ..gms });
@@ -202,7 +202,7 @@ proptest! {
     #[test]
     fn parsing_an_export_returns_the_original_configuration(center in center()) {
         let text = export(&center);
-        let again = good(&text);
+        let again = parse_valid(&text);
         prop_assert_eq!(&again, &center);
         prop_assert_eq!(export(&again), text);
         prop_assert!(diff(&center, &again).is_empty());
@@ -216,11 +216,11 @@ proptest! {
 
 #[test]
 fn a_diff_shows_values_but_no_secrets() {
-    let old = good(
+    let old = parse_valid(
         "[unit.shop]\ntitle = \"Shop\"\n[queue.web]\nunit = \"shop\"\nlimit = 5\n[agent.ann]\nnick = \"Ann\"\nunits = [\"shop\"]\n\
          roles = [\"agent\"]\npassword_hash = \"$argon2id$v=19$m=1$c2FsdA$b25l\"\n",
     );
-    let new = good(
+    let new = parse_valid(
         "[unit.shop]\ntitle = \"Shop\"\n[queue.mail]\nunit = \"shop\"\n[queue.web]\nunit = \"shop\"\nlimit = 6\n[agent.ann]\n\
          nick = \"Ann\"\nunits = [\"shop\"]\nroles = [\"agent\", \"admin\"]\npassword_hash = \"$argon2id$v=19$m=1$c2FsdA$dHdv\"\n",
     );
@@ -245,7 +245,7 @@ fn durations_are_exported_in_their_shortest_form() {
     for (written, exported) in
         [("90s", "90s"), ("1h", "1h"), ("1m30s", "90s"), ("1500ms", "1500ms"), ("0h5m", "5m")]
     {
-        let center = good(&text(written));
+        let center = parse_valid(&text(written));
         assert!(export(&center).contains(&format!("offer_timeout = \"{exported}\"")), "{written}");
     }
     for wrong in ["", "5", "m", "-5m", "5w", "99999999999999999999d", "2h"] {

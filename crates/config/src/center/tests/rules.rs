@@ -1,7 +1,7 @@
 //! Rules: their order, their export, and what is rejected or warned of.
 
 use super::super::{Origin, Source, Trigger, export, read};
-use super::{error_lines, good};
+use super::{error_lines, parse_valid};
 
 const BASE: &str = r#"
 unit = { shop.title = "Shop", bank.title = "Bank" }
@@ -22,13 +22,13 @@ rule.a = {{ when = "message", services = ["shop"], assign = ["Ann"], say = {{ en
 rule.c = {{ when = "entered", order = 1, from = ["@Example.COM"], if = "bulk", dismiss = true }}
 "#
     );
-    let center = good(&text);
+    let center = parse_valid(&text);
     let names: Vec<_> = center.rules.all().iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(names, ["c", "a", "b"]);
     assert_eq!(center.rules.all()[0].1.from, ["example.com"]);
     assert_eq!(center.rules.candidates(Trigger::Message, ["A REFUND, please", "refund"]), [1, 2]);
     assert_eq!(center.rules.candidates(Trigger::Message, ["refunds"]), [1]);
-    assert_eq!(good(&export(&center)).rules, center.rules);
+    assert_eq!(parse_valid(&export(&center)).rules, center.rules);
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn a_service_has_at_most_100_rules() {
             |number: usize| format!("rule.r{number} = {{ when = 'message', add_tags = ['refund'] }}\n");
         format!("{BASE}{}", (0..count).map(rule).collect::<String>())
     };
-    good(&rules(100));
+    parse_valid(&rules(100));
     assert!(error_lines(&rules(101)).contains("may have at most 100 rules"));
 }
 
@@ -103,7 +103,7 @@ fn a_rule_whose_tag_carries_its_effect_past_a_question_gets_no_warning() {
 #[test]
 fn rules_and_webhooks_for_all_services_omit_the_continuous_canary() {
     let secret = "A".repeat(32);
-    let center = good(&format!(
+    let center = parse_valid(&format!(
         r#"{BASE}
 rule.all = {{ when = "message", add_tags = ["refund"] }}
 webhook.all = {{ url = "https://crm.example.com/", secret = "whsec_{secret}", events = ["message"] }}
@@ -121,7 +121,7 @@ webhook.all = {{ url = "https://crm.example.com/", secret = "whsec_{secret}", ev
 fn rules_and_webhooks_cover_a_drill_only_if_they_name_its_service() {
     let secret = "A".repeat(32);
     for (services, covers_drill) in [("", false), (r#", services = ["drill"]"#, true)] {
-        let center = good(&format!(
+        let center = parse_valid(&format!(
             r#"{}
 service.drill = {{ unit = "drill", queue = "drill" }}
 rule.a = {{ when = "message", add_tags = ["refund"]{services} }}

@@ -3,7 +3,7 @@
 use holdfast_base::limits;
 
 use super::super::{Origin, ParsedConfig, SecretFiles, Source, diff, export, read};
-use super::{error_lines, good};
+use super::{error_lines, parse_valid};
 
 /// Every key that takes a reference. `<NAME>` stands for a value.
 const TEMPLATE: &str = r#"
@@ -66,7 +66,7 @@ const VALUES: [(&str, &str); 6] = [
     ("smtp", "smtps://user:hunter22@mail.example.com"),
 ];
 
-fn filled(value: impl Fn(&str, &str) -> String) -> String {
+fn fill_template(value: impl Fn(&str, &str) -> String) -> String {
     let fill = |text: String, (name, literal): &(&str, &str)| {
         text.replace(&format!("<{name}>"), &value(name, literal))
     };
@@ -74,11 +74,11 @@ fn filled(value: impl Fn(&str, &str) -> String) -> String {
 }
 
 fn literals() -> String {
-    filled(|_, literal| literal.replace('\n', "\\n"))
+    fill_template(|_, literal| literal.replace('\n', "\\n"))
 }
 
 fn references() -> String {
-    filled(|name, _| format!("file:{name}"))
+    fill_template(|name, _| format!("file:{name}"))
 }
 
 fn files() -> SecretFiles {
@@ -94,7 +94,7 @@ fn every_secret_can_be_a_reference_which_an_export_keeps() {
     let ParsedConfig { mut center, warnings, .. } = parsed(&references(), Origin::New);
     let is_advice = |message: &str| message.contains("phone_region");
     assert!(warnings.iter().all(|warning| is_advice(&warning.message)), "{warnings:?}");
-    assert_eq!(good(&export(&center)), center);
+    assert_eq!(parse_valid(&export(&center)), center);
     assert_eq!(center.clone().resolve_secrets(&SecretFiles::new()).len(), TEMPLATE.matches('<').count());
 
     assert!(center.resolve_secrets(&files()).is_empty());
@@ -107,7 +107,7 @@ fn every_secret_can_be_a_reference_which_an_export_keeps() {
 #[test]
 fn an_oauth_client_secret_can_be_a_reference() {
     let oauth = "oauth_token_url = \"https://example.com\"\noauth_client_id = \"i\"\noauth_client_secret =";
-    let mut center = good(&references().replace("password =", oauth));
+    let mut center = parse_valid(&references().replace("password =", oauth));
     assert!(center.resolve_secrets(&files()).is_empty());
     assert_eq!(
         center.mail.and_then(|mail| mail.oauth).map(|client| client.client_secret.to_string()).as_deref(),
@@ -117,7 +117,7 @@ fn an_oauth_client_secret_can_be_a_reference() {
 
 #[test]
 fn an_unavailable_secret_fails_closed() {
-    let mut center = good(&references());
+    let mut center = parse_valid(&references());
     let invalid = VALUES.iter().map(|(name, _)| ((*name).to_owned(), Ok("hunter22\nhunter22".into())));
     let errors = center.clone().resolve_secrets(&invalid.collect());
     assert!(
@@ -137,7 +137,7 @@ fn a_literal_works_with_a_warning_and_is_never_shown() {
     let old = parsed(&literals(), Origin::New);
     assert_eq!(old.warnings.len(), TEMPLATE.matches('<').count() - TEMPLATE.matches("<id>").count());
     assert!(!format!("{old:?}").contains(SECRET_MARKER));
-    let others = [good(&references()), good(&literals().replace(SECRET_MARKER, "hunter33"))];
+    let others = [parse_valid(&references()), parse_valid(&literals().replace(SECRET_MARKER, "hunter33"))];
     for new in &others {
         let changes = [diff(&old.center, new), diff(new, &old.center)].concat();
         assert!(
@@ -145,7 +145,7 @@ fn a_literal_works_with_a_warning_and_is_never_shown() {
             "{changes:?}"
         );
     }
-    let renamed = diff(&others[0], &good(&references().replace("file:pem", "file:new")));
+    let renamed = diff(&others[0], &parse_valid(&references().replace("file:pem", "file:new")));
     assert_eq!(renamed[0].to_string(), "~ bot.cx.private_key: \"file:pem\" -> \"file:new\"");
 }
 
@@ -205,7 +205,7 @@ fn a_syntax_error_does_not_repeat_a_secret() {
 
 #[test]
 fn the_export_header_says_that_secrets_are_plain_text() {
-    let text = export(&good(&literals()));
+    let text = export(&parse_valid(&literals()));
     assert!(text.lines().next().is_some_and(|header| header.contains("plain text")), "{text}");
 }
 

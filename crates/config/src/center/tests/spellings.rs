@@ -1,9 +1,9 @@
 //! Alternative spellings mean the same as the canonical ones, and are stored in canonical form.
 
 use super::super::{Source, read};
-use super::{error_lines, good};
+use super::{error_lines, parse_valid};
 
-const PLAIN: &str = r#"
+const CANONICAL: &str = r#"
 # Who we are.
 [unit.north]
 title = "Nord"
@@ -45,10 +45,10 @@ const SPELLINGS: [(&str, &str); 12] = [
 
 #[test]
 fn alternative_spellings_are_stored_in_canonical_form() {
-    let plain = good(PLAIN);
+    let plain = parse_valid(CANONICAL);
     for (one, other) in SPELLINGS {
-        let text = PLAIN.replacen(one, other, 1);
-        assert_ne!(text, PLAIN, "{one}");
+        let text = CANONICAL.replacen(one, other, 1);
+        assert_ne!(text, CANONICAL, "{one}");
         let source = Source { name: "c.toml", text: &text };
         let crate::center::ParsedConfig { center, texts, .. } = read(&[source], crate::center::Origin::New)
             .unwrap_or_else(|found| panic!("{other}: {}", found[0]));
@@ -61,15 +61,16 @@ fn alternative_spellings_are_stored_in_canonical_form() {
             Ok(texts.clone())
         );
     }
-    let texts = read(&[Source { name: "c.toml", text: PLAIN }], crate::center::Origin::New).unwrap().texts;
-    assert_eq!(texts, [PLAIN], "a canonical text is unchanged");
+    let texts =
+        read(&[Source { name: "c.toml", text: CANONICAL }], crate::center::Origin::New).unwrap().texts;
+    assert_eq!(texts, [CANONICAL], "a canonical text is unchanged");
 }
 
 #[test]
 fn a_lookalike_character_is_named() {
-    let found = error_lines(&PLAIN.replace("[queue.care]", "[queue.\"cаre\"]"));
+    let found = error_lines(&CANONICAL.replace("[queue.care]", "[queue.\"cаre\"]"));
     assert!(found.contains("а (U+0430) is a Cyrillic letter: write a"), "{found}");
-    let found = error_lines(&PLAIN.replace("limit = 20", "\"lіmit\" = 20"));
+    let found = error_lines(&CANONICAL.replace("limit = 20", "\"lіmit\" = 20"));
     assert!(found.contains("і (U+0456) is a Cyrillic letter: write i"), "{found}");
 }
 

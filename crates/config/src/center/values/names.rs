@@ -40,10 +40,10 @@ impl NameRule {
         if let Some(lookalike) = Lookalike::find_in(name) {
             return format!("{expected}; {lookalike}");
         }
-        let near: String =
+        let suggestion: String =
             fold_name(name).chars().map(|c| if self.allows_char(c) { c } else { '-' }).collect();
-        if self.allows(&near) && near.contains(|c: char| c.is_ascii_alphanumeric()) {
-            return format!("{expected}, such as {near}");
+        if self.allows(&suggestion) && suggestion.contains(|c: char| c.is_ascii_alphanumeric()) {
+            return format!("{expected}, such as {suggestion}");
         }
         expected
     }

@@ -39,11 +39,11 @@ impl std::fmt::Display for OpeningRange {
     /// The canonical form.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let (first, last) = self.days;
-        f.write_str(short(first))?;
+        f.write_str(short_day_name(first))?;
         if first != last {
-            write!(f, "-{}", short(last))?;
+            write!(f, "-{}", short_day_name(last))?;
         }
-        write!(f, " {}-{}", clock(self.from), clock(self.to))
+        write!(f, " {}-{}", format_time(self.from), format_time(self.to))
     }
 }
 
@@ -52,11 +52,11 @@ pub fn format_day_range((day, from, to): (u8, u16, u16)) -> String {
     OpeningRange { days: (day, day), from, to }.to_string()
 }
 
-fn short(day: u8) -> &'static str {
+fn short_day_name(day: u8) -> &'static str {
     DAY_NAMES.get(usize::from(day).wrapping_sub(1)).map_or("?", |name| &name[..3])
 }
 
-fn clock(minute: u16) -> String {
+fn format_time(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
@@ -71,8 +71,8 @@ struct WrittenTime {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Token {
     Day(u8),
-    Every,
-    At(WrittenTime),
+    EveryDay,
+    Time(WrittenTime),
     To,
     And,
 }
@@ -85,7 +85,7 @@ pub fn parse_opening_hours(text: &str) -> Result<Vec<OpeningRange>, String> {
     if text.trim() == "24/7" {
         return Ok(vec![OpeningRange { days: (1, 7), from: 0, to: MINUTES_PER_DAY }]);
     }
-    let tokens = tokens(text)?;
+    let tokens = tokenize(text)?;
     let mut rest = tokens.as_slice();
     let mut ranges = Vec::new();
     while !rest.is_empty() {
@@ -97,7 +97,7 @@ pub fn parse_opening_hours(text: &str) -> Result<Vec<OpeningRange>, String> {
     if ranges.is_empty() { Err(String::from("is empty")) } else { Ok(ranges) }
 }
 
-fn tokens(text: &str) -> Result<Vec<Token>, String> {
+fn tokenize(text: &str) -> Result<Vec<Token>, String> {
     let text = text.to_lowercase().replace("a.m.", "am").replace("p.m.", "pm");
     let mut tokens = Vec::new();
     let mut rest = text.as_str();
@@ -105,21 +105,21 @@ fn tokens(text: &str) -> Result<Vec<Token>, String> {
         let more = |is: fn(char) -> bool| rest.find(|c| !is(c)).unwrap_or(rest.len());
         if first.is_ascii_digit() {
             let (time, after) = parse_time(rest)?;
-            tokens.push(Token::At(time));
+            tokens.push(Token::Time(time));
             rest = after;
         } else if first.is_alphabetic() {
             let end = more(char::is_alphabetic);
-            tokens.extend(word(&rest[..end])?);
+            tokens.extend(word_token(&rest[..end])?);
             rest = &rest[end..];
         } else {
-            tokens.extend(sign(first)?);
+            tokens.extend(punctuation_token(first)?);
             rest = &rest[first.len_utf8()..];
         }
     }
     Ok(tokens)
 }
 
-fn sign(sign: char) -> Result<Option<Token>, String> {
+fn punctuation_token(sign: char) -> Result<Option<Token>, String> {
     match sign {
         '-' | '‐' | '‑' | '‒' | '–' | '—' | '―' | '−' | '~' => Ok(Some(Token::To)),
         ',' | ';' | '&' | '+' | '/' | '|' => Ok(Some(Token::And)),
@@ -129,13 +129,13 @@ fn sign(sign: char) -> Result<Option<Token>, String> {
     }
 }
 
-fn word(word: &str) -> Result<Option<Token>, String> {
-    let at = |minute| Token::At(WrittenTime { minute, has_am_pm: true, has_two_digits: true });
+fn word_token(word: &str) -> Result<Option<Token>, String> {
+    let at = |minute| Token::Time(WrittenTime { minute, has_am_pm: true, has_two_digits: true });
     match word {
         "to" | "until" | "till" | "til" | "through" | "thru" => return Ok(Some(Token::To)),
         "and" => return Ok(Some(Token::And)),
         "from" | "on" | "h" => return Ok(None),
-        "daily" | "every" | "everyday" => return Ok(Some(Token::Every)),
+        "daily" | "every" | "everyday" => return Ok(Some(Token::EveryDay)),
         "day" => return Ok(None),
         "noon" => return Ok(Some(at(MINUTES_PER_DAY / 2))),
         "midnight" => return Ok(Some(at(0))),
@@ -153,7 +153,7 @@ fn word(word: &str) -> Result<Option<Token>, String> {
 fn parse_time(text: &str) -> Result<(WrittenTime, &str), String> {
     let digits = |text: &str| text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (mut hour, mut rest) = text.split_at(digits(text));
-    let wrong = || format!("`{}` is no time", text.split([' ', '-', '–', ',']).next().unwrap_or(text));
+    let invalid = || format!("`{}` is no time", text.split([' ', '-', '–', ',']).next().unwrap_or(text));
     let mut minute = "0";
     if hour.len() == 4 {
         (hour, minute) = hour.split_at(2);
@@ -162,23 +162,26 @@ fn parse_time(text: &str) -> Result<(WrittenTime, &str), String> {
     }
     // Seconds are rounded up to the next minute, so that `23:59:59` means the end of the day.
     let seconds = rest.strip_prefix(':').filter(|after| digits(after) == 2).map(|after| after.split_at(2));
-    let begun = seconds.is_some_and(|(seconds, _)| seconds != "00");
+    let has_seconds = seconds.is_some_and(|(seconds, _)| seconds != "00");
     rest = seconds.map_or(rest, |(_, after)| after).trim_start();
     let am_pm =
         rest.strip_prefix("am").map(|rest| (0, rest)).or(rest.strip_prefix("pm").map(|rest| (12, rest)));
     let has_two_digits = hour.len() == 2;
-    let mut hour = hour.parse::<u16>().map_err(|_| wrong())?;
-    let minute = minute.parse::<u16>().map_err(|_| wrong())?;
+    let mut hour = hour.parse::<u16>().map_err(|_| invalid())?;
+    let minute = minute.parse::<u16>().map_err(|_| invalid())?;
     if let Some((more, after)) = am_pm {
         if !(1..=12).contains(&hour) {
-            return Err(wrong());
+            return Err(invalid());
         }
         (hour, rest) = (hour % 12 + more, after);
     }
-    let minute =
-        if minute < 60 && hour <= 24 { hour * 60 + minute + u16::from(begun) } else { MINUTES_PER_DAY + 1 };
+    let minute = if minute < 60 && hour <= 24 {
+        hour * 60 + minute + u16::from(has_seconds)
+    } else {
+        MINUTES_PER_DAY + 1
+    };
     if minute > MINUTES_PER_DAY {
-        Err(wrong())
+        Err(invalid())
     } else {
         Ok((WrittenTime { minute, has_am_pm: am_pm.is_some(), has_two_digits }, rest))
     }
@@ -196,13 +199,13 @@ fn parse_days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
                 days.push((day, day));
                 *rest = &rest[1..];
             }
-            [Token::Every, ..] => {
+            [Token::EveryDay, ..] => {
                 days.push((1, 7));
                 *rest = &rest[1..];
             }
             [Token::And, ..] => *rest = &rest[1..],
-            [Token::At(_), ..] if !days.is_empty() => return Ok(days),
-            [Token::At(_), ..] => return Err("has no day".to_owned()),
+            [Token::Time(_), ..] if !days.is_empty() => return Ok(days),
+            [Token::Time(_), ..] => return Err("has no day".to_owned()),
             [Token::To, ..] | [] => return Err("has no time".to_owned()),
         }
     }
@@ -212,18 +215,18 @@ fn parse_time_ranges(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
     let mut times = Vec::new();
     loop {
         match **rest {
-            [Token::At(from), Token::To, Token::At(to), ..] => {
-                times.push(between(from, to)?);
+            [Token::Time(from), Token::To, Token::Time(to), ..] => {
+                times.push(resolve_range(from, to)?);
                 *rest = &rest[3..];
             }
             [Token::And, ..] => *rest = &rest[1..],
-            [] | [Token::Day(_) | Token::Every, ..] => return Ok(times),
-            [Token::At(_) | Token::To, ..] => return Err("needs a start time and an end time".to_owned()),
+            [] | [Token::Day(_) | Token::EveryDay, ..] => return Ok(times),
+            [Token::Time(_) | Token::To, ..] => return Err("needs a start time and an end time".to_owned()),
         }
     }
 }
 
-fn between(from: WrittenTime, to: WrittenTime) -> Result<(u16, u16), String> {
+fn resolve_range(from: WrittenTime, to: WrittenTime) -> Result<(u16, u16), String> {
     let noon = MINUTES_PER_DAY / 2;
     // As an end time, both 23:59 and 00:00 mean the end of the day.
     let end = if to.minute == 0 || to.minute == MINUTES_PER_DAY - 1 { MINUTES_PER_DAY } else { to.minute };
@@ -235,8 +238,8 @@ fn between(from: WrittenTime, to: WrittenTime) -> Result<(u16, u16), String> {
         is_ambiguous(to) && end <= begin && begin < noon && !(from.has_two_digits && to.has_two_digits);
     let later = is_ambiguous(from) && to.has_am_pm && end > begin + noon;
     if afternoon || later {
-        let unclear = clock(if afternoon { end } else { begin });
-        let other = clock(if afternoon { end } else { begin } + noon);
+        let unclear = format_time(if afternoon { end } else { begin });
+        let other = format_time(if afternoon { end } else { begin } + noon);
         return Err(format!("may mean {unclear} or {other}: use the 24-hour clock"));
     }
     if begin == end { Err("ends when it begins".to_owned()) } else { Ok((begin, end)) }
@@ -246,8 +249,8 @@ fn between(from: WrittenTime, to: WrittenTime) -> Result<(u16, u16), String> {
 mod tests {
     use super::*;
 
-    fn plain(text: &str) -> String {
-        let ranges = parse_opening_hours(text).unwrap_or_else(|why| panic!("{text}: {why}"));
+    fn canonical(text: &str) -> String {
+        let ranges = parse_opening_hours(text).unwrap_or_else(|reason| panic!("{text}: {reason}"));
         ranges.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
     }
 
@@ -278,14 +281,14 @@ mod tests {
             ("fri 22-6", "fri 22:00-06:00"),
             ("fri 08:00-02:00", "fri 08:00-02:00"),
         ] {
-            assert_eq!(plain(text), hours, "{text}");
-            assert_eq!(plain(hours), hours);
+            assert_eq!(canonical(text), hours, "{text}");
+            assert_eq!(canonical(hours), hours);
         }
     }
 
     #[test]
     fn ambiguous_and_invalid_hours_are_rejected_with_a_reason() {
-        for (text, why) in [
+        for (text, reason) in [
             ("mon 8-5", "may mean 05:00 or 17:00: use the 24-hour clock"),
             ("mon 9am-5", "may mean 05:00 or 17:00: use the 24-hour clock"),
             ("mon 2-6pm", "may mean 02:00 or 14:00: use the 24-hour clock"),
@@ -299,7 +302,7 @@ mod tests {
             ("mxn 8-17", "`mxn` is neither a day nor a time"),
             ("mon 8-17 ?", "`?` is not understood"),
         ] {
-            assert_eq!(parse_opening_hours(text).unwrap_err(), why, "{text}");
+            assert_eq!(parse_opening_hours(text).unwrap_err(), reason, "{text}");
         }
     }
 

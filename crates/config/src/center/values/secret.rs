@@ -40,10 +40,11 @@ impl Secret {
         let Some((name, check)) = &self.reference else { return Ok(()) };
         let value = match files.get(name) {
             Some(Ok(value)) => value,
-            Some(Err(why)) => return Err(format!("the secret file `{name}` {why}")),
+            Some(Err(reason)) => return Err(format!("the secret file `{name}` {reason}")),
             None => return Err(format!("the secret file `{name}` was not read")),
         };
-        check(value).map_err(|why| format!("the secret file `{name}` is invalid: its content {why}"))?;
+        check(value)
+            .map_err(|reason| format!("the secret file `{name}` is invalid: its content {reason}"))?;
         self.value.clone_from(&value.value);
         Ok(())
     }

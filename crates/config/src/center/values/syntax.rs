@@ -24,7 +24,7 @@ pub fn explain_errors(text: &str, errors: &[Error]) -> Vec<(usize, String)> {
     });
     let explained = lines.take(limits::CONFIG_PROBLEMS_MAX).map(|(number, error)| {
         let line = text[starts[number - 1]..].lines().next().unwrap_or_default();
-        (number, ErrorLine { number, line }.why(text, error.message()))
+        (number, ErrorLine { number, line }.explain(text, error.message()))
     });
     explained.collect()
 }
@@ -35,11 +35,11 @@ struct ErrorLine<'a> {
 }
 
 impl ErrorLine<'_> {
-    fn why(&self, text: &str, message: &str) -> String {
+    fn explain(&self, text: &str, message: &str) -> String {
         let found = self
             .explain_lookalike()
             .or_else(|| self.explain_duplicate(text, message))
-            .or_else(|| self.escape(message));
+            .or_else(|| self.explain_escape(message));
         found.or_else(|| self.explain_bad_value()).unwrap_or_else(|| format!("invalid TOML: {message}"))
     }
 
@@ -47,12 +47,12 @@ impl ErrorLine<'_> {
     fn explain_lookalike(&self) -> Option<String> {
         let mut open = None;
         let mut within = None;
-        for (column, letter) in (1..).zip(self.line.chars()) {
-            let found = Lookalike::from_char(letter).map(|found| (column, found));
-            match (open, letter) {
+        for (column, character) in (1..).zip(self.line.chars()) {
+            let found = Lookalike::from_char(character).map(|found| (column, found));
+            match (open, character) {
                 (None, '#') => break,
-                (None, '"' | '\'') => open = Some(letter),
-                (Some(quote), _) if quote == letter => (open, within) = (None, None),
+                (None, '"' | '\'') => open = Some(character),
+                (Some(quote), _) if quote == character => (open, within) = (None, None),
                 (Some(quote), _) => {
                     within = within.or(found.filter(|(_, found)| found.replacement == Some(quote)))
                 }
@@ -70,20 +70,20 @@ impl ErrorLine<'_> {
         if !message.contains("duplicate") {
             return None;
         }
-        let own = key_of(self.line);
+        let key = key_of(self.line);
         let before = (1..self.number).zip(text.lines());
-        let first = if own.starts_with('[') {
-            before.clone().find(|(_, line)| key_of(line) == own)
+        let first = if key.starts_with('[') {
+            before.clone().find(|(_, line)| key_of(line) == key)
         } else {
             // Within the table that the line belongs to.
             let table = before.clone().filter(|(_, line)| line.trim_start().starts_with('[')).last();
-            before.clone().skip(table.map_or(0, |(number, _)| number)).find(|(_, line)| key_of(line) == own)
+            before.clone().skip(table.map_or(0, |(number, _)| number)).find(|(_, line)| key_of(line) == key)
         };
         let first = first.map_or_else(String::new, |(number, _)| format!(" in line {number}"));
-        Some(format!("duplicate key: {} is already defined{first}", key_or_placeholder(own)))
+        Some(format!("duplicate key: {} is already defined{first}", key_or_placeholder(key)))
     }
 
-    fn escape(&self, message: &str) -> Option<String> {
+    fn explain_escape(&self, message: &str) -> Option<String> {
         let hint = "a backslash in double quotes starts an escape sequence: use / or 'single quotes'";
         (message.contains("escape") && self.line.contains('\\')).then(|| hint.to_owned())
     }
@@ -140,10 +140,10 @@ mod tests {
     use toml::de::DeTable;
 
     #[track_caller]
-    fn assert_explains(text: &str, line: usize, why: &str) {
+    fn assert_explains(text: &str, line: usize, reason: &str) {
         let (_, errors) = DeTable::parse_recoverable(text);
         let explained = super::explain_errors(text, &errors);
-        assert_eq!(explained.first(), Some(&(line, why.to_owned())), "{text}: {explained:?}");
+        assert_eq!(explained.first(), Some(&(line, reason.to_owned())), "{text}: {explained:?}");
     }
 
     #[test]

@@ -15,7 +15,7 @@ const CAPACITY: u32 = 2;
 #[derive(Clone, Debug)]
 enum Step {
     Deliver(u8),
-    Repeat(u8),
+    Duplicate(u8),
     Lose(u8),
     PumpAgent,
     PumpSessions,
@@ -25,7 +25,7 @@ enum Step {
     Decline(u8),
     Conclude(u8),
     Seek(u8, bool),
-    Vanish(u8),
+    LoseSession(u8),
     Wait(u64),
     SignIn,
     SignOut,
@@ -37,7 +37,7 @@ enum Step {
 fn step() -> impl Strategy<Value = Step> {
     prop_oneof![
         14 => any::<u8>().prop_map(Step::Deliver),
-        2 => any::<u8>().prop_map(Step::Repeat),
+        2 => any::<u8>().prop_map(Step::Duplicate),
         1 => any::<u8>().prop_map(Step::Lose),
         4 => Just(Step::PumpAgent),
         3 => Just(Step::PumpSessions),
@@ -47,7 +47,7 @@ fn step() -> impl Strategy<Value = Step> {
         1 => (0..3_u8).prop_map(Step::Decline),
         2 => (0..3_u8).prop_map(Step::Conclude),
         3 => (0..3_u8, any::<bool>()).prop_map(|(session, seeks)| Step::Seek(session, seeks)),
-        1 => (0..3_u8).prop_map(Step::Vanish),
+        1 => (0..3_u8).prop_map(Step::LoseSession),
         2 => prop_oneof![12 => Just(1_000), 4 => Just(20_000), 1 => Just(70_000), 1 => Just(90_000_000)]
             .prop_map(Step::Wait),
         2 => Just(Step::SignIn),
@@ -67,13 +67,13 @@ enum ReservationState {
 
 pub(super) trait SessionSide {
     fn new(index: u8, forgets: bool) -> Self;
-    fn seek(&mut self, seeks: bool);
+    fn set_seeking(&mut self, seeks: bool);
     /// Simulates the loss of the session from the store, if the implementation supports that fault.
     fn simulate_loss(&mut self) {}
     fn accept(&mut self, now: Time);
     /// Ends the assignment if `assigned` is true, and the offer otherwise.
     fn finish(&mut self, assigned: bool, now: Time);
-    fn clock(&mut self, now: Time);
+    fn tick(&mut self, now: Time);
     fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply;
     /// The current reservation, and whether the agent has accepted it.
     fn current_reservation(&self) -> Option<(u128, bool)>;
@@ -85,7 +85,7 @@ pub(super) trait SessionSide {
 /// or finished reservations.
 #[derive(Default)]
 struct StubSession {
-    uses: BTreeMap<u128, ReservationState>,
+    reservations: BTreeMap<u128, ReservationState>,
     denied: BTreeSet<u128>,
     outbox: BTreeSet<(u128, ReservationCommand)>,
     rejects_reservations: bool,
@@ -94,7 +94,7 @@ struct StubSession {
 
 impl StubSession {
     fn end(&mut self, id: u128) {
-        self.uses.insert(id, ReservationState::Over);
+        self.reservations.insert(id, ReservationState::Over);
         // `Release` replaces a pending `Engage`.
         self.outbox.remove(&(id, ReservationCommand::Engage));
         self.outbox.insert((id, ReservationCommand::Release));
@@ -113,7 +113,7 @@ impl SessionSide for StubSession {
         Self { forgets_reservations: forgets, ..Self::default() }
     }
 
-    fn seek(&mut self, seeks: bool) {
+    fn set_seeking(&mut self, seeks: bool) {
         self.rejects_reservations = !seeks;
     }
 
@@ -123,7 +123,7 @@ impl SessionSide for StubSession {
 
     fn accept(&mut self, _: Time) {
         if let Some((id, false)) = self.current_reservation() {
-            self.uses.insert(id, ReservationState::Assigned);
+            self.reservations.insert(id, ReservationState::Assigned);
             self.outbox.insert((id, ReservationCommand::Engage));
         }
     }
@@ -134,22 +134,21 @@ impl SessionSide for StubSession {
         }
     }
 
-    fn clock(&mut self, now: Time) {
-        let lapsed =
-            |id: &u128| matches!(self.uses[id], ReservationState::Offered { deadline } if deadline <= now);
+    fn tick(&mut self, now: Time) {
+        let lapsed = |id: &u128| matches!(self.reservations[id], ReservationState::Offered { deadline } if deadline <= now);
         if let Some(id) = self.current_reservation().map(|(id, _)| id).filter(lapsed) {
             self.end(id);
         }
         if self.forgets_reservations {
             // Forget finished reservations, so that a duplicate of an old message looks new.
             let open: BTreeSet<_> = self.outbox.iter().map(|(id, _)| *id).collect();
-            self.uses.retain(|id, used| *used != ReservationState::Over || open.contains(id));
+            self.reservations.retain(|id, used| *used != ReservationState::Over || open.contains(id));
         }
     }
 
     fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
         let id = message.reservation().expect("expected a message about a reservation").0;
-        let known = self.uses.get(&id).copied();
+        let known = self.reservations.get(&id).copied();
         match (message, known) {
             (
                 FromAgent::Reserved { .. } | FromAgent::CheckHeld { .. },
@@ -163,7 +162,7 @@ impl SessionSide for StubSession {
                 if !fits || self.denied.contains(&id) {
                     return self.deny(id);
                 }
-                self.uses.insert(id, ReservationState::Offered { deadline: *deadline });
+                self.reservations.insert(id, ReservationState::Offered { deadline: *deadline });
                 ReservationReply::Held
             }
             (FromAgent::GaveUp { .. }, None) => self.deny(id),
@@ -195,7 +194,7 @@ impl SessionSide for StubSession {
     }
 
     fn current_reservation(&self) -> Option<(u128, bool)> {
-        let (id, used) = self.uses.iter().find(|(_, used)| **used != ReservationState::Over)?;
+        let (id, used) = self.reservations.iter().find(|(_, used)| **used != ReservationState::Over)?;
         Some((*id, *used == ReservationState::Assigned))
     }
 
@@ -215,16 +214,21 @@ enum Message {
 }
 
 struct World<S> {
-    play: Harness,
+    harness: Harness,
     sessions: [S; 3],
-    net: Vec<Message>,
-    drawn: u128,
+    in_flight: Vec<Message>,
+    last_reservation: u128,
 }
 
 impl<S: SessionSide> World<S> {
     fn new(forgets: bool) -> Self {
         let sessions = [0, 1, 2].map(|index| S::new(index, forgets));
-        Self { play: Harness::with_ready_agent(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
+        Self {
+            harness: Harness::with_ready_agent(CAPACITY),
+            sessions,
+            in_flight: Vec::new(),
+            last_reservation: 0,
+        }
     }
 
     /// Runs the steps, lets the network recover, and checks that both sides agree.
@@ -234,13 +238,13 @@ impl<S: SessionSide> World<S> {
             world.step(step);
         }
         world.recover_network();
-        world.agrees();
+        world.assert_agreement();
         world.take_over();
-        let now = world.play.now;
+        let now = world.harness.now;
         world.sessions.iter_mut().for_each(|session| session.finish(true, now));
         world.recover_network();
-        world.agrees();
-        assert!(world.play.day.reservations().is_empty(), "capacity was not released");
+        world.assert_agreement();
+        assert!(world.harness.day.reservations().is_empty(), "capacity was not released");
     }
 
     fn session(&mut self, index: u8) -> &mut S {
@@ -249,50 +253,54 @@ impl<S: SessionSide> World<S> {
 
     fn step(&mut self, step: &Step) {
         match step {
-            Step::Deliver(at) => self.pick(*at, true, true),
-            Step::Repeat(at) => self.pick(*at, true, false),
-            Step::Lose(at) => self.pick(*at, false, true),
+            Step::Deliver(at) => self.deliver_or_drop(*at, true, true),
+            Step::Duplicate(at) => self.deliver_or_drop(*at, true, false),
+            Step::Lose(at) => self.deliver_or_drop(*at, false, true),
             Step::PumpAgent => self.pump_agent(),
             Step::PumpSessions => self.pump_sessions(),
             Step::Propose(session) => {
-                self.drawn += 1;
-                self.propose(self.drawn, *session);
+                self.last_reservation += 1;
+                self.propose(self.last_reservation, *session);
             }
             Step::ProposeOld(old) => {
-                let old = u128::from(*old) % (self.drawn + 1);
+                let old = u128::from(*old) % (self.last_reservation + 1);
                 self.propose(old, u8::try_from(old % 3).unwrap());
             }
             Step::Accept(session) => {
-                let now = self.play.now;
+                let now = self.harness.now;
                 self.session(*session).accept(now);
             }
             Step::Decline(session) => {
-                let now = self.play.now;
+                let now = self.harness.now;
                 self.session(*session).finish(false, now);
             }
             Step::Conclude(session) => {
-                let now = self.play.now;
+                let now = self.harness.now;
                 self.session(*session).finish(true, now);
             }
-            Step::Seek(session, seeks) => self.session(*session).seek(*seeks),
-            Step::Vanish(session) => self.session(*session).simulate_loss(),
+            Step::Seek(session, seeks) => self.session(*session).set_seeking(*seeks),
+            Step::LoseSession(session) => self.session(*session).simulate_loss(),
             Step::Wait(millis) => self.wait(*millis),
             Step::SignIn => {
-                if self.play.day.seq().0 == 0 {
-                    let first = self.play.day.open_event(Default::default());
-                    self.play.write(None, first);
+                if self.harness.day.seq().0 == 0 {
+                    let first = self.harness.day.open_event(Default::default());
+                    self.harness.write(None, first);
                 }
-                self.play.sign_in("desk", CAPACITY);
-                self.play.ask(AgentAct::SetReady { ready: true, reason: None });
+                self.harness.sign_in("desk", CAPACITY);
+                self.harness.request(AgentAct::SetReady { ready: true, reason: None });
             }
             Step::SignOut => {
-                self.play.sign_out("desk");
+                self.harness.sign_out("desk");
             }
             Step::Ready(ready) => {
-                self.play.ask(AgentAct::SetReady { ready: *ready, reason: None });
+                self.harness.request(AgentAct::SetReady { ready: *ready, reason: None });
             }
             Step::Busy(weight) => {
-                self.play.ask(AgentAct::SetBusy { work: "call".into(), weight: Some(*weight), ttl: 10_000 });
+                self.harness.request(AgentAct::SetBusy {
+                    work: "call".into(),
+                    weight: Some(*weight),
+                    ttl_ms: 10_000,
+                });
             }
             Step::Restart => self.take_over(),
         }
@@ -302,7 +310,7 @@ impl<S: SessionSide> World<S> {
 
     fn propose(&mut self, id: u128, session: u8) {
         let weight = if session == 2 { 2 } else { 1 };
-        self.play.propose(
+        self.harness.propose(
             id,
             session,
             ReservationTerms::new(weight, holdfast_base::types::ReservationPurpose::Offer),
@@ -310,48 +318,48 @@ impl<S: SessionSide> World<S> {
     }
 
     fn wait(&mut self, millis: u64) {
-        self.play.now = self.play.now.plus(millis);
-        self.play.clock();
-        let now = self.play.now;
-        self.sessions.iter_mut().for_each(|session| session.clock(now));
+        self.harness.now = self.harness.now.plus(millis);
+        self.harness.tick();
+        let now = self.harness.now;
+        self.sessions.iter_mut().for_each(|session| session.tick(now));
     }
 
     /// Simulates a takeover. Replaying the events and loading a checkpoint must both restore the previous
     /// owner's state.
     fn take_over(&mut self) {
-        let mut replayed = AgentDay::new(self.play.day.agent().clone(), self.play.day.day_number());
-        self.play.events.iter().for_each(|event| replayed.apply(event));
-        assert_eq!(replayed, self.play.day, "a replay must restore the state");
+        let mut replayed = AgentDay::new(self.harness.day.agent().clone(), self.harness.day.day_number());
+        self.harness.events.iter().for_each(|event| replayed.apply(event));
+        assert_eq!(replayed, self.harness.day, "a replay must restore the state");
         assert_eq!(
-            AgentDay::from_checkpoint(self.play.day.to_checkpoint()),
-            self.play.day,
+            AgentDay::from_checkpoint(self.harness.day.to_checkpoint()),
+            self.harness.day,
             "a checkpoint must restore the state"
         );
-        self.play.presence = DevicePresence::for_day(self.play.now, &replayed);
-        self.play.day = replayed;
+        self.harness.presence = DevicePresence::for_day(self.harness.now, &replayed);
+        self.harness.day = replayed;
     }
 
     fn next_day(&mut self) {
-        if self.play.day.carried_reservations().is_none() {
+        if self.harness.day.carried_reservations().is_none() {
             return;
         }
-        let begins = self.play.day.next_day_events();
-        let goes_on = begins.len() > 1 || !self.play.day.carried_over().is_empty();
-        self.play.day = AgentDay::new(self.play.day.agent().clone(), self.play.day.day_number() + 1);
-        self.play.events.clear();
-        for what in begins.into_iter().filter(|_| goes_on) {
-            self.play.write(None, what);
+        let begins = self.harness.day.next_day_events();
+        let continues = begins.len() > 1 || !self.harness.day.carried_over().is_empty();
+        self.harness.day = AgentDay::new(self.harness.day.agent().clone(), self.harness.day.day_number() + 1);
+        self.harness.events.clear();
+        for what in begins.into_iter().filter(|_| continues) {
+            self.harness.write(None, what);
         }
     }
 
-    fn pick(&mut self, at: u8, deliver: bool, remove: bool) {
-        if self.net.is_empty() {
+    fn deliver_or_drop(&mut self, at: u8, deliver: bool, remove: bool) {
+        if self.in_flight.is_empty() {
             return;
         }
-        let at = usize::from(at) % self.net.len();
-        let message = self.net[at].clone();
+        let at = usize::from(at) % self.in_flight.len();
+        let message = self.in_flight[at].clone();
         if remove {
-            self.net.remove(at);
+            self.in_flight.remove(at);
         }
         if deliver {
             self.deliver(message);
@@ -361,27 +369,32 @@ impl<S: SessionSide> World<S> {
     fn deliver(&mut self, message: Message) {
         match message {
             Message::ToSession(session, message) => {
-                let answer = self.sessions[session].receive(&message, self.play.now);
+                let answer = self.sessions[session].receive(&message, self.harness.now);
                 let reservation = message.reservation().expect("expected a message about a reservation");
-                self.net.push(Message::ToAgent(AgentInput::SessionReply { reservation, answer }, session));
+                self.in_flight
+                    .push(Message::ToAgent(AgentInput::SessionReply { reservation, reply: answer }, session));
             }
             Message::ToAgent(input, session) => {
-                let receipt =
-                    self.play.day.decide(&mut self.play.presence, &input, &self.play.center, self.play.now);
-                self.play.apply(&input);
+                let receipt = self.harness.day.decide(
+                    &mut self.harness.presence,
+                    &input,
+                    &self.harness.center,
+                    self.harness.now,
+                );
+                self.harness.apply(&input);
                 if let Ok(AgentReceipt::SessionResponse(answer)) = receipt.map(|decision| decision.receipt) {
-                    self.net.push(Message::ToSession(session, answer));
+                    self.in_flight.push(Message::ToSession(session, answer));
                 }
             }
         }
     }
 
     fn pump_agent(&mut self) {
-        for effect in self.play.day.effects(self.play.now) {
+        for effect in self.harness.day.effects(self.harness.now) {
             if let AgentEffect::NotifySession { session, message }
-            | AgentEffect::CheckReservation { session, message } = effect.want
+            | AgentEffect::CheckReservation { session, message } = effect.effect
             {
-                self.net.push(Message::ToSession(usize::from(session.0[0]), message));
+                self.in_flight.push(Message::ToSession(usize::from(session.0[0]), message));
             }
         }
     }
@@ -391,13 +404,13 @@ impl<S: SessionSide> World<S> {
             for (id, command) in session.outbox() {
                 let input =
                     AgentInput::SessionCommand { reservation: ReservationId(id), command, missed: false };
-                self.net.push(Message::ToAgent(input, index));
+                self.in_flight.push(Message::ToAgent(input, index));
             }
         }
     }
 
     fn check(&self) {
-        let held = self.play.day.reservations();
+        let held = self.harness.day.reservations();
         let weights: u32 = held.values().map(|known| known.held.terms.weight).sum();
         assert!(weights <= CAPACITY, "over capacity: {held:?}");
         for session in &self.sessions {
@@ -420,8 +433,8 @@ impl<S: SessionSide> World<S> {
             self.next_day();
             self.pump_agent();
             self.pump_sessions();
-            while !self.net.is_empty() {
-                let message = self.net.remove(0);
+            while !self.in_flight.is_empty() {
+                let message = self.in_flight.remove(0);
                 self.deliver(message);
                 self.next_day();
                 self.check();
@@ -429,9 +442,9 @@ impl<S: SessionSide> World<S> {
         }
     }
 
-    fn agrees(&self) {
+    fn assert_agreement(&self) {
         let engaged: BTreeSet<_> =
-            self.play.day.reservations().iter().map(|(id, held)| (id.0, held.held.stage)).collect();
+            self.harness.day.reservations().iter().map(|(id, held)| (id.0, held.held.stage)).collect();
         let assigned = self
             .sessions
             .iter()

@@ -8,10 +8,10 @@ fn a_reservation_goes_from_reserved_to_free() {
     assert_eq!(play.pending_effects(), "announce free 1 idle since 0");
     assert_eq!(play.reserve(1, 1), "Reserved(1) -> reserved");
     assert_eq!(play.pending_effects(), "tell reserved 1, announce free 0 idle since 0");
-    assert_eq!(play.replied(1, ReservationReply::Held), "Offered(1)");
+    assert_eq!(play.reply(1, ReservationReply::Held), "Offered(1)");
     assert_eq!(play.pending_effects(), "announce free 0 idle since 0");
     assert_eq!(play.command(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
-    play.at(9);
+    play.set_time(9);
     assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, BySession) -> done Release");
     assert_eq!(play.pending_effects(), "announce free 1 idle since 9");
 }
@@ -19,14 +19,14 @@ fn a_reservation_goes_from_reserved_to_free() {
 #[test]
 fn the_idle_time_restarts_at_an_assignment_and_while_an_offer_is_open() {
     let mut play = Harness::with_ready_agent(2);
-    play.at(5);
+    play.set_time(5);
     play.reserve(1, 1);
-    play.replied(1, ReservationReply::Held);
+    play.reply(1, ReservationReply::Held);
     assert_eq!(play.pending_effects(), "announce free 1 idle since 5");
     play.command(1, ReservationCommand::Release);
     assert_eq!(play.pending_effects(), "announce free 2 idle since 0");
     play.reserve(2, 2);
-    play.at(8);
+    play.set_time(8);
     play.command(2, ReservationCommand::Engage);
     assert_eq!(play.pending_effects(), "announce free 1 idle since 8");
 }
@@ -37,7 +37,7 @@ fn capacity_is_never_reserved_twice() {
     play.reserve(1, 1);
     play.reserve(2, 2);
     assert_eq!(play.reserve(3, 3), "refused: AtCapacity");
-    play.replied(1, ReservationReply::Denied);
+    play.reply(1, ReservationReply::Denied);
     assert_eq!(play.reserve(3, 3), "Reserved(3) -> reserved");
 }
 
@@ -47,7 +47,7 @@ fn a_duplicate_reservation_is_idempotent() {
     play.reserve(1, 1);
     assert_eq!(play.reserve(1, 1), "-> reserved");
     assert_eq!(play.reserve(1, 2), "refused: Conflict");
-    play.ask(AgentAct::SetReady { ready: false, reason: None });
+    play.request(AgentAct::SetReady { ready: false, reason: None });
     assert_eq!(play.reserve(1, 1), "-> reserved", "the reservation stays when the agent is not ready");
     play.command(1, ReservationCommand::Release);
     assert_eq!(play.reserve(1, 1), "refused: Over");
@@ -66,7 +66,7 @@ fn outdated_proposals_are_rejected() {
         terms: ReservationTerms::default(),
     };
     assert_eq!(play.apply(&late), "refused: BadDeadline");
-    play.ask(AgentAct::SetReady { ready: false, reason: Some("lunch".into()) });
+    play.request(AgentAct::SetReady { ready: false, reason: Some("lunch".into()) });
     assert_eq!(play.reserve(4, 4), "refused: NotReady");
     play.sign_out("desk");
     assert_eq!(play.reserve(4, 4), "refused: NotSignedIn");
@@ -87,9 +87,9 @@ fn a_lower_capacity_keeps_existing_reservations_and_blocks_new_ones() {
 fn outdated_replies_and_commands_change_nothing() {
     let mut play = Harness::with_ready_agent(2);
     play.reserve(1, 1);
-    play.replied(1, ReservationReply::Held);
+    play.reply(1, ReservationReply::Held);
     play.command(1, ReservationCommand::Engage);
-    assert_eq!(play.replied(1, ReservationReply::Denied), "", "an old denial does not end a chat");
+    assert_eq!(play.reply(1, ReservationReply::Denied), "", "an old denial does not end a chat");
     assert_eq!(play.command(1, ReservationCommand::Engage), "-> done Engage");
     play.command(1, ReservationCommand::Release);
     assert_eq!(
@@ -110,13 +110,13 @@ fn outdated_replies_and_commands_change_nothing() {
 fn a_denied_reservation_can_be_engaged_only_if_capacity_is_free() {
     let mut play = Harness::with_ready_agent(1);
     play.reserve(1, 1);
-    play.replied(1, ReservationReply::Denied);
+    play.reply(1, ReservationReply::Denied);
     assert_eq!(play.command(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
     assert_eq!(play.day.free_capacity(), 0);
     play.command(1, ReservationCommand::Release);
 
     play.reserve(2, 2);
-    play.replied(2, ReservationReply::Denied);
+    play.reply(2, ReservationReply::Denied);
     play.reserve(3, 3);
     assert_eq!(
         play.command(2, ReservationCommand::Engage),
@@ -133,17 +133,17 @@ fn a_denied_reservation_can_be_engaged_only_if_capacity_is_free() {
 fn an_overdue_reservation_is_freed_only_after_its_session_denied_it() {
     let mut play = Harness::with_ready_agent(1);
     play.reserve(1, 1);
-    play.replied(1, ReservationReply::Held);
+    play.reply(1, ReservationReply::Held);
     assert_eq!(play.next_wake_second(), Some(35), "30 s for the offer and 5 s for clock skew");
-    play.at(34);
+    play.set_time(34);
     play.presence.on_request("desk", play.now);
     assert_eq!(play.pending_effects(), "announce free 0 idle since 0");
-    play.at(35);
+    play.set_time(35);
     assert_eq!(play.pending_effects(), "ask holds 1, announce free 0 idle since 0");
-    assert_eq!(play.clock(), "", "a timer does not free it");
-    assert_eq!(play.replied(1, ReservationReply::Held), "");
+    assert_eq!(play.tick(), "", "a timer does not free it");
+    assert_eq!(play.reply(1, ReservationReply::Held), "");
     assert_eq!(play.pending_effects(), "ask holds 1, announce free 0 idle since 0");
-    assert_eq!(play.replied(1, ReservationReply::Denied), "Released(1, Denied)");
+    assert_eq!(play.reply(1, ReservationReply::Denied), "Released(1, Denied)");
     assert_eq!(play.pending_effects(), "announce free 1 idle since 0");
 }
 
@@ -151,23 +151,23 @@ fn an_overdue_reservation_is_freed_only_after_its_session_denied_it() {
 fn an_engaged_reservation_is_freed_when_its_session_is_lost() {
     let mut play = Harness::with_ready_agent(1);
     play.reserve(1, 1);
-    play.replied(1, ReservationReply::Held);
+    play.reply(1, ReservationReply::Held);
     play.command(1, ReservationCommand::Engage);
     play.presence.on_connected("desk", play.now);
-    play.at(34);
+    play.set_time(34);
     assert_eq!(
         play.pending_effects(),
         "announce free 0 idle since 0",
         "no check before the deadline, because its reply is final"
     );
     assert_eq!(play.next_wake_second(), Some(35));
-    play.at(35);
+    play.set_time(35);
     assert_eq!(play.pending_effects(), "rarely ask holds 1, announce free 0 idle since 0");
-    assert_eq!(play.replied(1, ReservationReply::Held), "", "it is still in use");
-    assert_eq!(play.replied(1, ReservationReply::Denied), "", "an answer to an older question");
-    assert_eq!(play.replied(1, ReservationReply::NotHeld), "Released(1, Denied)");
+    assert_eq!(play.reply(1, ReservationReply::Held), "", "it is still in use");
+    assert_eq!(play.reply(1, ReservationReply::Denied), "", "an answer to an older question");
+    assert_eq!(play.reply(1, ReservationReply::NotHeld), "Released(1, Denied)");
     assert_eq!(play.day.free_capacity(), 1);
-    assert_eq!(play.replied(1, ReservationReply::NotHeld), "", "the same answer again");
+    assert_eq!(play.reply(1, ReservationReply::NotHeld), "", "the same answer again");
 }
 
 #[test]

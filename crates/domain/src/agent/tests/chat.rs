@@ -6,7 +6,7 @@ use holdfast_config::center::{Agent, Center, Queue, Service, StaffRole, Texts, T
 
 use super::agreement::SessionSide;
 use super::*;
-use crate::session::event::{Actor, AfterLeave, Event, EventKind, SessionInit, Target};
+use crate::session::event::{Actor, AfterLeave, Event, EventKind, SessionInit, TransferTarget};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{DecisionContext, Effect, Presence, Session};
 
@@ -14,7 +14,7 @@ pub(super) struct Chat {
     session: Session,
     presence: Presence,
     center: Center,
-    asked: u32,
+    request_count: u32,
     current: Option<(u128, bool)>,
 }
 
@@ -36,13 +36,13 @@ impl Chat {
         for draft in decision.drafts {
             let event = draft.into_event(self.session.seq().next(), now.max(self.session.last_event_at()));
             self.session.apply(&event);
-            self.follow(&event);
+            self.track_reservation(&event);
         }
         decision.reservation_reply
     }
 
-    fn follow(&mut self, event: &Event) {
-        match &event.what {
+    fn track_reservation(&mut self, event: &Event) {
+        match &event.kind {
             EventKind::Offered { reservation, .. } => self.current = Some((reservation.0, false)),
             EventKind::Assigned { reservation, .. } => self.current = Some((reservation.0, true)),
             EventKind::OfferEnded { reservation, .. } | EventKind::Concluded { reservation, .. } => {
@@ -52,9 +52,9 @@ impl Chat {
         }
     }
 
-    fn ask(&mut self, by: Actor, act: Act, now: Time) {
-        self.asked += 1;
-        let id = MessageId(format!("ask-{}", self.asked));
+    fn request(&mut self, by: Actor, act: Act, now: Time) {
+        self.request_count += 1;
+        let id = MessageId(format!("ask-{}", self.request_count));
         self.decide(&Input::Request(ActRequest { by, id, known_seq: None, act }), now);
     }
 }
@@ -100,7 +100,7 @@ impl SessionSide for Chat {
         let session = Session::new(SessionId([index; 16]));
         let now = Time(1_000_000);
         let presence = Presence::starting_at(now);
-        let mut chat = Self { session, presence, center: center(), asked: 0, current: None };
+        let mut chat = Self { session, presence, center: center(), request_count: 0, current: None };
         let init = SessionInit {
             service: "chat".into(),
             unit: "main".into(),
@@ -115,41 +115,41 @@ impl SessionSide for Chat {
         };
         let create =
             Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
-        chat.ask(Actor::Party(PartyId(1)), create, now);
+        chat.request(Actor::Party(PartyId(1)), create, now);
         chat.presence.on_connected(PartyId(1), now);
-        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Effect::FindAgent(_)));
+        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.effect, Effect::FindAgent(_)));
         assert!(seeks && chat.session.seq() > Seq(1), "the chat waits for an agent");
         chat
     }
 
     /// Does nothing, because a real session seeks an agent exactly while it is queued.
-    fn seek(&mut self, _: bool) {}
+    fn set_seeking(&mut self, _: bool) {}
 
     fn accept(&mut self, now: Time) {
         if let Some((id, false)) = self.current {
-            self.ask(ann(), Act::Accept { reservation: ReservationId(id) }, now);
+            self.request(ann(), Act::Accept { reservation: ReservationId(id) }, now);
         }
     }
 
     fn finish(&mut self, assigned: bool, now: Time) {
         match self.current {
             Some((id, false)) if !assigned => {
-                self.ask(ann(), Act::Decline { reservation: ReservationId(id) }, now);
+                self.request(ann(), Act::Decline { reservation: ReservationId(id) }, now);
             }
             Some((_, true)) if assigned => {
-                self.ask(ann(), Act::Transfer { target: Target::Queue("q".into()) }, now);
+                self.request(ann(), Act::Transfer { target: TransferTarget::Queue("q".into()) }, now);
                 if self.current.is_some() {
-                    self.ask(ann(), Act::Conclude { disposition: None, note: None }, now);
+                    self.request(ann(), Act::Conclude { disposition: None, note: None }, now);
                 }
                 if self.current.is_some() {
-                    self.ask(Actor::Party(PartyId(1)), Act::Leave { then: AfterLeave::Close }, now);
+                    self.request(Actor::Party(PartyId(1)), Act::Leave { then: AfterLeave::Close }, now);
                 }
             }
             Some(_) | None => {}
         }
     }
 
-    fn clock(&mut self, now: Time) {
+    fn tick(&mut self, now: Time) {
         loop {
             let before = self.session.seq();
             self.decide(&Input::Clock, now);
@@ -168,11 +168,11 @@ impl SessionSide for Chat {
     }
 
     fn outbox(&self) -> Vec<(u128, ReservationCommand)> {
-        let errands = self.session.effects().into_iter().filter_map(|effect| match effect.what {
-            Effect::Reservation { reservation, command, .. } => Some((reservation.0, command)),
+        let commands = self.session.effects().into_iter().filter_map(|effect| match effect.effect {
+            Effect::ReservationCommand { reservation, command, .. } => Some((reservation.0, command)),
             _ => None,
         });
-        errands.collect()
+        commands.collect()
     }
 
     fn uses_only_held_reservations(&self) -> bool {

@@ -8,7 +8,7 @@ use proptest::prelude::*;
 
 use super::*;
 use crate::agent::event::{Pull, Stage};
-use crate::session::event::{self, Consult, ConsultTarget, PullReservation, Target};
+use crate::session::event::{self, Consult, ConsultTarget, PullReservation, TransferTarget};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::{Harness as SessionPlay, StartState};
 use crate::session::{Decision, Effect, Rejection};
@@ -68,11 +68,11 @@ enum Message {
 struct World {
     session: SessionPlay,
     journals: [Harness; 2],
-    net: Vec<Message>,
-    requests: u32,
+    in_flight: Vec<Message>,
+    request_count: u32,
 }
 
-fn index(agent: &AgentId) -> usize {
+fn agent_index(agent: &AgentId) -> usize {
     usize::from(agent.0 == AGENTS[1])
 }
 
@@ -83,19 +83,19 @@ impl World {
         session.center.queues.get_mut("support").unwrap().pull = true;
         let journals = AGENTS.map(|name| {
             let mut journal = Harness::with_ready_agent(1);
-            journal.day.all.agent = AgentId(name.into());
+            journal.day.state.agent = AgentId(name.into());
             journal.presence.on_connected("desk", journal.now);
             journal
         });
-        Self { session, journals, net: Vec::new(), requests: 0 }
+        Self { session, journals, in_flight: Vec::new(), request_count: 0 }
     }
 
     fn step(&mut self, step: &Step) {
         match *step {
-            Step::Network { .. } if self.net.is_empty() => {}
+            Step::Network { .. } if self.in_flight.is_empty() => {}
             Step::Network { at, delivers, removes } => {
-                let at = usize::from(at) % self.net.len();
-                let message = if removes { self.net.remove(at) } else { self.net[at].clone() };
+                let at = usize::from(at) % self.in_flight.len();
+                let message = if removes { self.in_flight.remove(at) } else { self.in_flight[at].clone() };
                 if delivers {
                     self.deliver(message);
                 }
@@ -113,12 +113,13 @@ impl World {
 
     fn preview(&self, input: &Input) -> Result<Decision, Rejection> {
         let play = &self.session;
-        play.session.decide(&mut play.presence.clone(), input, &play.rules(), play.now)
+        play.session.decide(&mut play.presence.clone(), input, &play.context(), play.now)
     }
 
     fn act(&mut self, agent: usize, verb: Verb) {
         let other = AgentId(AGENTS[1 - agent].into());
-        let offer = self.session.session.colleagues().filter(|known| index(&known.agent) == agent).last();
+        let offer =
+            self.session.session.colleagues().filter(|known| agent_index(&known.agent) == agent).last();
         let reservation = offer.map_or(ReservationId(0), |known| known.reservation);
         let act = match verb {
             Verb::Pull => Act::Pull(event::Pull::default()),
@@ -130,11 +131,11 @@ impl World {
             }),
             Verb::Accept => Act::Accept { reservation },
             Verb::Decline => Act::Decline { reservation },
-            Verb::Transfer => Act::Transfer { target: Target::Agent(other) },
+            Verb::Transfer => Act::Transfer { target: TransferTarget::Agent(other) },
             Verb::Leave => Act::Leave { then: event::AfterLeave::Keep },
         };
-        self.requests += 1;
-        let id = MessageId(format!("request-{}", self.requests));
+        self.request_count += 1;
+        let id = MessageId(format!("request-{}", self.request_count));
         let request = ActRequest { by: self.session.by(AGENTS[agent]), id: id.clone(), known_seq: None, act };
         let Err(Rejection::NeedsCapacity(demand)) = self.preview(&Input::Request(request.clone())) else {
             return self.deliver(Message::Request(request));
@@ -143,12 +144,12 @@ impl World {
         let queue = demand.queue;
         let pull = Pull { session, request_id: id, queue, weight: demand.weight, overload_allowance: 0 };
         let id = pull.reservation_id(&demand.agent);
-        let journal = &mut self.journals[index(&demand.agent)];
-        journal.ask(AgentAct::Pull(pull));
+        let journal = &mut self.journals[agent_index(&demand.agent)];
+        journal.request(AgentAct::Pull(pull));
         if let Some(known) = journal.day.reservations().get(&id) {
             let act =
                 request.act.with_capacity(Some(PullReservation { id, deadline: known.held.offer_deadline }));
-            self.net.push(Message::Request(ActRequest { act, ..request }));
+            self.in_flight.push(Message::Request(ActRequest { act, ..request }));
         }
     }
 
@@ -162,14 +163,15 @@ impl World {
                 let input = Input::Agent(message);
                 let answer = self.preview(&input).unwrap().reservation_reply.unwrap();
                 self.session.input(&input);
-                self.net.push(Message::ToAgent(agent, AgentInput::SessionReply { reservation, answer }));
+                self.in_flight
+                    .push(Message::ToAgent(agent, AgentInput::SessionReply { reservation, reply: answer }));
             }
             Message::ToAgent(agent, input) => {
                 let journal = &mut self.journals[agent];
                 let decided = journal.day.decide(&mut journal.presence, &input, &journal.center, journal.now);
                 journal.apply(&input);
                 if let Ok(AgentReceipt::SessionResponse(answer)) = decided.map(|decision| decision.receipt) {
-                    self.net.push(Message::ToSession(agent, answer));
+                    self.in_flight.push(Message::ToSession(agent, answer));
                 }
             }
         }
@@ -178,31 +180,31 @@ impl World {
     fn resend(&mut self) {
         let session = self.session.session.id();
         for effect in self.session.session.effects() {
-            let (agent, input) = match effect.what {
-                Effect::Reservation { agent, reservation, command, missed } => {
+            let (agent, input) = match effect.effect {
+                Effect::ReservationCommand { agent, reservation, command, is_offer_missed: missed } => {
                     (agent, AgentInput::SessionCommand { reservation, command, missed })
                 }
                 Effect::Invite { agent, invitation } => (agent, AgentInput::Invite { session, invitation }),
                 _ => continue,
             };
-            self.net.push(Message::ToAgent(index(&agent), input));
+            self.in_flight.push(Message::ToAgent(agent_index(&agent), input));
         }
         for (agent, journal) in self.journals.iter().enumerate() {
             let messages =
-                journal.day.effects(journal.now).into_iter().filter_map(|effect| match effect.want {
+                journal.day.effects(journal.now).into_iter().filter_map(|effect| match effect.effect {
                     AgentEffect::NotifySession { message, .. }
                     | AgentEffect::CheckReservation { message, .. } => Some(message),
                     _ => None,
                 });
-            self.net.extend(messages.map(|message| Message::ToSession(agent, message)));
+            self.in_flight.extend(messages.map(|message| Message::ToSession(agent, message)));
         }
     }
 
     fn flush(&mut self) {
         for _ in 0..2 {
             self.resend();
-            while !self.net.is_empty() {
-                let message = self.net.remove(0);
+            while !self.in_flight.is_empty() {
+                let message = self.in_flight.remove(0);
                 self.deliver(message);
             }
         }

@@ -27,7 +27,7 @@ struct Harness {
     center: Center,
     now: Time,
     events: Vec<AgentEvent>,
-    asked: u32,
+    request_count: u32,
 }
 
 impl Harness {
@@ -39,9 +39,9 @@ impl Harness {
             center: Center::default(),
             now: Time(0),
             events: Vec::new(),
-            asked: 0,
+            request_count: 0,
         };
-        play.at(0);
+        play.set_time(0);
         let first = play.day.open_event(Default::default());
         play.write(None, first);
         play
@@ -51,11 +51,11 @@ impl Harness {
     fn with_ready_agent(capacity: u32) -> Self {
         let mut play = Self::with_open_day();
         play.sign_in("desk", capacity);
-        play.ask(AgentAct::SetReady { ready: true, reason: None });
+        play.request(AgentAct::SetReady { ready: true, reason: None });
         play
     }
 
-    fn at(&mut self, seconds: u64) {
+    fn set_time(&mut self, seconds: u64) {
         self.now = Time(1_000_000 + seconds * 1_000);
     }
 
@@ -64,7 +64,7 @@ impl Harness {
             seq: self.day.seq().next(),
             at: self.now.max(self.day.last_event_at()),
             request_id: id,
-            what,
+            kind: what,
         };
         self.day.apply(&event);
         self.events.push(event);
@@ -78,8 +78,8 @@ impl Harness {
         };
         let mut text = String::new();
         for draft in decision.drafts {
-            let _ = write!(text, "{} ", show(&draft.what));
-            self.write(draft.request_id, draft.what);
+            let _ = write!(text, "{} ", describe_event(&draft.kind));
+            self.write(draft.request_id, draft.kind);
         }
         match decision.receipt {
             AgentReceipt::Done => {}
@@ -88,24 +88,24 @@ impl Harness {
                 let _ = write!(text, "-> done {command:?}");
             }
             AgentReceipt::SessionResponse(other) => {
-                let _ = write!(text, "-> {}", describe(&other));
+                let _ = write!(text, "-> {}", describe_message(&other));
             }
         }
         text.trim_end().to_owned()
     }
 
-    fn ask(&mut self, act: AgentAct) -> String {
-        self.asked += 1;
-        let id = MessageId(format!("ask-{}", self.asked));
+    fn request(&mut self, act: AgentAct) -> String {
+        self.request_count += 1;
+        let id = MessageId(format!("ask-{}", self.request_count));
         self.apply(&AgentInput::Request { id, act })
     }
 
     fn sign_in(&mut self, device: &str, capacity: u32) -> String {
-        self.ask(AgentAct::SignIn { device: device.into(), capacity, queues: vec!["q".into()] })
+        self.request(AgentAct::SignIn { device: device.into(), capacity, queues: vec!["q".into()] })
     }
 
     fn sign_out(&mut self, device: &str) -> String {
-        self.ask(AgentAct::SignOut { device: device.into() })
+        self.request(AgentAct::SignOut { device: device.into() })
     }
 
     /// Proposes a reservation for a session, with an offer timeout of 30 seconds.
@@ -125,8 +125,8 @@ impl Harness {
         })
     }
 
-    fn replied(&mut self, reservation: u128, answer: ReservationReply) -> String {
-        self.apply(&AgentInput::SessionReply { reservation: ReservationId(reservation), answer })
+    fn reply(&mut self, reservation: u128, answer: ReservationReply) -> String {
+        self.apply(&AgentInput::SessionReply { reservation: ReservationId(reservation), reply: answer })
     }
 
     fn command(&mut self, reservation: u128, command: ReservationCommand) -> String {
@@ -137,14 +137,14 @@ impl Harness {
         })
     }
 
-    fn clock(&mut self) -> String {
+    fn tick(&mut self) -> String {
         self.apply(&AgentInput::Clock)
     }
 
     fn pending_effects(&self) -> String {
         let wants = self.day.effects(self.now).into_iter().map(|effect| {
             assert!(effect.after_seq <= self.day.seq(), "an effect waits for an event that does not exist");
-            match effect.want {
+            match effect.effect {
                 AgentEffect::AnnounceSignedIn(holdfast_base::types::routing::Availability {
                     free_capacity: free,
                     idle_since,
@@ -153,8 +153,10 @@ impl Harness {
                     format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
                 }
                 AgentEffect::AnnounceSignedOut => "gone".into(),
-                AgentEffect::NotifySession { message, .. } => describe(&message),
-                AgentEffect::CheckReservation { message, .. } => format!("rarely {}", describe(&message)),
+                AgentEffect::NotifySession { message, .. } => describe_message(&message),
+                AgentEffect::CheckReservation { message, .. } => {
+                    format!("rarely {}", describe_message(&message))
+                }
                 AgentEffect::ArchiveDay => "seal".into(),
             }
         });
@@ -166,7 +168,7 @@ impl Harness {
     }
 }
 
-fn show(what: &AgentEventKind) -> String {
+fn describe_event(what: &AgentEventKind) -> String {
     match what {
         AgentEventKind::Opened { .. } => "Opened".into(),
         AgentEventKind::SignedIn { device, .. } => format!("SignedIn({device})"),
@@ -181,19 +183,21 @@ fn show(what: &AgentEventKind) -> String {
         AgentEventKind::BusyEnded { work, expired } => {
             format!("BusyEnded({work}{})", if *expired { ", expired" } else { "" })
         }
-        AgentEventKind::Released { reservation, why, .. } => format!("Released({}, {why:?})", reservation.0),
+        AgentEventKind::Released { reservation, reason: why, .. } => {
+            format!("Released({}, {why:?})", reservation.0)
+        }
         AgentEventKind::Ended { held } => format!("Ended(held {})", held.len()),
         AgentEventKind::Unknown(_) => "Later".into(),
     }
 }
 
-fn describe(message: &FromAgent) -> String {
+fn describe_message(message: &FromAgent) -> String {
     match message {
         FromAgent::Reserved { reservation, .. } => format!("tell reserved {}", reservation.0),
         FromAgent::GaveUp { reservation, .. } => format!("tell gave up {}", reservation.0),
         FromAgent::SignedOut { reservation, .. } => format!("tell left {}", reservation.0),
         FromAgent::CheckHeld { reservation, .. } => format!("ask holds {}", reservation.0),
-        FromAgent::Absent { alert, .. } => format!("tell absent {alert}"),
+        FromAgent::Absent { alert_seq: alert, .. } => format!("tell absent {alert}"),
         FromAgent::CommandDone { reservation, .. } => format!("tell done {}", reservation.0),
     }
 }

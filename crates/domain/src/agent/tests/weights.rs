@@ -1,6 +1,6 @@
 //! Weights, consults, pulls and external work, as examples and as a property (promise P9).
 
-use holdfast_base::types::{Alert, Invitation, ReservationPurpose, Seq};
+use holdfast_base::types::{Alert, ConsultInvitation, ReservationPurpose, Seq};
 use proptest::prelude::*;
 
 use super::*;
@@ -11,7 +11,7 @@ impl Harness {
         let reservation = ReservationId(reservation);
         let deadline = self.now.plus(30_000);
         let invitation =
-            Invitation { reservation, queue: "other".into(), deadline, weight, consult_seq: Seq(7) };
+            ConsultInvitation { reservation, queue: "other".into(), deadline, weight, consult_seq: Seq(7) };
         self.apply(&AgentInput::Invite { session: SessionId([session; 16]), invitation })
     }
 
@@ -27,12 +27,12 @@ impl Harness {
             overload_allowance: allowance,
         };
         let id = pull.reservation_id(self.day.agent()).0;
-        let result = self.ask(AgentAct::Pull(pull));
+        let result = self.request(AgentAct::Pull(pull));
         if result.ends_with("-> reserved") { Ok(id) } else { Err(result) }
     }
 
     fn busy(&mut self, work: &str, weight: Option<u32>, seconds: u64) -> String {
-        self.ask(AgentAct::SetBusy { work: work.into(), weight, ttl: seconds * 1_000 })
+        self.request(AgentAct::SetBusy { work: work.into(), weight, ttl_ms: seconds * 1_000 })
     }
 
     fn offer(&mut self, reservation: u128, session: u8, weight: u32) -> String {
@@ -53,7 +53,7 @@ fn capacity_is_counted_by_weight() {
 #[test]
 fn a_named_colleague_only_has_to_be_signed_in_and_takes_four_free_consults() {
     let mut play = Harness::with_ready_agent(0);
-    play.ask(AgentAct::SetReady { ready: false, reason: None });
+    play.request(AgentAct::SetReady { ready: false, reason: None });
     for id in 1..=4 {
         assert_eq!(play.invite(id.into(), id, 0), format!("Reserved({id})"));
     }
@@ -73,15 +73,15 @@ fn a_named_colleague_only_has_to_be_signed_in_and_takes_four_free_consults() {
 #[test]
 fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
     let mut play = Harness::with_ready_agent(1);
-    play.ask(AgentAct::SetReady { ready: false, reason: None });
+    play.request(AgentAct::SetReady { ready: false, reason: None });
     let id = play.pull("p", 1, 1, 0).unwrap();
     assert_eq!(play.pull("p", 1, 1, 0), Ok(id));
     assert_eq!(play.pull("q", 2, 1, 0), Err("refused: AtCapacity".into()));
-    play.at(14);
+    play.set_time(14);
     assert_eq!(play.pending_effects(), "announce free 0 idle since 0");
-    play.at(15);
+    play.set_time(15);
     assert!(play.pending_effects().starts_with(&format!("ask holds {id}")));
-    play.replied(id, ReservationReply::NotHeld);
+    play.reply(id, ReservationReply::NotHeld);
     assert_eq!(play.pull("p", 1, 1, 0), Err("refused: Over".into()));
     assert!(play.pull("q", 2, 1, 0).is_ok());
     play.sign_out("desk");
@@ -123,9 +123,9 @@ fn an_alert_is_answered_only_if_the_agent_is_signed_out() {
 fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
     let mut play = Harness::with_ready_agent(3);
     for id in 1..=3 {
-        play.at(id.into());
+        play.set_time(id.into());
         play.offer(id.into(), id, 1);
-        play.replied(id.into(), ReservationReply::Held);
+        play.reply(id.into(), ReservationReply::Held);
     }
     play.command(3, ReservationCommand::Engage);
     assert_eq!(play.busy("call", Some(1), 10), "BusySet(call, 1)");
@@ -133,9 +133,9 @@ fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
     assert_eq!(play.busy("call", None, 20), "BusySet(call, 3)");
     assert_eq!(play.pending_effects(), "tell gave up 1, tell gave up 2, announce free 0 idle since 3");
     assert_eq!(play.next_wake_second(), Some(23));
-    play.at(23);
-    assert_eq!(play.clock(), "BusyEnded(call, expired)");
-    assert_eq!(play.ask(AgentAct::EndBusy { work: "call".into() }), "");
+    play.set_time(23);
+    assert_eq!(play.tick(), "BusyEnded(call, expired)");
+    assert_eq!(play.request(AgentAct::EndBusy { work: "call".into() }), "");
 }
 
 #[test]
@@ -155,16 +155,16 @@ fn external_work_is_bounded_and_needs_a_signed_in_agent() {
 fn external_work_carries_over_into_the_next_day() {
     let mut play = Harness::with_ready_agent(2);
     play.presence.on_connected("desk", play.now);
-    play.at(86_390);
+    play.set_time(86_390);
     play.busy("call", Some(1), 60);
-    play.at(86_400);
-    assert_eq!(play.clock(), "Ended(held 0)");
+    play.set_time(86_400);
+    assert_eq!(play.tick(), "Ended(held 0)");
     let events = play.day.next_day_events();
     play.day = AgentDay::new(play.day.agent().clone(), 2);
     events.into_iter().for_each(|what| play.write(None, what));
     assert_eq!(play.day.free_capacity(), 1);
-    play.at(86_450);
-    assert_eq!(play.clock(), "BusyEnded(call, expired)");
+    play.set_time(86_450);
+    assert_eq!(play.tick(), "BusyEnded(call, expired)");
 }
 
 const CAPACITY: u32 = 4;
@@ -231,13 +231,13 @@ fn run_step(play: &mut Harness, known: &mut Vec<u128>, step: &Step) {
         Step::Pull(session, weight, extra) => {
             play.pull(&id.to_string(), *session, *weight, *extra).err().unwrap_or_default()
         }
-        Step::Reply(at, reply) => play.replied(earlier(at), *reply),
+        Step::Reply(at, reply) => play.reply(earlier(at), *reply),
         Step::Command(at, command) => play.command(earlier(at), *command),
         Step::Busy(work, weight) => play.busy(&work.to_string(), Some(*weight), 30),
-        Step::EndBusy(work) => play.ask(AgentAct::EndBusy { work: work.to_string() }),
+        Step::EndBusy(work) => play.request(AgentAct::EndBusy { work: work.to_string() }),
         Step::Wait(seconds) => {
             play.now = play.now.plus(seconds * 1_000);
-            play.clock()
+            play.tick()
         }
     };
     let new: Vec<_> =
@@ -247,7 +247,7 @@ fn run_step(play: &mut Harness, known: &mut Vec<u128>, step: &Step) {
 
 fn assert_offers_fit(play: &Harness) {
     let ending: Vec<_> = (play.day.effects(play.now).into_iter())
-        .filter_map(|effect| match effect.want {
+        .filter_map(|effect| match effect.effect {
             AgentEffect::NotifySession {
                 message: FromAgent::GaveUp { reservation, .. } | FromAgent::CheckHeld { reservation, .. },
                 ..

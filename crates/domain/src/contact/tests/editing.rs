@@ -7,7 +7,7 @@ use crate::contact::merge::{merge, split};
 use crate::contact::provenance::{LinkedSession, SuppliedValues};
 use crate::contact::{Change, Contact, ContactError, ContactTagChange, Edit, NewItem, edit, limits};
 
-fn with(number: u8, attributes: &[(&str, &str)]) -> Contact {
+fn contact_with(number: u8, attributes: &[(&str, &str)]) -> Contact {
     let new = contact(number, &[email(&format!("{number}@example.com"))]);
     let change = Edit { set: map(attributes), add_tags: vec![format!("tag{number}")], ..Edit::default() };
     edit::apply_edit(&new, new.version(), &change).unwrap()
@@ -22,9 +22,9 @@ fn rejected_field<T>(result: Result<T, ContactError>) -> &'static str {
 
 #[test]
 fn a_split_restores_both_contacts() {
-    let one = with(1, &[("city", "Bonn"), ("plan", "gold")]);
-    let two = with(2, &[("city", "Rome"), ("plan", "free"), ("pet", "cat")]);
-    let mut rows = ProfileRows::of(&[one.clone(), two.clone()]);
+    let one = contact_with(1, &[("city", "Bonn"), ("plan", "gold")]);
+    let two = contact_with(2, &[("city", "Rome"), ("plan", "free"), ("pet", "cat")]);
+    let mut rows = ProfileRows::from_contacts(&[one.clone(), two.clone()]);
     rows.merge(1, 2, &[("city", "Rome")]);
     let merged = rows.read(1);
     assert_eq!(merged.attributes(), map(&[("city", "Rome"), ("plan", "gold"), ("pet", "cat")]));
@@ -42,7 +42,7 @@ fn a_split_restores_both_contacts() {
 
 #[test]
 fn a_merge_counts_only_when_both_rows_agree() {
-    let rows = ProfileRows::of(&[with(1, &[("city", "Bonn")]), with(2, &[])]);
+    let rows = ProfileRows::from_contacts(&[contact_with(1, &[("city", "Bonn")]), contact_with(2, &[])]);
     for half in merge(&rows.read(1), &rows.read(2), &map(&[("city", "Rome")]), REQUEST).unwrap() {
         let mut rows = rows.clone();
         rows.write([half]);
@@ -53,7 +53,8 @@ fn a_merge_counts_only_when_both_rows_agree() {
 
 #[test]
 fn a_member_takes_its_own_members_along() {
-    let mut rows = ProfileRows::of(&[with(1, &[]), with(2, &[]), with(3, &[])]);
+    let mut rows =
+        ProfileRows::from_contacts(&[contact_with(1, &[]), contact_with(2, &[]), contact_with(3, &[])]);
     rows.merge(2, 3, &[]);
     rows.merge(1, 2, &[]);
     let mut inner = rows.clone();
@@ -65,7 +66,8 @@ fn a_member_takes_its_own_members_along() {
 
 #[test]
 fn invalid_merges_and_splits_are_rejected() {
-    let mut rows = ProfileRows::of(&(0..18).map(|number| with(number, &[])).collect::<Vec<_>>());
+    let mut rows =
+        ProfileRows::from_contacts(&(0..18).map(|number| contact_with(number, &[])).collect::<Vec<_>>());
     (1..=16).for_each(|number| rows.merge(0, number, &[]));
     let full = rows.read(0);
     let other = rows.read(17);
@@ -78,8 +80,10 @@ fn invalid_merges_and_splits_are_rejected() {
 
 #[test]
 fn an_edit_applies_to_what_staff_see_of_a_merged_contact() {
-    let mut rows =
-        ProfileRows::of(&[with(1, &[("city", "Bonn")]), with(2, &[("city", "Rome"), ("pet", "cat")])]);
+    let mut rows = ProfileRows::from_contacts(&[
+        contact_with(1, &[("city", "Bonn")]),
+        contact_with(2, &[("city", "Rome"), ("pet", "cat")]),
+    ]);
     rows.merge(1, 2, &[("city", "Rome")]);
     let merged = rows.read(1);
     let change = Edit {
@@ -105,7 +109,7 @@ fn an_edit_applies_to_what_staff_see_of_a_merged_contact() {
 
 #[test]
 fn a_corrected_name_replaces_the_one_that_staff_set_before() {
-    let mut known = with(1, &[("name", "An Le")]);
+    let mut known = contact_with(1, &[("name", "An Le")]);
     known.update_profile(id(1), |profile| profile.add_name(Some("Annie")));
     let change = Edit { set: map(&[("name", "Ann Lee")]), ..Edit::default() };
     assert_eq!(edit::apply_edit(&known, known.version(), &change).unwrap().names(), ["Ann Lee", "Annie"]);
@@ -113,7 +117,7 @@ fn a_corrected_name_replaces_the_one_that_staff_set_before() {
 
 #[test]
 fn limits_apply_to_the_result_of_an_edit() {
-    let known = with(1, &[("bio", &"x".repeat(8_000))]);
+    let known = contact_with(1, &[("bio", &"x".repeat(8_000))]);
     let apply = |change: Edit| rejected_field(edit::apply_edit(&known, known.version(), &change));
     let names = |count: usize| (0..count).map(|number| format!("n{number}")).collect::<Vec<_>>();
     assert_eq!(apply(Edit { set: map(&[("more", &"x".repeat(300))]), ..Edit::default() }), "set");
@@ -149,7 +153,7 @@ fn malformed_changes_name_their_field() {
     assert_eq!(item(call.clone()).validate(now), Ok(()));
     for (change, field) in [
         (note(" \n"), "text"),
-        (note(&"x".repeat(limits::NOTE_BYTES + 1)), "text"),
+        (note(&"x".repeat(limits::NOTE_BYTES_MAX + 1)), "text"),
         (
             Change::AddItem { identifiers: vec![email("a@example.com"); 33], item: call.clone() },
             "identifiers",
@@ -157,7 +161,7 @@ fn malformed_changes_name_their_field() {
         (item(NewItem { url: Some("javascript:alert(1)".into()), ..call.clone() }), "url"),
         (item(NewItem { at: Some(now.plus(100_000_000)), ..call.clone() }), "at"),
         (item(NewItem { kind: String::new(), ..call }), "kind"),
-        (Change::Merge { contact: id(1), from: id(2), values: map(&[("a\nb", "c")]) }, "values"),
+        (Change::Merge { contact: id(1), from: id(2), chosen_attributes: map(&[("a\nb", "c")]) }, "values"),
     ] {
         assert_eq!(rejected_field(change.validate(now)), field);
     }

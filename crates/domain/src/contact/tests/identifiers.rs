@@ -89,7 +89,7 @@ fn unusable_values_identify_nobody() {
         (CustomerNumber, &"7".repeat(321), InvalidIdentifier::Length),
         (Phone, "030 1234567", InvalidIdentifier::Phone),
         (Phone, "+49300000000", InvalidIdentifier::Ignored),
-        (Identity, "7", InvalidIdentifier::NotTyped),
+        (Identity, "7", InvalidIdentifier::KindNotEnterable),
     ] {
         assert_eq!(policy.parse(kind, typed), Err(why), "{typed}");
     }

@@ -33,7 +33,7 @@ fn contact(number: u8, identifiers: &[Identifier]) -> Contact {
 struct ProfileRows(Vec<Profile>);
 
 impl ProfileRows {
-    fn of(contacts: &[Contact]) -> Self {
+    fn from_contacts(contacts: &[Contact]) -> Self {
         Self(contacts.iter().flat_map(Contact::profiles).cloned().collect())
     }
 

@@ -56,7 +56,8 @@ fn a_typed_email_never_leads_to_a_verified_link() {
 fn a_conversation_links_to_the_member_that_matched() {
     let first = email("a@example.com");
     let second = email("b@example.com");
-    let mut rows = ProfileRows::of(&[contact(1, &[first]), contact(2, std::slice::from_ref(&second))]);
+    let mut rows =
+        ProfileRows::from_contacts(&[contact(1, &[first]), contact(2, std::slice::from_ref(&second))]);
     rows.merge(1, 2, &[]);
     let mut merged = rows.read(1);
     let identifiers = [second, phone("+49301234567")];

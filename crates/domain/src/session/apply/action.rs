@@ -8,7 +8,7 @@ use crate::session::event::{
     ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, DeliveryOutcome, Event, EventKind,
     MessageRedacted, Proposal,
 };
-use crate::session::state::action::{ActionState, PastWrite, TRACKED_WRITES_MAX, digest, is_once};
+use crate::session::state::action::{ActionState, PastWrite, TRACKED_WRITES_MAX, hash_arguments, is_once_id};
 use crate::session::{ActionStage, OpenAction, Phase, Session};
 
 impl Session {
@@ -18,14 +18,14 @@ impl Session {
         let is_failure = self.phase == Phase::Online && self.is_failed_write(&action.step);
         let state = self.actions.get_or_insert_default();
         if is_failure {
-            state.last_failure = Some(event.seq);
+            state.last_failure_seq = Some(event.seq);
         }
-        let open = state.open.as_mut().filter(|open| open.proposal_seq == action.proposal);
+        let open = state.open.as_mut().filter(|open| open.proposal_seq == action.proposal_seq);
         match (&action.step, open) {
             (ActionStep::Proposed(proposal), _) => {
                 let bot = bot.filter(|bot| event.by == Actor::Party(*bot));
                 state.proposal_count = state.proposal_count.saturating_add(u32::from(bot.is_some()));
-                if bot.is_none() && event.request_id.as_ref().is_some_and(is_once) {
+                if bot.is_none() && event.request_id.as_ref().is_some_and(is_once_id) {
                     state.once_actions_run.push(action.action.clone());
                 }
                 if !proposal.receiver.is_empty() {
@@ -51,13 +51,13 @@ impl Session {
                     self.queue_result_turn(event);
                 }
             }
-            (ActionStep::Ended { why: ActionEnd::InvalidProposal, .. }, None) => {
+            (ActionStep::Ended { reason: ActionEnd::InvalidProposal, .. }, None) => {
                 state.invalid_proposal_count = state.invalid_proposal_count.saturating_add(1);
                 self.queue_result_turn(event);
             }
             (ActionStep::Resolved { happened }, _) => {
-                let write = state.unresolved_write.take_if(|write| write.seq == action.proposal);
-                state.remember(write.filter(|_| *happened));
+                let write = state.unresolved_write.take_if(|write| write.seq == action.proposal_seq);
+                state.record_success(write.filter(|_| *happened));
             }
             (
                 ActionStep::Confirmed | ActionStep::Approved | ActionStep::Started | ActionStep::Ended { .. },
@@ -86,18 +86,18 @@ impl Session {
 
     /// Tracks the question of a confirmation, and resets the bots' limits when the customer writes.
     pub(super) fn apply_action_dialog(&mut self, event: &Event) {
-        let is_customers = self.actions.is_some() && self.is_customer_request(&event.by, &event.what);
+        let is_from_customer = self.actions.is_some() && self.is_customer_request(&event.by, &event.kind);
         let Some(state) = self.actions.as_deref_mut() else { return };
-        if is_customers {
+        if is_from_customer {
             (state.proposal_count, state.invalid_proposal_count) = (0, 0);
-        } else if let EventKind::DeliveryRecorded(record) = &event.what
+        } else if let EventKind::DeliveryRecorded(record) = &event.kind
             && let Some((at, question)) =
                 state.open.as_mut().and_then(|open| open.confirmation_message.as_mut())
             && (record.seq, record.outcome, event.audience)
                 == (*question, DeliveryOutcome::Sent, Audience::Staff)
         {
             *at = event.at;
-        } else if let EventKind::Message { meta, rich, .. } = &event.what
+        } else if let EventKind::Message { meta, rich, .. } = &event.kind
             && matches!(event.audience, Audience::All | Audience::Only(_))
             && let Some(open) = state.open.as_mut().filter(|open| open.stage == ActionStage::Confirmation)
         {
@@ -122,7 +122,7 @@ impl Session {
             open.is_redacted |=
                 open.proposal_seq == redaction.seq || redaction.state_fields.iter().any(names);
         }
-        let mut writes = state.succeeded.iter_mut().chain(&mut state.unresolved_write);
+        let mut writes = state.succeeded_writes.iter_mut().chain(&mut state.unresolved_write);
         writes
             .find(|write| write.seq == redaction.seq)
             .is_some_and(|write| write.arguments_hash.take().is_some())
@@ -165,18 +165,18 @@ impl ActionState {
         let ended = std::mem::replace(&mut self.open, self.paused_action.take());
         let write = ended.filter(|open| open.proposal.effect.is_write()).map(|open| PastWrite {
             seq: open.proposal_seq,
-            arguments_hash: (!open.is_redacted).then(|| digest(&open.proposal.arguments)),
+            arguments_hash: (!open.is_redacted).then(|| hash_arguments(&open.proposal.arguments)),
             name: open.name,
         });
         match outcome {
-            ActionOutcome::Ok => self.remember(write),
+            ActionOutcome::Ok => self.record_success(write),
             ActionOutcome::Unknown => self.unresolved_write = write,
             ActionOutcome::Rejected | ActionOutcome::Declined | ActionOutcome::Expired => {}
         }
     }
 
-    fn remember(&mut self, write: Option<PastWrite>) {
-        let has_room = self.succeeded.len() < TRACKED_WRITES_MAX;
-        self.succeeded.extend(write.filter(|_| has_room));
+    fn record_success(&mut self, write: Option<PastWrite>) {
+        let has_room = self.succeeded_writes.len() < TRACKED_WRITES_MAX;
+        self.succeeded_writes.extend(write.filter(|_| has_room));
     }
 }

@@ -12,7 +12,7 @@ use crate::session::{Colleague, OpenConsult, Session};
 impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern consults")]
     pub(super) fn apply_consult(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::ConsultRequested(request) => self.apply_consult_requested(event, request),
             EventKind::ConsultOffered(offered) => self.apply_consult_offered(offered),
             EventKind::ConsultOfferEnded(ended) => self.apply_consult_offer_ended(event, ended),
@@ -46,7 +46,7 @@ impl Session {
     }
 
     fn apply_consult_offered(&mut self, offered: &ConsultOffered) {
-        if let Some(consult) = self.consult_mut(offered.consult) {
+        if let Some(consult) = self.consult_mut(offered.consult_seq) {
             let agent = offered.agent.clone();
             let reservation = offered.reservation;
             consult.colleague =
@@ -55,13 +55,13 @@ impl Session {
     }
 
     fn apply_consult_offer_ended(&mut self, event: &Event, ended: &ConsultOfferEnded) {
-        let Some(consult) = self.consult_mut(ended.consult) else { return };
+        let Some(consult) = self.consult_mut(ended.consult_seq) else { return };
         let Some(colleague) = consult.colleague.take_if(|known| known.reservation == ended.reservation)
         else {
             return;
         };
         consult.changed_seq = event.seq;
-        if matches!(ended.why, OfferEnd::Declined | OfferEnd::TimedOut) {
+        if matches!(ended.reason, OfferEnd::Declined | OfferEnd::TimedOut) {
             consult.avoided_agents.retain(|agent| *agent != colleague.agent);
             consult.avoided_agents.push(colleague.agent.clone());
             if consult.avoided_agents.len() > limits::AVOIDED_AGENTS_MAX {
@@ -72,7 +72,7 @@ impl Session {
     }
 
     fn apply_consult_accepted(&mut self, event: &Event, accepted: &ConsultAccepted) {
-        let Some(consult) = self.consult_mut(accepted.consult) else { return };
+        let Some(consult) = self.consult_mut(accepted.consult_seq) else { return };
         let agent = accepted.agent.clone();
         let reservation = accepted.reservation;
         consult.colleague = Some(Colleague { agent: agent.clone(), reservation, offer_deadline: None });
@@ -80,7 +80,7 @@ impl Session {
     }
 
     fn apply_consult_ended(&mut self, event: &Event, ended: &ConsultEnded) {
-        let Some(at) = self.consults.open.iter().position(|consult| consult.request_seq == ended.consult)
+        let Some(at) = self.consults.open.iter().position(|consult| consult.request_seq == ended.consult_seq)
         else {
             return;
         };
@@ -88,7 +88,7 @@ impl Session {
             return;
         };
         // A promoted conference participant keeps the reservation as their assignment.
-        if self.line.work.as_ref().is_none_or(|work| work.reservation != reservation) {
+        if self.routing.assignment.as_ref().is_none_or(|work| work.reservation != reservation) {
             self.add_to_outbox(event, reservation, agent, ReservationCommand::Release);
         }
     }

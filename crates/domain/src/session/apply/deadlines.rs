@@ -1,9 +1,9 @@
 //! Tracks the reply deadlines. Their start follows from the fold in `waiting`.
 
-use holdfast_base::types::{Audience, Role, Seq, Time, Via};
+use holdfast_base::types::{AssignedVia, Audience, Role, Seq, Time};
 
 use crate::session::Session;
-use crate::session::event::{Actor, DeadlineKind, Event, EventKind, LeaveReason, Notice, Target};
+use crate::session::event::{Actor, DeadlineKind, Event, EventKind, LeaveReason, Notice, TransferTarget};
 use crate::session::state::deadlines::DeadlineState;
 
 impl Session {
@@ -29,10 +29,10 @@ impl Session {
         let deadlines = &mut self.deadlines;
         let counts_from = &mut self.waits.deadline_counts_from;
         deadlines.is_unanswered_since_assignment &= !is_from_agent;
-        match &event.what {
+        match &event.kind {
             EventKind::Queued { .. } if self.closed.is_none() => {
                 counts_from.get_or_insert(event.at);
-                self.line.avoided_agents.extend(deadlines.removed_agent.take());
+                self.routing.avoided_agents.extend(deadlines.removed_agent.take());
             }
             // Time without a customer does not count, because there was nobody to reply to.
             EventKind::Joined(party)
@@ -45,19 +45,19 @@ impl Session {
             EventKind::Assigned { via, .. } => deadlines.assign(event.at, *via),
             EventKind::Left { reason: LeaveReason::Removed, .. } if event.by == Actor::System => {
                 let agent = self.past_parties.back().and_then(|past| past.agent.as_ref());
-                if self.line.work.as_ref().is_some_and(|work| Some(&work.agent) == agent) {
+                if self.routing.assignment.as_ref().is_some_and(|work| Some(&work.agent) == agent) {
                     deadlines.requeue_count = deadlines.requeue_count.saturating_add(1);
                     deadlines.removed_agent = agent.cloned();
                 }
             }
             EventKind::ReplyDeadlineMissed(missed) => {
-                deadlines.miss(missed.kind);
+                deadlines.record_miss(missed.kind);
                 if missed.kind != DeadlineKind::Idle {
                     self.waits.missed_deadline_start = deadlines.waiting_since;
                 }
             }
             // The flow's next queue step starts the deadline of a first reply again.
-            EventKind::Transferred(Target::Step { .. }) => {
+            EventKind::Transferred(TransferTarget::Step { .. }) => {
                 deadlines.end_wait();
                 (deadlines.has_first_reply, *counts_from) = (false, None);
             }
@@ -92,23 +92,23 @@ impl Session {
     fn is_agent_message(&self, event: &Event) -> bool {
         let Actor::Party(party) = event.by else { return false };
         matches!(
-            event.what,
+            event.kind,
             EventKind::Message { .. } | EventKind::Notice(Notice::File { .. } | Notice::Url(_))
-        ) && self.find(party).is_some_and(|sender| sender.is_serving())
+        ) && self.present_party(party).is_some_and(|sender| sender.is_serving())
             && (event.audience == Audience::All
                 || matches!(event.audience, Audience::Only(to) if !self.is_staff_party(to)))
     }
 }
 
 impl DeadlineState {
-    fn assign(&mut self, at: Time, via: Via) {
+    fn assign(&mut self, at: Time, via: AssignedVia) {
         self.assigned_at = Some(at);
         self.removed_agent = None;
         // A conference participant has been in the chat already, and owes a reply only if one is pending.
-        self.is_unanswered_since_assignment = via != Via::Promoted || self.waiting_since.is_some();
+        self.is_unanswered_since_assignment = via != AssignedVia::Promoted || self.waiting_since.is_some();
     }
 
-    fn miss(&mut self, kind: DeadlineKind) {
+    fn record_miss(&mut self, kind: DeadlineKind) {
         self.missed_count = self.missed_count.saturating_add(1);
         self.missed_deadline = Some(kind);
         match kind {

@@ -5,7 +5,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, Time};
 
 use crate::session::event::{
-    Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, Target, UnparkReason,
+    Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, TransferTarget, UnparkReason,
 };
 use crate::session::waiting::{AnswerTrust, Wait};
 use crate::session::{EventMark, Inbox, ParkStage, Parking, Phase, Session, UnseenMention};
@@ -33,59 +33,61 @@ impl Session {
     /// Runs last.
     pub(super) fn apply_inbox(&mut self, event: &Event, before: InboxFacts) {
         let mark = EventMark { at: event.at, seq: event.seq };
-        if let EventKind::Note { mentions, .. } = &event.what {
+        if let EventKind::Note { mentions, .. } = &event.kind {
             mentions.iter().for_each(|agent| self.add_mention(agent, mark));
-        } else if let EventKind::RuleApplied(applied) = &event.what {
+        } else if let EventKind::RuleApplied(applied) = &event.kind {
             if let Some(queue) = &applied.language_queue {
                 self.apply_language_queue(queue);
             }
             self.inbox.replied_rules.extend(applied.has_replied.then(|| applied.rule.clone()));
             self.inbox.deferred_rules.extend(applied.is_deferred.then(|| applied.rule.clone()));
-        } else if let EventKind::UserdataChanged { set, removed } = &event.what
-            && self.agent_behind(&event.by).is_some()
+        } else if let EventKind::UserdataChanged { set, removed } = &event.kind
+            && self.acting_agent(&event.by).is_some()
         {
             let edited = &mut self.inbox.staff_edited_keys;
             edited.retain(|key| !set.contains_key(key) && !removed.contains(key));
             edited.splice(..0, set.keys().chain(removed).cloned());
             edited.truncate(limits::USERDATA_KEYS_MAX);
-        } else if let EventKind::Seen(seen) = &event.what {
-            self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through);
-        } else if let EventKind::InboxChanged(changed) = &event.what {
-            if matches!(changed.why, InboxReason::Entered | InboxReason::Assigned) {
+        } else if let EventKind::Seen(seen) = &event.kind {
+            self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through_seq);
+        } else if let EventKind::InboxChanged(changed) = &event.kind {
+            if matches!(changed.reason, InboxReason::Entered | InboxReason::Assigned) {
                 self.inbox.is_returned_to_queue =
                     changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
-                self.line.guessed_queue.take_if(|_| event.by != Actor::System);
+                self.routing.guessed_queue.take_if(|_| event.by != Actor::System);
             }
             let with_bot = self.inbox.bot_listing.take();
             if changed.has_entered() {
                 self.apply_inbox_changed(changed, mark);
-            } else if changed.why == InboxReason::WithBot {
+            } else if changed.reason == InboxReason::WithBot {
                 self.inbox.deferred_rules.clear();
                 self.inbox.bot_listing =
                     Some(Box::new(Inbox::while_with_bot(with_bot.as_deref(), changed, mark)));
             }
             return;
-        } else if matches!(event.what, EventKind::Transferred(Target::Step { .. }) | EventKind::Closed { .. })
-        {
+        } else if matches!(
+            event.kind,
+            EventKind::Transferred(TransferTarget::Step { .. }) | EventKind::Closed { .. }
+        ) {
             self.inbox.bot_listing = None;
             self.inbox.deferred_rules.clear();
         }
         if self.is_bulk_reply_in_queue(event) {
-            self.record_reply(self.agent_behind(&event.by), event.seq);
+            self.record_reply(self.acting_agent(&event.by), event.seq);
         }
         let after = self.inbox_facts();
         let Some(mut inbox) = self.inbox.current.take() else { return };
-        if let EventKind::Transferred(Target::Step { returns_to_agent: returns, .. }) = &event.what {
+        if let EventKind::Transferred(TransferTarget::Step { returns_to_agent: returns, .. }) = &event.kind {
             self.pull.return_to = inbox.assignee.take().filter(|_| *returns);
             (self.park.current, self.inbox.unreported_change) = (None, None);
             return self.update_deadline_start();
         }
-        if matches!(event.what, EventKind::Closed { .. }) {
+        if matches!(event.kind, EventKind::Closed { .. }) {
             (self.park.current, self.inbox.unreported_change) = (None, None);
-            self.add_record_agent(self.agent_behind(&event.by));
+            self.add_record_agent(self.acting_agent(&event.by));
         } else if self.phase == Phase::Online {
-            let why = self.change_inbox(&mut inbox, event, before, after);
-            self.inbox.unreported_change = self.inbox.unreported_change.or(why);
+            let reason = self.change_inbox(&mut inbox, event, before, after);
+            self.inbox.unreported_change = self.inbox.unreported_change.or(reason);
         }
         self.inbox.current = Some(inbox);
     }
@@ -99,38 +101,38 @@ impl Session {
         after: InboxFacts,
     ) -> Option<InboxReason> {
         let mark = EventMark { at: event.at, seq: event.seq };
-        if matches!(event.what, EventKind::Parked(_)) {
+        if matches!(event.kind, EventKind::Parked(_)) {
             (inbox.open_since, inbox.wait, inbox.last_unread) = (None, None, None);
             return Some(InboxReason::Snoozed);
         }
-        if let EventKind::Unparked(unparked) = &event.what {
+        if let EventKind::Unparked(unparked) = &event.kind {
             (inbox.open_since, inbox.last_assignment) = (Some(mark), mark);
             inbox.start_attention_wait(mark);
-            if unparked.why != UnparkReason::Pull {
+            if unparked.reason != UnparkReason::Pull {
                 inbox.last_unread = Some(mark);
             }
             self.pause_as_open(mark);
             return Some(InboxReason::Woken);
         }
-        if let EventKind::Seen(seen) = &event.what {
+        if let EventKind::Seen(seen) = &event.kind {
             let is_assignee = inbox.assignee.as_ref() == Some(&seen.agent);
             return inbox
                 .last_unread
-                .take_if(|it| is_assignee && it.seq <= seen.through)
+                .take_if(|it| is_assignee && it.seq <= seen.through_seq)
                 .map(|_| InboxReason::Read);
         }
-        if matches!(event.what, EventKind::Queued { .. }) {
+        if matches!(event.kind, EventKind::Queued { .. }) {
             inbox.last_assignment = mark;
         }
         let shown = (inbox.wait, inbox.last_unread.is_some(), inbox.last_assignment);
         let has_grown = after.wait.is_some_and(|wait| before.wait.is_none_or(|it| wait.since < it.since))
             || after.silent_since.is_some_and(|since| before.silent_since.is_none_or(|it| since < it));
         let is_reply = self.is_human_reply(event);
-        let is_resend = matches!(event.what, EventKind::ResendRequested(_));
+        let is_resend = matches!(event.kind, EventKind::ResendRequested(_));
         if is_reply || is_resend || before.wait.is_some() && after.wait.is_none() {
             inbox.wait.take_if(|wait| !wait.is_customer_waiting);
         }
-        let why = if is_reply {
+        let reason = if is_reply {
             self.apply_inbox_reply(inbox, event, mark);
             InboxReason::Replied
         } else if self.is_customer_content(event) {
@@ -147,17 +149,17 @@ impl Session {
             return None;
         };
         // This also ends a snooze.
-        if why == InboxReason::ReplyFailed || why == InboxReason::CustomerMessage && has_grown {
+        if reason == InboxReason::ReplyFailed || reason == InboxReason::CustomerMessage && has_grown {
             inbox.start_attention_wait(mark);
         }
         let has_changed = shown != (inbox.wait, inbox.last_unread.is_some(), inbox.last_assignment)
             || inbox.open_since.is_some()
                 && (before.wait, before.silent_since) != (after.wait, after.silent_since);
-        has_changed.then_some(why)
+        has_changed.then_some(reason)
     }
 
     fn apply_inbox_reply(&mut self, inbox: &mut Inbox, event: &Event, mark: EventMark) {
-        let author = self.agent_behind(&event.by);
+        let author = self.acting_agent(&event.by);
         if inbox.assignee.is_none() && author.is_some() {
             (inbox.assignee, inbox.last_assignment) = (author.clone(), mark);
         }
@@ -176,9 +178,9 @@ impl Session {
     /// Remembers what `unless_answered` compares.
     fn record_reply(&mut self, author: Option<AgentId>, seq: Seq) {
         if self.inbox.last_replier != author {
-            self.inbox.last_other_reply = self.inbox.reply;
+            self.inbox.last_other_reply_seq = self.inbox.last_reply_seq;
         }
-        (self.inbox.last_replier, self.inbox.reply) = (author, Some(seq));
+        (self.inbox.last_replier, self.inbox.last_reply_seq) = (author, Some(seq));
     }
 
     fn apply_inbox_changed(&mut self, changed: &InboxChanged, mark: EventMark) {
@@ -187,19 +189,19 @@ impl Session {
         let since = |holds: bool, earlier: Option<EventMark>| holds.then(|| earlier.unwrap_or(mark));
         let same_assignee = before.filter(|it| it.assignee == changed.assignee);
         let unread =
-            same_assignee.and_then(|it| it.last_unread).filter(|_| changed.why != InboxReason::Woken);
+            same_assignee.and_then(|it| it.last_unread).filter(|_| changed.reason != InboxReason::Woken);
         self.inbox.current = Some(Box::new(Inbox {
             assignee: changed.assignee.clone(),
             // A transfer to another queue also needs new list rows.
             last_assignment: same_assignee
-                .filter(|_| changed.why != InboxReason::Assigned)
+                .filter(|_| changed.reason != InboxReason::Assigned)
                 .map_or(mark, |it| it.last_assignment),
             open_since: since(changed.is_open, before.and_then(|it| it.open_since)),
             unattended_since: since(changed.is_unattended, before.and_then(|it| it.unattended_since)),
             last_unread: since(changed.is_unread, unread),
             wait: changed.wait,
             urgency: changed.urgency.clone(),
-            priority_changed_seq: Inbox::ranked(before, changed, mark),
+            priority_changed_seq: Inbox::priority_seq_after(before, changed, mark),
         }));
         self.inbox.unreported_change = None;
         if before.is_none() && changed.is_open {
@@ -215,7 +217,8 @@ impl Session {
         if changed.wait.is_some() {
             self.idle_close_at = None;
         }
-        (self.line.waiting, self.line.prefer, self.line.changed_seq) = (false, None, mark.seq);
+        (self.routing.is_waiting, self.routing.preferred_agent, self.routing.changed_seq) =
+            (false, None, mark.seq);
         self.add_record_agent(changed.assignee.clone());
     }
 
@@ -243,16 +246,18 @@ impl Session {
         }
     }
 
-    pub(super) fn agent_behind(&self, by: &Actor) -> Option<AgentId> {
+    pub(super) fn acting_agent(&self, by: &Actor) -> Option<AgentId> {
         match by {
-            Actor::Party(party) => self.find(*party).filter(|here| here.is_serving())?.party.agent.clone(),
+            Actor::Party(party) => {
+                self.present_party(*party).filter(|here| here.is_serving())?.party.agent.clone()
+            }
             Actor::Staff(agent) => Some(agent.clone()),
             Actor::Integration(_) | Actor::System => None,
         }
     }
 
     pub(super) fn add_record_agent(&mut self, agent: Option<AgentId>) {
-        let agents = &mut self.tally.agents;
+        let agents = &mut self.totals.agents;
         let new = agent.filter(|agent| agents.len() < limits::PAST_PARTIES_MAX && !agents.contains(agent));
         agents.extend(new);
     }
@@ -262,7 +267,7 @@ impl Inbox {
     /// The state of a conversation that is with the bot. It is unattended while its customer waits.
     fn while_with_bot(before: Option<&Self>, changed: &InboxChanged, mark: EventMark) -> Self {
         let (wait, urgency) = (changed.wait, changed.urgency.clone());
-        let ranked = Self::ranked(before, changed, mark);
+        let ranked = Self::priority_seq_after(before, changed, mark);
         let listed = before.map_or(mark, |it| it.last_assignment);
         let unattended = wait.map(|_| before.and_then(|it| it.unattended_since).unwrap_or(mark));
         Self {
@@ -277,7 +282,7 @@ impl Inbox {
         }
     }
 
-    fn ranked(before: Option<&Self>, changed: &InboxChanged, mark: EventMark) -> Seq {
+    fn priority_seq_after(before: Option<&Self>, changed: &InboxChanged, mark: EventMark) -> Seq {
         let (priority, ranked) = before.map_or((0, Seq(0)), |it| (it.priority(), it.priority_changed_seq));
         if priority == changed.urgency.as_ref().map_or(0, |it| it.priority) { ranked } else { mark.seq }
     }

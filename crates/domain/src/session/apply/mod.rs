@@ -17,7 +17,7 @@ use holdfast_base::types::Seq;
 
 use crate::session::event::{
     Actor, AfterLeave, ContactIdentified, Event, EventKind, InboxReason, LinkKind, Notice, SessionInit,
-    SessionLinked, TAGS_MAX, TagChange, TagScope, Target, messaging_event,
+    SessionLinked, TAGS_MAX, TagChange, TagScope, TransferTarget, messaging_event,
 };
 use crate::session::state::contact::{ContactState, IDENTIFYING_ATTRIBUTES};
 use crate::session::state::corrections::Completion;
@@ -27,7 +27,7 @@ impl Session {
     /// Applies an event to the state.
     pub fn apply(&mut self, event: &Event) {
         self.seq = event.seq;
-        self.last_at = self.last_at.max(event.at);
+        self.last_event_at = self.last_event_at.max(event.at);
         self.after_leave = AfterLeave::Keep;
         self.apply_excerpt(event);
         self.apply_kind(event);
@@ -47,12 +47,14 @@ impl Session {
     }
 
     fn apply_kind(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Created(init) => self.apply_created(event, init),
             EventKind::Joined(party) => self.apply_joined(event, party),
             EventKind::Left { party, reason, then } => self.apply_left(event, *party, *reason, *then),
-            EventKind::Away { party, .. } => self.update_party(*party, |here| here.away = Some(event.at)),
-            EventKind::Returned(party) => self.update_party(*party, |here| here.away = None),
+            EventKind::Away { party, .. } => {
+                self.update_party(*party, |present| present.away_since = Some(event.at))
+            }
+            EventKind::Returned(party) => self.update_party(*party, |present| present.away_since = None),
             EventKind::Message { rich, .. } => self.apply_message(event, rich.as_deref()),
             EventKind::Notice(notice) => self.apply_notice(event, notice),
             EventKind::UserdataChanged { set, removed } => self.apply_userdata(set, removed),
@@ -62,22 +64,24 @@ impl Session {
                 self.apply_queued(event, queue, *priority, *since);
             }
             EventKind::Offered { reservation, agent, deadline, .. } => {
-                self.line.offer =
+                self.routing.offer =
                     Some(Offer { reservation: *reservation, agent: agent.clone(), deadline: *deadline });
             }
-            EventKind::OfferEnded { reservation, why } => self.apply_offer_ended(event, *reservation, *why),
+            EventKind::OfferEnded { reservation, reason: why } => {
+                self.apply_offer_ended(event, *reservation, *why)
+            }
             EventKind::Assigned { reservation, agent, .. } => self.apply_assigned(event, *reservation, agent),
             EventKind::Concluded { reservation, agent, .. } => {
                 self.apply_concluded(event, *reservation, agent)
             }
             EventKind::Transferred(target) => self.apply_transferred(target),
             EventKind::CommandAcknowledged { reservation, command } => {
-                self.line
+                self.routing
                     .outbox
                     .retain(|entry| (entry.reservation, entry.command) != (*reservation, *command));
             }
             EventKind::Action(action) => self.apply_action(event, action),
-            EventKind::Disposition { code } => self.tally.disposition = Some(code.clone()),
+            EventKind::Disposition { code } => self.totals.disposition = Some(code.clone()),
             EventKind::Note { .. }
             | EventKind::Identified(_)
             | EventKind::ConsultRequested(_)
@@ -98,20 +102,20 @@ impl Session {
             | EventKind::RuleApplied(_)
             | messaging_event!()
             | EventKind::Unknown(_) => {}
-            EventKind::FileDeleted { file, .. } => self.files.retain(|shared| shared.seq != *file),
+            EventKind::FileDeleted { file_seq: file, .. } => self.files.retain(|shared| shared.seq != *file),
             EventKind::IdleAlert { closes_at } => {
                 self.idle_times.has_alerted_twice = self.idle_close_at.replace(*closes_at).is_some()
             }
-            EventKind::Closed { why, .. } => {
+            EventKind::Closed { reason: why, .. } => {
                 self.phase = self.phase.max(Phase::Offline);
-                self.closed = Some(ChatEnd { at: event.at, why: *why });
-                self.line.waiting = false;
+                self.closed = Some(ChatEnd { at: event.at, reason: *why });
+                self.routing.is_waiting = false;
                 self.idle_close_at = None;
             }
             EventKind::Stopped { .. } => {
                 self.phase = Phase::Stopped;
                 self.stopped = Some((event.at, event.seq));
-                self.line.waiting = false;
+                self.routing.is_waiting = false;
             }
         }
     }
@@ -142,18 +146,18 @@ impl Session {
     fn apply_contact(&mut self, event: &Event) {
         let is_from_channel = self.channel_party().is_some_and(|party| event.by == Actor::Party(party));
         let contact = &mut self.contact;
-        if let EventKind::Identified(link) = &event.what {
+        if let EventKind::Identified(link) = &event.kind {
             contact.confirm(link);
-        } else if let EventKind::TagsChanged(change) = &event.what
-            && change.of == TagScope::Contact
+        } else if let EventKind::TagsChanged(change) = &event.kind
+            && change.scope == TagScope::Contact
         {
             contact.change_tags(event.seq, change);
-        } else if is_from_channel && matches!(event.what, EventKind::Notice(Notice::NickChanged(_))) {
+        } else if is_from_channel && matches!(event.kind, EventKind::Notice(Notice::NickChanged(_))) {
             contact.unseen_value_seq = Some(event.seq);
-        } else if let EventKind::UserdataChanged { set, .. } = &event.what
+        } else if let EventKind::UserdataChanged { set, .. } = &event.kind
             && IDENTIFYING_ATTRIBUTES.iter().any(|(_, key)| set.contains_key(*key))
         {
-            if contact.link.as_ref().is_some_and(|link| link.is_linked()) {
+            if contact.identification.as_ref().is_some_and(|link| link.is_linked()) {
                 contact.unseen_value_seq = Some(event.seq);
             } else {
                 contact.unseen_identifier_event = Some((event.at, event.seq));
@@ -169,7 +173,7 @@ impl ContactState {
         self.unseen_value_seq = self.unseen_value_seq.max(settled.map(|(_, seq)| seq));
         self.pending_tags.take_if(|tags| tags.last_seq <= link.covered_seq);
         self.unseen_value_seq.take_if(|seq| *seq <= link.covered_seq);
-        self.link = Some(Box::new(link.clone()));
+        self.identification = Some(Box::new(link.clone()));
     }
 
     fn change_tags(&mut self, seq: Seq, change: &TagChange) {
@@ -187,7 +191,7 @@ impl Session {
     /// Runs before the inbox compares the wait, because the decision that adds a link also reports it.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events can only interrupt a completion")]
     fn apply_corrections(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Completing(plan) => {
                 let completion = Completion { plan: *plan, is_interrupted: false, by: event.by.clone() };
                 self.corrections.get_or_insert_default().completion = Some(completion);
@@ -233,10 +237,10 @@ impl Session {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events change nothing that needs attention")]
     fn interrupts_completion(&self, event: &Event) -> bool {
-        match &event.what {
+        match &event.kind {
             EventKind::InboxChanged(changed) => {
                 matches!(
-                    changed.why,
+                    changed.reason,
                     InboxReason::Assigned
                         | InboxReason::Snoozed
                         | InboxReason::Woken
@@ -252,13 +256,13 @@ impl Session {
 
 impl Session {
     fn apply_pull(&mut self, event: &Event) {
-        if let EventKind::Transferred(Target::Step { returns_to_agent: returns, .. }) = &event.what {
+        if let EventKind::Transferred(TransferTarget::Step { returns_to_agent: returns, .. }) = &event.kind {
             // The agent is concluded by a later event of the same decision.
             self.pull.return_to = self.assignment().filter(|_| *returns).map(|(agent, _)| agent.clone());
-            self.line.waiting = false;
+            self.routing.is_waiting = false;
             self.reset_idle(event);
         } else if let EventKind::Assigned { .. } | EventKind::Queued { .. } | EventKind::Transferred(_) =
-            &event.what
+            &event.kind
         {
             self.pull.return_to = None;
         }
@@ -267,12 +271,12 @@ impl Session {
 
 impl Session {
     fn apply_tags(&mut self, event: &Event) {
-        if let EventKind::TagsChanged(change) = &event.what
-            && change.of == TagScope::Conversation
+        if let EventKind::TagsChanged(change) = &event.kind
+            && change.scope == TagScope::Conversation
         {
             self.tags.names.retain(|tag| !change.remove.contains(tag) && !change.add.contains(tag));
             self.tags.names.extend(change.add.iter().cloned());
-            if self.agent_behind(&event.by).is_some() {
+            if self.acting_agent(&event.by).is_some() {
                 let rejected = &mut self.tags.removed_by_staff;
                 rejected.retain(|tag| !change.remove.contains(tag) && !change.add.contains(tag));
                 rejected.splice(..0, change.remove.iter().cloned());

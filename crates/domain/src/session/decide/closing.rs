@@ -8,12 +8,12 @@ use crate::session::input::{Act, ActRequest};
 use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Rejection, Session};
 
 impl Session {
-    /// Rejects a close that would drop unfinished work. `after` is the last event that its author has seen.
-    pub(super) fn check_may_close(&self, after: Option<Seq>) -> Result<(), Rejection> {
+    /// Rejects a close that would drop unfinished work. `known_seq` is the last event that its author has seen.
+    pub(super) fn check_may_close(&self, known_seq: Option<Seq>) -> Result<(), Rejection> {
         let running = self.open_action().filter(|open| open.stage == ActionStage::AwaitingResponse);
         if self.awaits_approval() || running.is_some_and(|open| open.proposal.effect.is_write()) {
             Err(Rejection::ActionOpen)
-        } else if after.is_some_and(|after| self.park.last_customer_seq > after) {
+        } else if known_seq.is_some_and(|known_seq| self.park.last_customer_seq > known_seq) {
             Err(Rejection::UnreadMessages)
         } else {
             Ok(())
@@ -31,14 +31,14 @@ impl Session {
     ) -> Result<Decision, Rejection> {
         let closes = |draft: &Draft| {
             matches!(
-                draft.what,
+                draft.kind,
                 EventKind::Completing(_)
-                    | EventKind::Closed { why: CloseReason::Requested | CloseReason::AfterLeave, .. }
+                    | EventKind::Closed { reason: CloseReason::Requested | CloseReason::AfterLeave, .. }
             )
         };
         // The dry run of a merge has no events.
         let is_merge = matches!(request.act, Act::Correct(Correction::Merge(_)));
-        let is_staff = caller.rank != Privilege::Customer && caller.by != Actor::System;
+        let is_staff = caller.privilege != Privilege::Customer && caller.by != Actor::System;
         if is_staff && (is_merge || decision.drafts.iter().any(closes)) {
             self.check_may_close(request.known_seq)?;
             if presence.has_upload(now) {
@@ -57,7 +57,9 @@ impl Session {
             return true;
         }
         let was_here = match &request.by {
-            Actor::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
+            Actor::Party(party) => {
+                party.0 > 0 && party.0 < self.next_party_id && self.present_party(*party).is_none()
+            }
             Actor::Staff(agent) => {
                 self.party_of(agent).is_none()
                     && self.past_parties.iter().any(|past| past.agent.as_ref() == Some(agent))
@@ -76,10 +78,10 @@ impl Session {
         presence: &mut Presence,
         now: Time,
     ) -> Result<(), Rejection> {
-        if caller.rank == Privilege::Customer {
+        if caller.privilege == Privilege::Customer {
             return Ok(());
         }
-        if let Act::UploadStatus { message, is_running } = &request.act {
+        if let Act::UploadStatus { message_id: message, is_running } = &request.act {
             self.check_may_edit(caller)?;
             if *is_running { presence.renew_upload(message, now) } else { presence.end_upload(message) }
         } else {

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{Audience, PreviousSession, Time};
 use holdfast_config::center::flow::steps::{Step, StepAction};
-use holdfast_config::center::flow::templates::{Context, SPEAKS_FUNCTION, is_template};
+use holdfast_config::center::flow::templates::{SPEAKS_FUNCTION, TemplateContext, is_template};
 use holdfast_config::center::{Rule, ServiceText};
 use jiff::Timestamp;
 
@@ -29,10 +29,10 @@ impl DecisionBuilder<'_> {
         if caller.by != Actor::System {
             return Err(Rejection::NotAllowed);
         }
-        let known = self.state.contact.link.as_deref();
+        let known = self.state.contact.identification.as_deref();
         if let Some(tags) = result.new_tags() {
             if let Some(link) = known.and_then(|known| known.with_tags(tags)) {
-                self.system(Audience::Staff, EventKind::Identified(link));
+                self.push_system(Audience::Staff, EventKind::Identified(link));
             }
             return Ok(());
         }
@@ -43,7 +43,7 @@ impl DecisionBuilder<'_> {
         let language = link.language.take();
         let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covered_seq);
         if is_awaited || known.is_none_or(|known| known.stamp < link.stamp) {
-            self.system(Audience::Staff, EventKind::Identified(link));
+            self.push_system(Audience::Staff, EventKind::Identified(link));
             self.store_language(language.as_deref());
             self.refresh_preference();
         }
@@ -52,7 +52,7 @@ impl DecisionBuilder<'_> {
 
     /// Lets the flow continue without the directory's result. Its next event stores the time.
     pub(in crate::session::decide) fn end_contact_wait(&mut self) {
-        self.state.to_mut().last_at = self.now;
+        self.state.to_mut().last_event_at = self.now;
     }
 }
 
@@ -84,7 +84,7 @@ impl Session {
             return None;
         }
         let (since, _) = self.pending_link()?;
-        Some(since.plus(DIRECTORY_WAIT_MS_MAX)).filter(|until| self.last_at < *until)
+        Some(since.plus(DIRECTORY_WAIT_MS_MAX)).filter(|until| self.last_event_at < *until)
     }
 
     /// Whether the flow has yet to start, and can still be held for the rules that read the contact.
@@ -116,23 +116,23 @@ impl Session {
     /// person's address reveals nothing.
     pub(in crate::session::decide) fn add_contact_variables(
         &self,
-        context: &mut Context,
+        context: &mut TemplateContext,
         rules: &DecisionContext<'_>,
     ) {
-        let link = self.contact.link.as_deref();
+        let link = self.contact.identification.as_deref();
         let previous = link.and_then(ContactIdentified::disclosed_data).and_then(|(previous, _)| previous);
-        put_link(context, link.filter(|link| link.verified), previous, rules);
+        put_link_variables(context, link.filter(|link| link.verified), previous, rules);
         context.put("contact_tags", self.contact_tags());
     }
 
     /// Fills in the variables of an unverified link too. Only a step's `prefer` may see them.
     pub(in crate::session::decide) fn add_unverified_variables(
         &self,
-        context: &mut Context,
+        context: &mut TemplateContext,
         rules: &DecisionContext<'_>,
     ) {
-        let link = self.contact.link.as_deref();
-        put_link(context, link, link.and_then(|link| link.previous.as_ref()), rules);
+        let link = self.contact.identification.as_deref();
+        put_link_variables(context, link, link.and_then(|link| link.previous.as_ref()), rules);
     }
 }
 
@@ -152,8 +152,8 @@ impl DecisionContext<'_> {
     }
 }
 
-fn put_link(
-    context: &mut Context,
+fn put_link_variables(
+    context: &mut TemplateContext,
     link: Option<&ContactIdentified>,
     previous: Option<&PreviousSession>,
     rules: &DecisionContext<'_>,

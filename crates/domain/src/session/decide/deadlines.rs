@@ -60,7 +60,7 @@ impl Session {
         let timers = &rules.service.timers;
         let assigned_at =
             self.deadlines.assigned_at.filter(|_| self.deadlines.is_unanswered_since_assignment)?;
-        let after = self.idle_times.alert_after.unwrap_or(timers.idle_alert_after);
+        let after = self.idle_times.alert_after_ms.unwrap_or(timers.idle_alert_after);
         let is_on = timers.on_unanswered == OnUnanswered::Requeue && after != Timers::OFF;
         (is_on && self.assignment().is_some()).then(|| assigned_at.plus(after))
     }
@@ -100,7 +100,7 @@ impl DecisionBuilder<'_> {
 
     pub(in crate::session::decide) fn report_missed(&mut self, kind: DeadlineKind) {
         let agent = self.state.assignment().map(|(agent, _)| agent).or(self.state.inbox_assignee()).cloned();
-        self.system(
+        self.push_system(
             Audience::Staff,
             EventKind::ReplyDeadlineMissed(ReplyDeadlineMissed { kind, assigned_agent: agent }),
         );

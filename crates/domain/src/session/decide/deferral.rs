@@ -26,38 +26,40 @@ impl Session {
             return None;
         }
         let step = self.custom_step(rules);
-        let world = self.flow_environment(rules);
-        let is_new = self.line.queue_entry.is_none();
+        let environment = self.flow_environment(rules);
+        let is_new = self.routing.queue_entry.is_none();
         let is_async = rules.service.asynchronous.enabled;
         let is_served_late = !is_new
             && !is_async
             && rules.service.at_closing == AtClosing::Serve
-            && (self.line.waiting || world.is_staffed);
-        if !world.is_service_open && !is_served_late {
+            && (self.routing.is_waiting || environment.is_staffed);
+        if !environment.is_service_open && !is_served_late {
             Some(Deferral::ServiceClosed)
-        } else if self.line.waiting {
+        } else if self.routing.is_waiting {
             None
-        } else if is_new && !is_async && world.others_waiting >= world.queue.limit {
+        } else if is_new && !is_async && environment.others_waiting >= environment.queue.limit {
             (!step.is_some_and(|step| step.on.contains_key("full"))).then_some(Deferral::QueueFull)
         } else {
-            (!world.is_staffed && !step.is_some_and(Step::handles_timeout)).then_some(Deferral::Unstaffed)
+            (!environment.is_staffed && !step.is_some_and(Step::handles_timeout))
+                .then_some(Deferral::Unstaffed)
         }
     }
 
     /// When the wait in the queue becomes too slow.
     pub(super) fn slow_wait_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let timers = &rules.service.timers;
-        let applies = self.line.waiting
+        let applies = self.routing.is_waiting
             && self.may_defer(rules)
             && !self.custom_step(rules).is_some_and(Step::handles_timeout);
-        applies.then(|| self.line.unassigned_since.plus(timers.leave_message_after.min(timers.longest_wait)))
+        applies
+            .then(|| self.routing.unassigned_since.plus(timers.leave_message_after.min(timers.longest_wait)))
     }
 
     /// When the wait in the queue ends. `within` is the limit of the flow's step.
     pub(super) fn wait_ends_at(&self, within: Option<u64>, rules: &DecisionContext<'_>) -> Option<Time> {
         let default = (!rules.service.asynchronous.enabled).then_some(rules.service.timers.longest_wait);
         let limit = within.or(default).filter(|_| !self.is_left_message())?;
-        Some(self.line.unassigned_since.plus(limit).plus(if self.needs_message() {
+        Some(self.routing.unassigned_since.plus(limit).plus(if self.needs_message() {
             WRITING_GRACE_MS
         } else {
             0
@@ -73,7 +75,7 @@ impl Session {
             None => {
                 self.has_configured_queue(rules)
                     && self.flow.as_ref().is_some_and(|at| {
-                        at.begun && at.custom_step.is_none() && flow::is_queue_step(&at.step)
+                        at.is_in_step && at.custom_step.is_none() && flow::is_queue_step(&at.step)
                     })
             }
         };
@@ -81,8 +83,8 @@ impl Session {
             && self.phase == Phase::Online
             && self.deferral().is_none()
             && self.has_customer()
-            && self.line.offer.is_none()
-            && self.line.work.is_none()
+            && self.routing.offer.is_none()
+            && self.routing.assignment.is_none()
             && !self.has_serving_party_except(None)
             && self.paused_parking().is_none()
             && !self.was_woken_by_due_time()
@@ -115,7 +117,7 @@ impl Session {
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
         let mut typed = None;
-        for Draft { by, audience, what, .. } in decision.drafts {
+        for Draft { by, audience, kind: what, .. } in decision.drafts {
             if let EventKind::Message { text, .. } = &what
                 && self.is_customer_request(&by, &what)
             {
@@ -168,12 +170,12 @@ impl DecisionBuilder<'_> {
 
     /// Marks the conversation, and sends one message: why, until when, and what the customer should provide.
     /// A customer who has their answer gets none, because no list would keep its promise.
-    pub(super) fn defer_reply(&mut self, why: Deferral) {
-        self.mark_deferred(why);
+    pub(super) fn defer_reply(&mut self, reason: Deferral) {
+        self.mark_deferred(reason);
         if self.state.is_answered_by_person(self.rules.service) {
             return;
         }
-        let mut parts = match why {
+        let mut parts = match reason {
             Deferral::ServiceClosed => vec![self.closed_text()],
             Deferral::Unstaffed if self.rules.service.is_customized(ServiceText::Nobody) => {
                 vec![self.render_service_text(ServiceText::Nobody)]
@@ -188,8 +190,11 @@ impl DecisionBuilder<'_> {
         if self.state.asks_email(self.rules.center) {
             parts.push(self.render_service_text(ServiceText::AskEmail));
         }
-        let which =
-            if why == Deferral::ServiceClosed { ServiceText::ClosedReply } else { ServiceText::Unavailable };
+        let which = if reason == Deferral::ServiceClosed {
+            ServiceText::ClosedReply
+        } else {
+            ServiceText::Unavailable
+        };
         self.send_notice(which, &parts.join("\n"));
     }
 
@@ -201,25 +206,25 @@ impl DecisionBuilder<'_> {
         });
     }
 
-    /// Queues the message of a customer who has ignored the step at `place`. It becomes a left message if
+    /// Queues the message of a customer who has ignored the step at `step_index`. It becomes a left message if
     /// it could otherwise drop out of the queue: the customer is away, or the queue has led to this step.
-    pub(super) fn queue_past_question(&mut self, place: usize) {
+    pub(super) fn queue_past_question(&mut self, step_index: usize) {
         let state = &self.state;
         let is_here =
-            state.present.iter().any(|here| here.party.role == Role::Customer && here.away.is_none());
+            state.present.iter().any(|here| here.party.role == Role::Customer && here.away_since.is_none());
         if state.deferral().is_none()
-            && (!is_here || state.line.queue_entry.is_some() || state.was_handed_over())
+            && (!is_here || state.routing.queue_entry.is_some() || state.was_handed_over())
         {
             self.defer_slow_wait();
         }
-        self.perform_move(FlowMove::HandOver(place));
+        self.perform_move(FlowMove::HandOver(step_index));
     }
 
     /// Makes a new conversation wait for its absent customer, and emails them the messages that follow.
     pub(crate) fn await_absent_customer(&mut self) {
         self.mark_deferred(Deferral::CustomerAway);
-        if let Some(next) = self.state.email_move(self.rules) {
-            self.move_email(next);
+        if let Some(next) = self.state.next_email_target_change(self.rules) {
+            self.change_email_target(next);
         }
         let customer = self.state.present.iter().find(|here| here.party.role == Role::Customer);
         if let Some(party) = customer.map(|here| here.party.id) {
@@ -253,11 +258,11 @@ impl DecisionBuilder<'_> {
             && self
                 .drafts
                 .iter()
-                .any(|draft| matches!(&draft.what, EventKind::UserdataChanged { set, .. } if set.contains_key(DEFERRAL_KEY)))
+                .any(|draft| matches!(&draft.kind, EventKind::UserdataChanged { set, .. } if set.contains_key(DEFERRAL_KEY)))
     }
 
-    pub(super) fn mark_deferred(&mut self, why: Deferral) {
-        let set = BTreeMap::from([(DEFERRAL_KEY.to_owned(), why.name().to_owned())]);
+    pub(super) fn mark_deferred(&mut self, reason: Deferral) {
+        let set = BTreeMap::from([(DEFERRAL_KEY.to_owned(), reason.name().to_owned())]);
         self.push(Actor::System, Audience::All, EventKind::UserdataChanged { set, removed: Vec::new() });
     }
 }

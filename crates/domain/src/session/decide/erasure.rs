@@ -31,19 +31,19 @@ impl Session {
             builder.remove_target(state.id, TargetRemoval::CustomerRequest);
         }
         if !is_stopped {
-            builder.end_everything();
+            builder.force_stop();
         }
         Ok(builder.finish())
     }
 }
 
 impl DecisionBuilder<'_> {
-    fn end_everything(&mut self) {
+    fn force_stop(&mut self) {
         self.fail_pending_attachments();
         if self.state.phase == Phase::Online {
             // A customer who is being erased gets no follow-up.
             let verdict = Some(CloseVerdict::Answered);
-            self.system(Audience::All, EventKind::Closed { why: CloseReason::Requested, verdict });
+            self.push_system(Audience::All, EventKind::Closed { reason: CloseReason::Requested, verdict });
         }
         while self.state.open_action().is_some() {
             self.abandon_action();
@@ -57,12 +57,12 @@ impl DecisionBuilder<'_> {
         for party in parties {
             self.remove_after_close(party);
         }
-        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
-            self.system(
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.routing.assignment.clone() {
+            self.push_system(
                 Audience::Staff,
-                EventKind::Concluded { reservation, agent, why: ConcludeReason::AgentLeft },
+                EventKind::Concluded { reservation, agent, reason: ConcludeReason::AgentLeft },
             );
         }
-        self.system(Audience::Staff, EventKind::Stopped { why: StopReason::Done });
+        self.push_system(Audience::Staff, EventKind::Stopped { reason: StopReason::Done });
     }
 }

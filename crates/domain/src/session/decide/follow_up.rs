@@ -57,7 +57,7 @@ impl DecisionBuilder<'_> {
         let Some(closed) = self.state.closed else { return };
         let has_tried = self.state.messaging.email.as_ref().is_some_and(|email| email.has_skipped_auto_reply);
         let is_deliberate =
-            closed.why == CloseReason::Requested || closed.why == CloseReason::Flow && !has_tried;
+            closed.reason == CloseReason::Requested || closed.reason == CloseReason::Flow && !has_tried;
         if is_deliberate && self.state.waits.has_only_machine_mail() {
             self.drop_follow_up(Actor::System, None);
         }
@@ -65,7 +65,7 @@ impl DecisionBuilder<'_> {
 
     /// The event as it is stored: a close gets its verdict, unless it has one.
     pub(in crate::session::decide) fn with_verdict(&self, by: &Actor, mut what: EventKind) -> EventKind {
-        if let EventKind::Closed { why, verdict } = &mut what {
+        if let EventKind::Closed { reason: why, verdict } = &mut what {
             verdict.get_or_insert_with(|| self.state.close_verdict(by, *why, self.rules));
         }
         what

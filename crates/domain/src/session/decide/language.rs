@@ -4,12 +4,12 @@
 use holdfast_base::types::{AgentId, Audience};
 use holdfast_config::center::Rule;
 use holdfast_config::center::flow::steps::StepAction;
-use holdfast_config::center::templates::{Budget, SPEAKS_FUNCTION, arguments_of};
+use holdfast_config::center::templates::{FuelBudget, SPEAKS_FUNCTION, literal_arguments};
 use holdfast_text::{date, language};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::email::SUBJECT_KEY;
-use crate::session::event::{Actor, EventKind, InboxReason, MessageMeta, Target};
+use crate::session::event::{Actor, EventKind, InboxReason, MessageMeta, TransferTarget};
 use crate::session::language::{CHOSEN_KEY, DETECTED_KEY, GUESS_KEY};
 use crate::session::{DecisionContext, Draft, Session};
 
@@ -30,25 +30,26 @@ impl Session {
         drafts: &[Draft],
         rules: &DecisionContext<'_>,
     ) -> Option<&'static str> {
-        if self.tally.messages > DETECTION_MESSAGES_MAX
+        if self.totals.message_count > DETECTION_MESSAGES_MAX
             || self.known_language().is_some()
             || !rules.has_storage_level(LANGUAGE_STORAGE_LEVEL)
         {
             return None;
         }
-        let mut written = drafts.iter().filter(|it| self.is_customer_request(&it.by, &it.what));
-        let (message, text) = written.find_map(|it| Some((&it.what, it.what.main_text()?)))?;
+        let mut written = drafts.iter().filter(|it| self.is_customer_request(&it.by, &it.kind));
+        let (message, text) = written.find_map(|it| Some((&it.kind, it.kind.main_text()?)))?;
         let is_email = message.meta().is_some_and(MessageMeta::is_email);
         let is_generated = !is_email && GENERATED_TEXT_PREFIXES.iter().any(|prefix| text.starts_with(prefix));
         if is_generated || self.is_choice(message) {
             return None;
         }
         let detect = |text: &str| language::detect(text, |code| is_language_configured(code, rules));
-        let own_lines: Vec<&str> = text.lines().filter(|line| !GENERATED_LINES.contains(line)).collect();
+        let own_lines: Vec<&str> =
+            text.lines().filter(|queue_step| !GENERATED_LINES.contains(queue_step)).collect();
         let code = detect(&own_lines.join("\n")).or_else(|| {
             let whole = message.unfolded_text().filter(|_| is_email)?;
             // Staff may have written the subject of a later email.
-            let subject = self.data.get(SUBJECT_KEY).filter(|_| self.tally.messages <= 1);
+            let subject = self.data.get(SUBJECT_KEY).filter(|_| self.totals.message_count <= 1);
             detect(&format!("{}\n{whole}", subject.map_or("", String::as_str)))
         })?;
         // A language that neither the widget nor the configuration has is more likely a mistake.
@@ -57,13 +58,13 @@ impl Session {
 
     /// The queue that a rule's choice puts in the place of the service's own.
     pub(super) fn routed_queue<'a>(&self, queue: &'a str, rules: &DecisionContext<'a>) -> &'a str {
-        let chosen = self.line.rule_queue.as_ref().filter(|_| queue == rules.service.queue);
+        let chosen = self.routing.rule_queue.as_ref().filter(|_| queue == rules.service.queue);
         chosen.and_then(|name| rules.center.queues.get_key_value(name)).map_or(queue, |(name, _)| name)
     }
 
     pub(super) fn step_queue<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a str> {
-        let StepAction::Queue(line) = &self.custom_step(rules)?.verb else { return None };
-        Some(&line.queue)
+        let StepAction::Queue(queue_step) = &self.custom_step(rules)?.verb else { return None };
+        Some(&queue_step.queue)
     }
 
     /// The queue that the flow asked for, before a rule replaced it with `current`.
@@ -77,12 +78,13 @@ impl Session {
 
     /// Whether a transfer or a flow step has chosen the queue, which takes precedence over the language.
     pub(super) fn has_explicit_queue(&self, rules: &DecisionContext<'_>) -> bool {
-        self.line.is_transferred || self.step_queue(rules).is_some_and(|queue| queue != rules.service.queue)
+        self.routing.is_transferred
+            || self.step_queue(rules).is_some_and(|queue| queue != rules.service.queue)
     }
 
     /// Whether it is open in the inbox, in the queue of a wrong guess, and no person has taken or moved it.
     pub(super) fn is_in_queue_of_wrong_guess(&self, rules: &DecisionContext<'_>) -> bool {
-        let guess = self.line.guessed_queue.as_deref();
+        let guess = self.routing.guessed_queue.as_deref();
         guess.is_some_and(|it| it.is_wrong && self.last_queue() == Some(it.queue.as_str()))
             && !self.is_parked()
             && self.completion().is_none()
@@ -94,7 +96,7 @@ impl Session {
 /// Whether a rule or the flow names the language.
 fn is_language_configured(code: &str, rules: &DecisionContext<'_>) -> bool {
     let is_named = |name: &String| language::is_same(name, code);
-    let is_asked = |source: &str| arguments_of(SPEAKS_FUNCTION, source).iter().any(is_named);
+    let is_asked = |source: &str| literal_arguments(SPEAKS_FUNCTION, source).iter().any(is_named);
     let in_rule =
         |rule: &Rule| rule.languages.iter().any(is_named) || rule.condition.as_deref().is_some_and(is_asked);
     let flow = rules.service.flow.as_ref().and_then(|name| rules.center.flows.get(name));
@@ -120,10 +122,10 @@ impl DecisionBuilder<'_> {
     /// one, else to the service's. That is no transfer, and the wait continues.
     pub(super) fn leave_guessed_queue(&mut self) {
         let (state, rules) = (&*self.state, self.rules);
-        let Some(guess) = state.line.guessed_queue.as_deref() else { return };
+        let Some(guess) = state.routing.guessed_queue.as_deref() else { return };
         let routing = rules.center.rules.all().iter().map(|(_, rule)| rule);
         let routing: Vec<&Rule> = routing.filter(|it| !it.disabled && it.routes_by_language()).collect();
-        let mut budget = Budget::default();
+        let mut budget = FuelBudget::default();
         // A rule moves only an unassigned conversation, and may say so in its conditions.
         let mut unassigned = state.clone();
         if let Some(inbox) = &mut unassigned.inbox.current {
@@ -138,7 +140,7 @@ impl DecisionBuilder<'_> {
         let (queue, priority) = [matching.and_then(|rule| rule.queue.clone()), previous]
             .into_iter()
             .flatten()
-            .find_map(|queue| self.destination(&Target::Queue(queue)).ok())
+            .find_map(|queue| self.target_queue(&TransferTarget::Queue(queue)).ok())
             .unwrap_or_else(|| (rules.service.queue.clone(), rules.service_queue.priority));
         // An assignee whom only the wrong queue has brought does not follow.
         let serves = |agent: &AgentId, queue: &String| {
@@ -150,18 +152,18 @@ impl DecisionBuilder<'_> {
                 || state.predecessor_agent().as_ref() == Some(agent)
         });
         let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
-        self.system(Audience::Staff, queued);
+        self.push_system(Audience::Staff, queued);
         self.assign_in_inbox(Actor::System, assignee, InboxReason::Assigned);
     }
 
     /// The queue that a matching rule chooses outside the inbox. Only the first such rule counts.
     pub(super) fn queue_by_language(&self, rule: &Rule) -> Option<String> {
-        let line = &self.state.line;
-        let is_open = line.rule_queue.is_none()
-            && !line.is_transferred
-            && line.work.is_none()
+        let queue_step = &self.state.routing;
+        let is_open = queue_step.rule_queue.is_none()
+            && !queue_step.is_transferred
+            && queue_step.assignment.is_none()
             && self.state.inbox().is_none();
         let queue = rule.queue.clone().filter(|_| is_open && !rule.languages.is_empty())?;
-        self.destination(&Target::Queue(queue)).ok().map(|(queue, _)| queue)
+        self.target_queue(&TransferTarget::Queue(queue)).ok().map(|(queue, _)| queue)
     }
 }

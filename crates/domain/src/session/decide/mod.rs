@@ -35,7 +35,7 @@ use holdfast_text::masking::EarlierMessages;
 
 use self::chat::messages;
 use crate::contact::signed;
-use crate::session::event::{Actor, Event, EventKind, Notice, Target, UnparkReason};
+use crate::session::event::{Actor, Event, EventKind, Notice, TransferTarget, UnparkReason};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -57,9 +57,9 @@ enum Privilege {
 /// The sender of an act, resolved against the session.
 struct Caller<'a> {
     by: Actor,
-    here: Option<&'a PresentParty>,
+    present: Option<&'a PresentParty>,
     agent: Option<&'a AgentId>,
-    rank: Privilege,
+    privilege: Privilege,
     /// Whether the conversation is in an inbox in which the caller may act.
     is_inbox_member: bool,
 }
@@ -104,7 +104,7 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
-        let now = now.max(self.last_at);
+        let now = now.max(self.last_event_at);
         match input {
             Input::Request(request) => self.decide_request(
                 presence,
@@ -155,13 +155,13 @@ impl Session {
             self.check_phase(&caller, &request.act, rules)?;
             self.check_reply_collision(&caller, request)?;
             self.track_upload(&caller, request, presence, now)?;
-            if let Some(here) = caller.here {
+            if let Some(here) = caller.present {
                 presence.on_request(here.party.id, now);
             }
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
             let unreached = self
                 .unreached_customer(&request.act, presence, rules, now)
-                .filter(|_| caller.rank != Privilege::Customer);
+                .filter(|_| caller.privilege != Privilege::Customer);
             let decision = match caller.agent_to_join_for(&request.act) {
                 _ if self.is_taken_from_bot(&caller, &request.act) => {
                     self.take_from_bot(request, rules, now)?
@@ -191,7 +191,7 @@ impl Session {
     fn can_be_answer(&self, request: &ActRequest, rules: &DecisionContext<'_>) -> bool {
         let Some(own) = self.flow.as_ref().and_then(|at| at.custom_step.as_ref()) else { return false };
         let Actor::Party(party) = request.by else { return false };
-        let is_customer = self.find(party).is_none_or(|here| here.party.role == Role::Customer);
+        let is_customer = self.present_party(party).is_none_or(|here| here.party.role == Role::Customer);
         let is_answer = matches!(
             request.act,
             Act::Send { audience: Audience::All, .. }
@@ -233,13 +233,13 @@ impl Session {
         let mut builder = DecisionBuilder::new(self, rules, now);
         let mut answer = None;
         let mut file = None;
-        for Draft { by, audience, what, .. } in decision.drafts {
-            if let EventKind::Message { text, .. } = &what {
+        for Draft { by, audience, kind, .. } in decision.drafts {
+            if let EventKind::Message { text, .. } = &kind {
                 answer = Some(text.clone());
-            } else if let EventKind::Notice(Notice::File { name, .. }) = &what {
+            } else if let EventKind::Notice(Notice::File { name, .. }) = &kind {
                 file = Some(name.clone());
             }
-            builder.push(by, audience, what);
+            builder.push(by, audience, kind);
         }
         answer.iter().for_each(|text| builder.on_answer(text));
         file.iter().for_each(|name| builder.on_file_answer(name));
@@ -267,12 +267,14 @@ impl Session {
                 now,
             ),
             Act::Notice { notice, audience } => self
-                .notice(caller, notice, *audience, rules)
+                .decide_notice(caller, notice, *audience, rules)
                 .and_then(|decision| self.check_channel_rules(decision, rules, now)),
             Act::GuardedNotice { notice } => self
-                .notice(caller, notice, Audience::All, rules)
+                .decide_notice(caller, notice, Audience::All, rules)
                 .and_then(|decision| self.check_channel_rules(decision, rules, now)),
-            Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref(), rules),
+            Act::Typing { is_typing: on, preview } => {
+                self.decide_typing(caller, *on, preview.as_deref(), rules)
+            }
             Act::UploadStatus { .. } => Ok(Decision::default()),
             Act::ChangeUserdata { set, remove } => self.change_userdata(caller, set, remove),
             _ => return None,
@@ -300,45 +302,45 @@ impl Session {
                 builder.join(caller, *role, nick.as_str(), agent.as_ref(), holder.as_ref(), *audience)?;
             }
             Act::Leave { then } => builder.leave(caller, *then)?,
-            Act::RemoveParty { party } => builder.remove(caller, *party)?,
+            Act::RemoveParty { party } => builder.remove_on_request(caller, *party)?,
             Act::Close => builder.close(caller)?,
             Act::Accept { reservation } => builder.accept_offer(caller, *reservation)?,
-            Act::Decline { reservation } => builder.decline(caller, *reservation)?,
+            Act::Decline { reservation } => builder.decline_offer(caller, *reservation)?,
             Act::Conclude { disposition, note } => {
                 builder.conclude(caller, disposition.as_deref(), note.as_deref())?;
             }
-            Act::Transfer { target: Target::Step { step, returns_to_agent: returns } } => {
+            Act::Transfer { target: TransferTarget::Step { step, returns_to_agent: returns } } => {
                 builder.transfer_to_step(caller, step, *returns)?
             }
             Act::Transfer { target } => builder.transfer(caller, target)?,
-            Act::Note { text } => builder.note(caller, text, &[])?,
-            Act::Mention { text, agents } => builder.note(caller, text, agents)?,
+            Act::Note { text } => builder.add_note(caller, text, &[])?,
+            Act::Mention { text, agents } => builder.add_note(caller, text, agents)?,
             Act::Dismiss { disposition, note, is_spam } => {
                 builder.dismiss(caller, disposition.as_deref(), note.as_deref(), *is_spam)?;
             }
-            Act::Disposition { code } => builder.disposition(caller, code)?,
-            Act::StepResponse { step_seq: seq, result, userdata: keep } => {
-                builder.on_step_response(caller, *seq, result, keep)?
+            Act::Disposition { code } => builder.set_disposition(caller, code)?,
+            Act::StepResponse { step_seq: seq, result, userdata } => {
+                builder.on_step_response(caller, *seq, result, userdata)?
             }
-            Act::BotTurn { party, seq, acts, step_result: done } => {
-                builder.on_bot_turn(caller, *party, *seq, acts, done.as_deref())?;
+            Act::BotTurn { party, seq, acts, step_result } => {
+                builder.on_bot_turn(caller, *party, *seq, acts, step_result.as_deref())?;
             }
-            Act::RemoveFile { file } => builder.remove_file(caller, *file)?,
+            Act::RemoveFile { file_seq: file } => builder.remove_file(caller, *file)?,
             Act::Identified(link) => builder.store_identification(caller, link)?,
             Act::Consult(consult) => builder.request_consult(caller, consult)?,
-            Act::EndConsult { consult } => builder.cancel_consult(caller, *consult)?,
+            Act::EndConsult { consult_seq: consult } => builder.cancel_consult(caller, *consult)?,
             Act::Pull(pull) => builder.pull(caller, pull)?,
             Act::Park(park) => builder.park(caller, park, request.known_seq)?,
-            Act::Assign { agent, listed } => builder.assign_by_job(caller, agent, *listed)?,
+            Act::Assign { agent, listed_seq: listed } => builder.assign_by_job(caller, agent, *listed)?,
             Act::ChangeTags(change) => builder.change_tags(caller, change)?,
             Act::AddDeliveryTarget(target) => builder.add_device(caller, target)?,
             Act::Resend { seq } => builder.resend(caller, *seq)?,
             Act::AttachmentStored(stored) => builder.on_attachment_stored(caller, stored)?,
-            Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
+            Act::AttachmentFailed(failed) => builder.on_attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
             Act::Correct(correction) => builder.apply_correction(caller, correction, request.known_seq)?,
-            Act::Action(command) => builder.action_command(caller, command, &request.id)?,
-            Act::Reply { .. } => builder.whole_reply(request)?,
+            Act::Action(command) => builder.handle_action_command(caller, command, &request.id)?,
+            Act::Reply { .. } => builder.push_whole_reply(request)?,
             // Decided earlier.
             Act::Send { .. }
             | Act::Notice { .. }
@@ -381,7 +383,7 @@ impl Session {
         }
         match by {
             Actor::Party(party) => {
-                let here = self.find(*party).ok_or_else(|| self.missing_party_error(*party))?;
+                let here = self.present_party(*party).ok_or_else(|| self.missing_party_error(*party))?;
                 Ok(Caller::present(here))
             }
             Actor::Staff(agent) => {
@@ -391,9 +393,9 @@ impl Session {
             }
             Actor::Integration(_) | Actor::System => Ok(Caller {
                 by: by.clone(),
-                here: None,
+                present: None,
                 agent: None,
-                rank: Privilege::Program,
+                privilege: Privilege::Program,
                 is_inbox_member: false,
             }),
         }
@@ -402,7 +404,7 @@ impl Session {
     const fn missing_party_error(&self, party: PartyId) -> Rejection {
         match self.phase {
             Phase::Stopped => Rejection::Stopped,
-            Phase::Offline if party.0 < self.next_party => Rejection::Closed,
+            Phase::Offline if party.0 < self.next_party_id => Rejection::Closed,
             Phase::NotCreated | Phase::Online | Phase::Offline => Rejection::NotInSession,
         }
     }
@@ -416,7 +418,7 @@ impl Session {
     ) -> Result<(), Rejection> {
         match self.phase {
             Phase::Stopped => Err(self.rejection_after_close(act)),
-            Phase::Offline if matches!(caller.rank, Privilege::Customer | Privilege::Bot) => {
+            Phase::Offline if matches!(caller.privilege, Privilege::Customer | Privilege::Bot) => {
                 Err(Rejection::Closed)
             }
             Phase::Offline => match act.properties().after_close {
@@ -431,7 +433,7 @@ impl Session {
 
 impl<'a> Caller<'a> {
     fn present(here: &'a PresentParty) -> Self {
-        let rank = match here.party.role {
+        let privilege = match here.party.role {
             Role::Customer => Privilege::Customer,
             Role::Agent => Privilege::Agent,
             Role::Supervisor => Privilege::Supervisor,
@@ -441,32 +443,32 @@ impl<'a> Caller<'a> {
         };
         Self {
             by: Actor::Party(here.party.id),
-            here: Some(here),
+            present: Some(here),
             agent: here.party.agent.as_ref(),
-            rank,
+            privilege,
             is_inbox_member: false,
         }
     }
 
     fn absent(by: &Actor, agent: &'a AgentId, rules: &DecisionContext<'_>) -> Self {
         let roles = rules.center.agents.get(agent).map_or(&[][..], |agent| &agent.roles);
-        let rank =
+        let privilege =
             if roles.contains(&StaffRole::Supervisor) { Privilege::Supervisor } else { Privilege::Agent };
-        Self { by: by.clone(), here: None, agent: Some(agent), rank, is_inbox_member: false }
+        Self { by: by.clone(), present: None, agent: Some(agent), privilege, is_inbox_member: false }
     }
 
     /// Whether the caller may act for others: remove them, close the chat or transfer it.
     const fn can_act_for_others(&self) -> bool {
-        matches!(self.rank, Privilege::Supervisor | Privilege::Program)
+        matches!(self.privilege, Privilege::Supervisor | Privilege::Program)
     }
 
     fn is_visible_to_customer(&self) -> bool {
-        self.here.is_none_or(|here| here.party.audience == Audience::All)
+        self.present.is_none_or(|here| here.party.audience == Audience::All)
     }
 
     /// The audience of an event for staff. A silent supervisor stays hidden from agents.
     fn staff_audience(&self) -> Audience {
-        match self.here.map(|here| here.party.audience) {
+        match self.present.map(|here| here.party.audience) {
             Some(Audience::Supervisors) => Audience::Supervisors,
             _ => Audience::Staff,
         }
@@ -489,8 +491,8 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Adds an event, and applies it to the copy of the state.
-    fn push(&mut self, by: Actor, audience: Audience, what: EventKind) {
-        let what = self.with_verdict(&by, self.fit_to_channel(&by, audience, what));
+    fn push(&mut self, by: Actor, audience: Audience, kind: EventKind) {
+        let kind = self.with_verdict(&by, self.fit_to_channel(&by, audience, kind));
         let state = self.state.to_mut();
         let event = Event {
             seq: state.seq.next(),
@@ -499,19 +501,21 @@ impl<'a> DecisionBuilder<'a> {
             audience,
             request_id: None,
             masked_count: 0,
-            what,
+            kind,
         };
         state.apply(&event);
-        let Event { by, audience, request_id: id, what, .. } = event;
-        let unreached = self.unreached_customer.take_if(|_| matches!(what, EventKind::Closed { .. }));
-        self.drafts.push(Draft { by, audience, request_id: id, what, hidden: MaskedParts::default() });
-        if let Some((party, handed)) = unreached.filter(|(party, _)| self.state.find(*party).is_some()) {
-            self.mark_away(party, handed);
+        let Event { by, audience, request_id: id, kind, .. } = event;
+        let unreached = self.unreached_customer.take_if(|_| matches!(kind, EventKind::Closed { .. }));
+        self.drafts.push(Draft { by, audience, request_id: id, kind, masked_parts: MaskedParts::default() });
+        if let Some((party, last_sent_seq)) =
+            unreached.filter(|(party, _)| self.state.present_party(*party).is_some())
+        {
+            self.mark_away(party, last_sent_seq);
         }
     }
 
-    fn system(&mut self, audience: Audience, what: EventKind) {
-        self.push(Actor::System, audience, what);
+    fn push_system(&mut self, audience: Audience, kind: EventKind) {
+        self.push(Actor::System, audience, kind);
     }
 
     /// Adds the consequences, and returns the decision.

@@ -11,8 +11,8 @@ pub(super) fn append_unknown_event(mut decision: Decision) -> Decision {
             by: first.by.clone(),
             audience: first.audience,
             request_id: None,
-            what,
-            hidden: MaskedParts::default(),
+            kind: what,
+            masked_parts: MaskedParts::default(),
         };
         decision.drafts.push(later);
     }

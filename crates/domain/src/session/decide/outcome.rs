@@ -85,8 +85,8 @@ pub struct Draft {
     pub audience: Audience,
     /// The request's id, on the first draft of an [`crate::session::input::ActRequest`].
     pub request_id: Option<MessageId>,
-    pub what: EventKind,
-    pub hidden: MaskedParts,
+    pub kind: EventKind,
+    pub masked_parts: MaskedParts,
 }
 
 impl Draft {
@@ -96,9 +96,9 @@ impl Draft {
         let prepares = |first: &Self| {
             use EventKind::{Concluded, InboxChanged, Joined, Left, Queued, Step};
             matches!(
-                first.what,
+                first.kind,
                 Joined(_) | Left { .. } | Step { .. } | Queued { .. } | Concluded { .. } | InboxChanged(_)
-            ) || matches!(&first.what, EventKind::UserdataChanged { set, .. } if set.contains_key(RETURNED_WAIT_KEY))
+            ) || matches!(&first.kind, EventKind::UserdataChanged { set, .. } if set.contains_key(RETURNED_WAIT_KEY))
         };
         let own = drafts.iter().position(|draft| draft.request_id.is_some());
         own.filter(|_| drafts.first().is_some_and(prepares)).unwrap_or(0)
@@ -108,7 +108,7 @@ impl Draft {
     /// time.
     #[must_use]
     pub fn into_event(self, seq: Seq, at: Time) -> Event {
-        let masked = self.hidden.masked_count;
+        let masked = self.masked_parts.masked_count;
         Event {
             seq,
             at,
@@ -116,7 +116,7 @@ impl Draft {
             audience: self.audience,
             request_id: self.request_id,
             masked_count: masked,
-            what: self.what,
+            kind: self.kind,
         }
     }
 }
@@ -152,7 +152,7 @@ pub enum ReceiptDetail {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Decision {
     pub drafts: Vec<Draft>,
-    pub ephemeral: Vec<TypingSignal>,
+    pub typing_signals: Vec<TypingSignal>,
     /// The reply to an agent's journal, sent once all events up to here are published.
     pub reservation_reply: Option<ReservationReply>,
     pub receipt: ReceiptDetail,

@@ -31,7 +31,7 @@ impl Session {
     pub fn can_be_parked(&self, center: &Center, service: &Service) -> bool {
         let is_reachable = || self.channel().is_some() || self.is_reachable_later(center, service);
         self.phase == Phase::Online
-            && (self.is_asynchronous(service) || center.features(service).inbox && is_reachable())
+            && (self.is_asynchronous(service) || center.features(service).has_inbox && is_reachable())
     }
 
     /// Whether a web customer can be emailed, has a push device, or has a signed identity to return with.
@@ -52,12 +52,12 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
-    /// Decides a request to park. `after` is the last event that the caller has seen.
+    /// Decides a request to park. `known_seq` is the last event that the caller has seen.
     pub(in crate::session::decide) fn park(
         &mut self,
         caller: &Caller<'_>,
         park: &Park,
-        after: Option<Seq>,
+        known_seq: Option<Seq>,
     ) -> Result<(), Rejection> {
         let has_access = |agent| {
             self.state.paused_parking().is_some_and(|parking| parking.is_open_to(agent))
@@ -81,12 +81,12 @@ impl DecisionBuilder<'_> {
         } else {
             self.requested_workbin(caller, park)?
         };
-        let due = self.due_of(park)?;
+        let due = self.requested_due_time(park)?;
         park.note.as_deref().map_or(Ok(()), |note| validate::check_text("note", note))?;
-        if after.is_some_and(|after| self.state.park.last_customer_seq > after) {
+        if known_seq.is_some_and(|known_seq| self.state.park.last_customer_seq > known_seq) {
             return Err(Rejection::UnreadMessages);
         }
-        self.park_as(&caller.by, Parked { workbin, due, on_due: park.on_due });
+        self.park_as(&caller.by, Parked { workbin, due_at: due, on_due: park.on_due });
         if let Some(text) = park.note.clone() {
             self.push(caller.by.clone(), caller.staff_audience(), EventKind::note(text));
         }
@@ -131,15 +131,19 @@ impl DecisionBuilder<'_> {
     /// Ends the assignment, and removes everyone who serves the customer.
     fn release_staff(&mut self, caller: &Caller<'_>) {
         self.end_consults();
-        if let Some(work) = self.state.line.work.clone() {
+        if let Some(work) = self.state.routing.assignment.clone() {
             let reservation = work.reservation;
             let agent = work.agent;
             let why = ConcludeReason::Parked;
-            self.push(caller.by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
+            self.push(
+                caller.by.clone(),
+                Audience::Staff,
+                EventKind::Concluded { reservation, agent, reason: why },
+            );
         }
         let serving = self.state.present.iter().filter(|here| here.is_serving());
         for party in serving.map(|here| here.party.id).collect::<Vec<PartyId>>() {
-            self.remove_party(caller, party, LeaveReason::Requested);
+            self.push_left(caller, party, LeaveReason::Requested);
         }
     }
 
@@ -153,12 +157,12 @@ impl DecisionBuilder<'_> {
             };
         }
         let current = self.state.paused_parking().and_then(|parking| parking.workbin.clone());
-        let assignee = self.state.line.work.as_ref().map(|work| &work.agent);
+        let assignee = self.state.routing.assignment.as_ref().map(|work| &work.agent);
         let personal = assignee.into_iter().chain(caller.agent).cloned().map(WorkbinId::Agent);
         match current.into_iter().chain(personal).find(|workbin| self.is_workbin_in_unit(workbin)) {
-            None if caller.rank != Privilege::Program => Err(Rejection::Malformed {
+            None if caller.privilege != Privilege::Program => Err(Rejection::Malformed {
                 field: "workbin",
-                wants: "is required, because you have no personal workbin",
+                requirement: "is required, because you have no personal workbin",
             }),
             workbin => Ok(workbin),
         }
@@ -168,13 +172,13 @@ impl DecisionBuilder<'_> {
         self.rules.center.has_workbin(workbin, self.state.unit())
     }
 
-    fn due_of(&self, park: &Park) -> Result<Time, Rejection> {
+    fn requested_due_time(&self, park: &Park) -> Result<Time, Rejection> {
         match park.due_at {
             None => Ok(self.now.plus(self.rules.service.asynchronous.park_for)),
             Some(due) if due > self.now && due <= self.now.plus(PARK_FOR_MAX_MS) => Ok(due),
             Some(_) => Err(Rejection::Malformed {
                 field: "due",
-                wants: "must be in the future, at most 30 days ahead",
+                requirement: "must be in the future, at most 30 days ahead",
             }),
         }
     }

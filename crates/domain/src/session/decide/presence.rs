@@ -20,7 +20,7 @@ const TRACKED_UPLOADS_MAX: usize = 32;
 /// The soft state of one session.
 #[derive(Clone, Debug, Default)]
 pub struct Presence {
-    opened: Time,
+    started_at: Time,
     /// When a person whom the customer sees last typed.
     pub(crate) typed_at: Option<Time>,
     parties: BTreeMap<PartyId, Activity>,
@@ -30,7 +30,7 @@ pub struct Presence {
 
 #[derive(Clone, Debug, Default)]
 struct Activity {
-    seen: Time,
+    seen_at: Time,
     streams: u32,
     /// The last event that was handed to the party, as of its last page or closed stream.
     last_sent_seq: Seq,
@@ -39,16 +39,16 @@ struct Activity {
     /// When such a client last closed a stream or polled.
     background_seen_at: Time,
     /// When the rate-limit bucket for stored events is full again, in microseconds.
-    event_bucket_full_at: u64,
+    event_bucket_full_us: u64,
     /// The same for typing indicators.
-    typing_bucket_full_at: u64,
+    typing_bucket_full_us: u64,
     /// Who may see that the party is typing, and when that expires.
     typing_indicator: Option<(Audience, Time)>,
 }
 
 /// The part of a [`Presence`] that absence timers need, in compact form.
 pub struct LastSeen {
-    opened: Time,
+    started_at: Time,
     parties: Box<[(PartyId, Time, Seq, Time)]>,
 }
 
@@ -56,23 +56,25 @@ impl Presence {
     /// After a takeover, every party has the full `absent_after` from now.
     #[must_use]
     pub fn starting_at(now: Time) -> Self {
-        Self { opened: now, ..Self::default() }
+        Self { started_at: now, ..Self::default() }
     }
 
     /// What must be kept while the session is dormant.
     pub fn last_seen(&self) -> LastSeen {
-        let parties =
-            self.parties.iter().map(|(party, it)| (*party, it.seen, it.last_sent_seq, it.background_seen_at));
-        LastSeen { opened: self.opened, parties: parties.collect() }
+        let parties = self
+            .parties
+            .iter()
+            .map(|(party, it)| (*party, it.seen_at, it.last_sent_seq, it.background_seen_at));
+        LastSeen { started_at: self.started_at, parties: parties.collect() }
     }
 
     /// Restores what [`Self::last_seen`] returned.
-    pub fn from_last_seen(LastSeen { opened, parties }: LastSeen) -> Self {
+    pub fn from_last_seen(LastSeen { started_at: opened, parties }: LastSeen) -> Self {
         let entry = |(party, seen, handed, background_seen)| {
             (
                 party,
                 Activity {
-                    seen,
+                    seen_at: seen,
                     last_sent_seq: handed,
                     background_seen_at: background_seen,
                     ..Activity::default()
@@ -84,20 +86,20 @@ impl Presence {
 
     /// Shifts all times after the session's clock was adjusted.
     pub fn shift_times(&mut self, millis: i64) {
-        self.opened = self.opened.shifted(millis);
+        self.started_at = self.started_at.shifted(millis);
         self.typed_at = self.typed_at.map(|at| at.shifted(millis));
         self.uploads.iter_mut().for_each(|(_, until)| *until = until.shifted(millis));
         for activity in self.parties.values_mut() {
-            activity.seen = activity.seen.shifted(millis);
+            activity.seen_at = activity.seen_at.shifted(millis);
             if activity.background_seen_at > Time(0) {
                 activity.background_seen_at = activity.background_seen_at.shifted(millis);
             }
-            activity.event_bucket_full_at =
-                activity.event_bucket_full_at.saturating_add_signed(millis.saturating_mul(1_000));
-            activity.typing_bucket_full_at =
-                activity.typing_bucket_full_at.saturating_add_signed(millis.saturating_mul(1_000));
+            activity.event_bucket_full_us =
+                activity.event_bucket_full_us.saturating_add_signed(millis.saturating_mul(1_000));
+            activity.typing_bucket_full_us =
+                activity.typing_bucket_full_us.saturating_add_signed(millis.saturating_mul(1_000));
             activity.typing_indicator =
-                activity.typing_indicator.map(|(before, until)| (before, until.shifted(millis)));
+                activity.typing_indicator.map(|(audience, until)| (audience, until.shifted(millis)));
         }
     }
 
@@ -119,21 +121,21 @@ impl Presence {
     /// A stream of the party opened.
     pub fn on_connected(&mut self, party: PartyId, now: Time) {
         let activity = self.parties.entry(party).or_default();
-        activity.seen = now;
+        activity.seen_at = now;
         activity.streams = activity.streams.saturating_add(1);
     }
 
     /// A stream of the party closed.
     pub fn on_disconnected(&mut self, party: PartyId, now: Time) {
         let activity = self.parties.entry(party).or_default();
-        activity.seen = now;
+        activity.seen_at = now;
         activity.streams = activity.streams.saturating_sub(1);
     }
 
     /// The party sent a request.
     pub fn on_request(&mut self, party: PartyId, now: Time) {
         let activity = self.parties.entry(party).or_default();
-        activity.seen = activity.seen.max(now);
+        activity.seen_at = activity.seen_at.max(now);
     }
 
     /// The party read a page. A polling client counts as present between its polls.
@@ -172,7 +174,7 @@ impl Presence {
         activity.last_sent_seq = activity.last_sent_seq.max(seq);
     }
 
-    pub(crate) fn last_handed(&self, party: PartyId) -> Seq {
+    pub(crate) fn last_sent_seq(&self, party: PartyId) -> Seq {
         self.parties.get(&party).map_or(Seq(0), |activity| activity.last_sent_seq)
     }
 
@@ -183,13 +185,13 @@ impl Presence {
 
     /// Records typing indicators for clients that poll. A message ends its sender's typing.
     pub fn track_typing(&mut self, decision: &Decision, now: Time) {
-        for typing in &decision.ephemeral {
+        for typing in &decision.typing_signals {
             let until = now.plus(limits::TYPING_TTL_MS);
             let activity = self.parties.entry(typing.party).or_default();
             activity.typing_indicator = typing.is_typing.then_some((typing.audience, until));
         }
         for draft in &decision.drafts {
-            if let (Actor::Party(party), EventKind::Message { .. }) = (&draft.by, &draft.what)
+            if let (Actor::Party(party), EventKind::Message { .. }) = (&draft.by, &draft.kind)
                 && let Some(activity) = self.parties.get_mut(party)
             {
                 activity.typing_indicator = None;
@@ -200,23 +202,23 @@ impl Presence {
     /// Who may see that the party is typing; `None` if it is not.
     #[must_use]
     pub fn typing_audience(&self, party: PartyId, now: Time) -> Option<Audience> {
-        let (before, until) = self.parties.get(&party)?.typing_indicator?;
-        (until > now).then_some(before)
+        let (audience, until) = self.parties.get(&party)?.typing_indicator?;
+        (until > now).then_some(audience)
     }
 
     /// When the party's absence began; `None` while it has a stream. `since` is when it joined.
     pub(crate) fn disconnected_since(&self, party: PartyId, since: Time) -> Option<Time> {
-        let start = self.opened.max(since);
+        let start = self.started_at.max(since);
         match self.parties.get(&party) {
             Some(activity) if activity.streams > 0 => None,
-            Some(activity) => Some(start.max(activity.seen)),
+            Some(activity) => Some(start.max(activity.seen_at)),
             None => Some(start),
         }
     }
 
     /// Whether the party has been seen since it was marked away at `away`.
     pub fn has_returned(&self, party: PartyId, away: Time) -> bool {
-        self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.seen > away)
+        self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.seen_at > away)
     }
 
     pub(crate) fn consume_rate_limit(
@@ -231,8 +233,8 @@ impl Presence {
         }
         let activity = self.parties.entry(party).or_default();
         let full = match bucket {
-            RateBucket::Events => &mut activity.event_bucket_full_at,
-            RateBucket::Typing => &mut activity.typing_bucket_full_at,
+            RateBucket::Events => &mut activity.event_bucket_full_us,
+            RateBucket::Typing => &mut activity.typing_bucket_full_us,
         };
         let cost = 1_000_000 / u64::from(rate.events_per_second);
         let micros = now.0.saturating_mul(1_000);
@@ -248,7 +250,7 @@ impl Presence {
     pub(crate) fn drop_left_parties(&mut self, session: &Session) {
         if self.parties.len() > session.present.len() + limits::PARTIES_MAX {
             self.parties.retain(|party, it| {
-                it.streams > 0 || it.background_streams > 0 || session.find(*party).is_some()
+                it.streams > 0 || it.background_streams > 0 || session.present_party(*party).is_some()
             });
         }
     }

@@ -38,7 +38,7 @@ impl Session {
     pub(super) fn reply_target_ms(&self, rules: &DecisionContext<'_>) -> u64 {
         let queue = self.last_queue().unwrap_or(&rules.service.queue);
         let channel = self.channel().map(|channel| channel.name.as_str());
-        rules.center.reply_target(
+        rules.center.reply_target_ms(
             rules.service,
             channel,
             Some(queue),
@@ -53,8 +53,8 @@ impl Session {
         }
         let center = rules.center;
         let channel = self.channel().map(|channel| channel.name.as_str());
-        let default_target = center.reply_target(rules.service, channel, None, &[]);
-        let of_queue = self.line.queue_entry.as_ref().map_or(0, |place| place.priority);
+        let default_target = center.reply_target_ms(rules.service, channel, None, &[]);
+        let of_queue = self.routing.queue_entry.as_ref().map_or(0, |entry| entry.priority);
         let of_tag = self.highest_tag_priority(center);
         let queue = center.queues.get(self.last_queue().unwrap_or(&rules.service.queue));
         let urgency = Urgency {
@@ -69,16 +69,16 @@ impl Session {
     /// Whether it waits for an offer with another priority than its tags give.
     pub(super) fn has_outdated_priority(&self, rules: &DecisionContext<'_>) -> bool {
         self.phase == Phase::Online
-            && self.line.waiting
-            && self.line.offer.is_none()
+            && self.routing.is_waiting
+            && self.routing.offer.is_none()
             && self.queued_priority().1 != self.highest_tag_priority(rules.center).as_ref()
     }
 
     /// The priority with which it was queued, and the part that a tag gave.
     #[must_use]
     pub fn queued_priority(&self) -> (i32, Option<&TagPriority>) {
-        let of_tag = self.line.requirements.as_ref().and_then(|it| it.tag_priority.as_ref());
-        let of_queue = self.line.queue_entry.as_ref().map_or(0, |place| place.priority);
+        let of_tag = self.routing.requirements.as_ref().and_then(|it| it.tag_priority.as_ref());
+        let of_queue = self.routing.queue_entry.as_ref().map_or(0, |entry| entry.priority);
         (of_queue.saturating_add(of_tag.map_or(0, |it| it.priority)), of_tag)
     }
 }
@@ -86,10 +86,10 @@ impl Session {
 impl DecisionBuilder<'_> {
     /// Queues a waiting conversation again with its current priority. Its wait continues.
     pub(super) fn requeue_with_priority(&mut self) {
-        let Some(place) = self.state.line.queue_entry.clone() else { return };
-        let prefer = self.state.line.requirements.as_ref().and_then(|it| it.prefer.clone());
-        let queued = self.queued_event(place.queue, place.priority, place.since, prefer);
-        self.system(Audience::Staff, queued);
+        let Some(entry) = self.state.routing.queue_entry.clone() else { return };
+        let prefer = self.state.routing.requirements.as_ref().and_then(|it| it.preference.clone());
+        let queued = self.queued_event(entry.queue, entry.priority, entry.since, prefer);
+        self.push_system(Audience::Staff, queued);
     }
 }
 
@@ -116,7 +116,7 @@ mod tests {
             let init = SessionInit { creator: creator.clone(), signed_subject: subject, ..session_init() };
             let unlinked = ContactIdentified::unlinked(session.id(), Seq(0));
             let link = ContactIdentified { verified: true, tags: vec!["vip".into()], ..unlinked };
-            (session.init, session.contact.link) = (Some(init.into()), Some(link.into()));
+            (session.init, session.contact.identification) = (Some(init.into()), Some(link.into()));
             assert_eq!(session.highest_tag_priority(&center).map(|it| it.priority), expected, "{creator:?}");
         }
     }

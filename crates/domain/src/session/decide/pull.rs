@@ -4,7 +4,7 @@
 //! [`Rejection::NeedsCapacity`]; the node that handles it then reserves the capacity and sends it again under
 //! the same id.
 
-use holdfast_base::types::{AgentId, Audience, PartyId, Role, Via};
+use holdfast_base::types::{AgentId, AssignedVia, Audience, PartyId, Role};
 use holdfast_config::center::StaffRole;
 
 use crate::session::decide::{Caller, DecisionBuilder, Privilege};
@@ -18,7 +18,7 @@ use crate::session::{AcceptedOffer, Phase, ReceiptDetail, Rejection};
 struct Handover {
     to: AgentId,
     previous_agent: Option<AgentId>,
-    via: Via,
+    via: AssignedVia,
     /// By how many conversations the new agent's capacity may be exceeded.
     overload_allowance: u32,
 }
@@ -62,25 +62,29 @@ impl DecisionBuilder<'_> {
         &self,
         caller: &Caller<'_>,
         agent: &AgentId,
-        from: Option<&AgentId>,
+        expected_agent: Option<&AgentId>,
     ) -> Result<Handover, Rejection> {
         if self.state.phase == Phase::Offline && !self.state.is_follow_up_queued(self.rules) {
             return Err(Rejection::Closed);
         }
         let is_supervisor =
-            caller.rank == Privilege::Supervisor || self.has_role(agent, StaffRole::Supervisor);
+            caller.privilege == Privilege::Supervisor || self.has_role(agent, StaffRole::Supervisor);
         let allowance = match self.state.assignment() {
-            Some((assigned, _)) if from != Some(assigned) => return Err(Rejection::AlreadyAssigned),
+            Some((assigned, _)) if expected_agent != Some(assigned) => {
+                return Err(Rejection::AlreadyAssigned);
+            }
             Some(_) if is_supervisor => 0,
             Some(_) => return Err(Rejection::NotAllowed),
             None => self.check_pull_source(agent, is_supervisor)?,
         };
         // An agent who started the conversation has it without an assignment.
-        let from = from.filter(|from| is_supervisor && *from != agent && self.state.has_served(from));
+        let expected_agent = expected_agent.filter(|expected_agent| {
+            is_supervisor && *expected_agent != agent && self.state.has_served(expected_agent)
+        });
         Ok(Handover {
             to: agent.clone(),
-            previous_agent: from.cloned(),
-            via: Via::Pull,
+            previous_agent: expected_agent.cloned(),
+            via: AssignedVia::Pull,
             overload_allowance: allowance,
         })
     }
@@ -103,11 +107,11 @@ impl DecisionBuilder<'_> {
         let assigned = self.assignment_for(caller)?.map(|(agent, _)| agent);
         self.state.active_consult(colleague).ok_or(Rejection::UnknownTarget)?;
         let own =
-            caller.agent.filter(|agent| caller.rank == Privilege::Agent && *agent != colleague).cloned();
+            caller.agent.filter(|agent| caller.privilege == Privilege::Agent && *agent != colleague).cloned();
         Ok(Handover {
             to: colleague.clone(),
             previous_agent: assigned.or(own),
-            via: Via::WarmTransfer,
+            via: AssignedVia::WarmTransfer,
             overload_allowance: 0,
         })
     }
@@ -124,23 +128,23 @@ impl DecisionBuilder<'_> {
             return Err(Rejection::NoOffer);
         }
         let leaving = self.state.assignment().map(|(agent, _)| agent.clone()).or(from);
-        if let Some(reservation) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
+        if let Some(reservation) = self.state.routing.offer.as_ref().map(|offer| offer.reservation) {
             self.push(
                 by.clone(),
                 Audience::Staff,
-                EventKind::OfferEnded { reservation, why: OfferEnd::Withdrawn },
+                EventKind::OfferEnded { reservation, reason: OfferEnd::Withdrawn },
             );
         }
-        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.routing.assignment.clone() {
             let why = ConcludeReason::Transferred;
-            self.push(by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
+            self.push(by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, reason: why });
         }
         let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via };
         self.push(by.clone(), Audience::Staff, assigned);
         if self.state.phase == Phase::Online {
             self.join_as_staff(&agent, Audience::All);
         }
-        if via == Via::WarmTransfer {
+        if via == AssignedVia::WarmTransfer {
             // The receipt goes to the agent who transfers.
             self.receipt = ReceiptDetail::None;
         }
@@ -159,7 +163,7 @@ impl DecisionBuilder<'_> {
     /// Gives the agent a party with this audience, in place of one with another.
     pub(in crate::session::decide) fn join_as_staff(&mut self, agent: &AgentId, audience: Audience) {
         let by = Actor::Staff(agent.clone());
-        let here = self.state.party_of(agent).and_then(|party| self.state.find(party));
+        let here = self.state.party_of(agent).and_then(|party| self.state.present_party(party));
         match here.map(|here| (here.party.id, here.party.audience)) {
             Some((party, own)) if own == audience => {
                 self.receipt = ReceiptDetail::Joined { party };

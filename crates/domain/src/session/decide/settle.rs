@@ -32,7 +32,7 @@ pub(super) enum NextChange<'a> {
     Close(CloseReason),
     /// The assigned agent is not present, so their assignment ends.
     EndAssignment(AcceptedOffer),
-    Withdraw,
+    WithdrawOffer,
     Consult(ConsultMove),
     Leave(PartyId),
     /// The configuration now requires another queue or priority.
@@ -52,14 +52,14 @@ pub(super) enum NextChange<'a> {
     /// Too many outgoing messages are waiting for delivery on the channel, so the newest message is recorded
     /// as failed.
     Undeliverable(Box<DeliveryRecorded>),
-    Email(EmailTargetChange),
+    EmailTarget(EmailTargetChange),
 }
 
 impl Session {
     /// The next change that the state requires. If a decision was only partly stored, a session may need
     /// changes even without new input.
-    pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
-        if let Some(next) = self.action_move(rules) {
+    pub(super) fn next_change<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
+        if let Some(next) = self.next_action_move(rules) {
             return Some(NextChange::Action(next));
         }
         let rule = match self.phase {
@@ -78,13 +78,13 @@ impl Session {
             })
             .or_else(|| self.required_deferral(rules).map(NextChange::Defer))
             .or_else(|| self.next_flow_command(rules).filter(|next| !self.waits_for_contact(next, rules)))
-            .or_else(|| self.inbox_move(rules).map(NextChange::Inbox))
+            .or_else(|| self.next_inbox_move(rules).map(NextChange::Inbox))
             .or_else(|| self.has_outdated_priority(rules).then_some(NextChange::Reprioritize))
             .or_else(|| {
                 let is_outdated = self.completion()?.is_interrupted || self.check_may_close(None).is_err();
                 is_outdated.then_some(NextChange::CancelCompletion)
             })
-            .or_else(|| self.email_move(rules).map(NextChange::Email))
+            .or_else(|| self.next_email_target_change(rules).map(NextChange::EmailTarget))
     }
 
     fn open_chat_change<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
@@ -101,7 +101,7 @@ impl Session {
         }
         // End the assignment of an agent who is no longer in the chat, so that the customer is not stranded.
         let is_lost = |work: &&AcceptedOffer| self.has_customer() && self.party_of(&work.agent).is_none();
-        let lost = self.line.work.as_ref().filter(is_lost);
+        let lost = self.routing.assignment.as_ref().filter(is_lost);
         if lost.is_some() && self.is_unused_reopening() {
             return Some(NextChange::Close(CloseReason::NoPartiesLeft));
         }
@@ -114,21 +114,24 @@ impl Session {
     /// customer gets the priority of the queue in which they belong. The customer is not moved while an offer
     /// to an agent is open.
     fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
-        let place =
-            self.line.queue_entry.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none())?;
+        let entry = self
+            .routing
+            .queue_entry
+            .as_ref()
+            .filter(|_| self.routing.is_waiting && self.routing.offer.is_none())?;
         // A flow keeps the queue of its step, unless a rule has replaced it.
         if self.flow_position(rules).is_some()
-            && (self.line.is_transferred
-                || self.routed_queue(self.requested_queue(&place.queue, rules), rules) == place.queue)
+            && (self.routing.is_transferred
+                || self.routed_queue(self.requested_queue(&entry.queue, rules), rules) == entry.queue)
         {
             return None;
         }
         let queues = &rules.center.queues;
-        let is_sent = self.line.is_transferred && queues.contains_key(&place.queue);
-        let queue = if is_sent { &place.queue } else { self.routed_queue(&rules.service.queue, rules) };
+        let is_sent = self.routing.is_transferred && queues.contains_key(&entry.queue);
+        let queue = if is_sent { &entry.queue } else { self.routed_queue(&rules.service.queue, rules) };
         let priority = queues.get(queue)?.priority;
         let is_right =
-            place.queue == queue && place.priority == priority && self.has_current_requirements(queue, rules);
+            entry.queue == queue && entry.priority == priority && self.has_current_requirements(queue, rules);
         (!is_right).then(|| NextChange::Requeue { queue: queue.to_owned(), priority })
     }
 
@@ -148,12 +151,12 @@ impl Session {
     }
 
     fn closed_chat_change<'a>(&self, rules: &DecisionContext<'_>) -> Option<NextChange<'a>> {
-        if self.line.offer.is_some() && !self.is_in_follow_up_step(rules) {
-            return Some(NextChange::Withdraw);
+        if self.routing.offer.is_some() && !self.is_in_follow_up_step(rules) {
+            return Some(NextChange::WithdrawOffer);
         }
         // A bot account has nothing to wrap up, so end its assignment at once to free its capacity.
         let is_bots = |work: &&AcceptedOffer| rules.is_bot(&work.agent) && !self.is_in_follow_up_step(rules);
-        if let Some(work) = self.line.work.as_ref().filter(is_bots) {
+        if let Some(work) = self.routing.assignment.as_ref().filter(is_bots) {
             return Some(NextChange::EndAssignment(work.clone()));
         }
         // All parties leave. The exception is an unfinished custom flow, because the flow may still send
@@ -166,8 +169,8 @@ impl Session {
 
     /// Whether the session's current queue or its service's queue still exists.
     pub(super) fn has_configured_queue(&self, rules: &DecisionContext<'_>) -> bool {
-        let place = self.line.queue_entry.as_ref().map(|place| &place.queue);
-        place.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
+        let entry = self.routing.queue_entry.as_ref().map(|entry| &entry.queue);
+        entry.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
     }
 
     pub(super) fn next_flow_command<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
@@ -176,10 +179,11 @@ impl Session {
         }
         if let Some(position) = self.flow_position(rules) {
             let closing = || {
-                let is_queued =
-                    self.phase == Phase::Online && self.line.waiting && !self.has_serving_party_except(None);
+                let is_queued = self.phase == Phase::Online
+                    && self.routing.is_waiting
+                    && !self.has_serving_party_except(None);
                 is_queued
-                    .then(|| flow::after_hours_command(self.facts(rules), &self.flow_environment(rules)))
+                    .then(|| flow::after_hours_command(self.flow_facts(rules), &self.flow_environment(rules)))
                     .flatten()
             };
             return self
@@ -191,14 +195,16 @@ impl Session {
             return Some(NextChange::CustomFlow(custom_flow::FlowMove::Advance));
         }
         let at = self.flow.as_ref().map(|at| match at.custom_step {
-            None => {
-                flow::Position { step: &at.step, is_in_step: at.begun, has_sent_message: at.has_sent_message }
-            }
+            None => flow::Position {
+                step: &at.step,
+                is_in_step: at.is_in_step,
+                has_sent_message: at.has_sent_message,
+            },
             // The step was removed from the configuration. Continue after the greeting of the built-in flow,
             // so that the customer is not stranded.
             Some(_) => flow::Position { step: "greet", is_in_step: false, has_sent_message: false },
         });
-        flow::next(at, self.facts(rules), &self.flow_environment(rules)).map(NextChange::Flow)
+        flow::next(at, self.flow_facts(rules), &self.flow_environment(rules)).map(NextChange::Flow)
     }
 
     /// The state of the service and of the queue that the conversation is heading for. With a custom flow,
@@ -231,30 +237,30 @@ impl DecisionBuilder<'_> {
     pub(super) fn settle(&mut self) {
         while self.drafts.len() < limits::DECISION_EVENTS_MAX {
             self.dismiss_machine_mail();
-            let Some(next) = self.state.next_move(self.rules) else { return };
+            let Some(next) = self.state.next_change(self.rules) else { return };
             match next {
                 NextChange::Action(next) => self.move_action(next),
-                NextChange::Close(why) => {
-                    self.system(Audience::All, EventKind::Closed { why, verdict: None })
+                NextChange::Close(reason) => {
+                    self.push_system(Audience::All, EventKind::Closed { reason, verdict: None })
                 }
                 NextChange::EndAssignment(AcceptedOffer { reservation, agent }) => {
-                    let why = ConcludeReason::AgentLeft;
-                    self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
+                    let reason = ConcludeReason::AgentLeft;
+                    self.push_system(Audience::Staff, EventKind::Concluded { reservation, agent, reason });
                 }
-                NextChange::Withdraw => self.withdraw_offer(OfferEnd::Withdrawn),
+                NextChange::WithdrawOffer => self.withdraw_offer(OfferEnd::Withdrawn),
                 NextChange::Consult(next) => self.move_consult(next),
                 NextChange::Leave(party) => self.remove_after_close(party),
                 NextChange::Requeue { queue, priority } => self.enqueue_keeping_wait(queue, priority),
                 NextChange::Reprioritize => self.requeue_with_priority(),
                 NextChange::MonitoringChanged(is_watched) => self.record_monitoring(is_watched),
-                NextChange::Flow(command) => self.perform(command),
+                NextChange::Flow(command) => self.run_command(command),
                 NextChange::CustomFlow(next) => self.perform_move(next),
                 NextChange::Wake(next) => self.perform_wake(next),
                 NextChange::Inbox(next) => self.move_inbox(next),
                 NextChange::CancelCompletion => self.cancel_completion(Actor::System),
-                NextChange::Defer(why) => self.defer_reply(why),
+                NextChange::Defer(reason) => self.defer_reply(reason),
                 NextChange::Undeliverable(record) => self.record_delivery(*record, None),
-                NextChange::Email(next) => self.move_email(next),
+                NextChange::EmailTarget(next) => self.change_email_target(next),
             }
         }
     }
@@ -262,44 +268,48 @@ impl DecisionBuilder<'_> {
     /// Records the start or end of monitoring as userdata, so that participants who join later can see it.
     fn record_monitoring(&mut self, is_watched: bool) {
         let key = MONITORED_KEY.to_owned();
-        let what = if is_watched {
+        let kind = if is_watched {
             EventKind::UserdataChanged { set: BTreeMap::from([(key, "yes".to_owned())]), removed: Vec::new() }
         } else {
             EventKind::UserdataChanged { set: BTreeMap::new(), removed: vec![key] }
         };
-        self.system(Audience::Staff, what);
+        self.push_system(Audience::Staff, kind);
     }
 
     pub(super) fn remove_after_close(&mut self, party: PartyId) {
-        let idle = self.state.closed.is_some_and(|closed| closed.why == CloseReason::Idle);
+        let idle = self.state.closed.is_some_and(|closed| closed.reason == CloseReason::Idle);
         let reason = if idle { LeaveReason::Idle } else { LeaveReason::ChatClosed };
         self.push_party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
-    pub(super) fn perform(&mut self, command: Command<'_>) {
+    pub(super) fn run_command(&mut self, command: Command<'_>) {
         match command {
-            Command::EnterStep(step) => self.at_step(step.to_owned(), StepState::BuiltInEntered),
+            Command::EnterStep(step) => self.push_staff_step(step.to_owned(), StepState::BuiltInEntered),
             Command::LeaveStep(result) => {
                 let step = self.state.flow.as_ref().map(|at| at.step.clone()).unwrap_or_default();
-                self.at_step(step, StepState::Done(result.to_owned()));
+                self.push_staff_step(step, StepState::Done(result.to_owned()));
             }
             Command::SendText(text) => {
                 // If the greeting renders as an empty text, nothing is sent. End the step in that case.
                 // Otherwise the flow would retry the greeting forever.
                 if !self.send_service_text(text) && text == ServiceText::Greeting {
-                    self.perform(Command::LeaveStep("greeted"));
+                    self.run_command(Command::LeaveStep("greeted"));
                 }
             }
             Command::PromiseReply => self.promise_reply(),
             Command::Queue { queue, priority } => self.enqueue(queue, priority),
-            Command::CloseChat => {
-                self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None })
-            }
+            Command::CloseChat => self
+                .push_system(Audience::All, EventKind::Closed { reason: CloseReason::Flow, verdict: None }),
             Command::SendAndClose(text) => {
                 self.send_service_text(text);
-                self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
+                self.push_system(
+                    Audience::All,
+                    EventKind::Closed { reason: CloseReason::Flow, verdict: None },
+                );
             }
-            Command::Stop => self.system(Audience::Staff, EventKind::Stopped { why: StopReason::Done }),
+            Command::Stop => {
+                self.push_system(Audience::Staff, EventKind::Stopped { reason: StopReason::Done })
+            }
         }
     }
 
@@ -308,11 +318,11 @@ impl DecisionBuilder<'_> {
         self.send_notice(ServiceText::ClosedReply, &text);
     }
 
-    fn at_step(&mut self, step: String, state: StepState) {
-        self.at_step_for(Audience::Staff, step, state);
+    fn push_staff_step(&mut self, step: String, state: StepState) {
+        self.push_step(Audience::Staff, step, state);
     }
 
-    pub(super) fn at_step_for(&mut self, audience: Audience, step: String, state: StepState) {
+    pub(super) fn push_step(&mut self, audience: Audience, step: String, state: StepState) {
         let by = self.state.flow_party().map_or(Actor::System, Actor::Party);
         self.push(by, audience, EventKind::Step { step, state });
     }
@@ -325,9 +335,9 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    pub(super) fn push_as_flow(&mut self, audience: Audience, what: EventKind) {
+    pub(super) fn push_as_flow(&mut self, audience: Audience, kind: EventKind) {
         let party = self.state.flow_party().unwrap_or_else(|| {
-            let id = PartyId(self.state.next_party);
+            let id = PartyId(self.state.next_party_id);
             let nick = FLOW_NICK.to_owned();
             let party = Party {
                 id,
@@ -337,18 +347,18 @@ impl DecisionBuilder<'_> {
                 audience: Audience::All,
                 invitation_holder: None,
             };
-            self.system(Audience::All, EventKind::Joined(party));
+            self.push_system(Audience::All, EventKind::Joined(party));
             id
         });
         let audience = if self.is_survey_shown_elsewhere() { Audience::Nobody } else { audience };
-        self.push(Actor::Party(party), audience, what);
+        self.push(Actor::Party(party), audience, kind);
     }
 
     /// Puts the customer in `queue`. A customer who has waited before gets their previous queue and priority
     /// instead.
     fn enqueue(&mut self, queue: &str, priority: i32) {
-        let (queue, priority) = match &self.state.line.queue_entry {
-            Some(place) => (place.queue.clone(), place.priority),
+        let (queue, priority) = match &self.state.routing.queue_entry {
+            Some(entry) => (entry.queue.clone(), entry.priority),
             None => (self.state.routed_queue(queue, self.rules).to_owned(), priority),
         };
         self.enqueue_keeping_wait(queue, priority);
@@ -357,10 +367,10 @@ impl DecisionBuilder<'_> {
     /// Puts the customer in `queue`. The customer keeps their original wait start time, even after moving
     /// from another queue.
     pub(super) fn enqueue_keeping_wait(&mut self, queue: String, priority: i32) {
-        let since = self.state.line.queue_entry.as_ref().map_or(self.now, |place| place.since);
+        let since = self.state.routing.queue_entry.as_ref().map_or(self.now, |entry| entry.since);
         let prefer = self.state.return_preference().or_else(|| self.state.returning_preference(self.rules));
         let queued = self.queued_event(queue, priority, since, prefer);
-        self.system(Audience::All, queued);
+        self.push_system(Audience::All, queued);
     }
 }
 
@@ -369,21 +379,21 @@ impl Session {
         self.present.iter().find(|here| here.party.role == Role::Flow).map(|here| here.party.id)
     }
 
-    fn facts(&self, rules: &DecisionContext<'_>) -> flow::Facts {
+    fn flow_facts(&self, rules: &DecisionContext<'_>) -> flow::Facts {
         let sent_at = self.flow.as_ref().map_or(Time(0), |at| at.last_sent_at);
         flow::Facts {
             is_chat_open: self.phase == Phase::Online,
             has_customer: self.has_customer(),
-            is_queued: self.line.waiting,
-            has_open_offer: self.line.offer.is_some(),
+            is_queued: self.routing.is_waiting,
+            has_open_offer: self.routing.offer.is_some(),
             was_notified: sent_at.plus(limits::CLOSING_NOTICE_GAP_MS) >= rules.hours_ended_at
                 || self.was_woken_by_due_time(),
-            was_queued: self.line.queue_entry.is_some(),
+            was_queued: self.routing.queue_entry.is_some(),
             has_visible_agent: self.has_serving_party_except(None),
-            is_assigned: self.line.work.is_some(),
+            is_assigned: self.routing.assignment.is_some(),
             is_reply_promised: self.deferral().is_some(),
             awaits_message: self.needs_message_to_queue(),
-            can_stop: self.line.outbox.is_empty()
+            can_stop: self.routing.outbox.is_empty()
                 && (self.phase == Phase::Online || self.open_action().is_none())
                 && (self.phase == Phase::Online || !self.awaits_deliveries())
                 && (self.phase == Phase::Online || self.stop_delayed_until(rules).is_none())

@@ -11,9 +11,12 @@ impl Session {
     /// Rejects a change that names an unknown tag, or that both adds and removes one.
     pub(crate) fn check_tags(&self, change: &TagChange, center: &Center) -> Result<(), Rejection> {
         if change.add.iter().any(|tag| change.remove.contains(tag)) {
-            return Err(Rejection::Malformed { field: "tag", wants: "cannot be both added and removed" });
+            return Err(Rejection::Malformed {
+                field: "tag",
+                requirement: "cannot be both added and removed",
+            });
         }
-        let is_known = |tag: &String| self.is_known_tag(tag, change.of, center);
+        let is_known = |tag: &String| self.is_known_tag(tag, change.scope, center);
         if change.add.iter().chain(&change.remove).all(is_known) { Ok(()) } else { Err(Rejection::NoTag) }
     }
 
@@ -26,10 +29,10 @@ impl Session {
     /// The part of a change that has an effect, and how many tags it may add. A contact's tags can change
     /// elsewhere, so the contact directory decides that for them.
     fn effective_tag_change(&self, change: &TagChange, center: &Center) -> (TagChange, usize) {
-        let is_contact = change.of == TagScope::Contact;
+        let is_contact = change.scope == TagScope::Contact;
         let select = |tags: &[String], is_set: bool| {
             let mut selected = Vec::new();
-            for tag in tags.iter().filter(|tag| self.is_known_tag(tag, change.of, center)) {
+            for tag in tags.iter().filter(|tag| self.is_known_tag(tag, change.scope, center)) {
                 if (is_contact || self.tags.names.contains(tag) == is_set) && !selected.contains(tag) {
                     selected.push(tag.clone());
                 }
@@ -39,14 +42,16 @@ impl Session {
         let add = select(&change.add, false);
         let remove = select(&change.remove, true);
         let kept = if is_contact { 0 } else { self.tags.names.len() - remove.len() };
-        (TagChange { of: change.of, add, remove }, TAGS_MAX.saturating_sub(kept))
+        (TagChange { scope: change.scope, add, remove }, TAGS_MAX.saturating_sub(kept))
     }
 }
 
 impl DecisionBuilder<'_> {
     /// Staff and API keys tag the conversation here, and its contact through the contact directory.
     pub(crate) fn change_tags(&mut self, caller: &Caller<'_>, change: &TagChange) -> Result<(), Rejection> {
-        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) || change.of == TagScope::Contact {
+        if matches!(caller.privilege, Privilege::Customer | Privilege::Bot)
+            || change.scope == TagScope::Contact
+        {
             return Err(Rejection::NotAllowed);
         }
         self.state.check_may_edit(caller)?;
@@ -63,8 +68,8 @@ impl DecisionBuilder<'_> {
     /// beyond the limit are dropped, and a contact is tagged only for a verified customer.
     pub(crate) fn tag_automatically(&mut self, by: Actor, change: &TagChange) {
         let is_verified =
-            self.state.contact.link.as_ref().is_some_and(|link| link.disclosed_data().is_some());
-        if change.of == TagScope::Contact && !is_verified {
+            self.state.contact.identification.as_ref().is_some_and(|link| link.disclosed_data().is_some());
+        if change.scope == TagScope::Contact && !is_verified {
             return;
         }
         let (mut change, room) = self.state.effective_tag_change(change, self.rules.center);

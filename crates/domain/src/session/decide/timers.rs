@@ -22,9 +22,9 @@ const TYPING_DEFERRAL_MAX: (u64, u64) = (5, 600_000);
 enum Timer {
     /// With the last event that the party was handed.
     Away(PartyId, Seq),
-    Back(PartyId),
+    Returned(PartyId),
     Absent(PartyId),
-    OfferLapse,
+    OfferTimeout,
     /// The wait has become so long that a message is taken.
     SlowWait,
     /// The customer has ignored the flow's question or bot at this step, and their message goes to the queue.
@@ -58,7 +58,7 @@ impl Session {
     /// as after a torn decision. Call it again after every change of the state or of `presence`.
     #[must_use]
     pub fn next_wake(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<Time> {
-        self.earliest(presence, rules).map(|(at, _)| at)
+        self.earliest_timer(presence, rules).map(|(at, _)| at)
     }
 
     /// The earliest deadline that counts from when a party was last seen.
@@ -74,8 +74,8 @@ impl Session {
     /// then.
     #[must_use]
     pub fn has_only_idle_timer(&self, rules: &DecisionContext<'_>) -> bool {
-        let times = self.line.waiting || self.line.offer.is_some() || self.idle_close_at.is_some();
-        let all_here = self.present.iter().all(|here| here.away.is_none());
+        let times = self.routing.is_waiting || self.routing.offer.is_some() || self.idle_close_at.is_some();
+        let all_here = self.present.iter().all(|here| here.away_since.is_none());
         let flows = self.flow.as_ref().is_some_and(|at| at.custom_step.is_some());
         let due = self.park_due_at().or_else(|| self.consult_due()).or_else(|| self.reply_due(rules));
         self.phase == Phase::Online
@@ -93,7 +93,8 @@ impl Session {
         presence.drop_left_parties(self);
         let mut builder = DecisionBuilder::new(self, rules, now);
         builder.settle();
-        while let Some((_, due)) = builder.state.earliest(presence, rules).filter(|(at, _)| *at <= now) {
+        while let Some((_, due)) = builder.state.earliest_timer(presence, rules).filter(|(at, _)| *at <= now)
+        {
             if builder.drafts.len() >= limits::DECISION_EVENTS_MAX {
                 break;
             }
@@ -107,37 +108,37 @@ impl Session {
         builder.finish()
     }
 
-    fn earliest(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<(Time, Timer)> {
+    fn earliest_timer(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<(Time, Timer)> {
         let mut first: Option<(Time, Timer)> = None;
-        let mut each = |at: Time, due: Timer| {
+        let mut add = |at: Time, due: Timer| {
             if first.is_none_or(|(before, _)| at < before) {
                 first = Some((at, due));
             }
         };
-        if self.next_move(rules).is_some() {
-            each(self.last_at, Timer::TornDecision);
+        if self.next_change(rules).is_some() {
+            add(self.last_event_at, Timer::TornDecision);
         }
         if let Some(at) = self.action_deadline() {
-            each(at, Timer::ActionTimeout);
+            add(at, Timer::ActionTimeout);
         }
         match self.phase {
             Phase::NotCreated | Phase::Stopped => {}
             Phase::Online => {
-                self.present.iter().for_each(|here| self.presence_deadline(here, presence, rules, &mut each));
+                self.present.iter().for_each(|here| self.presence_deadline(here, presence, rules, &mut add));
                 if let Some((at, next)) = self.inbox_deadline(rules) {
-                    each(at, Timer::Inbox(next));
+                    add(at, Timer::Inbox(next));
                 }
                 if let Some(completion) = self.completion() {
-                    each(completion.plan.closes_at, Timer::UndoExpired);
+                    add(completion.plan.closes_at, Timer::UndoExpired);
                 }
                 match (self.park_due_at(), self.inbox()) {
-                    (Some(at), _) => each(at, Timer::Park),
+                    (Some(at), _) => add(at, Timer::Park),
                     (None, Some(inbox)) if inbox.wait.is_some() || self.completion().is_some() => {}
-                    (None, Some(_)) => self.idle_deadlines(presence, rules, &mut each),
-                    (None, None) => self.online_deadlines(presence, rules, &mut each),
+                    (None, Some(_)) => self.idle_deadlines(presence, rules, &mut add),
+                    (None, None) => self.online_deadlines(presence, rules, &mut add),
                 }
             }
-            Phase::Offline => self.offline_deadlines(rules, &mut each),
+            Phase::Offline => self.offline_deadlines(rules, &mut add),
         }
         first
     }
@@ -147,7 +148,7 @@ impl Session {
         here: &PresentParty,
         presence: &Presence,
         rules: &DecisionContext<'_>,
-        each: &mut impl FnMut(Time, Timer),
+        add: &mut impl FnMut(Time, Timer),
     ) {
         let timers = &rules.service.timers;
         let party = here.party.id;
@@ -162,16 +163,16 @@ impl Session {
         // A page view is no return, except for a customer who would otherwise be dropped.
         let is_held =
             |away| presence.background_until(party) > away && !self.stays_while_away(here, rules.service);
-        if here.away.is_some_and(|away| presence.has_returned(party, away) || is_held(away)) {
-            each(self.last_at, Timer::Back(party));
+        if here.away_since.is_some_and(|away| presence.has_returned(party, away) || is_held(away)) {
+            add(self.last_event_at, Timer::Returned(party));
             return;
         }
-        let Some(quiet) = self.absent_since(here, presence) else { return };
+        let Some(absent_since) = self.absent_since(here, presence) else { return };
         if here.is_bot_agent() {
             // A bot gets no grace period as away.
-            each(quiet.plus(timers.absent_after), Timer::Absent(party));
-        } else if here.away.is_none() {
-            each(quiet.plus(timers.absent_after), Timer::Away(party, presence.last_handed(party)));
+            add(absent_since.plus(timers.absent_after), Timer::Absent(party));
+        } else if here.away_since.is_none() {
+            add(absent_since.plus(timers.absent_after), Timer::Away(party, presence.last_sent_seq(party)));
         } else if !self.stays_while_away(here, rules.service) {
             let due = if here.party.role != Role::Customer {
                 Timer::Absent(party)
@@ -180,7 +181,7 @@ impl Session {
             } else {
                 self.blocking_step(rules).map_or(Timer::Absent(party), Timer::StepIgnored)
             };
-            each(quiet.plus(timers.leave_after), due);
+            add(absent_since.plus(timers.leave_after), due);
         }
     }
 
@@ -188,53 +189,53 @@ impl Session {
         &self,
         presence: &Presence,
         rules: &DecisionContext<'_>,
-        each: &mut impl FnMut(Time, Timer),
+        add: &mut impl FnMut(Time, Timer),
     ) {
         let timers = &rules.service.timers;
-        if let Some(offer) = &self.line.offer {
-            each(offer.deadline, Timer::OfferLapse);
+        if let Some(offer) = &self.routing.offer {
+            add(offer.deadline, Timer::OfferTimeout);
         }
         // Before the other deadlines of the wait, because the first of two equal ones fires.
         if let Some(at) = self.slow_wait_at(rules) {
-            each(at, Timer::SlowWait);
+            add(at, Timer::SlowWait);
         }
-        if let Some(place) = self.blocking_step(rules)
+        if let Some(step_index) = self.blocking_step(rules)
             && let Some(own) = self.flow.as_ref().and_then(|at| at.custom_step.as_ref())
         {
-            each(
-                own.since.max(self.last_activity_at).plus(timers.leave_message_after),
-                Timer::StepIgnored(place),
+            add(
+                own.entered_at.max(self.last_activity_at).plus(timers.leave_message_after),
+                Timer::StepIgnored(step_index),
             );
         }
         let step = self.step_deadline(rules);
         if let Some((at, result)) = step {
-            each(at, Timer::StepTimeout(result));
+            add(at, Timer::StepTimeout(result));
         }
         if let Some(at) = self.bot_deadline(rules) {
-            each(at, Timer::BotTimeout);
+            add(at, Timer::BotTimeout);
         }
         if let Some(at) = self.contact_wait_deadline(rules) {
-            each(at, Timer::ContactTimeout);
+            add(at, Timer::ContactTimeout);
         }
         if let Some(at) = self.announcement_due_at(rules) {
-            each(at, Timer::QueueAnnouncement);
+            add(at, Timer::QueueAnnouncement);
         }
         if let Some(at) = self.consult_due() {
-            each(at, Timer::Consult);
+            add(at, Timer::Consult);
         }
         if let Some(at) = self.reply_due(rules) {
-            each(at, Timer::Reply);
+            add(at, Timer::Reply);
         }
         if self.awaits_customer() {
-            each(self.created_at.plus(timers.longest_wait), Timer::Invitation);
-        } else if self.line.waiting && !self.has_serving_party_except(None) {
+            add(self.created_at.plus(timers.longest_wait), Timer::Invitation);
+        } else if self.routing.is_waiting && !self.has_serving_party_except(None) {
             // A queued customer is not idle. An open offer may expire first.
-            let may_end = self.line.offer.is_none() && step.is_none();
+            let may_end = self.routing.offer.is_none() && step.is_none();
             if let Some(at) = self.wait_ends_at(None, rules).filter(|_| may_end) {
-                each(at, Timer::LongestWait);
+                add(at, Timer::LongestWait);
             }
         } else if !self.waits_for_person(rules) {
-            self.idle_deadlines(presence, rules, each);
+            self.idle_deadlines(presence, rules, add);
         }
     }
 
@@ -260,8 +261,8 @@ impl Session {
                 (timers.idle_alert_after, timers.idle_close_after)
             };
         (
-            self.idle_times.alert_after.unwrap_or(alert_after),
-            self.idle_times.close_after.unwrap_or(close_after),
+            self.idle_times.alert_after_ms.unwrap_or(alert_after),
+            self.idle_times.close_after_ms.unwrap_or(close_after),
         )
     }
 
@@ -269,55 +270,59 @@ impl Session {
         &self,
         presence: &Presence,
         rules: &DecisionContext<'_>,
-        each: &mut impl FnMut(Time, Timer),
+        add: &mut impl FnMut(Time, Timer),
     ) {
         let timers = &rules.service.timers;
         let (alert_after, close_after) = self.idle_times(rules);
         let grace = close_after.clamp(TYPING_GRACE_RANGE_MS.0, TYPING_GRACE_RANGE_MS.1);
-        let (times, most) = TYPING_DEFERRAL_MAX;
-        let most = alert_after.saturating_add(close_after).saturating_mul(times).min(most);
+        let (times, max_deferral_ms) = TYPING_DEFERRAL_MAX;
+        let max_deferral_ms =
+            alert_after.saturating_add(close_after).saturating_mul(times).min(max_deferral_ms);
         // Typing that ended in a message is over.
         let typing_until =
             presence.typed_at.filter(|at| *at > self.last_activity_at).map(|at| at.plus(grace));
-        let mut each =
-            |at: Time, due| each(typing_until.map_or(at, |until| until.clamp(at, at.plus(most))), due);
+        let mut add = |at: Time, due| {
+            add(typing_until.map_or(at, |until| until.clamp(at, at.plus(max_deferral_ms))), due)
+        };
         match self.idle_close_at {
             None if alert_after == Timers::OFF => {}
             None => {
-                each(self.idle_alert_time(self.last_activity_at.plus(alert_after), rules), Timer::IdleAlert)
+                add(self.idle_alert_time(self.last_activity_at.plus(alert_after), rules), Timer::IdleAlert)
             }
             Some(closes) if timers.idle_alert2_after.is_some() && !self.idle_times.has_alerted_twice => {
-                each(Time(closes.0.saturating_sub(close_after)), Timer::IdleAlert);
+                add(Time(closes.0.saturating_sub(close_after)), Timer::IdleAlert);
             }
-            Some(closes) => each(closes, Timer::IdleClose),
+            Some(closes) => add(closes, Timer::IdleClose),
         }
     }
 
-    fn offline_deadlines(&self, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Timer)) {
+    fn offline_deadlines(&self, rules: &DecisionContext<'_>, add: &mut impl FnMut(Time, Timer)) {
         let timers = &rules.service.timers;
         let closed = self.closed.map_or(self.created_at, |closed| closed.at);
-        let grace = if self.line.work.is_none() && !self.line.outbox.is_empty() {
+        let grace = if self.routing.assignment.is_none() && !self.routing.outbox.is_empty() {
             limits::SESSION_STOP_GRACE_MS
         } else {
             0
         };
-        if self.line.work.is_some() {
+        if self.routing.assignment.is_some() {
             // Follow-up work counts from its assignment.
             let since = if self.is_follow_up_queued(rules) { self.last_activity_at } else { closed };
-            each(since.plus(timers.wrap_up_max), Timer::WrapUp);
+            add(since.plus(timers.wrap_up_max), Timer::WrapUp);
         }
         // A deadline must cause an event, or it would fire forever.
-        let causes_move = |at: &Time| Self { last_at: *at, ..self.clone() }.next_move(rules).is_some();
+        let causes_move =
+            |at: &Time| Self { last_event_at: *at, ..self.clone() }.next_change(rules).is_some();
         if let Some(at) = self.stop_delayed_until(rules).filter(causes_move) {
-            each(at, Timer::ReceiptsTimeout);
+            add(at, Timer::ReceiptsTimeout);
         }
         if let Some((at, result)) = self.step_deadline(rules) {
-            each(at, Timer::StepTimeout(result));
+            add(at, Timer::StepTimeout(result));
         }
-        let is_awaiting = self.open_action().is_some() || self.line.work.is_none() && self.awaits_directory();
+        let is_awaiting =
+            self.open_action().is_some() || self.routing.assignment.is_none() && self.awaits_directory();
         if !self.is_in_follow_up_step(rules) && !is_awaiting {
             let survey = self.long_survey_wait_ms(rules).unwrap_or(0);
-            each(
+            add(
                 closed.max(self.last_activity_at).plus(survey).plus(timers.post_max).plus(grace),
                 Timer::PostMax,
             );
@@ -328,30 +333,31 @@ impl Session {
 impl DecisionBuilder<'_> {
     fn fire(&mut self, due: Timer) {
         match due {
-            Timer::Away(party, handed) => self.mark_away(party, handed),
-            Timer::Back(party) => self.push_party_event(party, EventKind::Returned(party)),
+            Timer::Away(party, last_sent_seq) => self.mark_away(party, last_sent_seq),
+            Timer::Returned(party) => self.push_party_event(party, EventKind::Returned(party)),
             Timer::Absent(party) => {
                 let reason = LeaveReason::Absent;
                 let then = AfterLeave::Keep;
                 self.push_party_event(party, EventKind::Left { party, reason, then });
             }
-            Timer::OfferLapse => self.withdraw_offer(OfferEnd::TimedOut),
+            Timer::OfferTimeout => self.withdraw_offer(OfferEnd::TimedOut),
             Timer::SlowWait => self.defer_slow_wait(),
-            Timer::StepIgnored(place) => self.queue_past_question(place),
+            Timer::StepIgnored(step_index) => self.queue_past_question(step_index),
             Timer::LongestWait => {
                 self.send_service_text(ServiceText::Waited);
-                self.system(
+                self.push_system(
                     Audience::All,
-                    EventKind::Closed { why: CloseReason::LongestWait, verdict: None },
+                    EventKind::Closed { reason: CloseReason::LongestWait, verdict: None },
                 );
             }
-            Timer::Invitation => {
-                self.system(Audience::All, EventKind::Closed { why: CloseReason::LongestWait, verdict: None })
-            }
+            Timer::Invitation => self.push_system(
+                Audience::All,
+                EventKind::Closed { reason: CloseReason::LongestWait, verdict: None },
+            ),
             Timer::IdleAlert => {
                 // People ignore automatic email, and still expect an answer.
-                if let Some(place) = self.state.ignored_email_step(self.rules) {
-                    return self.perform_move(FlowMove::HandOver(place));
+                if let Some(step_index) = self.state.ignored_email_step(self.rules) {
+                    return self.perform_move(FlowMove::HandOver(step_index));
                 }
                 let timers = &self.rules.service.timers;
                 let second = timers.idle_alert2_after.filter(|_| self.state.idle_close_at.is_none());
@@ -361,17 +367,16 @@ impl DecisionBuilder<'_> {
                     self.state.idle_close_at.is_none().then(|| self.state.last_activity_at.plus(alert_after));
                 let closes_at =
                     self.now.max(planned.unwrap_or_default()).plus(second.unwrap_or(0)).plus(close_after);
-                self.system(Audience::All, EventKind::IdleAlert { closes_at });
+                self.push_system(Audience::All, EventKind::IdleAlert { closes_at });
                 if !self.state.is_on_email() && !self.state.is_unused_reopening() {
                     self.send_service_text(ServiceText::Idle);
                 }
             }
-            Timer::IdleClose => {
-                self.system(Audience::All, EventKind::Closed { why: CloseReason::Idle, verdict: None })
-            }
-            Timer::WrapUp => self.conclude_late(),
+            Timer::IdleClose => self
+                .push_system(Audience::All, EventKind::Closed { reason: CloseReason::Idle, verdict: None }),
+            Timer::WrapUp => self.conclude_on_timeout(),
             Timer::StepTimeout(result) => self.end_step(result),
-            Timer::ReceiptsTimeout => self.state.to_mut().last_at = self.now,
+            Timer::ReceiptsTimeout => self.state.to_mut().last_event_at = self.now,
             Timer::ContactTimeout => self.end_contact_wait(),
             Timer::QueueAnnouncement => self.repeat_queue_announcement(),
             Timer::BotTimeout => self.fail_bot(),
@@ -383,28 +388,28 @@ impl DecisionBuilder<'_> {
             Timer::Reply => self.on_reply_due(),
             // `settle` has done it.
             Timer::TornDecision => {}
-            Timer::PostMax if self.state.line.work.is_some() => self.conclude_late(),
+            Timer::PostMax if self.state.routing.assignment.is_some() => self.conclude_on_timeout(),
             Timer::PostMax => self.stop_at_post_max(),
         }
     }
 
     /// Adds an event about a party, for the audience that may know of that party.
-    pub(super) fn push_party_event(&mut self, party: PartyId, what: EventKind) {
-        let audience = self.state.find(party).map_or(Audience::Staff, |here| here.party.audience);
-        self.system(audience, what);
+    pub(super) fn push_party_event(&mut self, party: PartyId, kind: EventKind) {
+        let audience = self.state.present_party(party).map_or(Audience::Staff, |here| here.party.audience);
+        self.push_system(audience, kind);
     }
 
     pub(super) fn withdraw_offer(&mut self, why: OfferEnd) {
-        if let Some(reservation) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
-            self.system(Audience::Staff, EventKind::OfferEnded { reservation, why });
+        if let Some(reservation) = self.state.routing.offer.as_ref().map(|offer| offer.reservation) {
+            self.push_system(Audience::Staff, EventKind::OfferEnded { reservation, reason: why });
         }
     }
 
-    fn conclude_late(&mut self) {
-        if let Some(work) = self.state.line.work.clone() {
+    fn conclude_on_timeout(&mut self) {
+        if let Some(work) = self.state.routing.assignment.clone() {
             let why = ConcludeReason::TimedOut;
-            let what = EventKind::Concluded { reservation: work.reservation, agent: work.agent, why };
-            self.system(Audience::Staff, what);
+            let kind = EventKind::Concluded { reservation: work.reservation, agent: work.agent, reason: why };
+            self.push_system(Audience::Staff, kind);
             self.requeue_follow_up();
         }
     }

@@ -20,9 +20,9 @@ impl Session {
         let parking = self.paused_parking().filter(|_| self.inbox().is_none())?;
         if parking.stage == ParkStage::Woken {
             parking.alert_until.is_none().then_some(WakeMove::Route)
-        } else if self.line.work.is_some() {
+        } else if self.routing.assignment.is_some() {
             Some(WakeMove::Unpark(UnparkReason::Pull))
-        } else if self.line.waiting || self.has_serving_party_except(None) {
+        } else if self.routing.is_waiting || self.has_serving_party_except(None) {
             Some(WakeMove::Unpark(UnparkReason::Staff))
         } else {
             self.is_due_by_failure().then_some(WakeMove::Unpark(UnparkReason::Due))
@@ -56,7 +56,7 @@ impl Session {
     /// Whether a fast-path decision contains a customer message that wakes this parked conversation.
     pub(in crate::session::decide) fn is_woken_by(&self, decision: &Decision) -> bool {
         self.is_parked()
-            && decision.drafts.iter().any(|draft| self.is_customer_request(&draft.by, &draft.what))
+            && decision.drafts.iter().any(|draft| self.is_customer_request(&draft.by, &draft.kind))
     }
 
     /// Extends the decision on a customer's message with the wake and its consequences.
@@ -67,7 +67,7 @@ impl Session {
         now: Time,
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        for Draft { by, audience, what, .. } in decision.drafts {
+        for Draft { by, audience, kind: what, .. } in decision.drafts {
             builder.push(by, audience, what);
         }
         builder.wake_by_message();
@@ -93,7 +93,7 @@ impl Session {
         let agent = match self.park.current.as_deref() {
             Some(parking) if parking.stage == ParkStage::Queued => None,
             Some(parking) => parking.workbin_agent().or_else(|| self.last_human_agent()),
-            None if self.line.queue_entry.is_some() || self.line.is_transferred => None,
+            None if self.routing.queue_entry.is_some() || self.routing.is_transferred => None,
             None => previous.as_ref(),
         }?;
         let duration = rules.service.asynchronous.wake_prefer_for;
@@ -105,7 +105,7 @@ impl Session {
 impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn perform_wake(&mut self, next: WakeMove) {
         match next {
-            WakeMove::Unpark(why) => self.unpark(&Actor::System, why),
+            WakeMove::Unpark(reason) => self.unpark(&Actor::System, reason),
             WakeMove::Route => self.route_woken(),
         }
     }
@@ -120,16 +120,20 @@ impl DecisionBuilder<'_> {
             .filter(|_| self.state.inbox().is_none());
         let alerts = alert_for > 0 && agent.is_some_and(|agent| self.rules.center.agents.contains_key(agent));
         let alert_until = alerts.then(|| self.now.plus(alert_for));
-        self.system(
+        self.push_system(
             Audience::Staff,
-            EventKind::Unparked(Unparked { why: UnparkReason::CustomerMessage, alert_until }),
+            EventKind::Unparked(Unparked { reason: UnparkReason::CustomerMessage, alert_until }),
         );
     }
 
     /// Ends the parking without an alert, if the conversation is parked.
-    pub(in crate::session::decide) fn unpark(&mut self, by: &Actor, why: UnparkReason) {
+    pub(in crate::session::decide) fn unpark(&mut self, by: &Actor, reason: UnparkReason) {
         if self.state.is_parked() {
-            self.push(by.clone(), Audience::Staff, EventKind::Unparked(Unparked { why, alert_until: None }));
+            self.push(
+                by.clone(),
+                Audience::Staff,
+                EventKind::Unparked(Unparked { reason, alert_until: None }),
+            );
         }
     }
 
@@ -138,9 +142,8 @@ impl DecisionBuilder<'_> {
             None => {}
             Some((true, _)) => self.route_woken(),
             Some((false, OnDue::Route)) => self.unpark(&Actor::System, UnparkReason::Due),
-            Some((false, OnDue::Close)) => {
-                self.system(Audience::All, EventKind::Closed { why: CloseReason::Idle, verdict: None })
-            }
+            Some((false, OnDue::Close)) => self
+                .push_system(Audience::All, EventKind::Closed { reason: CloseReason::Idle, verdict: None }),
         }
     }
 
@@ -170,10 +173,10 @@ impl DecisionBuilder<'_> {
         if by_customer && !self.state.flow_environment(self.rules).is_service_open && !will_defer {
             self.promise_reply();
         }
-        let place = self.state.line.queue_entry.as_ref();
+        let entry = self.state.routing.queue_entry.as_ref();
         let (queue, priority) =
-            match place.filter(|place| self.rules.center.queues.contains_key(&place.queue)) {
-                Some(place) => (place.queue.clone(), place.priority),
+            match entry.filter(|entry| self.rules.center.queues.contains_key(&entry.queue)) {
+                Some(entry) => (entry.queue.clone(), entry.priority),
                 None => (self.rules.service.queue.clone(), self.rules.service_queue.priority),
             };
         self.enqueue_keeping_wait(queue, priority);

@@ -32,7 +32,7 @@ impl OpenAction {
 impl Session {
     pub(super) fn action_effect(&self) -> Option<PendingEffect> {
         let open = self.open_action()?;
-        Some(PendingEffect { after: open.started?.1, what: Effect::SendAction(open.proposal_seq) })
+        Some(PendingEffect { after_seq: open.started?.1, effect: Effect::SendAction(open.proposal_seq) })
     }
 
     /// The configuration of the open action, if that and its arguments are still as they were proposed.
@@ -49,7 +49,8 @@ impl Session {
     pub fn action_request(&self, rules: &DecisionContext<'_>, now: Time) -> Option<ActionRequest> {
         let open = self.open_action().filter(|open| !open.was_open_in_backup(rules))?;
         let (started_at, started) = open.started?;
-        let within = Some(started_at.plus(open.proposal.timeout_ms).since(now)).filter(|left| *left > 0)?;
+        let timeout_ms =
+            Some(started_at.plus(open.proposal.timeout_ms).since(now)).filter(|left| *left > 0)?;
         let action = self.unchanged_action(rules)?.clone();
         let mut arguments: Map<String, Value> = serde_json::from_str(&open.proposal.arguments).ok()?;
         arguments.extend(
@@ -64,7 +65,7 @@ impl Session {
             name,
             action,
             arguments,
-            timeout_ms: within,
+            timeout_ms,
         })
     }
 }

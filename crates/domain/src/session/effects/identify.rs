@@ -95,9 +95,9 @@ impl SessionInit {
 }
 
 impl ContactIdentified {
-    /// The directory's result for a request that reflected the events up to `covers`.
+    /// The directory's result for a request that reflected the events up to `covered_seq`.
     #[must_use]
-    pub fn new(result: Identification, covers: Seq) -> Self {
+    pub fn new(result: Identification, covered_seq: Seq) -> Self {
         let Identification {
             contact,
             verified,
@@ -114,7 +114,7 @@ impl ContactIdentified {
             verified,
             previous,
             tags,
-            covered_seq: covers,
+            covered_seq,
             stamp,
             is_blocked: blocked,
             disclosure,

@@ -6,7 +6,7 @@ mod identify;
 pub mod outbound;
 
 use holdfast_base::types::routing::{Requirements, RoutingRequest};
-use holdfast_base::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq};
+use holdfast_base::types::{AgentId, Alert, ConsultInvitation, PartyId, ReservationId, Seq};
 
 use crate::session::event::{ConsultTarget, ReservationCommand};
 use crate::session::{OpenConsult, Session};
@@ -16,8 +16,8 @@ pub use self::action::ActionRequest;
 /// An effect, and the event that must be published before it is performed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingEffect {
-    pub after: Seq,
-    pub what: Effect,
+    pub after_seq: Seq,
+    pub effect: Effect,
 }
 
 /// A request of a session to another component.
@@ -26,17 +26,17 @@ pub enum Effect {
     /// Find an agent for the conversation, or for a consult with a queue.
     FindAgent(Box<RoutingRequest>),
     /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::CommandDone`].
-    /// `missed` marks the release of an offer that timed out.
-    Reservation {
+    /// `is_offer_missed` marks the release of an offer that timed out.
+    ReservationCommand {
         agent: AgentId,
         reservation: ReservationId,
         command: ReservationCommand,
-        missed: bool,
+        is_offer_missed: bool,
     },
     /// Reserve a named colleague for a consult. Their journal replies with `Reserved` or `GaveUp`.
     Invite {
         agent: AgentId,
-        invitation: Invitation,
+        invitation: ConsultInvitation,
     },
     /// Alert the agent in whose workbin the session woke. Their journal replies only with `Absent`.
     Alert {
@@ -66,19 +66,20 @@ impl Session {
     #[must_use]
     pub fn effects(&self) -> Vec<PendingEffect> {
         if let Some((_, after)) = self.stopped {
-            let archive = PendingEffect { after, what: Effect::Archive };
+            let archive = PendingEffect { after_seq: after, effect: Effect::Archive };
             return if self.awaits_webhooks() { Vec::new() } else { vec![archive] };
         }
-        let commands = self.line.outbox.iter().map(|entry| PendingEffect {
-            after: entry.seq,
-            what: Effect::Reservation {
+        let commands = self.routing.outbox.iter().map(|entry| PendingEffect {
+            after_seq: entry.seq,
+            effect: Effect::ReservationCommand {
                 agent: entry.agent.clone(),
                 reservation: entry.reservation,
                 command: entry.command,
-                missed: entry.is_offer_missed,
+                is_offer_missed: entry.is_offer_missed,
             },
         });
-        let routing = commands.chain(self.seek()).chain(self.consult_effects()).chain(self.alert());
+        let routing =
+            commands.chain(self.find_agent_effect()).chain(self.consult_effects()).chain(self.alert_effect());
         routing
             .chain(self.outbound_effect())
             .chain(self.action_effect())
@@ -94,67 +95,70 @@ impl Session {
 
     /// The reservations whose release no agent's journal has confirmed.
     pub fn unconfirmed_releases(&self) -> impl Iterator<Item = (&AgentId, ReservationId)> {
-        let releases = self.line.outbox.iter().filter(|entry| entry.command == ReservationCommand::Release);
+        let releases =
+            self.routing.outbox.iter().filter(|entry| entry.command == ReservationCommand::Release);
         releases.map(|entry| (&entry.agent, entry.reservation))
     }
 
-    fn alert(&self) -> Option<PendingEffect> {
+    fn alert_effect(&self) -> Option<PendingEffect> {
         let parking = self.paused_parking()?;
         let alert = Alert { seq: parking.seq, route_at: parking.alert_until?, inbox: None };
         Some(PendingEffect {
-            after: alert.seq,
-            what: Effect::Alert { agent: parking.workbin_agent()?.clone(), alert },
+            after_seq: alert.seq,
+            effect: Effect::Alert { agent: parking.workbin_agent()?.clone(), alert },
         })
     }
 
     fn outbound_effect(&self) -> Option<PendingEffect> {
-        let own = self
+        let custom = self
             .flow
             .as_ref()
-            .filter(|at| at.begun && !self.is_bot_awaiting_action())?
+            .filter(|at| at.is_in_step && !self.is_bot_awaiting_action())?
             .custom_step
             .as_ref()?;
-        let turn = own.bot.as_ref().and_then(|bot| Some((bot.party, *bot.pending_turns.front()?)));
+        let turn = custom.bot.as_ref().and_then(|bot| Some((bot.party, *bot.pending_turns.front()?)));
         let (after, id) = match turn {
             Some((party, seq)) => (seq, OutboundId::Turn(party, seq)),
-            None if own.outbound_request.is_empty() => return None,
-            None => (own.entered_seq, OutboundId::Step(own.entered_seq)),
+            None if custom.outbound_request.is_empty() => return None,
+            None => (custom.entered_seq, OutboundId::Step(custom.entered_seq)),
         };
-        Some(PendingEffect { after, what: Effect::Outbound(id) })
+        Some(PendingEffect { after_seq: after, effect: Effect::Outbound(id) })
     }
 
-    fn seek(&self) -> Option<PendingEffect> {
-        let line = &self.line;
-        let place = line.queue_entry.as_ref()?;
-        if !line.waiting || line.offer.is_some() {
+    fn find_agent_effect(&self) -> Option<PendingEffect> {
+        let line = &self.routing;
+        let entry = line.queue_entry.as_ref()?;
+        if !line.is_waiting || line.offer.is_some() {
             return None;
         }
-        let what = Effect::FindAgent(Box::new(RoutingRequest {
-            queue: place.queue.clone(),
+        let effect = Effect::FindAgent(Box::new(RoutingRequest {
+            queue: entry.queue.clone(),
             priority: self.queued_priority().0,
-            waiting_since: place.since,
-            preferred_agent: line.prefer.clone(),
+            waiting_since: entry.since,
+            preferred_agent: line.preferred_agent.clone(),
             avoided_agents: line.avoided_agents.clone(),
             unit: Some(self.unit().to_owned()),
             requirements: line.requirements.as_deref().cloned().unwrap_or_default(),
             queued_at: line.queued_at,
             ..RoutingRequest::default()
         }));
-        Some(PendingEffect { after: line.changed_seq, what })
+        Some(PendingEffect { after_seq: line.changed_seq, effect })
     }
 }
 
 impl Session {
     fn consult_effects(&self) -> impl Iterator<Item = PendingEffect> {
         let waiting = self.consults().iter().filter(|consult| consult.colleague.is_none());
-        waiting
-            .map(|consult| PendingEffect { after: consult.changed_seq, what: self.consult_effect(consult) })
+        waiting.map(|consult| PendingEffect {
+            after_seq: consult.changed_seq,
+            effect: self.consult_effect(consult),
+        })
     }
 
     fn consult_effect(&self, consult: &OpenConsult) -> Effect {
         match &consult.target {
             ConsultTarget::Agent(agent) => {
-                let invitation = Invitation {
+                let invitation = ConsultInvitation {
                     reservation: consult.named_reservation(self.id),
                     queue: self.last_queue().unwrap_or_default().to_owned(),
                     deadline: consult.deadline,

@@ -31,7 +31,7 @@ pub const ANSWERS_EMAIL_KEY: &str = "answers_email";
 pub enum OutboundRequest {
     WebhookCall {
         name: String,
-        to: Box<Webhook>,
+        webhook: Box<Webhook>,
         data: BTreeMap<String, String>,
         /// Userdata keys, each with the path of its value in the response, such as `customer.tier`.
         response_paths: BTreeMap<String, String>,
@@ -113,7 +113,7 @@ pub struct EndedAction {
     #[show]
     pub outcome: ActionOutcome,
     #[show]
-    pub why: ActionEnd,
+    pub reason: ActionEnd,
     pub result: String,
     pub is_truncated: bool,
 }
@@ -159,38 +159,39 @@ impl TurnRequest {
 
     /// Masks what staff may read but bots may not.
     pub fn mask_for_bot(&mut self, masks: &Masks) {
-        let hide = |text: &mut String| {
+        let mask = |text: &mut String| {
             if let Cow::Owned(shown) = masks.mask(text).text {
                 *text = shown;
             }
         };
         for entry in &mut self.transcript {
-            hide(&mut entry.text);
-            hide(&mut entry.nick);
+            mask(&mut entry.text);
+            mask(&mut entry.nick);
             if let EntryKind::Action(action) = &mut entry.kind {
-                hide(&mut action.arguments);
-                hide(&mut action.result);
+                mask(&mut action.arguments);
+                mask(&mut action.result);
             }
             let EntryKind::Message(Some(rich)) = &mut entry.kind else { continue };
             match &mut **rich {
                 // Leave the ids unmasked, because the bot generated them and must recognize them.
-                RichPart::Answer(answer) => answer.field_values.iter_mut().for_each(|(_, value)| hide(value)),
+                RichPart::Answer(answer) => answer.field_values.iter_mut().for_each(|(_, value)| mask(value)),
                 other @ (RichPart::Content(_) | RichPart::Attributes(_) | RichPart::Template(_)) => {
-                    other.for_each_text(hide)
+                    other.for_each_text(mask)
                 }
             }
         }
-        self.data.values_mut().chain([&mut self.customer_nick]).for_each(hide);
+        self.data.values_mut().chain([&mut self.customer_nick]).for_each(mask);
     }
 }
 
 impl Session {
     /// The configured name of the destination of the current request.
     pub fn outbound_destination(&self) -> Option<&str> {
-        let own = self.flow.as_ref()?.custom_step.as_ref()?;
-        let name = own.bot.as_ref().map(|bot| &bot.name).or_else(|| own.outbound_request.get(WEBHOOK_KEY));
+        let custom = self.flow.as_ref()?.custom_step.as_ref()?;
+        let name =
+            custom.bot.as_ref().map(|bot| &bot.name).or_else(|| custom.outbound_request.get(WEBHOOK_KEY));
         name.map(String::as_str)
-            .or_else(|| own.outbound_request.contains_key(RECIPIENT_KEY).then_some("mail"))
+            .or_else(|| custom.outbound_request.contains_key(RECIPIENT_KEY).then_some("mail"))
     }
 
     /// The request without its transcript, and the milliseconds until its deadline; `None` if the destination
@@ -202,11 +203,11 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<(OutboundRequest, u64)> {
-        let own = self.flow.as_ref()?.custom_step.as_ref()?;
+        let custom = self.flow.as_ref()?.custom_step.as_ref()?;
         if let OutboundId::Turn(party, seq) = outbound {
-            let at = own.bot.as_ref()?;
+            let at = custom.bot.as_ref()?;
             let bot = rules.center.bot(&at.name, rules.service)?.clone();
-            let within = at.turn_started_at.plus(bot.answer_within).since(now);
+            let timeout_ms = at.turn_started_at.plus(bot.answer_within).since(now);
             let mut data = self.data.clone();
             data.retain(|key, _| !key.starts_with("staff."));
             if matches!(bot.protocol, BotProtocol::Knowledge(_))
@@ -229,28 +230,31 @@ impl Session {
                 data,
                 transcript: Vec::new(),
             };
-            return Some((OutboundRequest::BotTurn(Box::new(turn)), within));
+            return Some((OutboundRequest::BotTurn(Box::new(turn)), timeout_ms));
         }
-        let within = self.step_deadline(rules)?.0.since(now);
-        let part = |key: &str| own.outbound_request.get(key).cloned().unwrap_or_default();
-        if own.outbound_request.contains_key(RECIPIENT_KEY) {
+        let timeout_ms = self.step_deadline(rules)?.0.since(now);
+        let part = |key: &str| custom.outbound_request.get(key).cloned().unwrap_or_default();
+        if custom.outbound_request.contains_key(RECIPIENT_KEY) {
             let by = rules.center.flow_mail(rules.service)?.clone();
             let to = part(RECIPIENT_KEY);
             let subject = part("subject");
             let text = part("text");
             let email = TranscriptEmail { smtp: by, to, subject, intro: text, transcript: Vec::new() };
-            return Some((OutboundRequest::TranscriptEmail(Box::new(email)), within));
+            return Some((OutboundRequest::TranscriptEmail(Box::new(email)), timeout_ms));
         }
         let name = part(WEBHOOK_KEY);
         let to = Box::new(rules.center.webhooks.get(&name)?.clone());
-        let data = own
+        let data = custom
             .outbound_request
             .iter()
             .filter_map(|(key, value)| Some((key.strip_prefix(DATA_KEY_PREFIX)?.to_owned(), value.clone())));
-        let keep = match self.custom_step(rules) {
+        let response_paths = match self.custom_step(rules) {
             Some(Step { verb: StepAction::Call(call), .. }) => call.keep.clone(),
             _ => BTreeMap::new(),
         };
-        Some((OutboundRequest::WebhookCall { name, to, data: data.collect(), response_paths: keep }, within))
+        Some((
+            OutboundRequest::WebhookCall { name, webhook: to, data: data.collect(), response_paths },
+            timeout_ms,
+        ))
     }
 }

@@ -18,7 +18,7 @@ pub const UNKNOWN_ACTION: &str = "unknown";
 pub struct ActionEvent {
     /// The event that proposed it, which may be this one.
     #[store(1)]
-    pub proposal: Seq,
+    pub proposal_seq: Seq,
     /// The action's configured name, or [`UNKNOWN_ACTION`].
     #[store(2)]
     #[show]
@@ -46,7 +46,7 @@ pub enum ActionStep {
     #[store(5)]
     Ended {
         #[store(5)] #[show] outcome: ActionOutcome,
-        #[store(6)] #[show] why: ActionEnd,
+        #[store(6)] #[show] reason: ActionEnd,
         /// The receiver's response, or the mistake in an invalid proposal.
         #[store(7)] result: String,
         /// Whether the result exceeded [`RESULT_BYTES_MAX`].
@@ -145,7 +145,7 @@ pub enum ActionCommand {
     Resolve { #[peer(4)] proposal: Seq, #[peer(5)] happened: bool },
     /// The worker's report of a started action. A late one has no effect.
     #[peer(5)]
-    Report { #[peer(4)] proposal: Seq, #[peer(6)] #[show] call: CallOutcome, #[peer(7)] result: String },
+    Report { #[peer(4)] proposal: Seq, #[peer(6)] #[show] outcome: CallOutcome, #[peer(7)] result: String },
 }
 
 /// What the worker knows after its last attempt.

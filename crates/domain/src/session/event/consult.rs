@@ -53,7 +53,7 @@ pub struct ConsultRequested {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct ConsultOffered {
     #[store(1)]
-    pub consult: Seq,
+    pub consult_seq: Seq,
     #[store(2)]
     pub reservation: ReservationId,
     #[store(3)]
@@ -66,18 +66,18 @@ pub struct ConsultOffered {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct ConsultOfferEnded {
     #[store(1)]
-    pub consult: Seq,
+    pub consult_seq: Seq,
     #[store(2)]
     pub reservation: ReservationId,
     #[store(5)]
-    pub why: OfferEnd,
+    pub reason: OfferEnd,
 }
 
 /// The invitee accepted, and joins with the next event.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct ConsultAccepted {
     #[store(1)]
-    pub consult: Seq,
+    pub consult_seq: Seq,
     #[store(2)]
     pub reservation: ReservationId,
     #[store(3)]
@@ -88,9 +88,9 @@ pub struct ConsultAccepted {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct ConsultEnded {
     #[store(1)]
-    pub consult: Seq,
+    pub consult_seq: Seq,
     #[store(5)]
-    pub why: ConsultEnd,
+    pub reason: ConsultEnd,
 }
 
 /// Why a consult ended.

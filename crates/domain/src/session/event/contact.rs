@@ -43,13 +43,13 @@ not_redacted!(ContactIdentified);
 impl ContactIdentified {
     /// The result for a conversation whose values identify nobody. It is its own contact.
     #[must_use]
-    pub fn unlinked(session: SessionId, covers: Seq) -> Self {
+    pub fn unlinked(session: SessionId, covered_seq: Seq) -> Self {
         Self {
             contact_id: session.into(),
             verified: false,
             previous: None,
             tags: Vec::new(),
-            covered_seq: covers,
+            covered_seq,
             stamp: 0,
             is_blocked: false,
             disclosure: None,
@@ -113,14 +113,14 @@ impl SessionInit {
 impl Event {
     /// An `identified` event without its copy of the contact's data; `None` for any other event.
     pub fn without_contact_data(&self) -> Option<Self> {
-        let EventKind::Identified(link) = &self.what else { return None };
+        let EventKind::Identified(link) = &self.kind else { return None };
         let link = ContactIdentified { previous: None, tags: Vec::new(), ..link.clone() };
-        Some(Self { what: EventKind::Identified(link), ..self.clone() })
+        Some(Self { kind: EventKind::Identified(link), ..self.clone() })
     }
 
     /// Whether it is an `identified` event with the contact's tags or previous conversation.
     pub fn shows_contact_data(&self) -> bool {
-        let EventKind::Identified(link) = &self.what else { return false };
+        let EventKind::Identified(link) = &self.kind else { return false };
         !link.tags.is_empty()
             || link.previous.as_ref().is_some_and(|it| it.session != PreviousSession::WITHHELD)
     }

@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Seq, Time};
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct InboxChanged {
     #[store(1)]
-    pub why: InboxReason,
+    pub reason: InboxReason,
     /// Otherwise it is snoozed.
     #[store(2)]
     pub is_open: bool,
@@ -75,7 +75,7 @@ impl InboxChanged {
     /// Whether the conversation is in the inbox, and not only listed while a bot has it.
     #[must_use]
     pub const fn has_entered(&self) -> bool {
-        !matches!(self.why, InboxReason::WithBot | InboxReason::Routed)
+        !matches!(self.reason, InboxReason::WithBot | InboxReason::Routed)
     }
 }
 
@@ -88,8 +88,8 @@ pub struct InboxWait {
     #[store(2)]
     pub unattended_at: Time,
     #[store(3)]
-    pub due: Time,
-    /// Whether the customer has heard nothing since their message, so that `due` is a deadline. Otherwise they
+    pub due_at: Time,
+    /// Whether the customer has heard nothing since their message, so that `due_at` is a deadline. Otherwise they
     /// were promised an answer, or a wake or a failed delivery started it.
     #[store(4)]
     pub is_customer_waiting: bool,
@@ -97,8 +97,8 @@ pub struct InboxWait {
 
 impl InboxWait {
     /// A wait whose deadlines the next [`InboxChanged`] sets.
-    pub(crate) const fn without_deadlines(since: Time, is_customers: bool) -> Self {
-        Self { since, unattended_at: since, due: since, is_customer_waiting: is_customers }
+    pub(crate) const fn without_deadlines(since: Time, is_customer_waiting: bool) -> Self {
+        Self { since, unattended_at: since, due_at: since, is_customer_waiting }
     }
 }
 
@@ -108,7 +108,7 @@ pub struct Seen {
     #[store(1)]
     pub agent: AgentId,
     #[store(2)]
-    pub through: Seq,
+    pub through_seq: Seq,
 }
 
 /// A rule has acted. The events of its effects follow.

@@ -21,7 +21,9 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::routing::{MatchReasons, Requirements};
-use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time, Via};
+use holdfast_base::types::{
+    AgentId, AssignedVia, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time,
+};
 
 use crate::session::content::RichPart;
 pub use action::*;
@@ -49,7 +51,7 @@ pub struct Event {
     /// The id of the request that caused it; set only on the request's first event.
     pub request_id: Option<MessageId>,
     pub masked_count: u32,
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The author of an event or a request.
@@ -119,22 +121,22 @@ pub enum EventKind {
     },
     /// An offer ended without an assignment. The conversation returns to its queue unless it is closed.
     #[store(12)]
-    OfferEnded { #[store(29)] reservation: ReservationId, #[store(12)] why: OfferEnd },
+    OfferEnded { #[store(29)] reservation: ReservationId, #[store(12)] reason: OfferEnd },
     #[store(13)]
     Assigned {
         #[store(29)] reservation: ReservationId,
         #[store(30)] agent: AgentId,
-        #[store(63, default)] via: Via,
+        #[store(63, default)] via: AssignedVia,
     },
     /// The agent's assignment ended, which frees the reservation.
     #[store(14)]
     Concluded {
         #[store(29)] reservation: ReservationId,
         #[store(30)] agent: AgentId,
-        #[store(12)] why: ConcludeReason,
+        #[store(12)] reason: ConcludeReason,
     },
     #[store(15)]
-    Transferred(#[store(flatten)] Target),
+    Transferred(#[store(flatten)] TransferTarget),
     #[store(16)]
     Disposition { #[store(32)] code: String },
     /// A staff note of 1 byte to 32 KiB.
@@ -144,25 +146,25 @@ pub enum EventKind {
         #[store(130, default)] mentions: Vec<AgentId>,
         #[store(170, default)] envelope: Option<Box<Envelope>>,
     },
-    /// Nobody wrote for `idle_alert_after`. The chat closes at `closes_at` unless somebody does.
+    /// Nobody wrote for `idle_alert_after_ms`. The chat closes at `closes_at` unless somebody does.
     #[store(18)]
     IdleAlert { #[store(31)] closes_at: Time },
     /// The chat ended; the interaction continues offline.
     #[store(19)]
     Closed {
-        #[store(12)] why: CloseReason,
+        #[store(12)] reason: CloseReason,
         /// The decision fills it in.
         #[store(100, default)] verdict: Option<CloseVerdict>,
     },
     /// The interaction ended and is archived.
     #[store(20)]
-    Stopped { #[store(12)] why: StopReason },
+    Stopped { #[store(12)] reason: StopReason },
     /// An agent's journal acknowledged a command from the outbox. The audience is always `Nobody`.
     #[store(21)]
     CommandAcknowledged { #[store(29)] reservation: ReservationId, #[store(33)] command: ReservationCommand },
-    /// The content of the file that event `file` shared was deleted. Its notice remains.
+    /// The content of the file that event `file_seq` shared was deleted. Its notice remains.
     #[store(22)]
-    FileDeleted { #[store(45)] file: Seq, #[store(12)] why: DeletionReason },
+    FileDeleted { #[store(45)] file_seq: Seq, #[store(12)] reason: DeletionReason },
     #[store(60)]
     Identified(#[store(60)] ContactIdentified),
     #[store(61)]
@@ -353,10 +355,10 @@ pub enum Notice {
     /// Data for programs: a name of up to 128 characters, and 32 KiB in total.
     #[row(2)]
     Custom { #[store(16)] #[peer(3)] name: String, #[store(17)] #[peer(2)] data: String },
-    /// A shared file; `file` is its id in the file store.
+    /// A shared file; `file_id` is its id in the file store.
     #[row(3)]
     File {
-        #[store(18)] #[peer(4)] file: String,
+        #[store(18)] #[peer(4)] file_id: String,
         #[store(16)] #[peer(3)] name: String,
         #[store(19)] #[peer(5)] bytes: u64,
         #[store(20)] #[peer(6)] mime: String,
@@ -395,10 +397,10 @@ pub struct StepEntry {
     pub flow: String,
     /// Milliseconds of silence until the idle alert, for the rest of this chat.
     #[store(51)]
-    pub idle_alert_after: Option<u64>,
+    pub idle_alert_after_ms: Option<u64>,
     /// Milliseconds from the idle alert until the chat closes, for the rest of this chat.
     #[store(52)]
-    pub idle_close_after: Option<u64>,
+    pub idle_close_after_ms: Option<u64>,
     #[store(53)]
     pub preferred_agent: Option<AgentId>,
     /// The complete outbound request, so that a retry is identical whatever has changed since.
@@ -409,9 +411,8 @@ pub struct StepEntry {
     pub bot: Option<String>,
 }
 
-/// The destination of a transfer.
 #[derive(Clone, Redacted, PartialEq, Eq)]
-pub enum Target {
+pub enum TransferTarget {
     /// This agent gets the first offer, and the agent's queue the next one.
     Agent(AgentId),
     Queue(#[show] String),

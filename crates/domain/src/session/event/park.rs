@@ -25,7 +25,7 @@ pub struct Parked {
     #[store(1)]
     pub workbin: Option<WorkbinId>,
     #[store(2)]
-    pub due: Time,
+    pub due_at: Time,
     #[store(3, default)]
     pub on_due: OnDue,
 }
@@ -43,7 +43,7 @@ pub enum OnDue {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Unparked {
     #[store(1)]
-    pub why: UnparkReason,
+    pub reason: UnparkReason,
     /// Until when the workbin's agent may resume it before it is routed.
     #[store(2)]
     pub alert_until: Option<Time>,
@@ -95,8 +95,8 @@ pub struct Reopened {
 impl Reopened {
     /// A link that inherits nothing.
     #[must_use]
-    pub const fn new(thread: SessionId, reopens: SessionId) -> Self {
-        Self { thread, predecessor: reopens, last_agent: None, waiting_since: None, language: None }
+    pub const fn new(thread: SessionId, predecessor: SessionId) -> Self {
+        Self { thread, predecessor, last_agent: None, waiting_since: None, language: None }
     }
 }
 

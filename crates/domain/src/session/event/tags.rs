@@ -18,7 +18,7 @@ pub enum TagScope {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct TagChange {
     #[row(1, default)]
-    pub of: TagScope,
+    pub scope: TagScope,
     #[row(2)]
     pub add: Vec<String>,
     #[row(3)]

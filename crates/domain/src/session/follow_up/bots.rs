@@ -74,7 +74,7 @@ impl Session {
     /// Whether the customer confirmed that a bot answered their latest question, and it missed no earlier one.
     #[must_use]
     pub fn is_solved_by_bot(&self) -> bool {
-        let bot = &self.follow_up.exchange.bot;
+        let bot = &self.follow_up.dialog.bot;
         bot.answer == Some(BotAnswer::Confirmed) && !bot.has_missed_request(self.has_searched_articles())
     }
 
@@ -82,7 +82,7 @@ impl Session {
     pub(super) fn track_request(&mut self, event: &Event, text: Option<&str>, wording: Wording) {
         // A person who is serving the customer reads every message.
         if self.first_human_reply().is_some()
-            && self.follow_up.exchange.bot.answer.is_none()
+            && self.follow_up.dialog.bot.answer.is_none()
             && self.has_serving_party_except(None)
         {
             return;
@@ -93,9 +93,9 @@ impl Session {
         };
         let text = text.unwrap_or("attachment");
         let is_choice = self.question().is_some_and(|question| question.parse_answer(text).is_some())
-            || matches!(&event.what, EventKind::Message { rich: Some(rich), .. } if matches!(**rich, RichPart::Answer(_)));
+            || matches!(&event.kind, EventKind::Message { rich: Some(rich), .. } if matches!(**rich, RichPart::Answer(_)));
         let is_courtesy = wording == Wording::Goodbye || self.is_greeting(text);
-        let exchange = &mut self.follow_up.exchange;
+        let exchange = &mut self.follow_up.dialog;
         let adds_nothing = is_choice || is_courtesy || is_detail && exchange.bot.is_asking_for_value;
         let topic = if adds_nothing { 0 } else { topic };
         let answer = exchange.bot.answer.filter(|_| exchange.pending_wording < Some(Wording::Statement));
@@ -116,7 +116,7 @@ impl Session {
         let reply =
             text.map_or(BotReply::Answer, |text| BotReply::classify(text, question.is_some(), &names));
         let is_prompting = reply == BotReply::NonAnswer && question.is_none() && text.is_some_and(is_prompt);
-        let exchange = &mut self.follow_up.exchange;
+        let exchange = &mut self.follow_up.dialog;
         exchange.bot.is_asking_for_value = is_prompting;
         if let Some(requests) = &mut exchange.bot.requests {
             requests.make_incoming_current();
@@ -138,7 +138,7 @@ impl Session {
     /// Tracks what a bot reports about its own work.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events report nothing")]
     pub(super) fn track_bot_result(&mut self, event: &Event) {
-        let is_solved = match &event.what {
+        let is_solved = match &event.kind {
             EventKind::Step { state: StepState::Done(result), .. } => result == SOLVED_RESULT,
             EventKind::Disposition { code } => {
                 code == SOLVED_RESULT && self.author(&event.by) == Author::BotAgent
@@ -146,7 +146,7 @@ impl Session {
             _ => false,
         };
         let is_built_in = self.has_searched_articles();
-        let bot = &mut self.follow_up.exchange.bot;
+        let bot = &mut self.follow_up.dialog.bot;
         // Dialogflow and Lex also end with this result after a fallback or a mere greeting.
         let is_plausible =
             !bot.has_missed && (bot.answer >= Some(BotAnswer::Given) || bot.customer_response.is_some());

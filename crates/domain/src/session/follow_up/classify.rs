@@ -40,12 +40,12 @@ impl Session {
     /// Whether the event is a person's message, file or URL to the customer.
     pub(in crate::session) fn is_human_reply(&self, event: &Event) -> bool {
         let is_content = matches!(
-            event.what,
+            event.kind,
             EventKind::Message { .. }
                 | EventKind::AttachmentPending(_)
                 | EventKind::Notice(Notice::Url(_) | Notice::File { .. })
         );
-        let meta = event.what.meta();
+        let meta = event.kind.meta();
         is_content
             // A channel's file has counted when it was announced.
             && meta.is_none_or(|meta| meta.attachment_seq.is_none())
@@ -55,8 +55,8 @@ impl Session {
 
     /// Whether the event is a customer's message, file, reaction or edit.
     pub(in crate::session) fn is_customer_content(&self, event: &Event) -> bool {
-        self.is_customer_request(&event.by, &event.what)
-            || matches!(event.what, EventKind::MessageEdited(_)) && self.author(&event.by) == Author::Customer
+        self.is_customer_request(&event.by, &event.kind)
+            || matches!(event.kind, EventKind::MessageEdited(_)) && self.author(&event.by) == Author::Customer
     }
 
     fn is_addressed_to_customer(&self, event: &Event) -> bool {
@@ -66,7 +66,7 @@ impl Session {
 
     /// Whether it was transferred, and no agent has replied since.
     pub(in crate::session) const fn is_in_transfer(&self) -> bool {
-        self.line.is_transferred && !self.follow_up.exchange.has_agent_reply
+        self.routing.is_transferred && !self.follow_up.dialog.has_agent_reply
     }
 
     pub(in crate::session) fn failed_reply_count(&self) -> usize {
@@ -75,7 +75,7 @@ impl Session {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither start nor end a wait")]
     pub(super) fn track_wait(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Created(init) => {
                 if let Some(since) = init.reopened.as_ref().and_then(|reopened| reopened.waiting_since) {
                     self.waits.push(TurnKind::Request, Seq(0), since);
@@ -85,7 +85,7 @@ impl Session {
             EventKind::Message { .. }
                 if self.phase == Phase::Online
                     && self.waits.customer_wrote_at != Some(event.at)
-                    && event.what.unfolded_text().is_none()
+                    && event.kind.unfolded_text().is_none()
                     && self.author(&event.by) == Author::Customer =>
             {
                 self.waits.push(TurnKind::Request, event.seq, event.arrived_at());
@@ -117,7 +117,7 @@ impl Session {
             EventKind::FollowUpResolved(_) => self.waits.dismiss(),
             _ => {}
         }
-        if event.what.meta().is_some_and(|meta| meta.facts.contains_key(email::MACHINE_MAIL_FACT)) {
+        if event.kind.meta().is_some_and(|meta| meta.facts.contains_key(email::MACHINE_MAIL_FACT)) {
             self.waits.mark_machine_mail(event.seq);
         }
     }
@@ -125,20 +125,20 @@ impl Session {
     /// Whatever was said before a handover, the customer now expects an agent's reply. They do not learn of an
     /// assignment in the inbox.
     pub(super) fn expect_agent_reply(&mut self, event: &Event) {
-        let exchange = &mut self.follow_up.exchange;
+        let exchange = &mut self.follow_up.dialog;
         exchange.awaits_agent |= !exchange.has_agent_reply;
         let is_served = exchange.has_agent_reply && self.deadlines.has_first_reply;
-        if !is_served && self.inbox().is_none() && (self.has_customer() || !self.customer_seen) {
+        if !is_served && self.inbox().is_none() && (self.has_customer() || !self.has_had_customer) {
             self.waits.hand_over(event.at);
         }
     }
 
     /// Tracks a message of a bot or an API key, after the dialog has judged it.
     pub(super) fn track_program_reply(&mut self, event: &Event, reply: BotReply) {
-        let exchange = &self.follow_up.exchange;
-        let judged = exchange.bot.answer;
+        let exchange = &self.follow_up.dialog;
+        let bot_answer = exchange.bot.answer;
         let has_only_greeted = exchange.has_only_greeted;
-        if judged.is_some()
+        if bot_answer.is_some()
             && exchange.has_asked
             && !self.waits.remembers_request()
             && !self.waits.has_person_answer()
@@ -147,7 +147,7 @@ impl Session {
             self.waits.push(TurnKind::Request, Seq(0), event.at);
         }
         let kind = self.program_kind(&event.by);
-        match judged {
+        match bot_answer {
             _ if !self.waits.is_tracked || self.has_bot_missed_request() => {}
             Some(BotAnswer::Missing) if has_only_greeted => self.waits.push(kind, event.seq, event.at),
             Some(BotAnswer::Missing) => {}
@@ -157,7 +157,7 @@ impl Session {
     }
 
     pub(super) fn track_bot_answer_change(&mut self, event: &Event) {
-        let exchange = &self.follow_up.exchange;
+        let exchange = &self.follow_up.dialog;
         let has_unconfirmed = exchange.bot.requests.as_ref().is_some_and(|it| it.has_unconfirmed());
         match exchange.bot.answer.filter(|_| self.waits.is_tracked) {
             Some(BotAnswer::Missing) if exchange.has_asked && !exchange.has_only_greeted => {
@@ -180,7 +180,7 @@ impl Session {
     }
 
     fn has_bot_missed_request(&self) -> bool {
-        self.follow_up.exchange.bot.has_missed_request(self.has_searched_articles())
+        self.follow_up.dialog.bot.has_missed_request(self.has_searched_articles())
     }
 
     fn program_kind(&self, by: &Actor) -> TurnKind {
@@ -223,7 +223,7 @@ impl Session {
         let is_late = |entry: &&FollowUp| {
             (entry.listed_seq > after || self.follow_up.last_loss_seq > Some(after))
                 && !self.is_reply_delayed()
-                && self.closed.is_some_and(|closed| closed.at < self.last_at)
+                && self.closed.is_some_and(|closed| closed.at < self.last_event_at)
                 && (entry.reason == FollowUpReason::Undelivered || self.is_final_on_channel())
         };
         self.dismissible_follow_up().filter(is_late)
@@ -243,7 +243,7 @@ impl Session {
         if self.waits.is_tracked || self.follow_up.first_customer.is_none() {
             return;
         }
-        let exchange = &self.follow_up.exchange;
+        let exchange = &self.follow_up.dialog;
         let deadlines = &self.deadlines;
         let inbox = self.inbox.current.as_deref();
         let in_inbox = inbox.and_then(|inbox| inbox.wait).filter(|wait| wait.is_customer_waiting);

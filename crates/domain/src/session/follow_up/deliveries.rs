@@ -15,13 +15,13 @@ const TRACKED_MESSAGES_MAX: usize = 32;
 impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern deliveries")]
     pub(super) fn track_deliveries(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Message { .. } | EventKind::Notice(Notice::Url(_))
                 if self.channel().is_some()
                     && self.author(&event.by) == Author::Automatic
                     && event.audience == Audience::All =>
             {
-                remember(&mut self.follow_up.automatic_messages, event.seq);
+                push_bounded(&mut self.follow_up.automatic_messages, event.seq);
             }
             EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Failed => {
                 self.track_failure(record.target, record.seq, event);
@@ -44,14 +44,14 @@ impl Session {
             }
             EventKind::DeliveryRecorded(record)
                 if record.outcome == DeliveryOutcome::Skipped
-                    && self.kind_of(record.target) == Some(TargetKind::Channel) =>
+                    && self.target_kind(record.target) == Some(TargetKind::Channel) =>
             {
                 self.waits.mark_lost(record.seq, LossReason::Withdrawn);
                 self.follow_up.last_loss_seq = Some(event.seq);
             }
             EventKind::DeliveryRecorded(record)
                 if record.outcome == DeliveryOutcome::Sent
-                    && self.kind_of(record.target) == Some(TargetKind::Email) =>
+                    && self.target_kind(record.target) == Some(TargetKind::Email) =>
             {
                 self.follow_up.has_email_failed = false;
                 self.restore_answers();
@@ -63,7 +63,7 @@ impl Session {
             _ => {}
         }
         // Only the records of deliveries to the customer are for staff.
-        if let (EventKind::DeliveryRecorded(record), Audience::Staff) = (&event.what, event.audience) {
+        if let (EventKind::DeliveryRecorded(record), Audience::Staff) = (&event.kind, event.audience) {
             let is_over = record.outcome == DeliveryOutcome::Sent || self.next_send().is_none();
             let state = &mut self.follow_up;
             state.is_send_delayed =
@@ -78,16 +78,16 @@ impl Session {
         state.is_send_delayed
             && match self.messaging.delivery.outbox.as_deref() {
                 Some(outbox) => {
-                    outbox.queue.iter().any(|queued| !state.automatic_messages.contains(&queued.message))
+                    outbox.queue.iter().any(|queued| !state.automatic_messages.contains(&queued.message_seq))
                 }
-                None => self.is_email_delayed() && state.exchange.has_reply,
+                None => self.is_email_delayed() && state.dialog.has_reply,
             }
     }
 
     /// Whether this new event is a file of a whole email, whose first part counts for all of it.
     pub(super) fn is_attached_to_email(&self, seq: Seq) -> bool {
         let newest = self.messaging.delivery.outbox.as_ref().and_then(|outbox| outbox.queue.back());
-        newest.is_some_and(|it| it.message == seq && it.email_range.is_some_and(|(first, _)| first < seq))
+        newest.is_some_and(|it| it.message_seq == seq && it.email_range.is_some_and(|(first, _)| first < seq))
     }
 
     /// Whether it is a forward whose only email was taken back, so that it has no content.
@@ -108,7 +108,7 @@ impl Session {
     }
 
     pub(crate) const fn is_customer_removed(&self) -> bool {
-        self.follow_up.exchange.is_customer_removed
+        self.follow_up.dialog.is_customer_removed
     }
 
     fn restore_answers(&mut self) {
@@ -117,8 +117,8 @@ impl Session {
 
     /// Whether the web customer is away and gets no notification. Staff who reply from the list know that.
     pub(super) fn is_customer_unreachable(&self) -> bool {
-        let customer = self.follow_up.first_customer.and_then(|party| self.find(party));
-        customer.is_some_and(|here| here.away.is_some() && !self.can_be_notified(here.party.id))
+        let customer = self.follow_up.first_customer.and_then(|party| self.present_party(party));
+        customer.is_some_and(|here| here.away_since.is_some() && !self.can_be_notified(here.party.id))
             && self.channel().is_none()
             && self.deferral() != Some(Deferral::CustomerAway)
     }
@@ -131,28 +131,28 @@ impl Session {
     }
 
     fn track_failure(&mut self, target: TargetId, message: Seq, event: &Event) {
-        let kind = self.kind_of(target);
+        let kind = self.target_kind(target);
         let state = &mut self.follow_up;
         match kind {
             Some(TargetKind::Channel) if !state.automatic_messages.contains(&message) => {
-                remember(&mut state.failed_replies, message);
+                push_bounded(&mut state.failed_replies, message);
                 state.last_loss_seq = Some(event.seq);
                 self.waits.mark_lost_or_restart(message, LossReason::Undelivered, event.at);
             }
             Some(TargetKind::Email) => {
-                state.has_email_failed = state.exchange.has_reply;
+                state.has_email_failed = state.dialog.has_reply;
                 self.waits.lose_latest_answers();
             }
             Some(TargetKind::Channel | TargetKind::Webhook | TargetKind::Push) | None => {}
         }
     }
 
-    pub(in crate::session) fn kind_of(&self, target: TargetId) -> Option<TargetKind> {
+    pub(in crate::session) fn target_kind(&self, target: TargetId) -> Option<TargetKind> {
         self.target(target).map(|state| state.target.kind)
     }
 }
 
-fn remember(messages: &mut VecDeque<Seq>, seq: Seq) {
+fn push_bounded(messages: &mut VecDeque<Seq>, seq: Seq) {
     if messages.len() >= TRACKED_MESSAGES_MAX {
         messages.pop_front();
     }

@@ -50,8 +50,10 @@ impl Session {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern email")]
     pub(super) fn track_email(&mut self, event: &Event) {
-        match &event.what {
-            EventKind::DeliveryRecorded(record) if self.kind_of(record.target) == Some(TargetKind::Email) => {
+        match &event.kind {
+            EventKind::DeliveryRecorded(record)
+                if self.target_kind(record.target) == Some(TargetKind::Email) =>
+            {
                 self.follow_up.email.record(record);
             }
             EventKind::DeliveryTargetAdded(added) if added.target.kind == TargetKind::Email => {

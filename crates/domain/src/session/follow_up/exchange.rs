@@ -9,19 +9,19 @@ use super::{DialogState, HANDED_OVER_RESULT, UNANSWERED_RESULTS};
 use crate::session::event::{AttachmentFailure, Event, EventKind};
 
 impl DialogState {
-    pub(super) fn ask(&mut self, seq: Seq, wording: Wording) {
+    pub(super) fn on_customer_message(&mut self, seq: Seq, wording: Wording) {
         self.has_single_pending = self.pending_wording.is_none();
         self.pending_wording = self.pending_wording.max(Some(wording));
         self.has_asked |= wording > Wording::Goodbye;
         (self.last_customer_seq, self.replies_since_customer) = (seq, 0);
     }
 
-    pub(super) fn reply(&mut self, is_agents: bool) {
+    pub(super) fn on_reply(&mut self, is_from_agent: bool) {
         (self.pending_wording, self.has_reply) = (None, true);
         self.replies_since_customer = self.replies_since_customer.saturating_add(1);
-        self.has_agent_reply |= is_agents;
-        self.awaits_agent &= !is_agents;
-        self.unanswered_file = self.unanswered_file.filter(|_| !is_agents);
+        self.has_agent_reply |= is_from_agent;
+        self.awaits_agent &= !is_from_agent;
+        self.unanswered_file = self.unanswered_file.filter(|_| !is_from_agent);
     }
 
     pub(super) fn expects_answer(&self) -> bool {
@@ -37,8 +37,8 @@ impl DialogState {
 
     /// Whether the event reports that a customer's file could not be downloaded. No bot can have answered it.
     pub(super) fn is_file_download_failure(&self, event: &Event) -> bool {
-        matches!(&event.what, EventKind::AttachmentFailed(failed)
-            if failed.why == AttachmentFailure::Unavailable && Some(failed.attachment) <= self.unanswered_file)
+        matches!(&event.kind, EventKind::AttachmentFailed(failed)
+            if failed.reason == AttachmentFailure::Unavailable && Some(failed.attachment_seq) <= self.unanswered_file)
     }
 
     /// A choice is no question, and neither is a typed answer after a reply, as in a survey. Any other typed

@@ -76,7 +76,7 @@ pub enum FollowUpReason {
 pub(crate) struct FollowUpState {
     #[store(1, default)]
     #[show]
-    exchange: DialogState,
+    dialog: DialogState,
     /// Set at the close. A resolution changes it to `Answered`.
     #[store(2)]
     #[show]
@@ -194,7 +194,7 @@ impl Session {
     }
 
     pub(super) const fn was_handed_over(&self) -> bool {
-        self.follow_up.exchange.is_handed_over
+        self.follow_up.dialog.is_handed_over
     }
 
     /// Whether a reply could not be delivered. Automatic messages do not count.
@@ -209,7 +209,7 @@ impl Session {
             Actor::Integration(_) => return Author::Program,
             Actor::System => return Author::Automatic,
         };
-        let here = self.find(party).map(|here| (here.party.role, here.party.agent.is_some()));
+        let here = self.present_party(party).map(|here| (here.party.role, here.party.agent.is_some()));
         let past = || {
             self.past_parties.iter().rfind(|past| past.id == party).map(|it| (it.role, it.agent.is_some()))
         };
@@ -225,10 +225,10 @@ impl Session {
     /// Runs after the rest of the state has been updated.
     pub(super) fn apply_follow_up(&mut self, event: &Event) {
         if self.phase == Phase::Online {
-            let judged = self.follow_up.exchange.bot.answer;
-            self.track_exchange(event);
+            let earlier_answer = self.follow_up.dialog.bot.answer;
+            self.track_dialog(event);
             self.track_bot_result(event);
-            if self.follow_up.exchange.bot.answer != judged {
+            if self.follow_up.dialog.bot.answer != earlier_answer {
                 self.track_bot_answer_change(event);
             }
         } else {
@@ -263,7 +263,7 @@ impl Session {
         let state = &self.follow_up;
         // On a channel, a blocked sender's messages are dropped before they reach a conversation.
         let is_blocked =
-            self.channel().is_none() && self.contact.link.as_ref().is_some_and(|it| it.is_blocked);
+            self.channel().is_none() && self.contact.identification.as_ref().is_some_and(|it| it.is_blocked);
         match state.verdict.filter(|_| !is_blocked)? {
             CloseOutcome::Unanswered => Some(FollowUpReason::Unanswered),
             CloseOutcome::Answered => {
@@ -280,18 +280,18 @@ impl Session {
             waiting_since: self.listed_since().unwrap_or(event.at),
             listed_seq: event.seq,
             customer_nick: self.follow_up.nick.clone(),
-            customer: self.follow_up.first_customer.filter(|_| !self.follow_up.exchange.is_customer_removed),
+            customer: self.follow_up.first_customer.filter(|_| !self.follow_up.dialog.is_customer_removed),
             predecessor: self.predecessor(),
             replied_in: None,
         })
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither ask nor answer")]
-    fn track_exchange(&mut self, event: &Event) {
+    fn track_dialog(&mut self, event: &Event) {
         let is_takeover = event.audience == Audience::Staff && self.bot_listing().is_some();
         let needs_person = self.action_needs_person();
         let state = &mut self.follow_up;
-        match &event.what {
+        match &event.kind {
             EventKind::Joined(party) if party.role == Role::Customer && state.first_customer.is_none() => {
                 (state.first_customer, state.nick) = (Some(party.id), party.nick.clone());
                 self.waits.is_tracked = true;
@@ -302,38 +302,38 @@ impl Session {
                 state.nick.clone_from(nick);
             }
             EventKind::Left { party, reason: LeaveReason::Removed, .. } => {
-                state.exchange.is_customer_removed |= state.first_customer == Some(*party);
+                state.dialog.is_customer_removed |= state.first_customer == Some(*party);
             }
             EventKind::Left { party, reason: LeaveReason::Absent, .. } => {
                 state.has_left_by_absence |= state.first_customer == Some(*party);
             }
-            EventKind::AttachmentFailed(_) if state.exchange.is_file_download_failure(event) => {
-                state.exchange.awaits_agent = true;
+            EventKind::AttachmentFailed(_) if state.dialog.is_file_download_failure(event) => {
+                state.dialog.awaits_agent = true;
                 self.waits.hand_over(event.at);
             }
-            EventKind::Message { .. } if event.what.unfolded_text().is_some() => {
-                self.track_content(event, event.what.main_text())
+            EventKind::Message { .. } if event.kind.unfolded_text().is_some() => {
+                self.track_content(event, event.kind.main_text())
             }
             EventKind::AttachmentPending(_) | EventKind::Notice(Notice::Url(_) | Notice::File { .. }) => {
                 self.track_content(event, None);
             }
             EventKind::MessageDeleted(deleted) => self.track_deletion(deleted),
-            EventKind::Transferred(_) => state.exchange.has_agent_reply = false,
+            EventKind::Transferred(_) => state.dialog.has_agent_reply = false,
             // The customer does not learn of a takeover, and may still confirm the bot's answer.
             EventKind::Queued { .. } if is_takeover => {}
             EventKind::Queued { .. } => self.expect_agent_reply(event),
             // Customers see only the steps that ask them something.
             EventKind::Step { state: StepState::Done(result), .. } if event.audience == Audience::All => {
-                let is_answered = state.exchange.end_question(result);
+                let is_answered = state.dialog.end_question(result);
                 if is_answered {
-                    self.waits.drop_request(state.exchange.last_customer_seq);
+                    self.waits.drop_request(state.dialog.last_customer_seq);
                 }
             }
             EventKind::Step { state: StepState::Done(result), .. } => match result.as_str() {
                 "agent" | "failed" | "full" => self.expect_agent_reply(event),
-                HANDED_OVER_RESULT => state.exchange.is_handed_over = true,
+                HANDED_OVER_RESULT => state.dialog.is_handed_over = true,
                 "solved" if !needs_person => {
-                    state.exchange.awaits_agent = false;
+                    state.dialog.awaits_agent = false;
                     self.waits.cancel_handover();
                 }
                 _ => {}
@@ -344,7 +344,7 @@ impl Session {
 
     /// Tracks a message, file or URL.
     fn track_content(&mut self, event: &Event, text: Option<&str>) {
-        let meta = event.what.meta();
+        let meta = event.kind.meta();
         // A channel's file was counted when it was announced.
         if meta.is_some_and(|meta| meta.attachment_seq.is_some() || meta.skip_reason.is_some())
             || self.is_attached_to_email(event.seq)
@@ -358,22 +358,24 @@ impl Session {
         };
         let is_for_customer = match event.audience {
             Audience::All => self.has_customer(),
-            Audience::Only(to) => self.find(to).is_some_and(|here| here.party.role == Role::Customer),
+            Audience::Only(to) => {
+                self.present_party(to).is_some_and(|here| here.party.role == Role::Customer)
+            }
             Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
         };
         match author {
             Author::Customer => self.track_customer_content(event, text),
-            Author::Person if is_for_customer => self.track_persons_content(event, text),
+            Author::Person if is_for_customer => self.track_human_content(event, text),
             Author::BotAgent | Author::Program if is_for_customer => {
                 let reply = self.track_bot_content(event, text);
-                self.follow_up.exchange.reply(author == Author::BotAgent);
+                self.follow_up.dialog.on_reply(author == Author::BotAgent);
                 self.track_program_reply(event, reply);
             }
             Author::Automatic
                 if is_for_customer
-                    && self.follow_up.exchange.has_asked
+                    && self.follow_up.dialog.has_asked
                     // A pending question keeps the chat open anyway, and a bot may still answer it.
-                    && self.follow_up.exchange.pending_wording < Some(Wording::Statement)
+                    && self.follow_up.dialog.pending_wording < Some(Wording::Statement)
                     && text.is_some_and(promises_contact) =>
             {
                 self.expect_agent_reply(event);
@@ -382,20 +384,20 @@ impl Session {
         }
     }
 
-    fn track_persons_content(&mut self, event: &Event, text: Option<&str>) {
+    fn track_human_content(&mut self, event: &Event, text: Option<&str>) {
         let is_unseen = self.is_customer_unreachable();
         let is_on_hold = text.is_some_and(|text| self.postpones_answer(text));
         let owes_reply = text.is_some_and(|text| {
             is_on_hold && promises_later_reply(text)
-                || self.follow_up.exchange.has_promised_reply
+                || self.follow_up.dialog.has_promised_reply
                     && Wording::classify(text, self) == Wording::Goodbye
         });
         let state = &mut self.follow_up;
         // A reply to a mere goodbye need not be seen.
-        state.has_unseen_reply |= is_unseen && state.exchange.expects_answer();
-        state.exchange.reply(true);
-        (state.exchange.is_on_hold, state.exchange.has_promised_reply) = (is_on_hold, owes_reply);
-        state.exchange.bot = BotDialog::default();
+        state.has_unseen_reply |= is_unseen && state.dialog.expects_answer();
+        state.dialog.on_reply(true);
+        (state.dialog.is_on_hold, state.dialog.has_promised_reply) = (is_on_hold, owes_reply);
+        state.dialog.bot = BotDialog::default();
         state.first_human_reply.get_or_insert((event.at, event.seq));
         if self.waits.is_tracked {
             let kind = if is_on_hold || owes_reply { TurnKind::AskedToWait } else { TurnKind::PersonAnswer };
@@ -412,18 +414,18 @@ impl Session {
                 self.waits.push(TurnKind::Request, event.seq, event.arrived_at());
             }
         }
-        let exchange = &self.follow_up.exchange;
-        let is_opening = !exchange.has_asked || exchange.has_only_greeted;
+        let dialog = &self.follow_up.dialog;
+        let is_opening = !dialog.has_asked || dialog.has_only_greeted;
         let has_only_greeted = is_opening && text.is_some_and(|text| self.is_greeting(text));
         let state = &mut self.follow_up;
-        state.exchange.has_only_greeted = has_only_greeted;
+        state.dialog.has_only_greeted = has_only_greeted;
         if self.phase == Phase::Online {
-            state.exchange.bot.on_customer(text, wording, state.exchange.pending_wording);
+            state.dialog.bot.on_customer(text, wording, state.dialog.pending_wording);
         }
-        state.exchange.ask(event.seq, wording);
+        state.dialog.on_customer_message(event.seq, wording);
         state.has_unseen_reply = false;
-        if matches!(event.what, EventKind::AttachmentPending(_)) {
-            state.exchange.unanswered_file = Some(event.seq);
+        if matches!(event.kind, EventKind::AttachmentPending(_)) {
+            state.dialog.unanswered_file = Some(event.seq);
         }
     }
 
@@ -432,31 +434,31 @@ impl Session {
         let was_reply = of_staff.any(|message| {
             message.seq == deleted.seq && matches!(message.audience, Audience::All | Audience::Only(_))
         });
-        let exchange = &mut self.follow_up.exchange;
-        if was_reply && deleted.seq > exchange.last_customer_seq {
-            exchange.replies_since_customer = exchange.replies_since_customer.saturating_sub(1);
-            if exchange.replies_since_customer == 0 && exchange.has_asked {
-                exchange.pending_wording = Some(Wording::Question);
+        let dialog = &mut self.follow_up.dialog;
+        if was_reply && deleted.seq > dialog.last_customer_seq {
+            dialog.replies_since_customer = dialog.replies_since_customer.saturating_sub(1);
+            if dialog.replies_since_customer == 0 && dialog.has_asked {
+                dialog.pending_wording = Some(Wording::Question);
             }
-        } else if deleted.seq == exchange.last_customer_seq && exchange.has_single_pending {
-            exchange.pending_wording = None;
+        } else if deleted.seq == dialog.last_customer_seq && dialog.has_single_pending {
+            dialog.pending_wording = None;
         }
     }
 
     fn track_ending(&mut self, event: &Event) {
-        if let EventKind::Closed { verdict, .. } = event.what {
-            self.follow_up.exchange.pending_wording = None;
+        if let EventKind::Closed { verdict, .. } = event.kind {
+            self.follow_up.dialog.pending_wording = None;
             self.follow_up.verdict = verdict.map(|verdict| match verdict {
                 CloseVerdict::Answered | CloseVerdict::AnsweredSoFar => CloseOutcome::Answered,
                 CloseVerdict::Unanswered | CloseVerdict::UnansweredSince(_) => CloseOutcome::Unanswered,
             });
-        } else if let Some(text) = event.what.main_text() {
+        } else if let Some(text) = event.kind.main_text() {
             if self.author(&event.by) == Author::Customer {
                 self.track_customer_content(event, Some(text));
             }
-        } else if self.follow_up.exchange.is_file_download_failure(event) {
+        } else if self.follow_up.dialog.is_file_download_failure(event) {
             self.renew_wait(event);
-        } else if let EventKind::Step { step, state: StepState::Done(result) } = &event.what {
+        } else if let EventKind::Step { step, state: StepState::Done(result) } = &event.kind {
             // The customer wrote a complaint, a request, or something other than an answer to the survey.
             let is_complaint = step == survey::COMMENT_STEP
                 && self.data.get("customer.stars").is_some_and(|it| LOW_RATINGS.contains(&it.as_str()));
@@ -464,8 +466,8 @@ impl Session {
             if step == survey::COMMENT_STEP {
                 state.survey_end = Some((event.at, event.seq));
             }
-            let pending = state.exchange.pending_wording.take();
-            let is_single = state.exchange.has_single_pending;
+            let pending = state.dialog.pending_wording.take();
+            let is_single = state.dialog.has_single_pending;
             if pending >= Some(Wording::Statement)
                 && (is_complaint || UNANSWERED_RESULTS.contains(&result.as_str()))
                 || pending == Some(Wording::Question) && (!is_single || result == ANSWERED_RESULT)
@@ -473,7 +475,7 @@ impl Session {
                 state.verdict = state.verdict.and(Some(CloseOutcome::Unanswered));
                 self.waits.add_agent_request(event.at);
             }
-        } else if let EventKind::FollowUpResolved(resolved) = &event.what {
+        } else if let EventKind::FollowUpResolved(resolved) = &event.kind {
             let entry = self.follow_up.entry.take();
             let entry = entry.unwrap_or_else(|| self.new_entry(event, FollowUpReason::Unanswered));
             // Only a dismissal from the list hides a delay. Staff who close or merge may not know of it.
@@ -484,7 +486,7 @@ impl Session {
             state.entry =
                 Some(Box::new(FollowUp { is_open, replied_in: resolved.reply_session(), ..*entry }));
             (state.verdict, state.has_email_failed) = (Some(CloseOutcome::Answered), false);
-            (state.has_unseen_reply, state.exchange.unanswered_file) = (false, None);
+            (state.has_unseen_reply, state.dialog.unanswered_file) = (false, None);
             state.failed_replies.clear();
         }
     }

@@ -32,7 +32,7 @@ pub(super) struct BotRequests {
     #[store(7, default)]
     overtaken_topics: u128,
     #[store(8, default)]
-    all: u128,
+    all_topics: u128,
     /// Whether any of the bot's statements was related to the current request.
     #[store(9)]
     is_addressed: bool,
@@ -44,8 +44,8 @@ pub(super) struct BotRequests {
 impl Session {
     /// Keeps the requests open, but drops everything that was derived from their words.
     pub(in crate::session) fn forget_topics(&mut self) {
-        let Some(it) = self.follow_up.exchange.bot.requests.as_deref_mut() else { return };
-        (it.all, it.may_be_field_value) = (0, false);
+        let Some(it) = self.follow_up.dialog.bot.requests.as_deref_mut() else { return };
+        (it.all_topics, it.may_be_field_value) = (0, false);
         for known in [
             &mut it.incoming_topics,
             &mut it.current_topics,
@@ -82,7 +82,7 @@ impl BotRequests {
             return;
         }
         let previous = std::mem::replace(&mut self.current_topics, next);
-        self.all |= next;
+        self.all_topics |= next;
         let was_addressed = std::mem::take(&mut self.is_addressed);
         self.was_evaded |= previous != 0 && !was_addressed && self.best_answer == Some(BotAnswer::Given);
         match self.best_answer.take() {
@@ -124,6 +124,6 @@ impl BotRequests {
 
     /// Whether the customer's messages have all the significant words of `text`.
     pub(super) fn has_all_words_of(&self, text: &str) -> bool {
-        topic::bloom_filter(text) & !self.all == 0
+        topic::bloom_filter(text) & !self.all_topics == 0
     }
 }

@@ -31,7 +31,7 @@ impl Session {
 
     /// The wait without the form's question, which the verdict adds to the fold at the close.
     pub(in crate::session) fn wait_without_form(&self) -> Option<Wait> {
-        self.waits.wait(self.reply_trust(false)).filter(|_| !self.follow_up.exchange.is_customer_removed)
+        self.waits.wait(self.reply_trust(false)).filter(|_| !self.follow_up.dialog.is_customer_removed)
     }
 
     pub(in crate::session) fn wait(&self, service: &Service, trust: AnswerTrust) -> Option<Wait> {
@@ -39,7 +39,7 @@ impl Session {
             .has_open_form_question(service, trust)
             .then_some(Wait { since: self.created_at, is_unanswered: true });
         let wait = self.waits.wait(trust).into_iter().chain(form).reduce(Wait::merged_with);
-        wait.filter(|_| !self.follow_up.exchange.is_customer_removed)
+        wait.filter(|_| !self.follow_up.dialog.is_customer_removed)
     }
 
     /// Whether the customer has asked for something, and waits.
@@ -65,7 +65,7 @@ impl Session {
         };
         if features.leave_message {
             // The wording of an external bot may have been misread as an answer.
-            let bot = &self.follow_up.exchange.bot;
+            let bot = &self.follow_up.dialog.bot;
             let is_doubtful = bot.answer.is_some() && !self.has_searched_articles();
             let may_be_evaded = bot.requests.as_ref().is_some_and(|it| it.may_be_evaded(bot.answer));
             !rules.is_staffed
@@ -79,7 +79,8 @@ impl Session {
 
     /// Whether the chat announced a later reply, and no person has sent one.
     fn was_promised_reply(&self) -> bool {
-        self.first_human_reply().is_none() && self.deferral().is_some_and(|why| why != Deferral::CustomerAway)
+        self.first_human_reply().is_none()
+            && self.deferral().is_some_and(|reason| reason != Deferral::CustomerAway)
     }
 
     /// Whether the customer waits for an answer. A left message is handed over only once, because a removed
@@ -93,10 +94,10 @@ impl Session {
     pub(in crate::session) fn close_verdict(
         &self,
         by: &Actor,
-        why: CloseReason,
+        reason: CloseReason,
         rules: &DecisionContext<'_>,
     ) -> CloseVerdict {
-        let since = self.unanswered_since(by, why, rules.service, self.is_reply_promised(rules));
+        let since = self.unanswered_since(by, reason, rules.service, self.is_reply_promised(rules));
         since.map_or(CloseVerdict::AnsweredSoFar, CloseVerdict::UnansweredSince)
     }
 
@@ -104,30 +105,30 @@ impl Session {
     fn unanswered_since(
         &self,
         by: &Actor,
-        why: CloseReason,
+        reason: CloseReason,
         service: &Service,
         is_promised: bool,
     ) -> Option<Time> {
         let trust = match self.reply_trust(is_promised) {
-            AnswerTrust::None if matches!(by, Actor::Integration(_)) => AnswerTrust::Keys,
-            trust @ (AnswerTrust::All | AnswerTrust::Keys | AnswerTrust::None) => trust,
+            AnswerTrust::None if matches!(by, Actor::Integration(_)) => AnswerTrust::ApiKeys,
+            trust @ (AnswerTrust::All | AnswerTrust::ApiKeys | AnswerTrust::None) => trust,
         };
         let wait = self.wait(service, trust).filter(|wait| wait.is_unanswered && self.has_asked(service));
         // After a promise, a choice or an address is a request to be contacted. A flow that closes has served it.
         let wants_contact = if self.was_promised_reply() {
             self.waits.has_request && self.channel().is_none() || self.may_email_customer()
         } else {
-            is_promised && self.waits.has_request && why != CloseReason::Flow && self.may_email_customer()
+            is_promised && self.waits.has_request && reason != CloseReason::Flow && self.may_email_customer()
         };
         let is_ignored = wants_contact
             && !self.waits.has_answer(AnswerTrust::All)
-            && !self.follow_up.exchange.is_customer_removed;
+            && !self.follow_up.dialog.is_customer_removed;
         wait.map(|wait| wait.since)
             .or(is_ignored.then(|| self.waits.customer_wrote_at.unwrap_or(self.created_at)))
     }
 
     fn has_open_form_question(&self, service: &Service, trust: AnswerTrust) -> bool {
-        let bot = &self.follow_up.exchange.bot;
+        let bot = &self.follow_up.dialog.bot;
         // Reopening copies the form. If its question was still open, the wait is inherited instead.
         if self.waits.has_person_answer() || self.waits.forgotten_up_to.0 > 0 || self.is_reopened_silently() {
             false
@@ -154,6 +155,6 @@ impl Session {
                 .get(&format!("customer.{name}"))
                 .is_some_and(|value| !value.trim().is_empty() && is_open(value))
         };
-        self.customer_seen && !self.is_on_email() && names.any(is_filled)
+        self.has_had_customer && !self.is_on_email() && names.any(is_filled)
     }
 }

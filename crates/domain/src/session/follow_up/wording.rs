@@ -40,7 +40,7 @@ impl Session {
     /// Whether the answer is still due after a person's message: it asks the customer to wait, or only greets
     /// one who has already said what they need.
     pub(super) fn postpones_answer(&self, text: &str) -> bool {
-        let exchange = &self.follow_up.exchange;
+        let exchange = &self.follow_up.dialog;
         let is_open = exchange.expects_answer() || self.waits.wait(AnswerTrust::All).is_some();
         let is_due = self.waits.has_request && !exchange.has_only_greeted && is_open;
         asks_to_wait(text) || is_due && self.is_greeting(text)

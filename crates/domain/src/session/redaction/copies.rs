@@ -97,7 +97,7 @@ impl<'a> CopyFinder<'a> {
 
     /// Takes the next event.
     pub fn visit(&mut self, event: &Event) {
-        if let EventKind::Joined(party) = &event.what
+        if let EventKind::Joined(party) = &event.kind
             && matches!(party.role, Role::Flow | Role::Bot)
         {
             self.program_parties.insert(party.id);
@@ -108,21 +108,21 @@ impl<'a> CopyFinder<'a> {
         let is_program = matches!(event.by, Actor::Party(party) if self.program_parties.contains(&party))
             || event.by == Actor::System && self.last_rule_at == Some(event.at);
         self.pending_answer.take_if(|(_, at)| {
-            event.request_id.is_some() || event.at != *at || matches!(event.what, EventKind::Step { .. })
+            event.request_id.is_some() || event.at != *at || matches!(event.kind, EventKind::Step { .. })
         });
-        match &event.what {
+        match &event.kind {
             EventKind::UserdataChanged { .. } => self.search_userdata(event),
             EventKind::Step { .. } => self.search(event),
             EventKind::Action(action) => {
                 if let ActionStep::Proposed(proposal) = &action.step {
-                    self.learn_arguments(&serde_json::from_str(&proposal.arguments).unwrap_or_default());
+                    self.add_secret_arguments(&serde_json::from_str(&proposal.arguments).unwrap_or_default());
                 }
                 self.search(event);
             }
             EventKind::RuleApplied(_) => self.last_rule_at = Some(event.at),
             EventKind::DeliveryTargetAdded(added) => {
                 if self.is_extracted_value(&added.target.address) {
-                    self.learn(&added.target.address);
+                    self.add_secret(&added.target.address);
                 }
                 self.search(event);
             }
@@ -134,13 +134,13 @@ impl<'a> CopyFinder<'a> {
         }
         if let Some(text) = QuoteFinder::email_text(event).filter(|_| !is_program) {
             for ranges in self.quotes.find(text).chunks(RANGES_MAX) {
-                self.add(event, TEXT_FIELD, text, ranges.to_vec());
+                self.add_copy(event, TEXT_FIELD, text, ranges.to_vec());
             }
         }
-        if let Some(cc) = event.what.meta().and_then(|meta| meta.cc.as_ref()) {
+        if let Some(cc) = event.kind.meta().and_then(|meta| meta.cc.as_ref()) {
             self.search_field(event, "cc", cc);
         }
-        if let Some(envelope) = event.what.envelope() {
+        if let Some(envelope) = event.kind.envelope() {
             for (name, text) in envelope.clone().fields_mut() {
                 self.search_field(event, name, text);
             }
@@ -175,10 +175,10 @@ impl<'a> CopyFinder<'a> {
     fn read_original(&mut self, event: &Event) {
         let originals = self.originals;
         let mut others = Vec::new();
-        for (name, text) in event.what.text_fields() {
+        for (name, text) in event.kind.text_fields() {
             match originals.iter().find(|original| original.redaction.field_name() == name) {
                 Some(original) => {
-                    self.learn_ranges(&text, &original.redaction.ranges);
+                    self.add_secret_ranges(&text, &original.redaction.ranges);
                     self.inheritable.extend(InheritableValue::from_redaction(original, &text));
                     self.fields_to_redact.insert((name, text));
                 }
@@ -190,20 +190,20 @@ impl<'a> CopyFinder<'a> {
             self.quotes = QuoteFinder::new(event, &selected, &redaction.ranges);
         }
         others.iter().for_each(|(name, text)| self.search_field(event, name, text));
-        if let EventKind::Message { text, rich, .. } = &event.what {
+        if let EventKind::Message { text, rich, .. } = &event.kind {
             (self.pending_answer, self.is_same_turn) = (Some((text.clone(), event.at)), true);
             let is_whole = originals.iter().any(|original| original.redaction.ranges.is_empty());
             if let Some(form) = rich.as_ref().and_then(|rich| rich.answer()).filter(|_| is_whole) {
-                form.field_values.iter().for_each(|(_, value)| self.learn(value));
+                form.field_values.iter().for_each(|(_, value)| self.add_secret(value));
             }
         }
     }
 
-    fn learn_ranges(&mut self, text: &str, ranges: &[CharRange]) {
-        removed_parts(text, ranges).iter().for_each(|part| self.learn(part));
+    fn add_secret_ranges(&mut self, text: &str, ranges: &[CharRange]) {
+        removed_parts(text, ranges).iter().for_each(|part| self.add_secret(part));
     }
 
-    fn learn(&mut self, text: &str) {
+    fn add_secret(&mut self, text: &str) {
         if let Some(secret) = search_form(text).filter(|_| self.removed_texts.len() < SECRETS_MAX) {
             // The form that it has inside a JSON string.
             self.removed_texts.insert(secret.replace('\\', "\\\\").replace('"', "\\\""));
@@ -216,34 +216,34 @@ impl<'a> CopyFinder<'a> {
     fn search_userdata(&mut self, event: &Event) {
         let answer = self.pending_answer.take();
         let originals = self.originals;
-        for (name, value) in event.what.text_fields() {
+        for (name, value) in event.kind.text_fields() {
             // This also finds the answer of a message that was redacted without its copies.
             let is_saved = answer.as_ref().is_some_and(|(text, _)| is_masked_form_of(text, &value));
             if let Some(PlannedRedaction { redaction, .. }) = originals.first().filter(|_| is_saved) {
-                self.learn_ranges(&value, &redaction.ranges);
-                if value.chars().zip(0..).any(|(shown, at)| shown != '*' && redaction.hides(at)) {
-                    self.add(event, &name, &value, redaction.ranges.clone());
+                self.add_secret_ranges(&value, &redaction.ranges);
+                if value.chars().zip(0..).any(|(shown, at)| shown != '*' && redaction.masks_char(at)) {
+                    self.add_copy(event, &name, &value, redaction.ranges.clone());
                 }
                 continue;
             }
             if self.is_same_turn && self.is_extracted_value(&value) {
-                self.learn(&value);
+                self.add_secret(&value);
             }
             self.search_field(event, &name, &value);
         }
     }
 
     /// Learns the arguments that a proposer took out of the removed text.
-    fn learn_arguments(&mut self, value: &Value) {
+    fn add_secret_arguments(&mut self, value: &Value) {
         let text = match value {
-            Value::Object(members) => return members.values().for_each(|it| self.learn_arguments(it)),
-            Value::Array(items) => return items.iter().for_each(|it| self.learn_arguments(it)),
+            Value::Object(members) => return members.values().for_each(|it| self.add_secret_arguments(it)),
+            Value::Array(items) => return items.iter().for_each(|it| self.add_secret_arguments(it)),
             Value::Null | Value::Bool(_) => return,
             Value::Number(number) => number.to_string(),
             Value::String(text) => text.clone(),
         };
         if self.is_extracted_value(&text) {
-            self.learn(&text);
+            self.add_secret(&text);
         }
     }
 
@@ -258,12 +258,12 @@ impl<'a> CopyFinder<'a> {
         if self.removed_texts.is_empty() {
             return;
         }
-        event.what.text_fields().iter().for_each(|(name, text)| self.search_field(event, name, text));
-        if let EventKind::Message { rich: Some(rich), .. } = &event.what {
+        event.kind.text_fields().iter().for_each(|(name, text)| self.search_field(event, name, text));
+        if let EventKind::Message { rich: Some(rich), .. } = &event.kind {
             let mut has_copy = false;
             rich.clone().for_each_text(|text| has_copy |= !occurrences(&self.removed_texts, text).is_empty());
             if has_copy {
-                self.add(event, CONTENT_FIELD, "", Vec::new());
+                self.add_copy(event, CONTENT_FIELD, "", Vec::new());
             }
         }
     }
@@ -271,14 +271,14 @@ impl<'a> CopyFinder<'a> {
     fn search_field(&mut self, event: &Event, name: &str, text: &str) {
         // A model's reasoning may reword any removed text, and no person can read it to check.
         if name == "extra" && text.starts_with('{') && !self.removed_texts.is_empty() {
-            return self.add(event, name, text, Vec::new());
+            return self.add_copy(event, name, text, Vec::new());
         }
         for ranges in occurrences(&self.removed_texts, text).chunks(RANGES_MAX) {
-            self.add(event, name, text, ranges.to_vec());
+            self.add_copy(event, name, text, ranges.to_vec());
         }
     }
 
-    fn add(&mut self, event: &Event, field: &str, text: &str, ranges: Vec<CharRange>) {
+    fn add_copy(&mut self, event: &Event, field: &str, text: &str, ranges: Vec<CharRange>) {
         if self.copies.len() <= FIELD_REDACTIONS_MAX {
             let copy = PlannedRedaction::for_field(self.state, event, field, text, ranges);
             self.inheritable.extend(InheritableValue::from_redaction(&copy, text));
@@ -300,7 +300,7 @@ impl QuoteFinder {
     pub fn new(event: &Event, fields: &[(String, String)], ranges: &[CharRange]) -> Self {
         // Replies quote an email without its own quotes and signature.
         let is_whole = ranges.is_empty() && fields.iter().any(|(name, _)| name == TEXT_FIELD);
-        let new_text = event.what.unfolded_text().filter(|_| is_whole).map(str::to_owned);
+        let new_text = event.kind.unfolded_text().filter(|_| is_whole).map(str::to_owned);
         let parts = fields.iter().flat_map(|(_, text)| removed_parts(text, ranges)).chain(new_text);
         let forms = parts.take(SECRETS_MAX).flat_map(|part| [LowercaseText::unquoted(&part).text, part]);
         Self { secrets: forms.filter_map(|form| search_form(&form)).collect() }
@@ -331,8 +331,8 @@ impl QuoteFinder {
     /// The text of an email; `None` for any other event.
     #[must_use]
     pub fn email_text(event: &Event) -> Option<&str> {
-        let is_received = event.what.meta().is_some_and(MessageMeta::is_email);
-        event.what.redactable_text().filter(|_| is_received || event.what.envelope().is_some())
+        let is_received = event.kind.meta().is_some_and(MessageMeta::is_email);
+        event.kind.redactable_text().filter(|_| is_received || event.kind.envelope().is_some())
     }
 }
 
@@ -373,10 +373,10 @@ impl LowercaseText {
     /// Each run of white space, with the quote marks that begin its lines, becomes one space.
     fn unquoted(text: &str) -> Self {
         let mut characters: Vec<(usize, char)> = Vec::new();
-        let mut is_margin = true;
+        let mut is_line_start = true;
         for character in text.chars() {
-            let is_gap = character.is_whitespace() || is_margin && character == '>';
-            is_margin = character == '\n' || is_margin && is_gap;
+            let is_gap = character.is_whitespace() || is_line_start && character == '>';
+            is_line_start = character == '\n' || is_line_start && is_gap;
             match characters.last_mut() {
                 Some((width, ' ')) if is_gap => *width += 1,
                 _ => characters.push((1, if is_gap { ' ' } else { character })),

@@ -11,13 +11,16 @@ use crate::session::event::{
 
 type Fields<'a> = Vec<(String, &'a mut String)>;
 
-fn one<'a>(name: &str, text: &'a mut String) -> (String, &'a mut String) {
+fn field<'a>(name: &str, text: &'a mut String) -> (String, &'a mut String) {
     (name.to_owned(), text)
 }
 
 fn with_cc<'a>(first: (String, &'a mut String), meta: Option<&'a mut MessageMeta>) -> Fields<'a> {
     let Some(MessageMeta { cc, envelope, .. }) = meta else { return vec![first] };
-    with_envelope(std::iter::once(first).chain(cc.as_mut().map(|cc| one("cc", cc))), envelope.as_deref_mut())
+    with_envelope(
+        std::iter::once(first).chain(cc.as_mut().map(|cc| field("cc", cc))),
+        envelope.as_deref_mut(),
+    )
 }
 
 fn with_envelope<'a>(
@@ -25,43 +28,43 @@ fn with_envelope<'a>(
     envelope: Option<&'a mut Envelope>,
 ) -> Fields<'a> {
     let headers = envelope.into_iter().flat_map(Envelope::fields_mut).filter(|(_, text)| !text.is_empty());
-    own.into_iter().chain(headers.map(|(name, text)| one(name, text))).collect()
+    own.into_iter().chain(headers.map(|(name, text)| field(name, text))).collect()
 }
 
-fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a> {
+fn map_fields<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a> {
     map.iter_mut().map(|(key, value)| (format!("{prefix}.{key}"), value)).collect()
 }
 
 fn init_fields(init: &mut SessionInit) -> Fields<'_> {
-    values("contact", &mut init.contact_attributes)
+    map_fields("contact", &mut init.contact_attributes)
         .into_iter()
-        .chain(values("data", &mut init.data))
+        .chain(map_fields("data", &mut init.data))
         .collect()
 }
 
 /// Only an email address is typed. Providers supply the addresses of channels and devices.
 fn email_address_field(target: &mut DeliveryTarget) -> Option<(String, &mut String)> {
-    (target.kind == TargetKind::Email).then(|| one("address", &mut target.address))
+    (target.kind == TargetKind::Email).then(|| field("address", &mut target.address))
 }
 
-fn arguments(proposal: &mut Proposal) -> Fields<'_> {
-    let mut fields = vec![one("arguments", &mut proposal.arguments)];
-    fields.extend(values("bound", &mut proposal.bound_arguments));
-    fields.extend((!proposal.model_data.is_empty()).then(|| one("extra", &mut proposal.model_data)));
+fn proposal_fields(proposal: &mut Proposal) -> Fields<'_> {
+    let mut fields = vec![field("arguments", &mut proposal.arguments)];
+    fields.extend(map_fields("bound", &mut proposal.bound_arguments));
+    fields.extend((!proposal.model_data.is_empty()).then(|| field("extra", &mut proposal.model_data)));
     fields
 }
 
-fn action_step(step: &mut ActionStep) -> Fields<'_> {
+fn action_step_fields(step: &mut ActionStep) -> Fields<'_> {
     match step {
-        ActionStep::Proposed(proposal) => arguments(proposal),
-        ActionStep::Ended { result, .. } => vec![one("result", result)],
+        ActionStep::Proposed(proposal) => proposal_fields(proposal),
+        ActionStep::Ended { result, .. } => vec![field("result", result)],
         ActionStep::Confirmed | ActionStep::Approved | ActionStep::Started | ActionStep::Resolved { .. } => {
             Vec::new()
         }
     }
 }
 
-fn owned(fields: Fields<'_>) -> Vec<(String, String)> {
+fn take_fields(fields: Fields<'_>) -> Vec<(String, String)> {
     fields.into_iter().map(|(name, text)| (name, std::mem::take(text))).collect()
 }
 
@@ -69,34 +72,36 @@ impl EventKind {
     /// The name and value of each text that can be redacted.
     #[must_use]
     pub fn text_fields(&self) -> Vec<(String, String)> {
-        owned(self.clone().text_fields_mut())
+        take_fields(self.clone().text_fields_mut())
     }
 
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
         match self {
-            Self::Message { text, meta, .. } => with_cc(one(TEXT_FIELD, text), meta.as_deref_mut()),
+            Self::Message { text, meta, .. } => with_cc(field(TEXT_FIELD, text), meta.as_deref_mut()),
             Self::Note { text, envelope, .. } => {
-                with_envelope([one(TEXT_FIELD, text)], envelope.as_deref_mut())
+                with_envelope([field(TEXT_FIELD, text)], envelope.as_deref_mut())
             }
-            Self::MessageEdited(edit) => vec![one(TEXT_FIELD, &mut edit.text)],
+            Self::MessageEdited(edit) => vec![field(TEXT_FIELD, &mut edit.text)],
             Self::Created(init) => init_fields(init),
-            Self::UserdataChanged { set, .. } => values("data", set),
-            Self::Joined(party) => vec![one("nick", &mut party.nick)],
-            Self::Notice(Notice::NickChanged(nick)) => vec![one("nick", nick)],
-            Self::Notice(Notice::Url(url)) => vec![one("url", url)],
-            Self::Notice(Notice::Custom { name, data }) => vec![one("data", data), one("name", name)],
-            Self::Notice(Notice::File { name, meta, .. }) => with_cc(one("name", name), meta.as_deref_mut()),
+            Self::UserdataChanged { set, .. } => map_fields("data", set),
+            Self::Joined(party) => vec![field("nick", &mut party.nick)],
+            Self::Notice(Notice::NickChanged(nick)) => vec![field("nick", nick)],
+            Self::Notice(Notice::Url(url)) => vec![field("url", url)],
+            Self::Notice(Notice::Custom { name, data }) => vec![field("data", data), field("name", name)],
+            Self::Notice(Notice::File { name, meta, .. }) => {
+                with_cc(field("name", name), meta.as_deref_mut())
+            }
             Self::AttachmentPending(pending) => {
-                let name = pending.media.name.as_mut().map(|name| one("name", name));
+                let name = pending.media.name.as_mut().map(|name| field("name", name));
                 with_envelope(name, pending.meta.envelope.as_deref_mut())
             }
-            Self::ConsultRequested(it) => it.note.iter_mut().map(|note| one("note", note)).collect(),
+            Self::ConsultRequested(it) => it.note.iter_mut().map(|note| field("note", note)).collect(),
             Self::DeliveryTargetAdded(added) => email_address_field(&mut added.target).into_iter().collect(),
-            Self::Disposition { code } => vec![one("code", code)],
+            Self::Disposition { code } => vec![field("code", code)],
             Self::Step { state: StepState::CustomEntered(entered), .. } => {
-                values("request", &mut entered.outbound_request)
+                map_fields("request", &mut entered.outbound_request)
             }
-            Self::Action(action) => action_step(&mut action.step),
+            Self::Action(action) => action_step_fields(&mut action.step),
             Self::Notice(Notice::Read(_))
             | Self::Left { .. }
             | Self::Away { .. }
@@ -149,34 +154,34 @@ impl Session {
     #[must_use]
     pub fn state_fields_holding(&self, field: &str, text: &str) -> Vec<String> {
         let is_same_kind = |name: &str| name == field || field == "nick" && name.starts_with("nick.");
-        let fields = owned(self.clone().text_fields_mut()).into_iter();
+        let fields = take_fields(self.clone().text_fields_mut()).into_iter();
         fields.filter(|(name, own)| is_same_kind(name) && own == text).map(|(name, _)| name).collect()
     }
 
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
-        let mut fields = values("data", &mut self.data);
+        let mut fields = map_fields("data", &mut self.data);
         if let Some(init) = &mut self.init {
-            fields.extend(values("contact", &mut init.contact_attributes));
+            fields.extend(map_fields("contact", &mut init.contact_attributes));
         }
         if let Some(step) = self.flow.as_mut().and_then(|flow| flow.custom_step.as_deref_mut()) {
-            fields.extend(values("request", &mut step.outbound_request));
-            fields.push(one("nick.flow", &mut step.customer_nick));
+            fields.extend(map_fields("request", &mut step.outbound_request));
+            fields.push(field("nick.flow", &mut step.customer_nick));
         }
         for (prefix, open) in self.actions.iter_mut().flat_map(|actions| actions.unended_actions()) {
-            let own = arguments(&mut open.proposal).into_iter();
+            let own = proposal_fields(&mut open.proposal).into_iter();
             fields.extend(own.map(|(name, text)| (format!("{prefix}{name}"), text)));
         }
         for here in &mut self.present {
             fields.push((format!("nick.{}", here.party.id.0), &mut here.party.nick));
         }
         fields.extend(
-            self.park.current.iter_mut().map(|parking| one("nick.parked", &mut parking.customer_nick)),
+            self.park.current.iter_mut().map(|parking| field("nick.parked", &mut parking.customer_nick)),
         );
-        fields.push(one("nick.customer", &mut self.follow_up.nick));
+        fields.push(field("nick.customer", &mut self.follow_up.nick));
         fields.extend(
-            self.follow_up.entry.iter_mut().map(|entry| one("nick.listed", &mut entry.customer_nick)),
+            self.follow_up.entry.iter_mut().map(|entry| field("nick.listed", &mut entry.customer_nick)),
         );
-        fields.extend(self.tally.disposition.iter_mut().map(|code| one("code", code)));
+        fields.extend(self.totals.disposition.iter_mut().map(|code| field("code", code)));
         fields.extend(
             self.messaging
                 .delivery

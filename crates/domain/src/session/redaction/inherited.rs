@@ -40,16 +40,22 @@ impl InheritableValue {
     /// Whether the event is of a kind that receives inherited values.
     #[must_use]
     pub const fn may_be_in(event: &Event) -> bool {
-        matches!(event.what, EventKind::Created(_) | EventKind::Joined(_))
+        matches!(event.kind, EventKind::Created(_) | EventKind::Joined(_))
     }
 
     /// The ranges to redact in a field of another conversation, if it holds this value. `masks` are that
-    /// conversation's. `is_heir` marks the creation of the direct successor, whose value is recognized even if
+    /// conversation's. `is_successor` marks the creation of the direct successor, whose value is recognized even if
     /// an earlier redaction reached only one of the two.
     #[must_use]
-    pub fn ranges_in(&self, field: &str, text: &str, masks: &Masks, is_heir: bool) -> Option<Vec<CharRange>> {
+    pub fn ranges_in(
+        &self,
+        field: &str,
+        text: &str,
+        masks: &Masks,
+        is_successor: bool,
+    ) -> Option<Vec<CharRange>> {
         let is_same_field = field == self.field;
-        let is_diverged = is_heir
+        let is_diverged = is_successor
             && self.is_current
             && (is_masked_form_of(&self.text, text) || is_masked_form_of(text, &self.text));
         if is_same_field && (text == self.text || is_diverged) {

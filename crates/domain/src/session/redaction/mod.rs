@@ -63,17 +63,17 @@ impl MessageRedacted {
     /// redactions remain valid, and repeating one changes nothing. Any event loses its HTML, because replies
     /// quote each other.
     pub fn apply(&self, event: &mut Event) {
-        event.what.omit_html(HtmlOmitted::Redacted);
+        event.kind.omit_html(HtmlOmitted::Redacted);
         if event.seq != self.seq {
             return;
         }
-        if let EventKind::Message { rich, .. } = &mut event.what
+        if let EventKind::Message { rich, .. } = &mut event.kind
             && self.drops_content()
         {
             *rich = None;
         }
-        match event.what.text_fields_mut().into_iter().find(|(name, _)| name == self.field_name()) {
-            Some((_, text)) => self.hide(text),
+        match event.kind.text_fields_mut().into_iter().find(|(name, _)| name == self.field_name()) {
+            Some((_, text)) => self.mask(text),
             None if self.field_name() == CONTENT_FIELD => {}
             None => return,
         }
@@ -95,11 +95,12 @@ impl MessageRedacted {
         self.field.as_deref().is_none_or(|field| field == CONTENT_FIELD)
     }
 
-    fn hide(&self, text: &mut String) {
-        *text = text.chars().zip(0..).map(|(shown, at)| if self.hides(at) { '*' } else { shown }).collect();
+    fn mask(&self, text: &mut String) {
+        *text =
+            text.chars().zip(0..).map(|(shown, at)| if self.masks_char(at) { '*' } else { shown }).collect();
     }
 
-    fn hides(&self, at: u32) -> bool {
+    fn masks_char(&self, at: u32) -> bool {
         self.ranges.is_empty() || self.ranges.iter().any(|range| (range.start..range.end).contains(&at))
     }
 }
@@ -112,7 +113,7 @@ impl Redactions {
     /// The redactions among these events.
     #[must_use]
     pub fn from_events(events: &[Event]) -> Self {
-        let redactions = events.iter().filter_map(|event| match &event.what {
+        let redactions = events.iter().filter_map(|event| match &event.kind {
             EventKind::MessageRedacted(redaction) => Some(redaction.clone()),
             _ => None,
         });
@@ -134,7 +135,7 @@ impl Redactions {
     /// Whether [`Self::apply`] may change this event.
     #[must_use]
     pub fn may_affect(&self, event: &Event) -> bool {
-        !self.is_empty() && (self.is_redacted(event.seq) || event.what.html().is_some())
+        !self.is_empty() && (self.is_redacted(event.seq) || event.kind.html().is_some())
     }
 
     /// Applies those that concern the event.
@@ -170,7 +171,7 @@ impl Session {
         let had_digest = self.redact_actions(redaction);
         for (name, text) in self.text_fields_mut() {
             if redaction.state_fields.contains(&name) {
-                redaction.hide(text);
+                redaction.mask(text);
             }
         }
         (redaction.drops_content() && self.forget_question(redaction.seq))

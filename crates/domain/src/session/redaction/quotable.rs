@@ -35,14 +35,14 @@ impl QuotableContent {
 
     /// Takes the next event.
     pub fn visit(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::DeliveryTargetAdded(added) => {
                 self.has_email_target |= added.target.kind == TargetKind::Email
             }
             EventKind::AttachmentPending(pending) => {
                 self.add(Self::file_hashes(&pending.media).map(str::to_owned), TEXTS_MAX);
             }
-            EventKind::Notice(Notice::File { file, name, .. }) => {
+            EventKind::Notice(Notice::File { file_id: file, name, .. }) => {
                 self.add(
                     FileId::parse(file).map(|id| id.sha256_hex()).into_iter().chain([name.clone()]),
                     TEXTS_MAX,
@@ -50,8 +50,8 @@ impl QuotableContent {
             }
             _ => {}
         }
-        let is_shared = event.audience == Audience::All || event.what.envelope().is_some();
-        for (field, text) in event.what.text_fields() {
+        let is_shared = event.audience == Audience::All || event.kind.envelope().is_some();
+        for (field, text) in event.kind.text_fields() {
             if is_subject_field(&field) {
                 self.add([text], TEXTS_MAX);
             } else if field == TEXT_FIELD && is_shared {
@@ -60,7 +60,7 @@ impl QuotableContent {
                 self.add(lines.map(str::to_owned), TEXTS_MAX / 2);
             }
         }
-        let id = event.what.meta().and_then(|meta| meta.facts.get(MESSAGE_ID_FACT));
+        let id = event.kind.meta().and_then(|meta| meta.facts.get(MESSAGE_ID_FACT));
         // The placeholder for an id with a reply token is in a reserved domain.
         let id = id.filter(|id| !id.is_empty() && !id.ends_with(".invalid"));
         self.message_ids.extend(id.filter(|_| self.message_ids.len() < MESSAGE_IDS_MAX).cloned());

@@ -18,7 +18,7 @@ use crate::session::{Draft, Rejection, Session, email, waiting};
 
 const WOULD_BE_MASKED: Rejection = Rejection::Malformed {
     field: "text",
-    wants: "has a value that would be masked, such as an IBAN. Remove it, or ask an administrator for a masking \
+    requirement: "has a value that would be masked, such as an IBAN. Remove it, or ask an administrator for a masking \
             exception",
 };
 
@@ -107,7 +107,7 @@ impl Session {
     ) -> Result<(), Rejection> {
         let is_ours = !matches!(masked.by, Actor::Party(party) if !self.is_staff_party(party));
         let is_sent = |draft: &Draft| {
-            matches!(draft.what, EventKind::Message { .. } | EventKind::Notice(_))
+            matches!(draft.kind, EventKind::Message { .. } | EventKind::Notice(_))
                 && self.reaches_customer(draft.audience)
         };
         if is_ours && written.visible_content() != masked.act.visible_content() && drafts.iter().any(is_sent)
@@ -137,7 +137,7 @@ impl Session {
         for event in recent.filter(|event| event.audience == Audience::All) {
             let is_own = is_customer(&event.by) == is_from_customer;
             let is_masked = event.masked_count > 0;
-            if let EventKind::MessageEdited(edit) = &event.what
+            if let EventKind::MessageEdited(edit) = &event.kind
                 && is_own
                 && is_earlier(edit.seq)
             {
@@ -149,7 +149,7 @@ impl Session {
                 if has_masked_card(&edit.text) {
                     earlier.same_side.push(&edit.text);
                 }
-            } else if let EventKind::Message { text, .. } = &event.what
+            } else if let EventKind::Message { text, .. } = &event.kind
                 && is_earlier(event.seq)
             {
                 if is_own {
@@ -172,34 +172,34 @@ impl Event {
     /// Masks an event that did not come from an act, because it is imported. HTML has no probe then, and is
     /// removed.
     pub fn mask(&mut self, masks: &Masks) {
-        if self.what.html().is_some() && !masks.is_empty() {
-            self.what.omit_html(HtmlOmitted::Sensitive);
+        if self.kind.html().is_some() && !masks.is_empty() {
+            self.kind.omit_html(HtmlOmitted::Sensitive);
             self.masked_count = self.masked_count.saturating_add(1);
         }
         let mut masker =
             Masker { masks, earlier: &EarlierMessages::default(), report: MaskReport::default() };
-        self.what.texts_mut(|field, text| masker.visit(field, text));
+        self.kind.texts_mut(|field, text| masker.visit(field, text));
         self.masked_count = self.masked_count.saturating_add(masker.report.masked_count());
     }
 }
 
 impl MaskReport {
     pub(crate) fn masked_count(&self) -> u32 {
-        self.0.iter().map(|(_, hidden)| hidden.masked_count).sum()
+        self.0.iter().map(|(_, parts)| parts.masked_count).sum()
     }
 
     /// Records in each event what was masked in it.
     pub(crate) fn annotate_drafts(mut self, drafts: &mut [Draft]) {
         for draft in &mut *drafts {
-            let field = draft.what.properties().text_field;
+            let field = draft.kind.properties().text_field;
             if let Some(at) = self.0.iter().position(|(known, _)| Some(*known) == field) {
-                draft.hidden = self.0.swap_remove(at).1;
+                draft.masked_parts = self.0.swap_remove(at).1;
             }
         }
         // A retry is compared with the first event, so that one counts what belongs to no other.
         let own = Draft::receipt_position(drafts);
         if let Some(first) = drafts.get_mut(own) {
-            first.hidden.masked_count += self.masked_count();
+            first.masked_parts.masked_count += self.masked_count();
         }
     }
 }
@@ -212,7 +212,7 @@ impl Masker<'_> {
             | Text::Url(text)
             | Text::Data(text)
             | Text::Verbatim(text) => {
-                self.text(field, text);
+                self.mask_text(field, text);
             }
             // A preview is never stored, so nothing is counted. It may end in the first half of a number.
             Text::TypingPreview(preview) => {
@@ -220,22 +220,26 @@ impl Masker<'_> {
                     *preview = shown;
                 }
             }
-            Text::Rich(rich) => rich.for_each_text(|text| self.text(field, text)),
+            Text::Rich(rich) => rich.for_each_text(|text| self.mask_text(field, text)),
             Text::Attributes(map) => self.mask_map(map, |_| (field, 0)),
             Text::Userdata(map) => self.mask_map(map, |key| (field.for_keys([key]), namespace_len(key))),
             Text::RemovedKeys(keys) => self.mask_removed_keys(keys),
         }
     }
 
-    /// Masks keys and values. `of` returns a key's field, and the length of its prefix that is never masked.
-    fn mask_map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
+    /// Masks keys and values. `classify_key` returns a key's field, and the length of its prefix that is never masked.
+    fn mask_map(
+        &mut self,
+        map: &mut BTreeMap<String, String>,
+        classify_key: impl Fn(&str) -> (TextField, usize),
+    ) {
         let mut keys = DistinctKeys::default();
         for (mut key, mut value) in std::mem::take(map) {
             if email::is_session_link(&key, &value) || waiting::parse_returned_wait(&key, &value).is_some() {
                 map.insert(key, value);
                 continue;
             }
-            let (field, fixed) = of(&key);
+            let (field, fixed) = classify_key(&key);
             if let Some(shown) = self.record_matches(field, self.masks.mask_value(&key, &value)) {
                 value = shown;
             }
@@ -259,7 +263,7 @@ impl Masker<'_> {
         }
     }
 
-    fn text(&mut self, field: TextField, text: &mut String) {
+    fn mask_text(&mut self, field: TextField, text: &mut String) {
         let masks = self.masks;
         let masked =
             if field == TextField::Message { masks.mask_after(self.earlier, text) } else { masks.mask(text) };
@@ -271,14 +275,14 @@ impl Masker<'_> {
     /// Counts the matches and returns the masked text, if there were any.
     fn record_matches(&mut self, field: TextField, masked: Masked<'_>) -> Option<String> {
         let Cow::Owned(shown) = masked.text else { return None };
-        let places = u32::try_from(masked.matched_rules.len()).unwrap_or(u32::MAX);
-        let hidden = MaskedParts {
-            masked_count: places,
+        let match_count = u32::try_from(masked.matched_rules.len()).unwrap_or(u32::MAX);
+        let parts = MaskedParts {
+            masked_count: match_count,
             unmasked_text: masked.revealable_text.filter(|_| field == TextField::Message),
         };
         match self.report.0.iter_mut().find(|(known, _)| *known == field) {
-            Some((_, known)) => known.masked_count = known.masked_count.saturating_add(hidden.masked_count),
-            None => self.report.0.push((field, hidden)),
+            Some((_, known)) => known.masked_count = known.masked_count.saturating_add(parts.masked_count),
+            None => self.report.0.push((field, parts)),
         }
         Some(shown)
     }

@@ -41,13 +41,15 @@ impl ChannelEvent {
                     .chain(&mut answer.picked_ids)
                     .for_each(|text| visit(TextField::Other, Text::Multiline(text)));
             }
-            ChannelEventKind::Edit { text, of: _ } => visit(TextField::Message, Text::Multiline(text)),
-            ChannelEventKind::Reaction { emoji, of: _ } => {
+            ChannelEventKind::Edit { text, message_id: _ } => {
+                visit(TextField::Message, Text::Multiline(text))
+            }
+            ChannelEventKind::Reaction { emoji, message_id: _ } => {
                 emoji.iter_mut().for_each(|emoji| visit(TextField::Other, Text::SingleLine(emoji)));
             }
-            ChannelEventKind::Unsend { of: _ }
+            ChannelEventKind::Unsend { message_id: _ }
             | ChannelEventKind::Receipt(_)
-            | ChannelEventKind::Typing { on: _ }
+            | ChannelEventKind::Typing { is_typing: _ }
             | ChannelEventKind::Consent
             | ChannelEventKind::FindDuplicate
             | ChannelEventKind::CheckOpen
@@ -79,7 +81,16 @@ impl StartOnChannel {
 impl WholeEmail {
     /// A recipient whom a mask would hide is rejected instead.
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self { files, then, envelope: _, is_chat: _, tags: _, queue: _, agent: _, is_bulk: _ } = self;
+        let Self {
+            files,
+            after_sending: then,
+            envelope: _,
+            is_chat: _,
+            tags: _,
+            queue: _,
+            agent: _,
+            is_bulk: _,
+        } = self;
         for file in files {
             file.texts_mut(|text| visit(TextField::Notice, text));
         }
@@ -91,29 +102,29 @@ impl WholeEmail {
 }
 
 impl SizeLimits {
-    pub(super) fn delivery_target(&self, target: &DeliveryTarget) -> Result<(), Rejection> {
-        target.device.iter().try_for_each(|device| self.name("device", device, limits::NICK_CHARS))?;
-        self.name("name", &target.name, limits::NAME_CHARS)?;
-        self.opaque("address", &target.address, &target.details)
+    pub(super) fn check_target(&self, target: &DeliveryTarget) -> Result<(), Rejection> {
+        target.device.iter().try_for_each(|device| self.check_name("device", device, limits::NICK_CHARS))?;
+        self.check_name("name", &target.name, limits::NAME_CHARS)?;
+        self.check_opaque("address", &target.address, &target.details)
     }
 
-    pub(super) fn channel_event(&self, event: &ChannelEvent) -> Result<(), Rejection> {
-        event.init.iter().try_for_each(|init| self.session_init(init))?;
-        event.nick.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
+    pub(super) fn check_event(&self, event: &ChannelEvent) -> Result<(), Rejection> {
+        event.init.iter().try_for_each(|init| self.check_init(init))?;
+        event.nick.iter().try_for_each(|nick| self.check_name("nick", nick, limits::NICK_CHARS))?;
         self.at_most("id", event.provider_id.len(), CHANNEL_OPAQUE_BYTES_MAX)?;
-        self.opaque("address", &event.reply_address, &event.facts)?;
-        self.data(&event.data)?;
+        self.check_opaque("address", &event.reply_address, &event.facts)?;
+        self.check_data(&event.data)?;
         match &event.kind {
             ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } => {
-                self.channel_message(message)
+                self.check_message(message)
             }
             ChannelEventKind::Choice { text, answer } => {
                 self.at_most("text", text.len(), CHANNEL_TEXT_BYTES_MAX)?;
-                self.rich(&RichPart::Answer(answer.clone()))
+                self.check_rich(&RichPart::Answer(answer.clone()))
             }
             ChannelEventKind::Edit { text, .. } => self.at_most("text", text.len(), CHANNEL_TEXT_BYTES_MAX),
             ChannelEventKind::Reaction { emoji, .. } => {
-                emoji.iter().try_for_each(|emoji| self.name("emoji", emoji, CHANNEL_EMOJI_CHARS_MAX))
+                emoji.iter().try_for_each(|emoji| self.check_name("emoji", emoji, CHANNEL_EMOJI_CHARS_MAX))
             }
             ChannelEventKind::Unsend { .. }
             | ChannelEventKind::Receipt(_)
@@ -125,37 +136,39 @@ impl SizeLimits {
         }
     }
 
-    pub(super) fn start_on_channel(&self, start: &StartOnChannel) -> Result<(), Rejection> {
-        self.session_init(&start.init)?;
-        self.name("nick", &start.customer_nick, limits::NICK_CHARS)?;
-        self.text("text", &start.text)?;
-        start.rich.iter().try_for_each(|rich| self.rich(rich))
+    pub(super) fn check_start(&self, start: &StartOnChannel) -> Result<(), Rejection> {
+        self.check_init(&start.init)?;
+        self.check_name("nick", &start.customer_nick, limits::NICK_CHARS)?;
+        self.check_text("text", &start.text)?;
+        start.rich.iter().try_for_each(|rich| self.check_rich(rich))
     }
 
-    pub(super) fn email(&self, email: &WholeEmail) -> Result<(), Rejection> {
+    pub(super) fn check_email(&self, email: &WholeEmail) -> Result<(), Rejection> {
         let Envelope { cc, bcc, signature, .. } = &email.envelope;
         self.at_most("cc", cc.len() + bcc.len(), CHANNEL_OPAQUE_BYTES_MAX)?;
         self.at_most("signature", signature.len(), limits::TEXT_BYTES)?;
         self.at_most("file", email.files.len(), EMAIL_FILES_MAX)?;
-        if let Some(AfterSending::Complete { disposition, note }) = &email.then {
-            disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
-            note.iter().try_for_each(|note| self.text("note", note))?;
+        if let Some(AfterSending::Complete { disposition, note }) = &email.after_sending {
+            disposition
+                .iter()
+                .try_for_each(|code| self.check_name("disposition", code, limits::NAME_CHARS))?;
+            note.iter().try_for_each(|note| self.check_text("note", note))?;
         }
-        email.tags.iter().try_for_each(|change| self.tags(change))?;
-        email.files.iter().try_for_each(|file| self.notice(file))
+        email.tags.iter().try_for_each(|change| self.check_tags(change))?;
+        email.files.iter().try_for_each(|file| self.check_notice(file))
     }
 
-    fn channel_message(&self, message: &ChannelMessage) -> Result<(), Rejection> {
+    fn check_message(&self, message: &ChannelMessage) -> Result<(), Rejection> {
         self.at_most("text", message.text.len(), CHANNEL_TEXT_BYTES_MAX)?;
         self.at_most("files", message.files.len(), CHANNEL_FILES_MAX)?;
         message.files.iter().try_for_each(|file| {
             let mut names = file.name.iter().chain(&file.mime);
-            names.try_for_each(|name| self.name("name", name, limits::NAME_CHARS))?;
-            self.opaque("file", &file.location, &file.details)
+            names.try_for_each(|name| self.check_name("name", name, limits::NAME_CHARS))?;
+            self.check_opaque("file", &file.location, &file.details)
         })
     }
 
-    fn opaque(
+    fn check_opaque(
         &self,
         field: &'static str,
         value: &str,

@@ -86,7 +86,9 @@ impl Act {
             Self::Notice { notice, audience: _ } | Self::GuardedNotice { notice } => {
                 notice.texts_mut(|text| visit(TextField::Notice, text));
             }
-            Self::Typing { preview: Some(text), on: _ } => visit(TextField::Other, Text::TypingPreview(text)),
+            Self::Typing { preview: Some(text), is_typing: _ } => {
+                visit(TextField::Other, Text::TypingPreview(text))
+            }
             Self::ChangeUserdata { set, remove } => userdata_texts_mut(set, remove, &mut visit),
             Self::Conclude { disposition, note }
             | Self::Dismiss { disposition, note, is_spam: _ }
@@ -98,8 +100,8 @@ impl Act {
             | Self::Mention { text, agents: _ }
             | Self::Correct(Correction::LateNote { text }) => visit(TextField::Note, Text::Multiline(text)),
             Self::Disposition { code } => visit(TextField::Disposition, Text::SingleLine(code)),
-            Self::StepResponse { userdata: keep, step_seq: _, result: _ } => {
-                visit(TextField::Userdata, Text::Userdata(keep))
+            Self::StepResponse { userdata, step_seq: _, result: _ } => {
+                visit(TextField::Userdata, Text::Userdata(userdata))
             }
             Self::BotTurn { acts, party: _, seq: _, step_result: _ } => turn_texts_mut(acts, &mut visit),
             Self::Consult(Consult { note, target: _, mode: _, is_agent_available: _ })
@@ -120,9 +122,9 @@ impl Act {
             | Self::ResolveFollowUp(_)
             | Self::StopForErasure
             | Self::MarkSeen
-            | Self::Assign { agent: _, listed: _ }
-            | Self::Typing { preview: None, on: _ }
-            | Self::UploadStatus { message: _, is_running: _ }
+            | Self::Assign { agent: _, listed_seq: _ }
+            | Self::Typing { preview: None, is_typing: _ }
+            | Self::UploadStatus { message_id: _, is_running: _ }
             | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }
             | Self::RemoveParty { party: _ }
@@ -131,11 +133,11 @@ impl Act {
             | Self::Decline { reservation: _ }
             | Self::Transfer { target: _ }
             | Self::Identified(_)
-            | Self::EndConsult { consult: _ }
+            | Self::EndConsult { consult_seq: _ }
             | Self::Pull(_)
             | Self::ChangeTags(_)
             | Self::Correct(LinkCopy { copy: _ } | LateTags(_) | Link(_) | Merge(_))
-            | Self::RemoveFile { file: _ } => {}
+            | Self::RemoveFile { file_seq: _ } => {}
         }
     }
 }
@@ -194,7 +196,7 @@ impl Notice {
                 visit(Text::Data(data));
             }
             // The file's id is not text that a person wrote.
-            Self::File { name, mime, file: _, bytes: _, meta: _ } => {
+            Self::File { name, mime, file_id: _, bytes: _, meta: _ } => {
                 visit(Text::SingleLine(name));
                 visit(Text::Verbatim(mime));
             }

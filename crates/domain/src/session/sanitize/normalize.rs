@@ -83,8 +83,8 @@ fn normalize_url(url: &mut String) {
     *url = normalized;
 }
 
-fn rewrite(text: &mut String, with: impl Fn(&str) -> Cow<'_, str>) {
-    if let Cow::Owned(changed) = with(text) {
+fn rewrite(text: &mut String, transform: impl Fn(&str) -> Cow<'_, str>) {
+    if let Cow::Owned(changed) = transform(text) {
         *text = changed;
     }
 }

@@ -29,7 +29,7 @@ impl ActRequest {
 /// Compares the texts that are also compared for an event without hidden values.
 #[expect(clippy::wildcard_enum_match_arm, reason = "no text of another act is compared")]
 fn has_same_texts(act: &Act, stored: &EventKind) -> bool {
-    if let Some(("", email)) = act.email() {
+    if let Some(("", email)) = act.whole_email() {
         return email.files.first().is_none_or(|file| same_notice(file, stored));
     }
     match act {
@@ -59,9 +59,9 @@ fn same_message(text: &str, rich: Option<&RichPart>, stored: &EventKind) -> bool
     let EventKind::Message { text: shown, rich: stored_rich, .. } = stored else { return false };
     match (rich, stored_rich.as_deref()) {
         // The session wrote the text, and replaced empty values by their defaults.
-        (Some(RichPart::Template(asked)), Some(RichPart::Template(stored))) => {
+        (Some(RichPart::Template(requested)), Some(RichPart::Template(stored))) => {
             let is_same = |(own, shown): (&String, &String)| own.is_empty() || is_masked_form_of(shown, own);
-            asked.key == stored.key && asked.values.iter().zip(&stored.values).all(is_same)
+            requested.key == stored.key && requested.values.iter().zip(&stored.values).all(is_same)
         }
         // A redaction drops the structured part.
         (Some(RichPart::Template(_)), None) => true,
@@ -80,8 +80,8 @@ fn same_notice(notice: &Notice, stored: &EventKind) -> bool {
     same_fields(&EventKind::Notice(notice.clone()), stored)
 }
 
-fn same_fields(asked: &EventKind, stored: &EventKind) -> bool {
-    asked
+fn same_fields(requested: &EventKind, stored: &EventKind) -> bool {
+    requested
         .text_fields()
         .iter()
         .zip(stored.text_fields())
@@ -89,8 +89,8 @@ fn same_fields(asked: &EventKind, stored: &EventKind) -> bool {
 }
 
 /// An event lists only the values that changed. The page is trimmed under a setting that may have changed.
-fn has_stored_values(asked: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
+fn has_stored_values(requested: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
     stored.iter().all(|(key, shown)| {
-        asked.get(key).is_some_and(|own| key == super::page::PAGE_KEY || is_masked_form_of(shown, own))
+        requested.get(key).is_some_and(|own| key == super::page::PAGE_KEY || is_masked_form_of(shown, own))
     })
 }

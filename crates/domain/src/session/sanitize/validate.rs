@@ -31,11 +31,11 @@ impl Act {
     /// # Errors
     /// [`Rejection::TooLarge`], with the field and its limit.
     pub fn check_size(&self) -> Result<(), Rejection> {
-        SizeLimits { slack: 1 }.act(self)
+        SizeLimits { factor: 1 }.check_act(self)
     }
 
     pub(super) fn is_too_large_to_normalize(&self) -> bool {
-        SizeLimits { slack: NORMALIZE_SIZE_FACTOR_MAX }.act(self).is_err()
+        SizeLimits { factor: NORMALIZE_SIZE_FACTOR_MAX }.check_act(self).is_err()
     }
 }
 
@@ -48,12 +48,13 @@ pub(crate) fn limit_size(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Re
         Act::BotTurn { party, seq, .. } if request.by == Actor::System => {
             Act::BotTurn { party: *party, seq: *seq, acts: Vec::new(), step_result: Some("failed".into()) }
         }
-        Act::StepResponse { step_seq: seq, result, userdata: keep } => {
+        Act::StepResponse { step_seq: seq, result, userdata } => {
             // The customer's keys and the others are stored as separate events.
-            let (shared, other) = keep.clone().into_iter().partition(|(key, _)| is_customer_visible_key(key));
-            let fits = |part: &BTreeMap<String, String>| SizeLimits { slack: 1 }.data(part).is_ok();
-            let keep = [shared, other].into_iter().filter(fits).flatten().collect();
-            Act::StepResponse { step_seq: *seq, result: result.clone(), userdata: keep }
+            let (shared, other) =
+                userdata.clone().into_iter().partition(|(key, _)| is_customer_visible_key(key));
+            let fits = |part: &BTreeMap<String, String>| SizeLimits { factor: 1 }.check_data(part).is_ok();
+            let userdata = [shared, other].into_iter().filter(fits).flatten().collect();
+            Act::StepResponse { step_seq: *seq, result: result.clone(), userdata }
         }
         _ => return Err(rejection),
     };
@@ -65,59 +66,63 @@ pub(crate) fn limit_size(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Re
     }))
 }
 
-/// Size limits, each multiplied by `slack`.
+/// Size limits, each multiplied by `factor`.
 pub(super) struct SizeLimits {
-    slack: usize,
+    factor: usize,
 }
 
 impl SizeLimits {
-    fn act(&self, act: &Act) -> Result<(), Rejection> {
-        act.email().iter().try_for_each(|(_, email)| self.email(email))?;
+    fn check_act(&self, act: &Act) -> Result<(), Rejection> {
+        act.whole_email().iter().try_for_each(|(_, email)| self.check_email(email))?;
         match act {
             Act::Create { init, customer_nick: customer, first_message: text } => {
-                customer.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
-                text.iter().try_for_each(|text| self.text("text", text))?;
-                self.session_init(init)
+                customer.iter().try_for_each(|nick| self.check_name("nick", nick, limits::NICK_CHARS))?;
+                text.iter().try_for_each(|text| self.check_text("text", text))?;
+                self.check_init(init)
             }
-            Act::Join { nick, .. } => self.name("nick", nick, limits::NICK_CHARS),
-            Act::UploadStatus { message, .. } => self.text("id", &message.0),
+            Act::Join { nick, .. } => self.check_name("nick", nick, limits::NICK_CHARS),
+            Act::UploadStatus { message_id: message, .. } => self.check_text("id", &message.0),
             Act::Send { text, rich, .. } | Act::Reply { text, rich, .. } => {
-                self.text("text", text)?;
-                rich.iter().try_for_each(|rich| self.rich(rich))
+                self.check_text("text", text)?;
+                rich.iter().try_for_each(|rich| self.check_rich(rich))
             }
-            Act::Notice { notice, .. } | Act::GuardedNotice { notice } => self.notice(notice),
-            Act::Typing { preview, .. } => preview.iter().try_for_each(|text| self.text("preview", text)),
+            Act::Notice { notice, .. } | Act::GuardedNotice { notice } => self.check_notice(notice),
+            Act::Typing { preview, .. } => {
+                preview.iter().try_for_each(|text| self.check_text("preview", text))
+            }
             Act::ChangeUserdata { set, remove } => {
                 self.at_most("data", remove.len(), limits::USERDATA_KEYS_MAX)?;
-                self.data(set)
+                self.check_data(set)
             }
             Act::Conclude { disposition, note }
             | Act::Dismiss { disposition, note, .. }
             | Act::Correct(Correction::Complete { disposition, note, .. }) => {
-                disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
-                note.iter().try_for_each(|note| self.text("note", note))
+                disposition
+                    .iter()
+                    .try_for_each(|code| self.check_name("disposition", code, limits::NAME_CHARS))?;
+                note.iter().try_for_each(|note| self.check_text("note", note))
             }
             Act::Note { text } | Act::Mention { text, .. } | Act::Correct(Correction::LateNote { text }) => {
-                self.text("note", text)
+                self.check_text("note", text)
             }
-            Act::Disposition { code } => self.name("disposition", code, limits::NAME_CHARS),
-            Act::StepResponse { userdata: keep, .. } => self.data(keep),
+            Act::Disposition { code } => self.check_name("disposition", code, limits::NAME_CHARS),
+            Act::StepResponse { userdata, .. } => self.check_data(userdata),
             Act::BotTurn { acts, .. } => {
                 self.at_most("acts", acts.len(), ACTS_PER_TURN_MAX)?;
-                acts.iter().try_for_each(|act| self.bot_act(act))
+                acts.iter().try_for_each(|act| self.check_bot_act(act))
             }
             Act::Consult(Consult { note, .. }) | Act::Park(Park { note, .. }) => {
-                note.iter().try_for_each(|note| self.text("note", note))
+                note.iter().try_for_each(|note| self.check_text("note", note))
             }
-            Act::ChangeTags(change) | Act::Correct(Correction::LateTags(change)) => self.tags(change),
-            Act::AddDeliveryTarget(target) => self.delivery_target(target),
-            Act::ReceiveChannelEvent(event) => self.channel_event(event),
+            Act::ChangeTags(change) | Act::Correct(Correction::LateTags(change)) => self.check_tags(change),
+            Act::AddDeliveryTarget(target) => self.check_target(target),
+            Act::ReceiveChannelEvent(event) => self.check_event(event),
             Act::StartOnChannel(start) | Act::Correct(Correction::Reopen { start, .. }) => {
-                self.start_on_channel(start)
+                self.check_start(start)
             }
-            Act::AttachmentStored(stored) => self.name("name", &stored.name, limits::NAME_CHARS),
-            Act::Action(Run { action, arguments }) => self.action("arguments", &[action, arguments]),
-            Act::Action(ActionCommand::Report { result, .. }) => self.action("result", &[result]),
+            Act::AttachmentStored(stored) => self.check_name("name", &stored.name, limits::NAME_CHARS),
+            Act::Action(Run { action, arguments }) => self.check_action("arguments", &[action, arguments]),
+            Act::Action(ActionCommand::Report { result, .. }) => self.check_action("result", &[result]),
             Act::Action(_)
             | Act::RemoveDeliveryTarget(_)
             | Act::RecordDelivery(_)
@@ -143,81 +148,93 @@ impl SizeLimits {
         }
     }
 
-    pub(super) fn session_init(&self, init: &SessionInit) -> Result<(), Rejection> {
+    pub(super) fn check_init(&self, init: &SessionInit) -> Result<(), Rejection> {
         self.at_most("contact", init.contact_attributes.len(), limits::CONTACT_KEYS_MAX)?;
         init.contact_attributes
             .keys()
-            .try_for_each(|key| self.name("contact key", key, limits::USERDATA_KEY_BYTES))?;
-        self.at_most("contact", measure(init.contact_attributes.iter()).1, limits::CONTACT_BYTES)?;
-        self.data(&init.data)
+            .try_for_each(|key| self.check_name("contact key", key, limits::USERDATA_KEY_BYTES))?;
+        self.at_most(
+            "contact",
+            count_keys_and_bytes(init.contact_attributes.iter()).1,
+            limits::CONTACT_BYTES,
+        )?;
+        self.check_data(&init.data)
     }
 
-    pub(super) fn notice(&self, notice: &Notice) -> Result<(), Rejection> {
+    pub(super) fn check_notice(&self, notice: &Notice) -> Result<(), Rejection> {
         match notice {
             Notice::Url(url) => self.at_most("url", url.len(), limits::URL_BYTES),
             Notice::Custom { name, data } => {
-                self.name("name", name, limits::NICK_CHARS)?;
+                self.check_name("name", name, limits::NICK_CHARS)?;
                 self.at_most("data", name.len() + data.len(), limits::TEXT_BYTES)
             }
             Notice::File { name, mime, .. } => {
-                self.name("name", name, limits::NAME_CHARS)?;
-                self.name("mime", mime, limits::NAME_CHARS)
+                self.check_name("name", name, limits::NAME_CHARS)?;
+                self.check_name("mime", mime, limits::NAME_CHARS)
             }
-            Notice::NickChanged(nick) => self.name("nick", nick, limits::NICK_CHARS),
+            Notice::NickChanged(nick) => self.check_name("nick", nick, limits::NICK_CHARS),
             Notice::Read(_) => Ok(()),
         }
     }
 
-    pub(super) fn data(&self, set: &BTreeMap<String, String>) -> Result<(), Rejection> {
+    pub(super) fn check_data(&self, set: &BTreeMap<String, String>) -> Result<(), Rejection> {
         self.at_most("data", set.len(), limits::USERDATA_KEYS_MAX)?;
         set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::USERDATA_KEY_BYTES))?;
-        self.at_most("data", measure(set.iter()).1, limits::USERDATA_BYTES)
+        self.at_most("data", count_keys_and_bytes(set.iter()).1, limits::USERDATA_BYTES)
     }
 
-    fn bot_act(&self, act: &BotAct) -> Result<(), Rejection> {
+    fn check_bot_act(&self, act: &BotAct) -> Result<(), Rejection> {
         match act {
-            BotAct::SendText(text) => self.text("say", text),
-            BotAct::SendContent(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
-            BotAct::SetUserdata(set) => self.data(set),
-            BotAct::ChangeTags(change) => self.tags(change),
-            BotAct::Propose(it) => self.action("arguments", &[&it.action, &it.arguments, &it.model_data]),
+            BotAct::SendText(text) => self.check_text("say", text),
+            BotAct::SendContent(text, rich) => {
+                self.check_text("say", text).and_then(|()| self.check_rich(rich))
+            }
+            BotAct::SetUserdata(set) => self.check_data(set),
+            BotAct::ChangeTags(change) => self.check_tags(change),
+            BotAct::Propose(it) => {
+                self.check_action("arguments", &[&it.action, &it.arguments, &it.model_data])
+            }
         }
     }
 
-    fn action(&self, field: &'static str, texts: &[&String]) -> Result<(), Rejection> {
+    fn check_action(&self, field: &'static str, texts: &[&String]) -> Result<(), Rejection> {
         self.at_most(field, texts.iter().map(|text| text.len()).sum(), ACTION_INPUT_BYTES_MAX)
     }
 
-    pub(super) fn tags(&self, change: &TagChange) -> Result<(), Rejection> {
+    pub(super) fn check_tags(&self, change: &TagChange) -> Result<(), Rejection> {
         self.at_most("tags", change.add.len().max(change.remove.len()), TAGS_MAX)?;
-        change.add.iter().chain(&change.remove).try_for_each(|tag| self.name("tag", tag, limits::NAME_CHARS))
+        change
+            .add
+            .iter()
+            .chain(&change.remove)
+            .try_for_each(|tag| self.check_name("tag", tag, limits::NAME_CHARS))
     }
 
-    pub(super) fn rich(&self, rich: &RichPart) -> Result<(), Rejection> {
+    pub(super) fn check_rich(&self, rich: &RichPart) -> Result<(), Rejection> {
         let mut bytes = 0;
         rich.clone().for_each_text(|text| bytes += text.len());
         self.at_most(if rich.answer().is_some() { "answer" } else { "content" }, bytes, limits::CONTENT_BYTES)
     }
 
-    pub(super) fn text(&self, field: &'static str, text: &str) -> Result<(), Rejection> {
+    pub(super) fn check_text(&self, field: &'static str, text: &str) -> Result<(), Rejection> {
         self.at_most(field, text.len(), limits::TEXT_BYTES)
     }
 
-    pub(super) fn name(&self, field: &'static str, name: &str, chars: usize) -> Result<(), Rejection> {
-        self.at_most(field, name.chars().take(chars * self.slack + 1).count(), chars)
+    pub(super) fn check_name(&self, field: &'static str, name: &str, chars: usize) -> Result<(), Rejection> {
+        self.at_most(field, name.chars().take(chars * self.factor + 1).count(), chars)
     }
 
     pub(super) fn at_most(&self, field: &'static str, actual: usize, limit: usize) -> Result<(), Rejection> {
-        size(field, actual.div_ceil(self.slack), limit)
+        check_limit(field, actual.div_ceil(self.factor), limit)
     }
 }
 
 pub(crate) fn check_text(field: &'static str, text: &str) -> Result<(), Rejection> {
-    size(field, text.len(), limits::TEXT_BYTES)?;
+    check_limit(field, text.len(), limits::TEXT_BYTES)?;
     if text.is_empty() {
-        return Err(Rejection::Malformed { field, wants: EMPTY });
+        return Err(Rejection::Malformed { field, requirement: EMPTY });
     }
-    no_controls(field, text)
+    reject_controls(field, text)
 }
 
 /// Validates a typing preview, which may be empty.
@@ -225,7 +242,7 @@ pub(crate) fn check_preview(preview: &str) -> Result<(), Rejection> {
     if preview.is_empty() { Ok(()) } else { check_text("preview", preview) }
 }
 
-pub(crate) fn nick(nick: &str) -> Result<(), Rejection> {
+pub(crate) fn check_nick(nick: &str) -> Result<(), Rejection> {
     check_name("nick", nick, limits::NICK_CHARS)
 }
 
@@ -235,35 +252,35 @@ pub(crate) fn check_name(field: &'static str, name: &str, chars: usize) -> Resul
     if name.len() > chars * 4 || name.chars().count() > chars {
         return Err(Rejection::TooLarge { field, limit: chars as u64 });
     }
-    let wants = if name.is_empty() { EMPTY } else { CONTROLS };
+    let requirement = if name.is_empty() { EMPTY } else { CONTROLS };
     let fits = !name.is_empty() && !name.chars().any(char::is_control);
-    if fits { Ok(()) } else { Err(Rejection::Malformed { field, wants }) }
+    if fits { Ok(()) } else { Err(Rejection::Malformed { field, requirement }) }
 }
 
-pub(crate) fn notice(notice: &Notice) -> Result<(), Rejection> {
+pub(crate) fn check_notice(notice: &Notice) -> Result<(), Rejection> {
     match notice {
         Notice::Url(url) => {
-            size("url", url.len(), limits::URL_BYTES)?;
+            check_limit("url", url.len(), limits::URL_BYTES)?;
             let web = url.starts_with("https://") || url.starts_with("http://");
             if !web || url.chars().any(|c| c.is_control() || c.is_whitespace()) {
                 return Err(Rejection::Malformed {
                     field: "url",
-                    wants: "must start with https:// or http:// and contain no spaces",
+                    requirement: "must start with https:// or http:// and contain no spaces",
                 });
             }
             Ok(())
         }
         Notice::Custom { name: label, data } => {
             check_name("name", label, limits::NICK_CHARS)?;
-            size("data", label.len() + data.len(), limits::TEXT_BYTES)?;
-            no_controls("data", data)
+            check_limit("data", label.len() + data.len(), limits::TEXT_BYTES)?;
+            reject_controls("data", data)
         }
-        Notice::File { file, name: label, mime, .. } => {
+        Notice::File { file_id: file, name: label, mime, .. } => {
             check_name("file", file, limits::NAME_CHARS)?;
             check_name("name", label, limits::NAME_CHARS)?;
             check_name("mime", mime, limits::NAME_CHARS)
         }
-        Notice::NickChanged(label) => nick(label),
+        Notice::NickChanged(label) => check_nick(label),
         Notice::Read(_) => Ok(()),
     }
 }
@@ -274,42 +291,46 @@ pub(crate) fn check_userdata(
     set: &BTreeMap<String, String>,
     remove: &[String],
 ) -> Result<(), Rejection> {
-    size("data", remove.len(), limits::USERDATA_KEYS_MAX)?;
+    check_limit("data", remove.len(), limits::USERDATA_KEYS_MAX)?;
     for (key, value) in set {
-        size("data key", key.len(), limits::USERDATA_KEY_BYTES)?;
+        check_limit("data key", key.len(), limits::USERDATA_KEY_BYTES)?;
         check_name("data key", key, limits::USERDATA_KEY_BYTES)?;
-        no_controls("data", value)?;
+        reject_controls("data", value)?;
     }
     let kept = old.iter().filter(|(key, _)| !set.contains_key(*key) && !remove.contains(key));
     let all = kept.chain(set.iter().filter(|(key, _)| !remove.contains(key)));
     // The short values that the server adds by itself take no room from clients.
     let is_automatic =
         |key: &str, value: &str| [reference::KEY, language::DETECTED_KEY].contains(&key) && value.len() <= 20;
-    let (keys, bytes) = measure(all.filter(|(key, value)| !is_automatic(key, value)));
-    size("data", keys, limits::USERDATA_KEYS_MAX)?;
-    size("data", bytes, limits::USERDATA_BYTES)
+    let (keys, bytes) = count_keys_and_bytes(all.filter(|(key, value)| !is_automatic(key, value)));
+    check_limit("data", keys, limits::USERDATA_KEYS_MAX)?;
+    check_limit("data", bytes, limits::USERDATA_BYTES)
 }
 
 pub(crate) fn check_contact_attributes(contact: &BTreeMap<String, String>) -> Result<(), Rejection> {
     for (key, value) in contact {
         check_name("contact key", key, limits::USERDATA_KEY_BYTES)?;
-        no_controls("contact", value)?;
+        reject_controls("contact", value)?;
     }
-    let (keys, bytes) = measure(contact.iter());
-    size("contact", keys, limits::CONTACT_KEYS_MAX)?;
-    size("contact", bytes, limits::CONTACT_BYTES)
+    let (keys, bytes) = count_keys_and_bytes(contact.iter());
+    check_limit("contact", keys, limits::CONTACT_KEYS_MAX)?;
+    check_limit("contact", bytes, limits::CONTACT_BYTES)
 }
 
-fn measure<'a>(pairs: impl Iterator<Item = (&'a String, &'a String)>) -> (usize, usize) {
+fn count_keys_and_bytes<'a>(pairs: impl Iterator<Item = (&'a String, &'a String)>) -> (usize, usize) {
     pairs.fold((0, 0), |(keys, bytes), (key, value)| (keys + 1, bytes + key.len() + value.len()))
 }
 
-fn size(field: &'static str, actual: usize, limit: usize) -> Result<(), Rejection> {
+fn check_limit(field: &'static str, actual: usize, limit: usize) -> Result<(), Rejection> {
     if actual > limit { Err(Rejection::TooLarge { field, limit: limit as u64 }) } else { Ok(()) }
 }
 
-fn no_controls(field: &'static str, value: &str) -> Result<(), Rejection> {
-    if has_control_character(value) { Err(Rejection::Malformed { field, wants: CONTROLS }) } else { Ok(()) }
+fn reject_controls(field: &'static str, value: &str) -> Result<(), Rejection> {
+    if has_control_character(value) {
+        Err(Rejection::Malformed { field, requirement: CONTROLS })
+    } else {
+        Ok(())
+    }
 }
 
 /// Whether the text has a control character other than tab, line feed and carriage return. Works on bytes:

@@ -22,7 +22,7 @@ pub(crate) struct ActionState {
     #[store(2)]
     pub(crate) unresolved_write: Option<PastWrite>,
     #[store(3)]
-    pub(crate) succeeded: Vec<PastWrite>,
+    pub(crate) succeeded_writes: Vec<PastWrite>,
     /// The bots' proposals since the customer's last message.
     #[store(4, default)]
     pub(crate) proposal_count: u32,
@@ -33,13 +33,13 @@ pub(crate) struct ActionState {
     pub(crate) paused_action: Option<OpenAction>,
     /// The latest event of the open conversation which reported that a write has failed, or may have.
     #[store(7, level = 7)]
-    pub(crate) last_failure: Option<Seq>,
+    pub(crate) last_failure_seq: Option<Seq>,
     /// The actions that have run under an id with [`ONCE_ID_PREFIX`].
     #[store(8, level = 7)]
     pub(crate) once_actions_run: Vec<String>,
 }
 
-pub(crate) fn is_once(id: &MessageId) -> bool {
+pub(crate) fn is_once_id(id: &MessageId) -> bool {
     id.0.starts_with(ONCE_ID_PREFIX)
 }
 
@@ -98,7 +98,7 @@ pub(crate) struct PastWrite {
     pub(crate) arguments_hash: Option<u64>,
 }
 
-pub(crate) fn digest(arguments: &str) -> u64 {
+pub(crate) fn hash_arguments(arguments: &str) -> u64 {
     xxhash_rust::xxh3::xxh3_64(arguments.as_bytes())
 }
 
@@ -147,9 +147,10 @@ impl Session {
     }
 
     pub(crate) fn has_same_write_succeeded(&self, name: &str, arguments: &str) -> bool {
-        let writes = self.actions.as_ref().map_or(&[][..], |actions| &actions.succeeded);
-        let is_same =
-            |it: &PastWrite| it.name == name && it.arguments_hash.is_none_or(|own| own == digest(arguments));
+        let writes = self.actions.as_ref().map_or(&[][..], |actions| &actions.succeeded_writes);
+        let is_same = |it: &PastWrite| {
+            it.name == name && it.arguments_hash.is_none_or(|own| own == hash_arguments(arguments))
+        };
         writes.len() >= TRACKED_WRITES_MAX || writes.iter().any(is_same)
     }
 }

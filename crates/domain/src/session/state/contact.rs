@@ -20,7 +20,7 @@ pub(crate) const IDENTIFYING_ATTRIBUTES: [(&str, &str); 4] = [
 pub(crate) struct ContactState {
     /// The contact directory's latest result.
     #[store(1)]
-    pub(crate) link: Option<Box<ContactIdentified>>,
+    pub(crate) identification: Option<Box<ContactIdentified>>,
     /// The latest event that supplied an identifier which the directory has not seen.
     #[store(2)]
     pub(crate) unseen_identifier_event: Option<(Time, Seq)>,
@@ -58,7 +58,7 @@ impl Session {
     /// The time and event from which the session has had identifiers that the directory has not seen. This
     /// only looks at keys: a value may still turn out to identify nobody.
     pub(crate) fn pending_link(&self) -> Option<(Time, Seq)> {
-        if self.contact.link.is_some() || self.contact.unseen_identifier_event.is_some() {
+        if self.contact.identification.is_some() || self.contact.unseen_identifier_event.is_some() {
             return self.contact.unseen_identifier_event;
         }
         let init = self.init.as_deref()?;
@@ -83,19 +83,20 @@ impl Session {
 
     /// Whether the directory has stored a link.
     pub fn is_linked(&self) -> bool {
-        self.contact.link.as_ref().is_some_and(|link| link.is_linked())
+        self.contact.identification.as_ref().is_some_and(|link| link.is_linked())
     }
 
     /// Whether a verified identifier or a staff member established the link.
     #[must_use]
     pub fn has_verified_contact(&self) -> bool {
-        self.contact.link.as_ref().is_some_and(|link| link.verified)
+        self.contact.identification.as_ref().is_some_and(|link| link.verified)
     }
 
     /// The contact's tags that the flow may see, including this conversation's unconfirmed changes.
     #[must_use]
     pub fn contact_tags(&self) -> Vec<String> {
-        let Some((_, disclosed)) = self.contact.link.as_deref().and_then(ContactIdentified::disclosed_data)
+        let Some((_, disclosed)) =
+            self.contact.identification.as_deref().and_then(ContactIdentified::disclosed_data)
         else {
             return Vec::new();
         };
@@ -112,7 +113,7 @@ impl Session {
     /// only and must not reach the customer.
     #[must_use]
     pub fn previous_agent(&self) -> Option<&AgentId> {
-        Some(&self.contact.link.as_ref()?.previous.as_ref()?.agent)
+        Some(&self.contact.identification.as_ref()?.previous.as_ref()?.agent)
     }
 
     /// The human agent who is assigned, or else the one who left last after an assignment.
@@ -120,7 +121,7 @@ impl Session {
         if let Some(inbox) = &self.inbox.current {
             return inbox.assignee.as_ref();
         }
-        let assigned = self.line.work.as_ref().map(|work| &work.agent);
+        let assigned = self.routing.assignment.as_ref().map(|work| &work.agent);
         let present = self.present.iter().map(|here| &here.party).filter(|party| party.role == Role::Agent);
         let mut present = present.filter_map(|party| party.agent.as_ref());
         let past = self
@@ -130,6 +131,6 @@ impl Session {
         let mut past = past.filter_map(|past| past.agent.as_ref());
         present
             .find(|agent| Some(*agent) == assigned)
-            .or_else(|| past.rfind(|agent| self.tally.agents.contains(agent)))
+            .or_else(|| past.rfind(|agent| self.totals.agents.contains(agent)))
     }
 }

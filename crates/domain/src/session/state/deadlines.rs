@@ -43,7 +43,7 @@ impl Session {
 
     /// Whether a customer is queued for an agent or has one. A flow's own steps have no reply deadlines.
     pub(crate) fn expects_agent(&self) -> bool {
-        let is_queued = self.line.waiting && !self.is_queued_without_message();
+        let is_queued = self.routing.is_waiting && !self.is_queued_without_message();
         self.has_customer() && (is_queued || self.has_serving_party_except(None) || self.inbox().is_some())
     }
 }

@@ -46,7 +46,7 @@ impl Deferral {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct ReplyOutlook {
     #[peer(1)]
-    pub deferred: Option<Deferral>,
+    pub deferral: Option<Deferral>,
     /// The conversation is kept only once the customer has written.
     #[peer(2)]
     pub needs_message: bool,
@@ -74,7 +74,7 @@ impl Session {
 
     /// Whether it is deferred, and the customer has written nothing that an agent could answer.
     pub(crate) fn needs_message(&self) -> bool {
-        self.deferral().is_some_and(|why| why != Deferral::CustomerAway) && !self.has_message()
+        self.deferral().is_some_and(|reason| reason != Deferral::CustomerAway) && !self.has_message()
     }
 
     pub(crate) fn is_answered_by_person(&self, service: &Service) -> bool {
@@ -84,12 +84,12 @@ impl Session {
     /// Whether the customer enters the queue only with a message. An unstaffed queue takes them at once,
     /// because an agent may sign in while they wait.
     pub(crate) fn needs_message_to_queue(&self) -> bool {
-        self.needs_message() && self.line.queue_entry.is_none() && !self.met_unstaffed_queue()
+        self.needs_message() && self.routing.queue_entry.is_none() && !self.met_unstaffed_queue()
     }
 
     /// Whether the customer is in such a queue without a message, so that nothing is kept if they go.
     pub(crate) fn is_queued_without_message(&self) -> bool {
-        self.line.waiting && self.met_unstaffed_queue() && self.needs_message()
+        self.routing.is_waiting && self.met_unstaffed_queue() && self.needs_message()
     }
 
     fn met_unstaffed_queue(&self) -> bool {
@@ -99,35 +99,35 @@ impl Session {
     /// A choice is enough once it has led to a staffed queue, because the customer then waits for a person.
     fn has_message(&self) -> bool {
         let is_enough =
-            !self.park.lacks_message || self.line.queue_entry.is_some() && !self.met_unstaffed_queue();
+            !self.park.lacks_message || self.routing.queue_entry.is_some() && !self.met_unstaffed_queue();
         self.park.last_customer_seq > Seq(0) && is_enough || self.channel().is_some()
     }
 
     fn flow_step<'a>(&self, center: &'a Center) -> Option<(usize, &'a Step)> {
         let at = self.flow.as_ref()?;
         let (_, flow) = center.flow(&at.custom_step.as_ref()?.flow)?;
-        let place = flow.find(&at.step)?;
-        Some((place, flow.steps.get(place)?))
+        let step_index = flow.step_index(&at.step)?;
+        Some((step_index, flow.steps.get(step_index)?))
     }
 
     /// The `ask` or `bot` step without a time limit that keeps an unanswered customer out of the queue. The
     /// sender of an email has until the idle alert instead.
     pub(crate) fn blocking_step(&self, rules: &DecisionContext<'_>) -> Option<usize> {
-        let place = self.step_awaiting_customer(rules.center)?;
-        self.hands_over(rules.center, rules.service, self.is_reply_promised(rules)).then_some(place)
+        let step_index = self.step_awaiting_customer(rules.center)?;
+        self.hands_over(rules.center, rules.service, self.is_reply_promised(rules)).then_some(step_index)
     }
 
     fn step_awaiting_customer(&self, center: &Center) -> Option<usize> {
-        let (place, step) = self.flow_step(center)?;
+        let (step_index, step) = self.flow_step(center)?;
         let bot = self.flow.as_ref()?.custom_step.as_ref()?.bot.as_ref();
         let waits = matches!(step.verb, StepAction::Ask(_) | StepAction::Bot(_))
             && bot.is_none_or(|bot| bot.pending_turns.is_empty())
             && step.within.is_none()
-            && !self.line.waiting
+            && !self.routing.is_waiting
             && self.has_customer()
             && !self.has_serving_party_except(None)
             && !self.is_on_email();
-        waits.then_some(place)
+        waits.then_some(step_index)
     }
 
     fn hands_over(&self, center: &Center, service: &Service, is_promised: bool) -> bool {
@@ -138,7 +138,7 @@ impl Session {
 
     /// Whether the question of a queued customer becomes a left message if they disconnect.
     pub(crate) fn keeps_question_on_disconnect(&self, center: &Center, service: &Service) -> bool {
-        self.line.waiting
+        self.routing.is_waiting
             && self.deferral().is_none()
             && self.has_message()
             && !self.has_serving_party_except(None)
@@ -156,7 +156,7 @@ impl Session {
         let customers = self.present.iter().filter(|here| here.party.role == Role::Customer);
         self.phase == Phase::Online
             && self.is_left_message()
-            && (self.line.waiting
+            && (self.routing.is_waiting
                 || !self.deadlines.has_first_reply
                 || self.inbox().is_some_and(|it| it.wait.is_some()))
             && customers.map(|here| here.party.id).eq([party])
@@ -192,9 +192,9 @@ impl Session {
             || self.step_awaiting_customer(center).is_some() && self.hands_over(center, service, false)
             || self.keeps_question_on_disconnect(center, service);
         let is_answered_in_queue =
-            self.line.waiting && self.inbox().is_none() && self.is_answered_by_person(service);
+            self.routing.is_waiting && self.inbox().is_none() && self.is_answered_by_person(service);
         Some(ReplyOutlook {
-            deferred: self.deferral().filter(|_| !is_answered_in_queue),
+            deferral: self.deferral().filter(|_| !is_answered_in_queue),
             needs_message: self.needs_message() && !self.has_serving_party_except(None),
             needs_email_address: self.asks_email(center) && !is_answered_in_queue,
             emails_unread: center.can_email(self.service())

@@ -62,13 +62,13 @@ impl Session {
 
     /// Runs before the event is applied, while a menu that it answers is still open.
     pub(in crate::session) fn apply_excerpt(&mut self, event: &Event) {
-        let begins = match &event.what {
+        let begins = match &event.kind {
             EventKind::Created(init) => init.has_excerpt,
             other => matches!(other, EventKind::InboxChanged(_)),
         };
         let Some(mut state) = self.excerpt.take().or_else(|| begins.then(Box::default)) else { return };
         let removes_text = matches!(
-            event.what,
+            event.kind,
             EventKind::MessageRedacted(_)
                 | EventKind::MessageEdited(_)
                 | EventKind::MessageDeleted(_)
@@ -79,9 +79,9 @@ impl Session {
         if is_replaced {
             state.preview = preview;
         }
-        let changes_subject = matches!(&event.what, EventKind::UserdataChanged { set, removed }
+        let changes_subject = matches!(&event.kind, EventKind::UserdataChanged { set, removed }
             if set.keys().chain(removed).any(|key| key == SUBJECT_KEY));
-        let may_leave = matches!(event.what, EventKind::Transferred(_));
+        let may_leave = matches!(event.kind, EventKind::Transferred(_));
         if changes_subject || (is_replaced || may_leave) && self.listing().is_some() {
             state.changed_seq = event.seq;
         }
@@ -90,14 +90,14 @@ impl Session {
 
     fn preview_of(&self, event: &Event) -> Option<Preview> {
         let (Actor::Party(author), Audience::All) = (&event.by, event.audience) else { return None };
-        let is_from_customer = match self.find(*author)?.party.role {
+        let is_from_customer = match self.present_party(*author)?.party.role {
             Role::Customer => true,
             Role::Agent | Role::Supervisor => false,
             Role::Bot | Role::Flow | Role::System => return None,
         };
-        if self.closed.is_some() || is_from_customer && self.is_choice_or_address(&event.what) {
+        if self.closed.is_some() || is_from_customer && self.is_choice_or_address(&event.kind) {
             return None;
         }
-        Some(Preview { text: one_line_excerpt(event.what.main_text()?)?, is_from_customer })
+        Some(Preview { text: one_line_excerpt(event.kind.main_text()?)?, is_from_customer })
     }
 }

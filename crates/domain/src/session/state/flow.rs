@@ -10,7 +10,7 @@ pub(crate) struct FlowState {
     #[store(1)]
     pub(crate) step: String,
     #[store(2)]
-    pub(crate) begun: bool,
+    pub(crate) is_in_step: bool,
     /// Whether the flow has sent a message in this step.
     #[store(3)]
     pub(crate) has_sent_message: bool,
@@ -29,7 +29,7 @@ pub(crate) struct CustomStep {
     #[store(2)]
     pub(crate) entered_seq: Seq,
     #[store(3)]
-    pub(crate) since: Time,
+    pub(crate) entered_at: Time,
     /// The step's result. Until the step ends, this is the latest result of an earlier step.
     #[store(4, default)]
     pub(crate) result: String,

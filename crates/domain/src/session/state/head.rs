@@ -56,7 +56,7 @@ pub struct Head {
     #[store(7)]
     pub agents: Vec<AgentId>,
     #[store(8)]
-    pub started: Time,
+    pub started_at: Time,
     #[store(9)]
     pub closed_at: Option<Time>,
     #[store(10)]
@@ -64,7 +64,7 @@ pub struct Head {
     #[store(11)]
     pub disposition: Option<String>,
     #[store(12)]
-    pub messages: u64,
+    pub message_count: u64,
     /// The current or last queue. The first release did not store it.
     #[store(13)]
     #[show]
@@ -231,7 +231,7 @@ impl Session {
             state: match self.phase {
                 Phase::Stopped => RecordState::Closed,
                 Phase::Offline => RecordState::Offline,
-                Phase::Online if !self.tally.agents.is_empty() => RecordState::Open,
+                Phase::Online if !self.totals.agents.is_empty() => RecordState::Open,
                 Phase::Online | Phase::NotCreated => RecordState::New,
             },
             service: self.service().to_owned(),
@@ -239,15 +239,15 @@ impl Session {
             config_version: self.config_version(),
             contact_attributes: init.map(|init| init.contact_attributes.clone()).unwrap_or_default(),
             signed_subject: init.and_then(|init| init.signed_subject.clone()),
-            agents: self.tally.agents.clone(),
-            started: self.created_at,
+            agents: self.totals.agents.clone(),
+            started_at: self.created_at,
             closed_at: self.closed.map(|closed| closed.at),
-            last_event_at: self.last_at,
-            disposition: self.tally.disposition.clone(),
-            messages: self.tally.messages,
+            last_event_at: self.last_event_at,
+            disposition: self.totals.disposition.clone(),
+            message_count: self.totals.message_count,
             queue: self.last_queue().map(str::to_owned),
             last_agent: self.last_human_agent().cloned(),
-            contact_id: self.contact.link.as_ref().map(|link| link.contact_id),
+            contact_id: self.contact.identification.as_ref().map(|link| link.contact_id),
             contact_verified: self.has_verified_contact(),
             thread: init.and_then(|init| init.reopened.as_ref()).map(|reopened| reopened.thread),
             parking: self.park.current.clone(),

@@ -83,10 +83,10 @@ pub(crate) struct InboxState {
     #[store(5)]
     pub(crate) last_replier: Option<AgentId>,
     #[store(6)]
-    pub(crate) reply: Option<Seq>,
+    pub(crate) last_reply_seq: Option<Seq>,
     /// The latest reply of any other author.
     #[store(7)]
-    pub(crate) last_other_reply: Option<Seq>,
+    pub(crate) last_other_reply_seq: Option<Seq>,
     /// How it is listed while its flow or a bot has it.
     #[store(8, default)]
     pub(crate) bot_listing: Option<Box<Inbox>>,
@@ -154,10 +154,10 @@ impl Session {
         mentions
             .chain(unread)
             .filter(|(_, mark, _)| now < mark.at.plus(ALERT_TTL_MS))
-            .map(|(agent, mark, why)| {
+            .map(|(agent, mark, reason)| {
                 (
                     agent.clone(),
-                    Alert { seq: mark.seq, route_at: mark.at.plus(ALERT_TTL_MS), inbox: Some(why) },
+                    Alert { seq: mark.seq, route_at: mark.at.plus(ALERT_TTL_MS), inbox: Some(reason) },
                 )
             })
             .collect()

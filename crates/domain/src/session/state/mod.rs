@@ -53,7 +53,7 @@ pub struct Session {
     #[store(2)]
     pub(crate) seq: Seq,
     #[store(3)]
-    pub(crate) last_at: Time,
+    pub(crate) last_event_at: Time,
     #[store(4)]
     pub(crate) phase: Phase,
     /// The initial data, without the userdata, which is in `data`.
@@ -62,7 +62,7 @@ pub struct Session {
     #[store(6)]
     pub(crate) created_at: Time,
     #[store(7)]
-    pub(crate) next_party: u32,
+    pub(crate) next_party_id: u32,
     #[store(8)]
     #[show]
     pub(crate) present: Vec<PresentParty>,
@@ -71,12 +71,12 @@ pub struct Session {
     #[show]
     pub(crate) past_parties: VecDeque<PastParty>,
     #[store(10)]
-    pub(crate) customer_seen: bool,
+    pub(crate) has_had_customer: bool,
     #[store(11)]
     pub(crate) data: BTreeMap<String, String>,
     #[store(12)]
     #[show]
-    pub(crate) line: RoutingState,
+    pub(crate) routing: RoutingState,
     #[store(13)]
     #[show]
     pub(crate) flow: Option<FlowState>,
@@ -97,7 +97,7 @@ pub struct Session {
     #[store(26)]
     pub(crate) question: Option<Box<Question>>,
     #[store(21, flatten)]
-    pub(crate) tally: HeadTotals,
+    pub(crate) totals: HeadTotals,
     /// The most recent uploaded files that are not deleted.
     #[store(28)]
     #[show]
@@ -149,8 +149,8 @@ pub struct Session {
 /// The idle times of one chat, in milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct IdleTimes {
-    pub(crate) alert_after: Option<u64>,
-    pub(crate) close_after: Option<u64>,
+    pub(crate) alert_after_ms: Option<u64>,
+    pub(crate) close_after_ms: Option<u64>,
     /// Whether the current silence has had its second alert.
     pub(crate) has_alerted_twice: bool,
 }
@@ -160,9 +160,9 @@ pub(crate) struct PresentParty {
     #[store(1)]
     pub(crate) party: Party,
     #[store(2)]
-    pub(crate) since: Time,
+    pub(crate) joined_at: Time,
     #[store(3)]
-    pub(crate) away: Option<Time>,
+    pub(crate) away_since: Option<Time>,
     #[store(4)]
     pub(crate) read_seq: Seq,
 }
@@ -192,7 +192,7 @@ pub(crate) struct ChatEnd {
     #[store(17)]
     pub(crate) at: Time,
     #[store(18)]
-    pub(crate) why: CloseReason,
+    pub(crate) reason: CloseReason,
 }
 
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
@@ -202,7 +202,7 @@ pub(crate) struct HeadTotals {
     #[store(22)]
     pub(crate) disposition: Option<String>,
     #[store(23)]
-    pub(crate) messages: u64,
+    pub(crate) message_count: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -228,16 +228,16 @@ impl Session {
         Self {
             id,
             seq: Seq(0),
-            last_at: Time(0),
+            last_event_at: Time(0),
             phase: Phase::NotCreated,
             init: None,
             created_at: Time(0),
-            next_party: 1,
+            next_party_id: 1,
             present: Vec::new(),
             past_parties: VecDeque::new(),
-            customer_seen: false,
+            has_had_customer: false,
             data: BTreeMap::new(),
-            line: RoutingState::default(),
+            routing: RoutingState::default(),
             flow: None,
             after_leave: AfterLeave::Keep,
             last_activity_at: Time(0),
@@ -245,7 +245,7 @@ impl Session {
             closed: None,
             stopped: None,
             question: None,
-            tally: HeadTotals::default(),
+            totals: HeadTotals::default(),
             files: VecDeque::new(),
             idle_times: IdleTimes::default(),
             contact: contact::ContactState::default(),
@@ -267,7 +267,7 @@ impl Session {
     /// Whether it waits in a queue.
     #[must_use]
     pub const fn is_in_queue(&self) -> bool {
-        self.line.waiting
+        self.routing.is_waiting
     }
 
     /// Whether an event after `seq` changed the excerpt.
@@ -302,7 +302,7 @@ impl Session {
     /// The time of the latest event.
     #[must_use]
     pub const fn last_event_at(&self) -> Time {
-        self.last_at
+        self.last_event_at
     }
 
     /// The current phase.
@@ -339,13 +339,17 @@ impl Session {
     /// The queue that it is waiting in.
     #[must_use]
     pub fn queue(&self) -> Option<&str> {
-        self.line.queue_entry.as_ref().filter(|_| self.line.waiting).map(|place| place.queue.as_str())
+        self.routing
+            .queue_entry
+            .as_ref()
+            .filter(|_| self.routing.is_waiting)
+            .map(|entry| entry.queue.as_str())
     }
 
     /// The current or last queue.
     #[must_use]
     pub fn last_queue(&self) -> Option<&str> {
-        self.line.queue_entry.as_ref().map(|place| place.queue.as_str())
+        self.routing.queue_entry.as_ref().map(|entry| entry.queue.as_str())
     }
 
     /// When it was created.
@@ -357,19 +361,19 @@ impl Session {
     /// The queue that it is waiting in, and since when.
     #[must_use]
     pub fn queue_and_wait_start(&self) -> Option<(&str, Time)> {
-        self.queue().map(|queue| (queue, self.line.unassigned_since))
+        self.queue().map(|queue| (queue, self.routing.unassigned_since))
     }
 
     /// The assigned agent and the reservation.
     #[must_use]
     pub fn assignment(&self) -> Option<(&AgentId, ReservationId)> {
-        self.line.work.as_ref().map(|work| (&work.agent, work.reservation))
+        self.routing.assignment.as_ref().map(|work| (&work.agent, work.reservation))
     }
 
     /// The agent, reservation and deadline of the open offer.
     #[must_use]
     pub fn current_offer(&self) -> Option<(&AgentId, ReservationId, Time)> {
-        self.line.offer.as_ref().map(|offer| (&offer.agent, offer.reservation, offer.deadline))
+        self.routing.offer.as_ref().map(|offer| (&offer.agent, offer.reservation, offer.deadline))
     }
 
     /// The current userdata.
@@ -380,7 +384,7 @@ impl Session {
 
     /// The present parties, and whether each is away.
     pub fn parties(&self) -> impl Iterator<Item = (&Party, bool)> {
-        self.present.iter().map(|here| (&here.party, here.away.is_some()))
+        self.present.iter().map(|here| (&here.party, here.away_since.is_some()))
     }
 
     /// The present party of an agent or supervisor.
@@ -403,7 +407,7 @@ impl Session {
         })
     }
 
-    pub(crate) fn find(&self, party: PartyId) -> Option<&PresentParty> {
+    pub(crate) fn present_party(&self, party: PartyId) -> Option<&PresentParty> {
         self.present.iter().find(|here| here.party.id == party)
     }
 
@@ -411,13 +415,13 @@ impl Session {
         self.present.iter().any(|here| here.party.role == Role::Customer)
     }
 
-    pub(crate) fn has_serving_party_except(&self, but: Option<PartyId>) -> bool {
-        self.present.iter().any(|here| Some(here.party.id) != but && here.is_serving())
+    pub(crate) fn has_serving_party_except(&self, excluded: Option<PartyId>) -> bool {
+        self.present.iter().any(|here| Some(here.party.id) != excluded && here.is_serving())
     }
 
     /// Whether the customer has yet to join a session that somebody else created.
     pub(crate) const fn awaits_customer(&self) -> bool {
-        matches!(self.phase, Phase::Online) && !self.customer_seen
+        matches!(self.phase, Phase::Online) && !self.has_had_customer
     }
 
     /// Whether no party that keeps a session open is present.

@@ -14,7 +14,7 @@ pub(crate) struct RoutingState {
     #[store(1, flatten)]
     pub(crate) queue_entry: Option<QueueEntry>,
     #[store(4)]
-    pub(crate) waiting: bool,
+    pub(crate) is_waiting: bool,
     /// Since when it has had no agent; `longest_wait` counts from here.
     #[store(5)]
     pub(crate) unassigned_since: Time,
@@ -22,14 +22,14 @@ pub(crate) struct RoutingState {
     #[store(6)]
     pub(crate) changed_seq: Seq,
     #[store(7)]
-    pub(crate) prefer: Option<AgentId>,
+    pub(crate) preferred_agent: Option<AgentId>,
     /// Agents who declined or missed an offer during this wait.
     #[store(8)]
     pub(crate) avoided_agents: Vec<AgentId>,
     #[store(10, flatten)]
     pub(crate) offer: Option<Offer>,
     #[store(13, flatten)]
-    pub(crate) work: Option<AcceptedOffer>,
+    pub(crate) assignment: Option<AcceptedOffer>,
     #[store(14)]
     pub(crate) outbox: Vec<PendingCommand>,
     /// The reservations that ended most recently, oldest first. They are never offered again.

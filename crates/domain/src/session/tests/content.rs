@@ -13,18 +13,18 @@ fn served() -> Harness {
     Harness::at(StartState::Served)
 }
 
-fn asks(play: &mut Harness, who: &str, rich: RichPart) {
+fn send_rich(play: &mut Harness, who: &str, rich: RichPart) {
     let act = Act::Send {
         text: "in words".into(),
         rich: Some(Box::new(rich)),
         audience: Audience::All,
         reply_to: None,
     };
-    play.ask(play.by(who), act);
+    play.submit(play.by(who), act);
 }
 
-fn last(play: &Harness) -> Option<&RichPart> {
-    match play.events.last().map(|event| &event.what) {
+fn last_rich(play: &Harness) -> Option<&RichPart> {
+    match play.events.last().map(|event| &event.kind) {
         Some(EventKind::Message { rich, .. }) => rich.as_deref(),
         _ => None,
     }
@@ -34,8 +34,8 @@ fn last(play: &Harness) -> Option<&RichPart> {
 fn every_kind_of_content_is_stored_unchanged() {
     let mut play = served();
     for (name, rich) in samples().into_iter().filter(|(name, _)| !name.starts_with("answer")) {
-        asks(&mut play, "eve", rich.clone());
-        assert_eq!(last(&play), Some(&rich), "{name}");
+        send_rich(&mut play, "eve", rich.clone());
+        assert_eq!(last_rich(&play), Some(&rich), "{name}");
     }
 }
 
@@ -43,7 +43,7 @@ fn every_kind_of_content_is_stored_unchanged() {
 fn an_answer_is_checked_against_its_question_after_a_takeover() {
     let mut play = served();
     let list = samples().remove(1).1;
-    asks(&mut play, "eve", list);
+    send_rich(&mut play, "eve", list);
     let to = play.session.seq();
     play.take_over();
     let answer = |to, picked: &[&str]| {
@@ -54,13 +54,13 @@ fn an_answer_is_checked_against_its_question_after_a_takeover() {
         })
     };
     let before = play.session.seq();
-    asks(&mut play, "customer", answer(to, &["c"]));
+    send_rich(&mut play, "customer", answer(to, &["c"]));
     assert_eq!(play.session.seq(), before, "the choice was not offered");
-    asks(&mut play, "customer", answer(to, &["a", "b"]));
-    assert_eq!(last(&play), Some(&answer(to, &["a", "b"])));
+    send_rich(&mut play, "customer", answer(to, &["a", "b"]));
+    assert_eq!(last_rich(&play), Some(&answer(to, &["a", "b"])));
     // An answer to any other event is stored unchecked.
-    asks(&mut play, "customer", answer(Seq(1), &["whatever"]));
-    assert_eq!(last(&play), Some(&answer(Seq(1), &["whatever"])));
+    send_rich(&mut play, "customer", answer(Seq(1), &["whatever"]));
+    assert_eq!(last_rich(&play), Some(&answer(Seq(1), &["whatever"])));
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_form_answer_must_match_the_forms_fields() {
         question.check(&Answer { question_seq: Seq(3), picked_ids: Vec::new(), field_values: values })
     };
     assert_eq!(answer(&[("size", "L")]), Ok(()));
-    let wants = |wants| Err(Rejection::Malformed { field: "answer", wants });
+    let wants = |wants| Err(Rejection::Malformed { field: "answer", requirement: wants });
     assert_eq!(answer(&[("mail", "a@b.c")]), wants("omits a required field"));
     assert_eq!(answer(&[("size", "L"), ("age", "7")]), wants("fills in a field that the form does not have"));
 }
@@ -93,7 +93,10 @@ fn invalid_content_is_rejected_with_the_reason() {
         (content(RichKind::TimeSlots, vec![item("a", "x")]), "has a time without `at`"),
     ];
     for (content, wants) in wrong {
-        assert_eq!(RichPart::Content(content).check(), Err(Rejection::Malformed { field: "content", wants }));
+        assert_eq!(
+            RichPart::Content(content).check(),
+            Err(Rejection::Malformed { field: "content", requirement: wants })
+        );
     }
     let many = (0..51).map(|at| item(&at.to_string(), "x")).collect();
     let rejected = RichPart::Content(content(RichKind::List, many)).check();

@@ -444,7 +444,7 @@ fn event_times_do_not_decrease_when_the_clock_goes_back() {
     let mut play = Harness::at(StartState::Served);
     play.script("5:00 customer says late");
     play.now = holdfast_base::types::Time(1_000_000);
-    play.ask(
+    play.submit(
         play.by("eve"),
         crate::session::input::Act::message("early", holdfast_base::types::Audience::All),
     );

@@ -8,7 +8,7 @@ use super::{Harness, StartState, check};
 #[test]
 fn flow_closed_hours() {
     let mut play = Harness::at(StartState::NotCreated);
-    play.open = false;
+    play.is_open = false;
     play.script(
         "0:00 customer creates hi
          0:00 journals answer",
@@ -27,11 +27,11 @@ fn flow_closed_hours() {
 }
 
 /// A queued conversation whose service closes after one minute.
-fn with_closing_service(what: AtClosing) -> Harness {
+fn with_closing_service(at_closing: AtClosing) -> Harness {
     let mut play = Harness::at(StartState::Waiting);
-    play.service.at_closing = what;
+    play.service.at_closing = at_closing;
     play.script("0:50 eve reserved\n 1:00 clock");
-    (play.open, play.closed_at) = (false, play.now);
+    (play.is_open, play.closed_at) = (false, play.now);
     play
 }
 
@@ -97,7 +97,7 @@ fn another_queue() {
 #[test]
 fn flow_full_queue() {
     let mut play = Harness::at(StartState::NotCreated);
-    play.waiting = 100;
+    play.others_waiting = 100;
     play.script("0:00 customer creates hi").assert(
         "0:00 1 created [Staff]
          0:00 1 joined 1 Customer Ann
@@ -114,7 +114,7 @@ fn flow_full_queue() {
 #[test]
 fn flow_nobody_signed_in() {
     let mut play = Harness::at(StartState::NotCreated);
-    play.staffed = false;
+    play.is_staffed = false;
     play.script(
         "0:00 customer creates hi
          0:10 eve reserved",

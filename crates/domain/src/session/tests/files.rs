@@ -11,7 +11,7 @@ use crate::session::{Presence, Rejection};
 
 fn share(file: String, bytes: u64, mime: &str, audience: Audience) -> Act {
     Act::Notice {
-        notice: Notice::File { file, name: "photo".into(), bytes, mime: mime.into(), meta: None },
+        notice: Notice::File { file_id: file, name: "photo".into(), bytes, mime: mime.into(), meta: None },
         audience,
     }
 }
@@ -21,9 +21,9 @@ fn photo(key: u128, bytes: u64) -> Act {
     share(id.to_string(), bytes, "image/jpeg", Audience::All)
 }
 
-fn answer(play: &Harness, by: Actor, act: Act) -> Result<(), Rejection> {
-    let ask = Input::Request(ActRequest { by, id: MessageId("f".into()), known_seq: None, act });
-    play.session.decide(&mut Presence::starting_at(play.now), &ask, &play.rules(), play.now).map(drop)
+fn decide(play: &Harness, by: Actor, act: Act) -> Result<(), Rejection> {
+    let input = Input::Request(ActRequest { by, id: MessageId("f".into()), known_seq: None, act });
+    play.session.decide(&mut Presence::starting_at(play.now), &input, &play.context(), play.now).map(drop)
 }
 
 fn served(files: Option<Files>) -> Harness {
@@ -43,19 +43,19 @@ fn only_the_customers_files_count_against_the_quota() {
     }));
     let ann = play.by("customer");
     let eve = play.by("eve");
-    play.ask(ann.clone(), photo(1, 100));
-    play.ask(eve.clone(), photo(2, 100));
+    play.submit(ann.clone(), photo(1, 100));
+    play.submit(eve.clone(), photo(2, 100));
     assert_eq!(play.session.files_sent(), FilesSent { count: 1, bytes: 100 });
-    let rejected = |play: &Harness, by: &Actor, act| match answer(play, by.clone(), act) {
+    let rejected = |play: &Harness, by: &Actor, act| match decide(play, by.clone(), act) {
         Err(Rejection::File(why)) => why,
         other => panic!("{other:?}"),
     };
     assert_eq!(rejected(&play, &ann, photo(3, 60)), FileRejection::TotalTooLarge { limit: 150 });
     assert_eq!(rejected(&play, &ann, photo(3, 101)), FileRejection::TooLarge { limit: 100 });
     assert_eq!(rejected(&play, &eve, photo(3, 101)), FileRejection::TooLarge { limit: 100 });
-    play.ask(ann.clone(), photo(3, 50));
+    play.submit(ann.clone(), photo(3, 50));
     assert_eq!(rejected(&play, &ann, photo(4, 0)), FileRejection::TooMany { limit: 2 });
-    assert_eq!(answer(&play, eve.clone(), photo(4, 1)), Ok(()));
+    assert_eq!(decide(&play, eve.clone(), photo(4, 1)), Ok(()));
     let program = share(
         FileId { key: 5, sha256: [1; 32], is_scanned: false }.to_string(),
         1,
@@ -69,16 +69,16 @@ fn only_the_customers_files_count_against_the_quota() {
 fn people_may_share_external_files_only_without_file_settings() {
     let elsewhere = || share("crm:17".into(), 1 << 40, "model/any", Audience::All);
     let mut play = served(None);
-    assert_eq!(answer(&play, play.by("customer"), elsewhere()), Ok(()));
-    assert_eq!(answer(&play, play.by("customer"), photo(1, 1 << 20)), Ok(()));
+    assert_eq!(decide(&play, play.by("customer"), elsewhere()), Ok(()));
+    assert_eq!(decide(&play, play.by("customer"), photo(1, 1 << 20)), Ok(()));
     play.service.files = Some(Files { count: Some(5), ..Files::default() });
-    assert_eq!(answer(&play, play.by("customer"), elsewhere()), Err(Rejection::NotAllowed));
-    assert_eq!(answer(&play, play.by("eve"), elsewhere()), Err(Rejection::NotAllowed));
-    assert_eq!(answer(&play, play.by("crm"), elsewhere()), Ok(()), "integrations are trusted");
+    assert_eq!(decide(&play, play.by("customer"), elsewhere()), Err(Rejection::NotAllowed));
+    assert_eq!(decide(&play, play.by("eve"), elsewhere()), Err(Rejection::NotAllowed));
+    assert_eq!(decide(&play, play.by("crm"), elsewhere()), Ok(()), "integrations are trusted");
     play.service.files = Some(Files { count: Some(0), ..Files::default() });
     let off = Err(Rejection::File(FileRejection::Disabled));
-    assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), off);
-    assert_eq!(answer(&play, play.by("eve"), photo(1, 1)), off);
+    assert_eq!(decide(&play, play.by("customer"), photo(1, 1)), off);
+    assert_eq!(decide(&play, play.by("eve"), photo(1, 1)), off);
 }
 
 #[test]
@@ -86,9 +86,9 @@ fn a_customer_may_have_to_wait_for_an_agent() {
     let mut play = Harness::at(StartState::Waiting);
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
     let rejected = Err(Rejection::File(FileRejection::NoAgent));
-    assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), rejected);
+    assert_eq!(decide(&play, play.by("customer"), photo(1, 1)), rejected);
     play.script("0:01 eve reserved\n0:02 eve accepts");
-    assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), Ok(()));
+    assert_eq!(decide(&play, play.by("customer"), photo(1, 1)), Ok(()));
 }
 
 #[test]
@@ -96,27 +96,27 @@ fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     let mut play = served(None);
     let ann = play.by("customer");
     let eve = play.by("eve");
-    play.ask(ann.clone(), photo(1, 100));
+    play.submit(ann.clone(), photo(1, 100));
     let first = play.session.seq();
-    play.ask(eve.clone(), photo(2, 100));
+    play.submit(eve.clone(), photo(2, 100));
     let second = play.session.seq();
     let hidden = FileId { key: 3, sha256: [1; 32], is_scanned: true }.to_string();
-    play.ask(eve.clone(), share(hidden, 7, "image/png", Audience::Staff));
+    play.submit(eve.clone(), share(hidden, 7, "image/png", Audience::Staff));
     let whispered = play.session.seq();
-    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: second }), Err(Rejection::NotAllowed));
-    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: whispered }), Err(Rejection::NoFile));
-    assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: Seq(1) }), Err(Rejection::NoFile));
+    assert_eq!(decide(&play, ann.clone(), Act::RemoveFile { file_seq: second }), Err(Rejection::NotAllowed));
+    assert_eq!(decide(&play, ann.clone(), Act::RemoveFile { file_seq: whispered }), Err(Rejection::NoFile));
+    assert_eq!(decide(&play, ann.clone(), Act::RemoveFile { file_seq: Seq(1) }), Err(Rejection::NoFile));
 
-    play.ask(ann.clone(), Act::RemoveFile { file: first });
-    play.ask(eve.clone(), Act::RemoveFile { file: whispered });
+    play.submit(ann.clone(), Act::RemoveFile { file_seq: first });
+    play.submit(eve.clone(), Act::RemoveFile { file_seq: whispered });
     let gone: Vec<_> =
-        play.events.iter().filter(|event| matches!(event.what, EventKind::FileDeleted { .. })).collect();
-    assert_eq!(gone[0].what, EventKind::FileDeleted { file: first, why: DeletionReason::Sender });
+        play.events.iter().filter(|event| matches!(event.kind, EventKind::FileDeleted { .. })).collect();
+    assert_eq!(gone[0].kind, EventKind::FileDeleted { file_seq: first, reason: DeletionReason::Sender });
     assert_eq!(gone[1].audience, Audience::Staff, "a customer does not learn of what they never saw");
     assert_eq!(play.session.files_sent(), FilesSent::default());
-    assert_eq!(answer(&play, ann, Act::RemoveFile { file: first }), Err(Rejection::NoFile));
+    assert_eq!(decide(&play, ann, Act::RemoveFile { file_seq: first }), Err(Rejection::NoFile));
     assert_eq!(
-        answer(&play, play.by("system"), Act::RemoveFile { file: second }),
+        decide(&play, play.by("system"), Act::RemoveFile { file_seq: second }),
         Ok(()),
         "retention may delete any file"
     );

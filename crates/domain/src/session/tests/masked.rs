@@ -17,7 +17,7 @@ use crate::stored::encode_event;
 const CARD: &str = "4111111111111111";
 const IBAN: &str = "DE89 3704 0044 0532 0130 00";
 
-fn play(start: StartState) -> Harness {
+fn masking_harness(start: StartState) -> Harness {
     let mut play = Harness::at(start);
     play.masks = Masks::new(DEFAULT_RULES, |_| None);
     play
@@ -27,7 +27,7 @@ fn sentence(text: &str) -> String {
     format!("it is {text}, thanks")
 }
 
-fn data(key: &str) -> BTreeMap<String, String> {
+fn sensitive_data(key: &str) -> BTreeMap<String, String> {
     [(key.to_owned(), sentence(CARD)), (format!("{key}2"), sentence(IBAN))].into()
 }
 
@@ -36,8 +36,13 @@ fn sensitive_acts() -> Vec<(&'static str, Act)> {
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };
     let custom = Notice::Custom { name: sentence(CARD), data: sentence(IBAN) };
-    let file =
-        Notice::File { file: "f1".into(), name: sentence(CARD), bytes: 9, mime: sentence(IBAN), meta: None };
+    let file = Notice::File {
+        file_id: "f1".into(),
+        name: sentence(CARD),
+        bytes: 9,
+        mime: sentence(IBAN),
+        meta: None,
+    };
     vec![
         ("customer", Act::message(sentence(CARD), audience)),
         ("eve", Act::message(sentence(IBAN), Audience::Staff)),
@@ -45,9 +50,9 @@ fn sensitive_acts() -> Vec<(&'static str, Act)> {
         ("customer", notice(custom)),
         ("eve", notice(file)),
         ("customer", notice(Notice::NickChanged(sentence(CARD)))),
-        ("customer", Act::Typing { on: true, preview: Some(sentence(CARD)) }),
-        ("customer", Act::ChangeUserdata { set: data("customer.a"), remove: Vec::new() }),
-        ("eve", Act::ChangeUserdata { set: data("staff.a"), remove: Vec::new() }),
+        ("customer", Act::Typing { is_typing: true, preview: Some(sentence(CARD)) }),
+        ("customer", Act::ChangeUserdata { set: sensitive_data("customer.a"), remove: Vec::new() }),
+        ("eve", Act::ChangeUserdata { set: sensitive_data("staff.a"), remove: Vec::new() }),
         ("eve", Act::Note { text: sentence(CARD) }),
         (
             "crm",
@@ -64,7 +69,7 @@ fn sensitive_acts() -> Vec<(&'static str, Act)> {
 }
 
 #[track_caller]
-fn expect_clean(events: &[Event], output: &str) {
+fn assert_masked(events: &[Event], output: &str) {
     for event in events {
         let mut bytes = Vec::new();
         encode_event(event, &mut bytes);
@@ -80,13 +85,13 @@ fn expect_clean(events: &[Event], output: &str) {
 
 #[test]
 fn no_act_stores_or_previews_an_unmasked_number() {
-    let mut play = play(StartState::Served);
+    let mut play = masking_harness(StartState::Served);
     for (who, act) in sensitive_acts() {
         let before = play.events.len();
         let printed = format!("{act:?}");
         assert!(!printed.contains("1111") && !printed.contains("DE89"), "{printed}");
         let shown = !matches!(act, Act::Typing { .. });
-        play.ask(play.by(who), act);
+        play.submit(play.by(who), act);
         assert_eq!(play.events.len() > before, shown, "{printed} {}", play.output);
         if let Some(first) = play.events.get(before) {
             let note = play.events[before..].iter().map(|event| event.masked_count).sum::<u32>();
@@ -94,22 +99,26 @@ fn no_act_stores_or_previews_an_unmasked_number() {
         }
     }
     assert!(play.output.contains("it is *"), "{}", play.output);
-    expect_clean(&play.events, &play.output);
+    assert_masked(&play.events, &play.output);
 }
 
 #[test]
 fn the_creation_of_a_conversation_is_masked() {
-    let mut play = play(StartState::NotCreated);
-    let init = SessionInit { contact_attributes: data("a"), data: data("customer.a"), ..session_init() };
+    let mut play = masking_harness(StartState::NotCreated);
+    let init = SessionInit {
+        contact_attributes: sensitive_data("a"),
+        data: sensitive_data("customer.a"),
+        ..session_init()
+    };
     let customer = Some(sentence(CARD));
     let text = Some(format!("{CARD} or {IBAN}"));
-    play.ask(
+    play.submit(
         play.by("customer"),
         Act::Create { init: Box::new(init), customer_nick: customer, first_message: text },
     );
-    expect_clean(&play.events, &play.output);
+    assert_masked(&play.events, &play.output);
     let masked = |is: fn(&EventKind) -> bool| {
-        play.events.iter().find(|event| is(&event.what)).map(|event| event.masked_count)
+        play.events.iter().find(|event| is(&event.kind)).map(|event| event.masked_count)
     };
     assert_eq!(masked(|what| matches!(what, EventKind::Created(_))), Some(4));
     assert_eq!(masked(|what| matches!(what, EventKind::Joined(_))), Some(1));
@@ -118,16 +127,19 @@ fn the_creation_of_a_conversation_is_masked() {
 
 #[test]
 fn masked_userdata_keys_stay_distinct_and_can_be_removed() {
-    let mut play = play(StartState::Served);
+    let mut play = masking_harness(StartState::Served);
     let keys = ["customer.4000000000061111", "customer.4111111111111111"];
     let set = keys.iter().zip(["a", "b"]).map(|(key, value)| ((*key).to_owned(), value.to_owned())).collect();
-    play.ask(play.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
+    play.submit(play.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
     let stored = |play: &Harness, key: &str| play.session.data().get(key).cloned();
     assert_eq!(stored(&play, "customer.************1111").as_deref(), Some("a"));
     assert_eq!(stored(&play, "customer.************1111~2").as_deref(), Some("b"));
-    play.ask(play.by("customer"), Act::ChangeUserdata { set: BTreeMap::new(), remove: vec![keys[1].into()] });
+    play.submit(
+        play.by("customer"),
+        Act::ChangeUserdata { set: BTreeMap::new(), remove: vec![keys[1].into()] },
+    );
     assert_eq!(stored(&play, "customer.************1111"), None);
-    expect_clean(&play.events, &play.output);
+    assert_masked(&play.events, &play.output);
 }
 
 /// The masking pattern shortens the text that it matches. If masking ran before the size check, each of these
@@ -158,9 +170,9 @@ fn sizes_are_checked_before_masking() {
         },
         notice(Notice::Url(format!("https://a/{}", long()))),
         notice(Notice::Custom { name: "a".into(), data: long() }),
-        notice(Notice::File { file: "f".into(), name: long(), bytes: 1, mime: "a/b".into(), meta: None }),
+        notice(Notice::File { file_id: "f".into(), name: long(), bytes: 1, mime: "a/b".into(), meta: None }),
         notice(Notice::NickChanged(long())),
-        Act::Typing { on: true, preview: Some(long()) },
+        Act::Typing { is_typing: true, preview: Some(long()) },
         Act::ChangeUserdata { set: values(), remove: Vec::new() },
         Act::Note { text: long() },
         Act::Disposition { code: long() },
@@ -172,13 +184,16 @@ fn sizes_are_checked_before_masking() {
             step_result: None,
         },
     ] {
-        let mut play =
-            play(if matches!(act, Act::Create { .. }) { StartState::NotCreated } else { StartState::Served });
+        let mut play = masking_harness(if matches!(act, Act::Create { .. }) {
+            StartState::NotCreated
+        } else {
+            StartState::Served
+        });
         play.masks = Masks::new(["shrink"], |_| Some(&shrink));
         let printed = format!("{act:?}");
         let ask = ActRequest { by: play.by("crm"), id: MessageId("big".into()), known_seq: None, act };
         let mut presence = Presence::starting_at(play.now);
-        let decided = play.session.decide(&mut presence, &Input::Request(ask), &play.rules(), play.now);
+        let decided = play.session.decide(&mut presence, &Input::Request(ask), &play.context(), play.now);
         assert!(matches!(decided, Err(Rejection::TooLarge { .. })), "{printed:.80}");
     }
 }

@@ -74,12 +74,12 @@ const SCRIPT_LINES: [&str; 58] = [
     "everybody fails",
 ];
 
-const DELAYS: [u64; 8] = [0, 1, 100, 3_000, 15_000, 30_000, 310_000, 1_000_000];
+const DELAYS_MS: [u64; 8] = [0, 1, 100, 3_000, 15_000, 30_000, 310_000, 1_000_000];
 
 fn script() -> impl Strategy<Value = Vec<(usize, usize)>> {
-    let first = (0..DELAYS.len(), 0..4_usize);
+    let first = (0..DELAYS_MS.len(), 0..4_usize);
     let then =
-        prop::collection::vec((0..DELAYS.len(), 0..SCRIPT_LINES.len() + COLLABORATION_LINES.len()), 0..60);
+        prop::collection::vec((0..DELAYS_MS.len(), 0..SCRIPT_LINES.len() + COLLABORATION_LINES.len()), 0..60);
     // Start many scripts with an assigned agent, because random actions rarely get past the queue.
     let served = prop::collection::vec(Just(()), 0..2).prop_map(|coin| match coin.len() {
         0 => Vec::new(),
@@ -114,10 +114,10 @@ fn run_script(script: &[(usize, usize)], timers: Timers) -> Harness {
     for (delay, act) in script {
         match SCRIPT_LINES.iter().chain(COLLABORATION_LINES).nth(*act).copied().unwrap() {
             "everybody fails" => {
-                play.advance_to(play.now.plus(DELAYS[*delay]));
+                play.advance_to(play.now.plus(DELAYS_MS[*delay]));
                 play.take_over();
             }
-            act => drop(play.script(&format!("+{}ms {act}", DELAYS[*delay]))),
+            act => drop(play.script(&format!("+{}ms {act}", DELAYS_MS[*delay]))),
         }
         check_invariants(&play);
     }
@@ -127,7 +127,7 @@ fn run_script(script: &[(usize, usize)], timers: Timers) -> Harness {
 fn check_invariants(play: &Harness) {
     let session = &play.session;
     for effect in session.effects() {
-        assert!(effect.after > Seq(0) && effect.after <= session.seq(), "{effect:?}");
+        assert!(effect.after_seq > Seq(0) && effect.after_seq <= session.seq(), "{effect:?}");
     }
     assert_consult_invariants(play);
     let online = session.phase() == Phase::Online;
@@ -158,11 +158,11 @@ fn run_unattended(play: &mut Harness) {
     play.advance_to(play.now.plus(30 * 86_400_000));
 }
 
-fn views_hold(play: &Harness) {
+fn assert_views(play: &Harness) {
     let seqs: Vec<u64> = play.events.iter().map(|event| event.seq.0).collect();
     assert_eq!(seqs, (1..=play.events.len() as u64).collect::<Vec<_>>());
     assert!(play.events.is_sorted_by_key(|event| event.at));
-    let customers = play.events.iter().filter_map(|event| match &event.what {
+    let customers = play.events.iter().filter_map(|event| match &event.kind {
         EventKind::Joined(party) if party.role == Role::Customer => Some(party.id),
         _ => None,
     });
@@ -188,7 +188,7 @@ proptest! {
     fn replay_restores_the_state_and_views_keep_their_invariants(script in script(), timers in any_timers()) {
         let play = run_script(&script, timers);
         prop_assert_eq!(replay(&play.events), play.session.clone());
-        views_hold(&play);
+        assert_views(&play);
     }
 
     /// Once no party is connected, the timers must end a session from any state, even if the journal is torn.

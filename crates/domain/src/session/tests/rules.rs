@@ -21,9 +21,9 @@ channel.sms = { kind = "twilio", service = "chat", account_sid = "AC1", auth_tok
 agent.eve = { nick = "Eve", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
 agent.adam = { nick = "Adam", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
 "#;
-const SHARE: &str = "rule.share = { when = 'message', words = ['refund'], assign = ['eve', 'adam'] }";
+const SHARE_RULE: &str = "rule.share = { when = 'message', words = ['refund'], assign = ['eve', 'adam'] }";
 
-fn play_with(rules: &str) -> Harness {
+fn with_rules(rules: &str) -> Harness {
     let tags: String = (0..20).map(|number| format!("tag.t{number} = {{}}\n")).collect();
     let parsed = parse(&[Source { name: "center.toml", text: &format!("{CENTER}{tags}{rules}") }]).unwrap();
     let mut play = Harness::new();
@@ -49,9 +49,9 @@ fn message(play: &Harness, text: &str) -> Act {
     }))
 }
 
-fn write(play: &mut Harness, text: &str) {
+fn customer_writes(play: &mut Harness, text: &str) {
     let act = message(play, text);
-    play.ask(Actor::System, act);
+    play.submit(Actor::System, act);
 }
 
 /// The number of failures that the decision on a message would report.
@@ -63,13 +63,13 @@ fn template_failure_count(play: &Harness, text: &str) -> usize {
         act: message(play, text),
     };
     let decided =
-        play.session.decide(&mut play.presence.clone(), &Input::Request(request), &play.rules(), play.now);
+        play.session.decide(&mut play.presence.clone(), &Input::Request(request), &play.context(), play.now);
     decided.unwrap().template_failures.len()
 }
 
 /// Each rule that staff see, with what it skipped.
 fn applied_rules(play: &Harness) -> Vec<String> {
-    let line = |event: &Event| match &event.what {
+    let line = |event: &Event| match &event.kind {
         EventKind::RuleApplied(it) if event.audience == Audience::Staff => {
             Some(format!("{} {}", it.rule, it.skipped_effects.join(" ")).trim().to_owned())
         }
@@ -78,14 +78,14 @@ fn applied_rules(play: &Harness) -> Vec<String> {
     play.events.iter().filter_map(line).collect()
 }
 
-fn shares(play: &mut Harness, conversations: u128) -> BTreeMap<String, u32> {
+fn assignee_counts(play: &mut Harness, conversations: u128) -> BTreeMap<String, u32> {
     let mut shares = BTreeMap::new();
     for number in 0..conversations {
         let mut next = Harness::new();
         (next.center, next.service) = (play.center.clone(), play.service.clone());
         // Such ids differ only in a few bits, and all are even.
         next.session = Session::new(SessionId((number << 80).to_be_bytes()));
-        write(&mut next, "A refund, please");
+        customer_writes(&mut next, "A refund, please");
         let assignee = next.session.inbox_assignee().map_or_else(String::new, |agent| agent.0.clone());
         *shares.entry(assignee).or_default() += 1;
         play.events = next.events;
@@ -95,27 +95,27 @@ fn shares(play: &mut Harness, conversations: u128) -> BTreeMap<String, u32> {
 
 #[test]
 fn work_is_shared_evenly_among_those_who_are_at_work() {
-    let mut play = play_with(SHARE);
-    let both = shares(&mut play, 400);
+    let mut play = with_rules(SHARE_RULE);
+    let both = assignee_counts(&mut play, 400);
     assert!(both.len() == 2 && both.values().all(|count| (170..=230).contains(count)), "{both:?}");
     play.center.agents.get_mut(&AgentId("eve".into())).unwrap().away_until = Some("2999-01-01".into());
-    assert_eq!(shares(&mut play, 20), BTreeMap::from([("adam".to_owned(), 20)]));
+    assert_eq!(assignee_counts(&mut play, 20), BTreeMap::from([("adam".to_owned(), 20)]));
     play.center.agents.get_mut(&AgentId("adam".into())).unwrap().units = vec!["other".into()];
-    assert_eq!(shares(&mut play, 1), BTreeMap::from([(String::new(), 1)]));
+    assert_eq!(assignee_counts(&mut play, 1), BTreeMap::from([(String::new(), 1)]));
     assert_eq!(applied_rules(&play), ["share assign"]);
 }
 
 #[test]
 fn a_rule_is_not_lost_while_the_flow_waits_for_the_contact() {
     for directory_responds in [true, false] {
-        let mut play = play_with(SHARE);
+        let mut play = with_rules(SHARE_RULE);
         play.queue.prefer_for = Some(30_000);
-        write(&mut play, "A refund, please");
-        write(&mut play, "The refund is urgent");
+        customer_writes(&mut play, "A refund, please");
+        customer_writes(&mut play, "The refund is urgent");
         assert!(play.session.inbox().is_none());
         play.take_over();
         if let Some(covers) = play.session.pending_identification().filter(|_| directory_responds) {
-            play.ask(
+            play.submit(
                 Actor::System,
                 Act::Identified(ContactIdentified::unlinked(play.session.id(), covers).into()),
             );
@@ -128,9 +128,9 @@ fn a_rule_is_not_lost_while_the_flow_waits_for_the_contact() {
 
 #[test]
 fn a_condition_that_fails_is_false_and_is_counted() {
-    let mut play = play_with("rule.odd = { when = 'message', if = 'nick + 1 > 2', add_tags = ['t0'] }");
+    let mut play = with_rules("rule.odd = { when = 'message', if = 'nick + 1 > 2', add_tags = ['t0'] }");
     assert_eq!(template_failure_count(&play, "Hello"), 1);
-    write(&mut play, "Hello");
+    customer_writes(&mut play, "Hello");
     assert!(applied_rules(&play).is_empty());
 }
 
@@ -138,8 +138,8 @@ fn a_condition_that_fails_is_false_and_is_counted() {
 fn a_tag_beyond_the_limit_is_skipped_and_reported() {
     let tags: Vec<_> = (0..17).map(|number| format!("'t{number}'")).collect();
     let mut play =
-        play_with(&format!("rule.many = {{ when = 'message', add_tags = [{}] }}", tags.join(", ")));
-    write(&mut play, "Hello");
+        with_rules(&format!("rule.many = {{ when = 'message', add_tags = [{}] }}", tags.join(", ")));
+    customer_writes(&mut play, "Hello");
     assert_eq!(play.session.tags.names.len(), TAGS_MAX);
     assert_eq!(applied_rules(&play), ["many tags"]);
 }
@@ -149,9 +149,9 @@ fn rules_beyond_the_events_of_a_decision_are_skipped_and_the_message_is_stored()
     let rule = |number: u32| {
         format!("rule.r{number} = {{ when = 'message', set = {{ 'staff.a' = '{number}' }} }}\n")
     };
-    let mut play = play_with(&(100..200).map(rule).collect::<String>());
+    let mut play = with_rules(&(100..200).map(rule).collect::<String>());
     assert_eq!(template_failure_count(&play, "Hello"), 1);
-    write(&mut play, "Hello");
+    customer_writes(&mut play, "Hello");
     let applied = applied_rules(&play);
     assert_eq!((applied.len(), applied[32].as_str()), (33, "r132 limit"));
     assert!(play.session.inbox().is_some_and(|inbox| inbox.wait.is_some()));
@@ -166,9 +166,9 @@ fn a_backtest_finds_the_rules_that_would_have_acted() {
         rule.d = { when = 'overdue', note = 'd' }
         rule.e = { when = 'message', words = ['invoice'], note = 'e' }";
     let [live, recorded] = [rules, ""].map(|rules| {
-        let mut play = play_with(rules);
-        write(&mut play, "A refund, please");
-        play.advance_to(play.now.plus(2 * HOUR));
+        let mut play = with_rules(rules);
+        customer_writes(&mut play, "A refund, please");
+        play.advance_to(play.now.plus(2 * HOUR_MS));
         play
     });
     let mut replay = RuleReplay::new(recorded.session.id());

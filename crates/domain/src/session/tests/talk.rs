@@ -37,8 +37,8 @@ fn messages_notices_and_userdata_become_events() {
 fn a_userdata_change_in_two_namespaces_causes_two_events() {
     let mut play = Harness::at(StartState::Served);
     let set = [("customer.a", "1"), ("staff.b", "2")].map(|(key, value)| (key.to_owned(), value.to_owned()));
-    play.ask(play.by("eve"), Act::ChangeUserdata { set: set.into(), remove: Vec::new() });
-    play.ask(
+    play.submit(play.by("eve"), Act::ChangeUserdata { set: set.into(), remove: Vec::new() });
+    play.submit(
         play.by("eve"),
         Act::ChangeUserdata { set: [].into(), remove: vec!["staff.b".into(), "staff.c".into()] },
     );
@@ -53,7 +53,7 @@ fn a_userdata_change_in_two_namespaces_causes_two_events() {
 #[test]
 fn a_nickname_notice_renames_the_party() {
     let mut play = Harness::at(StartState::Served);
-    play.ask(
+    play.submit(
         play.by("customer"),
         Act::Notice { notice: Notice::NickChanged("Annie".into()), audience: Audience::All },
     );
@@ -76,16 +76,16 @@ fn the_id_is_on_the_first_event() {
 fn text_is_kept_byte_for_byte() {
     let text = "Zoë \u{202B}שלום\u{202C} \u{1F469}\u{200D}\u{1F680}\r\n\tनमस्ते \u{FEFF}e\u{301}";
     let mut play = Harness::at(StartState::Served);
-    play.ask(play.by("customer"), Act::message(text, Audience::All));
-    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message(text)));
+    play.submit(play.by("customer"), Act::message(text, Audience::All));
+    assert_eq!(play.events.last().map(|event| &event.kind), Some(&EventKind::message(text)));
 }
 
 fn send_at(play: &Harness, presence: &mut Presence, at: u64) -> Result<usize, Rejection> {
     let act = Act::message("x", Audience::All);
-    let ask = ActRequest { by: play.by("customer"), id: MessageId("x".into()), known_seq: None, act };
+    let request = ActRequest { by: play.by("customer"), id: MessageId("x".into()), known_seq: None, act };
     let now = Time(2_000_000 + at);
     play.session
-        .decide(presence, &Input::Request(ask), &play.rules(), now)
+        .decide(presence, &Input::Request(request), &play.context(), now)
         .map(|decision| decision.drafts.len())
 }
 
@@ -125,9 +125,13 @@ fn exactly_the_control_characters_are_rejected() {
     let play = Harness::at(StartState::Served);
     for c in (0..=0xFFFF_u32).filter_map(char::from_u32) {
         let act = Act::message(format!("a{c}b"), Audience::All);
-        let ask = ActRequest { by: play.by("crm"), id: MessageId("x".into()), known_seq: None, act };
-        let decided =
-            play.session.decide(&mut Presence::default(), &Input::Request(ask), &play.rules(), play.now);
+        let request = ActRequest { by: play.by("crm"), id: MessageId("x".into()), known_seq: None, act };
+        let decided = play.session.decide(
+            &mut Presence::default(),
+            &Input::Request(request),
+            &play.context(),
+            play.now,
+        );
         let allowed = !c.is_control() || matches!(c, '\n' | '\t' | '\r');
         assert_eq!(decided.is_ok(), allowed, "{c:?}");
     }

@@ -7,10 +7,10 @@ use crate::session::event::{Actor, EventKind};
 use crate::session::{TypingSignal, ViewLevel};
 
 #[track_caller]
-fn sees(play: &Harness, who: &str, expected: &str) {
-    let view: Vec<_> = play.transcript_for(who).lines().map(str::to_owned).collect();
+fn assert_sees(play: &Harness, actor: &str, expected: &str) {
+    let view: Vec<_> = play.transcript_for(actor).lines().map(str::to_owned).collect();
     let wanted: Vec<_> = expected.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
-    assert_eq!(view, wanted, "{who}");
+    assert_eq!(view, wanted, "{actor}");
 }
 
 #[test]
@@ -28,9 +28,9 @@ fn a_coach_is_seen_by_staff_only() {
          0:11 3 : ask for the number [Staff]
          0:12 1 : hm
          0:14 3 : psst [only 2]";
-    sees(&play, "customer", "0:12 1 : hm");
-    sees(&play, "eve", staff);
-    sees(&play, "sam", staff);
+    assert_sees(&play, "customer", "0:12 1 : hm");
+    assert_sees(&play, "eve", staff);
+    assert_sees(&play, "sam", staff);
     assert_eq!(
         play.output,
         "0:13 refused: this role may not do that\n0:15 refused: there is no such party in this session\n"
@@ -49,9 +49,9 @@ fn a_silent_supervisor_is_seen_by_supervisors_only() {
          0:40 sam connects
          0:41 sam leaves closing",
     );
-    sees(&play, "customer", "");
-    sees(&play, "eve", "");
-    sees(
+    assert_sees(&play, "customer", "");
+    assert_sees(&play, "eve", "");
+    assert_sees(
         &play,
         "sam",
         "0:10 sam joined 3 Supervisor SAM [Supervisors]
@@ -73,7 +73,7 @@ fn a_direct_message_is_seen_only_by_its_sender_and_recipient() {
          0:12 customer whispers eve two
          0:13 customer whispers sam three",
     );
-    sees(
+    assert_sees(
         &play,
         "customer",
         "0:10 sam joined 3 Supervisor SAM
@@ -81,14 +81,14 @@ fn a_direct_message_is_seen_only_by_its_sender_and_recipient() {
          0:12 1 : two [only 2]
          0:13 1 : three [only 3]",
     );
-    sees(
+    assert_sees(
         &play,
         "eve",
         "0:10 sam joined 3 Supervisor SAM
          0:11 2 : one [only 1]
          0:12 1 : two [only 2]",
     );
-    sees(&play, "sam", "0:10 sam joined 3 Supervisor SAM\n 0:13 1 : three [only 3]");
+    assert_sees(&play, "sam", "0:10 sam joined 3 Supervisor SAM\n 0:13 1 : three [only 3]");
 }
 
 /// A party that joins late sees the earlier events that its access level allows, except for direct messages
@@ -103,7 +103,7 @@ fn a_late_joiner_reads_from_the_start() {
          0:13 crm invites",
     );
     // `crm invites` added a second customer, and the name `customer` now refers to the second customer.
-    sees(&play, "customer", "0:12 1 : two\n 0:13 crm joined 3 Customer Ann");
+    assert_sees(&play, "customer", "0:12 1 : two\n 0:13 crm joined 3 Customer Ann");
 }
 
 #[test]
@@ -168,10 +168,10 @@ fn a_customer_who_left_reads_no_further() {
          0:13 eve says two
          0:14 eve closes",
     );
-    sees(&play, "customer", "0:10 crm joined 3 Customer Ann\n 0:11 2 : one\n 0:12 2 left 3 Removed");
+    assert_sees(&play, "customer", "0:10 crm joined 3 Customer Ann\n 0:11 2 : one\n 0:12 2 left 3 Removed");
     let first = play.session.reader(&Actor::Party(PartyId(1)), false).unwrap();
     let removed = play.session.reader(&Actor::Party(PartyId(3)), false).unwrap();
-    let closed = play.events.iter().find(|event| matches!(event.what, EventKind::Closed { .. })).unwrap();
+    let closed = play.events.iter().find(|event| matches!(event.kind, EventKind::Closed { .. })).unwrap();
     assert!(first.may_see(closed) && !removed.may_see(closed));
     assert_eq!(play.events.iter().filter(|event| removed.loses_access_at(event)).count(), 1);
     assert_eq!(play.events.iter().filter(|event| first.loses_access_at(event)).count(), 0);

@@ -118,7 +118,7 @@ fn only_the_last_ended_reservations_are_remembered() {
     for _ in 0..holdfast_base::limits::ENDED_RESERVATIONS_MAX + 1 {
         play.script("0:01 eve reserved\n 0:01 eve declines");
     }
-    let ended = &play.session.line.ended_reservations;
+    let ended = &play.session.routing.ended_reservations;
     assert_eq!(ended.len(), holdfast_base::limits::ENDED_RESERVATIONS_MAX);
     assert!(!ended.contains(&ReservationId(1)) && ended.contains(&ReservationId(17)));
 }
@@ -244,8 +244,8 @@ fn the_disposition_can_be_set_after_the_customer_has_left() {
     );
 }
 
-fn seek(play: &Harness) -> Vec<Effect> {
-    play.session.effects().into_iter().map(|effect| effect.what).collect()
+fn effects(play: &Harness) -> Vec<Effect> {
+    play.session.effects().into_iter().map(|effect| effect.effect).collect()
 }
 
 #[test]
@@ -264,13 +264,13 @@ fn the_routing_request_lists_preferred_and_avoided_agents() {
             ..Default::default()
         }))
     };
-    assert_eq!(seek(&play), [sought(Some("adam"), &[])]);
+    assert_eq!(effects(&play), [sought(Some("adam"), &[])]);
     play.script("1:01 adam reserved");
-    assert_eq!(seek(&play), []);
+    assert_eq!(effects(&play), []);
     play.script("1:02 adam declines\n 1:02 journals answer");
-    assert_eq!(seek(&play), [sought(None, &["adam"])]);
+    assert_eq!(effects(&play), [sought(None, &["adam"])]);
     play.script("1:03 eve reserved\n 1:30 journals answer");
-    assert_eq!(seek(&play), [sought(None, &["adam", "eve"])]);
+    assert_eq!(effects(&play), [sought(None, &["adam", "eve"])]);
 }
 
 #[test]
@@ -278,27 +278,27 @@ fn reservation_commands_wait_for_their_event_and_end_when_confirmed() {
     let mut play = Harness::at(StartState::Waiting);
     play.script("0:01 eve reserved\n 0:02 eve accepts");
     let assigned =
-        play.events.iter().find(|event| matches!(event.what, EventKind::Assigned { .. })).unwrap().seq;
-    let command = |command| Effect::Reservation {
+        play.events.iter().find(|event| matches!(event.kind, EventKind::Assigned { .. })).unwrap().seq;
+    let command = |command| Effect::ReservationCommand {
         agent: AgentId("eve".into()),
         reservation: ReservationId(1),
         command,
-        missed: false,
+        is_offer_missed: false,
     };
     assert_eq!(
         play.session.effects(),
-        [PendingEffect { after: assigned, what: command(ReservationCommand::Engage) }]
+        [PendingEffect { after_seq: assigned, effect: command(ReservationCommand::Engage) }]
     );
     // The release replaces the unconfirmed engage, whose late confirmation is ignored.
     play.script("0:10 eve concludes");
-    assert_eq!(seek(&play), [command(ReservationCommand::Release)]);
+    assert_eq!(effects(&play), [command(ReservationCommand::Release)]);
     play.input(&Input::Agent(FromAgent::CommandDone {
         reservation: ReservationId(1),
         command: ReservationCommand::Engage,
     }));
-    assert_eq!(seek(&play), [command(ReservationCommand::Release)]);
+    assert_eq!(effects(&play), [command(ReservationCommand::Release)]);
     play.script("0:11 journals answer");
-    assert_eq!(seek(&play), [Effect::Archive]);
+    assert_eq!(effects(&play), [Effect::Archive]);
 }
 
 #[test]
@@ -312,7 +312,7 @@ fn a_coach_who_accepts_the_offer_becomes_visible() {
         audience: Audience::Staff,
         invitation_holder: None,
     };
-    play.ask(play.by("crm"), act);
+    play.submit(play.by("crm"), act);
     play.script("0:02 eve accepts\n 0:03 eve says hello").assert(
         "0:01 - offered eve until 0:21 [Staff]
          0:01 crm joined 2 Agent Eve [Staff]
@@ -337,5 +337,5 @@ fn the_record_head_follows_the_sessions_state() {
     assert_eq!(head.state, RecordState::Closed);
     assert_eq!(head.agents, [AgentId("eve".into())]);
     assert_eq!(head.disposition.as_deref(), Some("solved"));
-    assert_eq!((head.messages, head.closed_at, head.config_version), (2, Some(Time(1_020_000)), 7));
+    assert_eq!((head.message_count, head.closed_at, head.config_version), (2, Some(Time(1_020_000)), 7));
 }

@@ -22,14 +22,14 @@ const WAS_LATE_KEY: &str = "system.was_late";
 pub struct PersonAnswer<T> {
     pub at: Time,
     pub author: T,
-    stands: bool,
+    is_standing: bool,
 }
 
 /// The requests and answers of one conversation. `T` identifies the author of an answer.
 #[derive(Clone, Debug, Default)]
 pub struct WaitHistory<T> {
-    own_request: Option<Time>,
-    first_request: Option<Time>,
+    own_request_at: Option<Time>,
+    first_request_at: Option<Time>,
     /// Until then, a request may still be unsent or turn out to answer the flow.
     are_requests_final: bool,
     answers: BTreeMap<Seq, PersonAnswer<T>>,
@@ -46,20 +46,20 @@ impl<T: Copy> WaitHistory<T> {
         for turn in waits.turns.iter().filter(|turn| turn.kind == TurnKind::PersonAnswer) {
             let stands = turn.loss.is_none();
             if let Some(answer) = self.answers.get_mut(&turn.seq) {
-                answer.stands = stands;
-            } else if turn.seq == session.seq && self.first_request.is_some() {
-                self.answers.insert(turn.seq, PersonAnswer { at: turn.at, author, stands });
+                answer.is_standing = stands;
+            } else if turn.seq == session.seq && self.first_request_at.is_some() {
+                self.answers.insert(turn.seq, PersonAnswer { at: turn.at, author, is_standing: stands });
             }
         }
         // An answer that a dismissal has removed from the fold can still be skipped, or fail.
-        if let EventKind::DeliveryRecorded(record) = &event.what
+        if let EventKind::DeliveryRecorded(record) = &event.kind
             && record.outcome == DeliveryOutcome::Skipped
-            && session.kind_of(record.target) == Some(TargetKind::Channel)
+            && session.target_kind(record.target) == Some(TargetKind::Channel)
         {
-            self.answers.entry(record.seq).and_modify(|answer| answer.stands = false);
+            self.answers.entry(record.seq).and_modify(|answer| answer.is_standing = false);
         }
         for seq in &session.follow_up.failed_replies {
-            self.answers.entry(*seq).and_modify(|answer| answer.stands = false);
+            self.answers.entry(*seq).and_modify(|answer| answer.is_standing = false);
         }
         self.are_requests_final |= !self.answers.is_empty() || waits.turns.len() >= TURNS_MAX;
         // A dismissal empties the fold, but answers nothing.
@@ -75,8 +75,8 @@ impl<T: Copy> WaitHistory<T> {
 
     fn observe_requests(&mut self, session: &Session, service: Option<&Service>) {
         if !self.are_requests_final {
-            (self.own_request, self.first_request) = (None, None);
-        } else if self.own_request.is_some() {
+            (self.own_request_at, self.first_request_at) = (None, None);
+        } else if self.own_request_at.is_some() {
             return;
         }
         // Reopening copies the form, whose question belongs to the earlier conversation.
@@ -84,23 +84,23 @@ impl<T: Copy> WaitHistory<T> {
             && service.is_some_and(|service| session.has_form_question(service, |_| true));
         let turns = session.waits.turns.iter().filter(|turn| turn.kind == TurnKind::Request);
         let form = has_form.then_some(session.created_at);
-        self.first_request =
-            self.first_request.or_else(|| turns.clone().map(|turn| turn.at).chain(form).min());
+        self.first_request_at =
+            self.first_request_at.or_else(|| turns.clone().map(|turn| turn.at).chain(form).min());
         // A message may have arrived at its provider before the conversation began.
         let own = turns.filter(|turn| turn.seq > Seq(0) || turn.at >= session.created_at);
-        self.own_request = own.map(|turn| turn.at.max(session.created_at)).chain(form).min();
+        self.own_request_at = own.map(|turn| turn.at.max(session.created_at)).chain(form).min();
     }
 
     /// The first request that the customer made in this conversation.
     #[must_use]
     pub const fn first_own_request_at(&self) -> Option<Time> {
-        self.own_request
+        self.own_request_at
     }
 
     /// The first request, which may be inherited from an earlier conversation.
     #[must_use]
     pub const fn first_request_at(&self) -> Option<Time> {
-        self.first_request
+        self.first_request_at
     }
 
     /// When the conversation counts as received. A wait that staff have resumed counts where it started.
@@ -149,13 +149,13 @@ impl<T: Copy> WaitHistory<T> {
 
     /// The answers of people that still stand, oldest first.
     pub fn standing_answers(&self) -> impl DoubleEndedIterator<Item = &PersonAnswer<T>> {
-        self.answers.values().filter(|answer| answer.stands)
+        self.answers.values().filter(|answer| answer.is_standing)
     }
 
     /// Whether there was a request, and an answer has ended the wait.
     #[must_use]
     pub const fn is_answered(&self) -> bool {
-        self.is_answered && self.first_request.is_some()
+        self.is_answered && self.first_request_at.is_some()
     }
 }
 

@@ -28,11 +28,14 @@ pub(super) fn events() -> [(&'static str, Event); 6] {
         ("action-confirmed", ActionStep::Confirmed),
         ("action-approved", ActionStep::Approved),
         ("action-started", ActionStep::Started),
-        ("action-ended", ActionStep::Ended { outcome, why, result: "total".into(), is_truncated: true }),
+        (
+            "action-ended",
+            ActionStep::Ended { outcome, reason: why, result: "total".into(), is_truncated: true },
+        ),
         ("action-resolved", ActionStep::Resolved { happened: true }),
     ]
     .map(|(name, step)| {
-        let event = ActionEvent { proposal: Seq(3), action: "refund".into(), step };
+        let event = ActionEvent { proposal_seq: Seq(3), action: "refund".into(), step };
         (name, sample(EventKind::Action(Box::new(event))))
     })
 }

@@ -14,7 +14,7 @@ use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, HeldReservat
 use crate::session::event::UnknownEvent;
 use crate::stored::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
 
-fn bytes(event: &AgentEvent) -> Vec<u8> {
+fn event_bytes(event: &AgentEvent) -> Vec<u8> {
     let mut out = Vec::new();
     encode_agent_event(event, &mut out);
     out
@@ -31,7 +31,7 @@ fn reservation() -> impl Strategy<Value = ReservationId> {
     prop_oneof![(0..4_u128), any::<u128>()].prop_map(ReservationId)
 }
 
-fn held() -> impl Strategy<Value = HeldReservation> {
+fn any_held() -> impl Strategy<Value = HeldReservation> {
     let purpose = prop::sample::select(vec![
         ReservationPurpose::Offer,
         ReservationPurpose::Consult(Seq(4)),
@@ -50,8 +50,8 @@ fn held() -> impl Strategy<Value = HeldReservation> {
     )
 }
 
-fn what() -> impl Strategy<Value = AgentEventKind> {
-    let all = || btree_map(reservation(), held(), 0..3);
+fn any_kind() -> impl Strategy<Value = AgentEventKind> {
+    let all = || btree_map(reservation(), any_held(), 0..3);
     let device = || "[a-c]|\\PC{0,8}";
     let why = prop::sample::select(vec![ReleaseReason::BySession, ReleaseReason::Denied]);
     prop_oneof![
@@ -60,7 +60,7 @@ fn what() -> impl Strategy<Value = AgentEventKind> {
             .prop_map(|(device, capacity, queues)| AgentEventKind::SignedIn { device, capacity, queues }),
         1 => (device(), any::<bool>()).prop_map(|(device, absent)| AgentEventKind::SignedOut { device, absent }),
         1 => (any::<bool>(), option::of("\\PC{0,8}")).prop_map(|(ready, reason)| AgentEventKind::State { ready, reason, changed_by: None }),
-        4 => (reservation(), held()).prop_map(|(reservation, held)| AgentEventKind::Reserved {
+        4 => (reservation(), any_held()).prop_map(|(reservation, held)| AgentEventKind::Reserved {
             reservation,
             session: held.session,
             queue: held.queue,
@@ -70,7 +70,7 @@ fn what() -> impl Strategy<Value = AgentEventKind> {
         2 => reservation().prop_map(|reservation| AgentEventKind::Offered { reservation }),
         2 => reservation().prop_map(|reservation| AgentEventKind::Engaged { reservation }),
         3 => (reservation(), why, any::<bool>(), option::of(any::<u64>().prop_map(Time))).prop_map(
-            |(reservation, why, missed, cooldown_until)| AgentEventKind::Released { reservation, why, is_offer_missed: missed, cooldown_until }
+            |(reservation, why, missed, cooldown_until)| AgentEventKind::Released { reservation, reason: why, is_offer_missed: missed, cooldown_until }
         ),
         1 => (device(), any::<u32>(), any::<u64>()).prop_map(|(work, weight, until)| AgentEventKind::BusySet {
             work,
@@ -83,18 +83,18 @@ fn what() -> impl Strategy<Value = AgentEventKind> {
 
 fn any_event() -> impl Strategy<Value = AgentEvent> {
     let id = option::of("[!-~]{1,64}".prop_map(MessageId));
-    (any::<u64>(), any::<u64>(), id, what()).prop_map(|(seq, at, id, what)| AgentEvent {
+    (any::<u64>(), any::<u64>(), id, any_kind()).prop_map(|(seq, at, id, what)| AgentEvent {
         seq: Seq(seq),
         at: Time(at),
         request_id: id,
-        what,
+        kind: what,
     })
 }
 
 proptest! {
     #[test]
     fn an_event_round_trips(event in any_event()) {
-        prop_assert_eq!(decode_agent_event(event.seq, &bytes(&event)), Ok(event));
+        prop_assert_eq!(decode_agent_event(event.seq, &event_bytes(&event)), Ok(event));
     }
 
     /// `apply` accepts events in any order, and every resulting state round-trips.
@@ -118,7 +118,7 @@ proptest! {
 
     #[test]
     fn damage_never_panics(event in any_event(), at in any::<prop::sample::Index>(), byte in any::<u8>(), cut in any::<bool>()) {
-        let mut out = bytes(&event);
+        let mut out = event_bytes(&event);
         let at = at.index(out.len());
         if cut { out.truncate(at) } else { out[at] = byte }
         let _ = decode_agent_event(event.seq, &out);
@@ -129,7 +129,7 @@ proptest! {
 #[test]
 fn unknown_fields_are_ignored() {
     let event = sample(AgentEventKind::Offered { reservation: ReservationId(7) });
-    let mut out = bytes(&event);
+    let mut out = event_bytes(&event);
     assert_eq!(out.pop(), Some(0xff));
     out.extend([0x18, 99, 0xa1, 0x01, 0x82, 0x02, 0x9f, 0xff, 0xff]);
     assert_eq!(decode_agent_event(Seq(3), &out), Ok(event));
@@ -148,12 +148,17 @@ fn errors_name_their_cause() {
 fn unknown_kinds_are_kept_as_raw_bytes() {
     let row = [1, 0xbf, 0x01, 0x18, 77, 0x02, 0x05, 0x18, 99, 0x01, 0xff];
     let event = decode_agent_event(Seq(1), &row).unwrap();
-    assert_eq!((event.at, &event.what), (Time(5), &AgentEventKind::Unknown(UnknownEvent(row.to_vec()))));
-    assert_eq!(bytes(&event), row);
+    assert_eq!((event.at, &event.kind), (Time(5), &AgentEventKind::Unknown(UnknownEvent(row.to_vec()))));
+    assert_eq!(event_bytes(&event), row);
 }
 
 fn sample(what: AgentEventKind) -> AgentEvent {
-    AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), request_id: Some(MessageId("m-1".into())), what }
+    AgentEvent {
+        seq: Seq(3),
+        at: Time(1_700_000_000_123),
+        request_id: Some(MessageId("m-1".into())),
+        kind: what,
+    }
 }
 
 fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
@@ -170,7 +175,7 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
     let reasons = Some(Box::new(MatchReasons { tier: 1, eligible_agents: 2, ..MatchReasons::default() }));
     let released = |missed, cooldown_until| AgentEventKind::Released {
         reservation,
-        why: ReleaseReason::BySession,
+        reason: ReleaseReason::BySession,
         is_offer_missed: missed,
         cooldown_until,
     };
@@ -205,7 +210,7 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
 /// At least one of each kind. Samples are added but never changed.
 fn samples() -> Vec<(&'static str, AgentEvent)> {
     let reservation = ReservationId(0xfeed_beef);
-    let one = |stage| HeldReservation {
+    let held_at = |stage| HeldReservation {
         session: SessionId([7; 16]),
         queue: "support".into(),
         offer_deadline: Time(99),
@@ -213,9 +218,9 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         terms: ReservationTerms::default(),
     };
     let held = [
-        (ReservationId(1), one(Stage::Reserved)),
-        (ReservationId(2), one(Stage::Offered)),
-        (ReservationId(3), one(Stage::Engaged)),
+        (ReservationId(1), held_at(Stage::Reserved)),
+        (ReservationId(2), held_at(Stage::Offered)),
+        (ReservationId(3), held_at(Stage::Engaged)),
     ];
     let signed_in = AgentEventKind::SignedIn {
         device: "desk Zoë".into(),
@@ -229,7 +234,7 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         deadline: Time(42),
         terms: ReservationTerms::default(),
     };
-    let whats = vec![
+    let kinds = vec![
         (
             "opened",
             AgentEventKind::Opened {
@@ -251,7 +256,7 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         ("ended", AgentEventKind::Ended { held: held.into() }),
     ];
     let mut events: Vec<_> =
-        whats.into_iter().chain(level_3_samples()).map(|(name, what)| (name, sample(what))).collect();
+        kinds.into_iter().chain(level_3_samples()).map(|(name, what)| (name, sample(what))).collect();
     let bare = AgentEventKind::State { ready: true, reason: None, changed_by: None };
     events.push(("without-id", AgentEvent { request_id: None, ..sample(bare) }));
     events
@@ -266,7 +271,7 @@ fn full_day() -> AgentDay {
     };
     let all = samples();
     let what = |name: &str| {
-        all.iter().find(|(known, _)| *known == name).map(|(_, event)| event.what.clone()).unwrap()
+        all.iter().find(|(known, _)| *known == name).map(|(_, event)| event.kind.clone()).unwrap()
     };
     put(what("opened"));
     put(what("signed-in"));
@@ -289,8 +294,8 @@ fn level_3_day() -> AgentDay {
 fn every_kind_of_event_matches_its_golden_line() {
     let samples = samples();
     let unknown = AgentEventKind::Unknown(UnknownEvent(Vec::new()));
-    assert_covers::<Store, _>(samples.iter().map(|(_, event)| &event.what).chain([&unknown]));
-    assert_golden("agent_event_v1.hex", &samples, bytes, |row| decode_agent_event(Seq(3), row));
+    assert_covers::<Store, _>(samples.iter().map(|(_, event)| &event.kind).chain([&unknown]));
+    assert_golden("agent_event_v1.hex", &samples, event_bytes, |row| decode_agent_event(Seq(3), row));
 }
 
 #[test]

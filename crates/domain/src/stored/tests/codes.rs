@@ -2,7 +2,7 @@
 //! but never change existing ones.
 
 use holdfast_base::codec::{Kinds, Store};
-use holdfast_base::types::{ConsultMode, Role, Via};
+use holdfast_base::types::{AssignedVia, ConsultMode, Role};
 
 use crate::agent::event::{ReleaseReason, Stage};
 use crate::session::content::{FieldInput, RichKind};
@@ -27,7 +27,7 @@ fn codes_keep_their_numbers() {
     assert_codes::<StopReason>("Done=0 TimedOut=1");
     assert_codes::<DeletionReason>("Sender=0 Staff=1 Retention=2");
     assert_codes::<ReservationCommand>("Engage=0 Release=1");
-    assert_codes::<Via>("Offer=0 Pull=1 WarmTransfer=2 Promoted=3");
+    assert_codes::<AssignedVia>("Offer=0 Pull=1 WarmTransfer=2 Promoted=3");
     assert_codes::<ConsultMode>("Consult=0 Conference=1");
     assert_codes::<ConsultEnd>(
         "Left=0 Cancelled=1 Declined=2 TimedOut=3 Unavailable=4 Withdrawn=5 Replaced=6 Assigned=7",

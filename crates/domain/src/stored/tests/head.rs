@@ -8,7 +8,7 @@ use super::assert_golden;
 use crate::session::{Head, RecordState};
 use crate::stored::{decode_head, encode_head};
 
-fn full() -> Head {
+fn full_head() -> Head {
     Head {
         id: SessionId([7; 16]),
         seq: Seq(9),
@@ -19,11 +19,11 @@ fn full() -> Head {
         contact_attributes: BTreeMap::from([("email".into(), "ann@example.org".into())]),
         signed_subject: Some("sub-1".into()),
         agents: vec![AgentId("eve".into()), AgentId("sam".into())],
-        started: Time(1_000),
+        started_at: Time(1_000),
         closed_at: Some(Time(2_000)),
         last_event_at: Time(2_500),
         disposition: Some("solved".into()),
-        messages: 6,
+        message_count: 6,
         queue: None,
         last_agent: None,
         contact_id: None,
@@ -46,7 +46,7 @@ fn full() -> Head {
     }
 }
 
-fn small() -> Head {
+fn minimal_head() -> Head {
     Head {
         seq: Seq(1),
         state: RecordState::New,
@@ -56,14 +56,14 @@ fn small() -> Head {
         closed_at: None,
         last_event_at: Time(1_000),
         disposition: None,
-        messages: 0,
-        ..full()
+        message_count: 0,
+        ..full_head()
     }
 }
 
 #[test]
 fn heads_match_their_golden_lines() {
-    let queued = Head { queue: Some("support".into()), ..small() };
-    let heads = [("full", full()), ("small", small()), ("queued", queued)];
-    assert_golden("record_head_v1.hex", &heads, encode_head, |row| decode_head(full().id, row));
+    let queued = Head { queue: Some("support".into()), ..minimal_head() };
+    let heads = [("full", full_head()), ("small", minimal_head()), ("queued", queued)];
+    assert_golden("record_head_v1.hex", &heads, encode_head, |row| decode_head(full_head().id, row));
 }

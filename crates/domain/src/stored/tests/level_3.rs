@@ -18,7 +18,8 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
     let skills = || [("contracts".to_owned(), 3)].into();
     let prefer = Some(AgentPreference { agent: eve(), duration_ms: 120_000 });
     let tiers = vec![Tier { opens_after_ms: 45_000, queue: queue(), min_skills: skills() }];
-    let requirements = Some(Box::new(Requirements { weight: 2, prefer, tiers, tag_priority: None }));
+    let requirements =
+        Some(Box::new(Requirements { weight: 2, preference: prefer, tiers, tag_priority: None }));
     let reasons = Some(Box::new(MatchReasons {
         tier: 1,
         sessions_ahead: 2,
@@ -50,14 +51,14 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
             "offered-with-reasons",
             EventKind::Offered { reservation, agent: eve(), queue: queue(), deadline: Time(99), reasons },
         ),
-        ("assigned-by-pull", EventKind::Assigned { reservation, agent: eve(), via: Via::Pull }),
+        ("assigned-by-pull", EventKind::Assigned { reservation, agent: eve(), via: AssignedVia::Pull }),
         (
             "concluded-by-parking",
-            EventKind::Concluded { reservation, agent: eve(), why: ConcludeReason::Parked },
+            EventKind::Concluded { reservation, agent: eve(), reason: ConcludeReason::Parked },
         ),
         (
             "transferred-step",
-            EventKind::Transferred(Target::Step { step: "payment".into(), returns_to_agent: true }),
+            EventKind::Transferred(TransferTarget::Step { step: "payment".into(), returns_to_agent: true }),
         ),
     ]
 }
@@ -73,8 +74,8 @@ fn consults() -> Vec<(&'static str, EventKind)> {
     let target = ConsultTarget::Queue("billing".into());
     let mode = ConsultMode::Consult;
     let queued = ConsultRequested { target, mode, note: None, weight: 0, queue_priority: 5, deadline };
-    let offered = ConsultOffered { consult, reservation, agent: eve(), deadline };
-    let declined = ConsultOfferEnded { consult, reservation, why: OfferEnd::Declined };
+    let offered = ConsultOffered { consult_seq: consult, reservation, agent: eve(), deadline };
+    let declined = ConsultOfferEnded { consult_seq: consult, reservation, reason: OfferEnd::Declined };
     vec![
         ("consult-requested", EventKind::ConsultRequested(named)),
         ("consult-requested-queue", EventKind::ConsultRequested(queued)),
@@ -82,15 +83,18 @@ fn consults() -> Vec<(&'static str, EventKind)> {
         ("consult-offer-ended", EventKind::ConsultOfferEnded(declined)),
         (
             "consult-accepted",
-            EventKind::ConsultAccepted(ConsultAccepted { consult, reservation, agent: eve() }),
+            EventKind::ConsultAccepted(ConsultAccepted { consult_seq: consult, reservation, agent: eve() }),
         ),
-        ("consult-ended", EventKind::ConsultEnded(ConsultEnded { consult, why: ConsultEnd::Cancelled })),
+        (
+            "consult-ended",
+            EventKind::ConsultEnded(ConsultEnded { consult_seq: consult, reason: ConsultEnd::Cancelled }),
+        ),
     ]
 }
 
 pub(super) fn events() -> Vec<(&'static str, Event)> {
-    let parked = Parked { workbin: Some(WorkbinId::Agent(eve())), due: Time(99), on_due: OnDue::Close };
-    let unparked = Unparked { why: UnparkReason::CustomerMessage, alert_until: Some(Time(88)) };
+    let parked = Parked { workbin: Some(WorkbinId::Agent(eve())), due_at: Time(99), on_due: OnDue::Close };
+    let unparked = Unparked { reason: UnparkReason::CustomerMessage, alert_until: Some(Time(88)) };
     let missed = ReplyDeadlineMissed { kind: DeadlineKind::NextReply, assigned_agent: Some(eve()) };
     let others = [
         ("identified", EventKind::Identified(identified())),

@@ -35,7 +35,10 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
         ("channel-message", message(None, Some(meta()))),
         ("channel-template", message(template(), None)),
         ("channel-skipped", message(None, Some(skipped))),
-        ("channel-file", EventKind::Notice(Notice::File { file, name, bytes: 9, mime, meta: of_file })),
+        (
+            "channel-file",
+            EventKind::Notice(Notice::File { file_id: file, name, bytes: 9, mime, meta: of_file }),
+        ),
         ("away-with-seen-seq", EventKind::Away { party: PartyId(1), seen_seq: Some(SEQ) }),
         (
             "identified-blocked",
@@ -62,7 +65,7 @@ fn deliveries() -> Vec<(&'static str, EventKind)> {
         reason,
         error_code: code(),
     };
-    let removed = DeliveryTargetRemoved { target: TARGET, why: TargetRemoval::Gone };
+    let removed = DeliveryTargetRemoved { target: TARGET, reason: TargetRemoval::Gone };
     vec![
         ("target-added-device", added(device())),
         (
@@ -79,8 +82,11 @@ fn deliveries() -> Vec<(&'static str, EventKind)> {
 
 pub(super) fn events() -> Vec<(&'static str, Event)> {
     let pending = Box::new(AttachmentPending { media: media(), meta: meta() });
-    let failed =
-        AttachmentFailed { attachment: SEQ, why: AttachmentFailure::TooLarge, exceeded_limit_bytes: None };
+    let failed = AttachmentFailed {
+        attachment_seq: SEQ,
+        reason: AttachmentFailure::TooLarge,
+        exceeded_limit_bytes: None,
+    };
     let others = [
         ("attachment-pending", EventKind::AttachmentPending(pending)),
         ("attachment-failed", EventKind::AttachmentFailed(failed)),

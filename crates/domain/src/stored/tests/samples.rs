@@ -6,7 +6,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::*;
 
 use super::assert_golden;
-use super::session::{bytes, state_bytes};
+use super::session::{event_bytes, state_bytes};
 use crate::samples::content;
 use crate::session::content::Question;
 use crate::session::event::*;
@@ -24,7 +24,7 @@ pub(super) fn sample(what: EventKind) -> Event {
         audience: Audience::Staff,
         request_id: Some(MessageId("m-1".into())),
         masked_count: 0,
-        what,
+        kind: what,
     }
 }
 
@@ -58,7 +58,7 @@ fn samples() -> Vec<(&'static str, Event)> {
     };
     let party = supervisor();
     let file = Notice::File {
-        file: "f1".into(),
+        file_id: "f1".into(),
         name: "a.pdf".into(),
         bytes: 1_234_567,
         mime: "application/pdf".into(),
@@ -76,10 +76,11 @@ fn samples() -> Vec<(&'static str, Event)> {
     };
     let queued =
         EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42), requirements: None };
-    let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::TimedOut };
+    let concluded =
+        EventKind::Concluded { reservation, agent: agent.clone(), reason: ConcludeReason::TimedOut };
     let userdata =
         EventKind::UserdataChanged { set: map("staff.vip", "yes"), removed: vec!["customer.topic".into()] };
-    let whats = vec![
+    let kinds = vec![
         ("created", EventKind::Created(init)),
         ("joined", EventKind::Joined(party)),
         ("left", left),
@@ -96,19 +97,19 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("step-done", EventKind::Step { step: "queue".into(), state: StepState::Done("served".into()) }),
         ("queued", queued),
         ("offered", offered),
-        ("offer-ended", EventKind::OfferEnded { reservation, why: OfferEnd::TimedOut }),
+        ("offer-ended", EventKind::OfferEnded { reservation, reason: OfferEnd::TimedOut }),
         ("assigned", EventKind::Assigned { reservation, agent: agent.clone(), via: Default::default() }),
         ("concluded", concluded),
-        ("transferred-agent", EventKind::Transferred(Target::Agent(agent))),
-        ("transferred-queue", EventKind::Transferred(Target::Queue("billing".into()))),
+        ("transferred-agent", EventKind::Transferred(TransferTarget::Agent(agent))),
+        ("transferred-queue", EventKind::Transferred(TransferTarget::Queue("billing".into()))),
         ("disposition", EventKind::Disposition { code: "solved".into() }),
         ("note", EventKind::note("called back")),
         ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
-        ("closed", EventKind::Closed { why: CloseReason::LongestWait, verdict: None }),
-        ("stopped", EventKind::Stopped { why: StopReason::TimedOut }),
+        ("closed", EventKind::Closed { reason: CloseReason::LongestWait, verdict: None }),
+        ("stopped", EventKind::Stopped { reason: StopReason::TimedOut }),
         ("settled", EventKind::CommandAcknowledged { reservation, command: ReservationCommand::Release }),
     ];
-    whats.into_iter().map(|(name, what)| (name, sample(what))).chain(authors_and_audiences()).collect()
+    kinds.into_iter().map(|(name, what)| (name, sample(what))).chain(authors_and_audiences()).collect()
 }
 
 fn authors_and_audiences() -> Vec<(&'static str, Event)> {
@@ -142,8 +143,8 @@ fn rich_message_samples() -> Vec<(String, Event)> {
 fn flow_step_sample() -> (&'static str, Event) {
     let entered = StepEntry {
         flow: "main".into(),
-        idle_alert_after: Some(60_000),
-        idle_close_after: Some(30_000),
+        idle_alert_after_ms: Some(60_000),
+        idle_close_after_ms: Some(30_000),
         preferred_agent: Some(AgentId("eve".into())),
         outbound_request: [("call".to_owned(), "crm".to_owned())].into(),
         bot: Some("faq".into()),
@@ -157,14 +158,14 @@ fn masked_message_sample() -> (&'static str, Event) {
 }
 
 fn deleted_file_sample() -> (&'static str, Event) {
-    ("file-gone", sample(EventKind::FileDeleted { file: Seq(4), why: DeletionReason::Staff }))
+    ("file-gone", sample(EventKind::FileDeleted { file_seq: Seq(4), reason: DeletionReason::Staff }))
 }
 
 fn full_session() -> Session {
     let mut session = Session::new(SessionId([7; 16]));
     for (at, (_, event)) in samples().into_iter().enumerate() {
-        let over = matches!(event.what, EventKind::Stopped { .. } | EventKind::Closed { .. });
-        if !over {
+        let is_end = matches!(event.kind, EventKind::Stopped { .. } | EventKind::Closed { .. });
+        if !is_end {
             session.apply(&Event { seq: Seq(at as u64 + 1), ..event });
         }
     }
@@ -178,7 +179,7 @@ fn full_session() -> Session {
 }
 
 fn follow_up() -> [(&'static str, Event); 2] {
-    let closed = EventKind::Closed { why: CloseReason::Idle, verdict: Some(CloseVerdict::Unanswered) };
+    let closed = EventKind::Closed { reason: CloseReason::Idle, verdict: Some(CloseVerdict::Unanswered) };
     let resolved = FollowUpResolved { replied_in: Some(SessionId([8; 16])), is_other_thread: false };
     [
         ("closed-unanswered", sample(closed)),
@@ -211,9 +212,10 @@ fn a_listed_conversation_matches_its_golden_lines() {
 
 fn inbox() -> [(&'static str, Event); 3] {
     let eve = || AgentId("eve".into());
-    let wait = InboxWait { since: Time(1), unattended_at: Time(2), due: Time(3), is_customer_waiting: true };
+    let wait =
+        InboxWait { since: Time(1), unattended_at: Time(2), due_at: Time(3), is_customer_waiting: true };
     let changed = InboxChanged {
-        why: InboxReason::CustomerMessage,
+        reason: InboxReason::CustomerMessage,
         is_open: true,
         assignee: Some(eve()),
         is_unread: true,
@@ -227,7 +229,7 @@ fn inbox() -> [(&'static str, Event); 3] {
             "note-with-mention",
             sample(EventKind::Note { text: "x".into(), mentions: vec![eve()], envelope: None }),
         ),
-        ("seen", sample(EventKind::Seen(Seen { agent: eve(), through: Seq(2) }))),
+        ("seen", sample(EventKind::Seen(Seen { agent: eve(), through_seq: Seq(2) }))),
     ]
 }
 
@@ -283,12 +285,12 @@ fn all_samples() -> Vec<(String, Event)> {
 fn every_kind_of_event_and_notice_matches_its_golden_line() {
     let samples = all_samples();
     let unknown = EventKind::Unknown(UnknownEvent(Vec::new()));
-    let kinds = || samples.iter().map(|(_, event)| &event.what);
+    let kinds = || samples.iter().map(|(_, event)| &event.kind);
     assert_covers::<Store, _>(kinds().chain([&unknown]));
     let notices =
         kinds().filter_map(|kind| if let EventKind::Notice(notice) = kind { Some(notice) } else { None });
     assert_covers::<Store, Notice>(notices);
-    assert_golden("session_event_v1.hex", &samples, bytes, |row| decode_event(Seq(3), row));
+    assert_golden("session_event_v1.hex", &samples, event_bytes, |row| decode_event(Seq(3), row));
 }
 
 #[test]
@@ -310,31 +312,32 @@ fn session_with_optional_fields() -> Session {
         pending_turns: [Seq(8), Seq(9)].into(),
         turn_started_at: Time(11),
     };
-    let own = CustomStep {
+    let custom_step = CustomStep {
         flow: "main".into(),
         entered_seq: Seq(7),
-        since: Time(10),
+        entered_at: Time(10),
         result: "ok".into(),
         customer_nick: "Kim".into(),
         outbound_request: [("call".to_owned(), "crm".to_owned())].into(),
         bot: Some(bot),
         repeated_messages: 2,
     };
-    let own = Some(Box::new(own));
+    let custom_step = Some(Box::new(custom_step));
     session.flow = Some(FlowState {
         step: "ask".into(),
-        begun: true,
+        is_in_step: true,
         has_sent_message: true,
         last_sent_at: Time(12),
-        custom_step: own,
+        custom_step,
     });
-    session.idle_times = IdleTimes { alert_after: Some(13), close_after: Some(14), has_alerted_twice: true };
+    session.idle_times =
+        IdleTimes { alert_after_ms: Some(13), close_after_ms: Some(14), has_alerted_twice: true };
     session.idle_close_at = Some(Time(15));
-    session.closed = Some(ChatEnd { at: Time(16), why: CloseReason::Idle });
+    session.closed = Some(ChatEnd { at: Time(16), reason: CloseReason::Idle });
     session.stopped = Some((Time(17), Seq(18)));
     let (choices, fields) = (vec![("y".into(), "Yes".into())], vec![("mail".into(), true)]);
     session.question = Some(Box::new(Question { seq: Seq(19), choices, is_multi_select: true, fields }));
-    session.present[0].away = Some(Time(20));
+    session.present[0].away_since = Some(Time(20));
     let id = PartyId(6);
     let role = Role::Agent;
     let audience = Audience::Only(PartyId(4));
@@ -349,16 +352,18 @@ fn session_with_optional_fields() -> Session {
     });
     let reservation = ReservationId(22);
     let command = ReservationCommand::Engage;
-    session.line.outbox.push(PendingCommand {
+    session.routing.outbox.push(PendingCommand {
         reservation,
         agent: agent.clone(),
         command,
         seq: Seq(23),
         is_offer_missed: false,
     });
-    session.line.offer = Some(Offer { reservation, agent: agent.clone(), deadline: Time(24) });
-    session.line.work = Some(AcceptedOffer { reservation: ReservationId(25), agent: AgentId("sam".into()) });
-    (session.line.prefer, session.line.avoided_agents) = (Some(agent), vec![AgentId("ann".into())]);
+    session.routing.offer = Some(Offer { reservation, agent: agent.clone(), deadline: Time(24) });
+    session.routing.assignment =
+        Some(AcceptedOffer { reservation: ReservationId(25), agent: AgentId("sam".into()) });
+    (session.routing.preferred_agent, session.routing.avoided_agents) =
+        (Some(agent), vec![AgentId("ann".into())]);
     session
 }
 
@@ -369,7 +374,7 @@ fn session_with_files() -> Session {
         let name = "a.pdf".into();
         let mime = "application/pdf".into();
         let what =
-            EventKind::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime, meta: None });
+            EventKind::Notice(Notice::File { file_id: id.clone(), name, bytes: 1_234_567, mime, meta: None });
         session.apply(&Event { seq: Seq(seq), audience, ..sample(what) });
     }
     session
@@ -377,7 +382,7 @@ fn session_with_files() -> Session {
 
 fn session_at_level_3() -> Session {
     let mut session = Session::new(SessionId([7; 16]));
-    let tags = TagChange { of: TagScope::Conversation, ..crate::samples::tag_change() };
+    let tags = TagChange { scope: TagScope::Conversation, ..crate::samples::tag_change() };
     let events = super::level_3::events().into_iter().map(|(_, event)| event);
     for (seq, event) in (1..).zip(events.chain([sample(EventKind::TagsChanged(tags))])) {
         session.apply(&Event { seq: Seq(seq), ..event });
@@ -399,10 +404,10 @@ fn the_checkpoint_and_head_of_level_3_match_their_golden_lines() {
 fn checkpoints_match_their_golden_lines() {
     // Older checkpoints lack the fields that were added since.
     let mut older = full_session();
-    older.line.is_transferred = false;
+    older.routing.is_transferred = false;
     older.flow.iter_mut().for_each(|at| at.last_sent_at = Time(0));
     let mut oldest = older.clone();
-    oldest.line.ended_reservations.clear();
+    oldest.routing.ended_reservations.clear();
     for (file, samples) in [
         (
             "session_state_v1.hex",

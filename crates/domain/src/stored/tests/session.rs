@@ -11,7 +11,7 @@ use crate::session::Session;
 use crate::session::event::*;
 use crate::stored::{decode_event, decode_session, encode_event, encode_session};
 
-pub(super) fn bytes(event: &Event) -> Vec<u8> {
+pub(super) fn event_bytes(event: &Event) -> Vec<u8> {
     let mut out = Vec::new();
     encode_event(event, &mut out);
     out
@@ -47,7 +47,7 @@ fn party_id() -> impl Strategy<Value = PartyId> {
     any::<u32>().prop_map(PartyId)
 }
 
-fn by() -> impl Strategy<Value = Actor> {
+fn actor() -> impl Strategy<Value = Actor> {
     prop_oneof![
         party_id().prop_map(Actor::Party),
         agent().prop_map(Actor::Staff),
@@ -68,7 +68,7 @@ fn audience() -> impl Strategy<Value = Audience> {
 
 fn session_init() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
-    (text(), text(), any::<u64>(), option::of(text()), by(), maps).prop_map(
+    (text(), text(), any::<u64>(), option::of(text()), actor(), maps).prop_map(
         |(service, unit, config, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
@@ -105,7 +105,7 @@ fn notice() -> impl Strategy<Value = Notice> {
         text().prop_map(Notice::Url),
         (text(), text()).prop_map(|(name, data)| Notice::Custom { name, data }),
         (text(), text(), any::<u64>(), text()).prop_map(|(file, name, bytes, mime)| Notice::File {
-            file,
+            file_id: file,
             name,
             bytes,
             mime,
@@ -116,7 +116,7 @@ fn notice() -> impl Strategy<Value = Notice> {
     ]
 }
 
-fn talk() -> impl Strategy<Value = EventKind> {
+fn chat_kind() -> impl Strategy<Value = EventKind> {
     let left = prop::sample::select(vec![
         LeaveReason::Requested,
         LeaveReason::Absent,
@@ -140,11 +140,12 @@ fn talk() -> impl Strategy<Value = EventKind> {
             .prop_map(|(set, removed)| EventKind::UserdataChanged { set, removed }),
         text().prop_map(|code| EventKind::Disposition { code }),
         text().prop_map(EventKind::note),
-        (any::<u64>(), gone).prop_map(|(file, why)| EventKind::FileDeleted { file: Seq(file), why }),
+        (any::<u64>(), gone)
+            .prop_map(|(file, why)| EventKind::FileDeleted { file_seq: Seq(file), reason: why }),
     ]
 }
 
-fn line() -> impl Strategy<Value = EventKind> {
+fn routing_kind() -> impl Strategy<Value = EventKind> {
     use ConcludeReason as C;
     use OfferEnd as O;
     let offer = prop::sample::select(vec![O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone]);
@@ -162,8 +163,8 @@ fn line() -> impl Strategy<Value = EventKind> {
         let idle_close_after = idle.filter(|idle| idle % 2 == 0);
         let entered = StepEntry {
             flow,
-            idle_alert_after,
-            idle_close_after,
+            idle_alert_after_ms: idle_alert_after,
+            idle_close_after_ms: idle_close_after,
             preferred_agent: prefer,
             outbound_request: request,
             bot,
@@ -173,7 +174,7 @@ fn line() -> impl Strategy<Value = EventKind> {
     // Boxed, because the nested value trees would overflow the test's stack.
     let entered = entered.boxed();
     let step = prop_oneof![Just(StepState::BuiltInEntered), text().prop_map(StepState::Done), entered];
-    let target = prop_oneof![agent().prop_map(Target::Agent), text().prop_map(Target::Queue)];
+    let target = prop_oneof![agent().prop_map(TransferTarget::Agent), text().prop_map(TransferTarget::Queue)];
     prop_oneof![
         (text(), step).prop_map(|(step, state)| EventKind::Step { step, state }),
         (text(), any::<i32>(), time()).prop_map(|(queue, priority, since)| EventKind::Queued {
@@ -185,7 +186,8 @@ fn line() -> impl Strategy<Value = EventKind> {
         (reservation(), agent(), text(), time()).prop_map(|(reservation, agent, queue, deadline)| {
             EventKind::Offered { reservation, agent, queue, deadline, reasons: None }
         }),
-        (reservation(), offer).prop_map(|(reservation, why)| EventKind::OfferEnded { reservation, why }),
+        (reservation(), offer)
+            .prop_map(|(reservation, why)| EventKind::OfferEnded { reservation, reason: why }),
         (reservation(), agent()).prop_map(|(reservation, agent)| EventKind::Assigned {
             reservation,
             agent,
@@ -194,7 +196,7 @@ fn line() -> impl Strategy<Value = EventKind> {
         (reservation(), agent(), conclude).prop_map(|(reservation, agent, why)| EventKind::Concluded {
             reservation,
             agent,
-            why
+            reason: why
         }),
         target.prop_map(EventKind::Transferred),
         (reservation(), command)
@@ -202,22 +204,22 @@ fn line() -> impl Strategy<Value = EventKind> {
     ]
 }
 
-fn ending() -> impl Strategy<Value = EventKind> {
+fn ending_kind() -> impl Strategy<Value = EventKind> {
     use CloseReason as C;
     let close = vec![C::Requested, C::AfterLeave, C::NoPartiesLeft, C::LongestWait, C::Idle, C::Flow];
     prop_oneof![
         time().prop_map(|closes_at| EventKind::IdleAlert { closes_at }),
-        prop::sample::select(close).prop_map(|why| EventKind::Closed { why, verdict: None }),
+        prop::sample::select(close).prop_map(|why| EventKind::Closed { reason: why, verdict: None }),
         prop::sample::select(vec![StopReason::Done, StopReason::TimedOut])
-            .prop_map(|why| EventKind::Stopped { why }),
+            .prop_map(|why| EventKind::Stopped { reason: why }),
     ]
 }
 
 fn any_event() -> impl Strategy<Value = Event> {
-    let what = prop_oneof![5 => talk(), 5 => line(), 1 => ending()];
+    let what = prop_oneof![5 => chat_kind(), 5 => routing_kind(), 1 => ending_kind()];
     let id = option::of("[!-~]{1,64}".prop_map(MessageId));
     let masked = prop_oneof![Just(0), any::<u32>()];
-    (any::<u64>(), time(), by(), audience(), id, masked, what).prop_map(
+    (any::<u64>(), time(), actor(), audience(), id, masked, what).prop_map(
         |(seq, at, by, audience, id, masked, what)| Event {
             seq: Seq(seq),
             at,
@@ -225,7 +227,7 @@ fn any_event() -> impl Strategy<Value = Event> {
             audience,
             request_id: id,
             masked_count: masked,
-            what,
+            kind: what,
         },
     )
 }
@@ -233,7 +235,7 @@ fn any_event() -> impl Strategy<Value = Event> {
 proptest! {
     #[test]
     fn an_event_round_trips(event in any_event()) {
-        prop_assert_eq!(decode_event(event.seq, &bytes(&event)), Ok(event));
+        prop_assert_eq!(decode_event(event.seq, &event_bytes(&event)), Ok(event));
     }
 
     /// `apply` accepts events in any order, and every resulting state round-trips.
@@ -257,7 +259,7 @@ proptest! {
 
     #[test]
     fn damage_never_panics(event in any_event(), at in any::<prop::sample::Index>(), byte in any::<u8>(), cut in any::<bool>()) {
-        let mut out = bytes(&event);
+        let mut out = event_bytes(&event);
         let at = at.index(out.len());
         if cut { out.truncate(at) } else { out[at] = byte }
         let _ = decode_event(event.seq, &out);
@@ -267,7 +269,7 @@ proptest! {
 #[test]
 fn unknown_fields_are_ignored() {
     let event = sample(EventKind::message("hi"));
-    let mut out = bytes(&event);
+    let mut out = event_bytes(&event);
     // Inserts a nested field 99, as a newer release might write it, before the end of the map.
     assert_eq!(out.pop(), Some(0xff));
     out.extend([0x18, 99, 0xa1, 0x01, 0x82, 0x02, 0x9f, 0xff, 0xff]);
@@ -290,11 +292,12 @@ fn unknown_kinds_are_kept_as_raw_bytes() {
     let later_notice = [1, 0xbf, 0x01, 0x07, 0x02, 0x05, 0x0f, 0x18, 77, 0xff];
     for row in [&of_later_kind[..], &later_notice] {
         let event = decode_event(Seq(1), row).unwrap();
-        assert_eq!((event.at, &event.what), (Time(5), &EventKind::Unknown(UnknownEvent(row.to_vec()))));
-        assert_eq!(bytes(&event), row);
+        assert_eq!((event.at, &event.kind), (Time(5), &EventKind::Unknown(UnknownEvent(row.to_vec()))));
+        assert_eq!(event_bytes(&event), row);
     }
     // An unknown enum value in an event of a known kind is an error.
-    let mut closed = bytes(&sample(EventKind::Closed { why: CloseReason::Requested, verdict: None }));
+    let mut closed =
+        event_bytes(&sample(EventKind::Closed { reason: CloseReason::Requested, verdict: None }));
     let why = closed.len() - 2;
     closed[why] = 0x17;
     assert!(matches!(decode_event(Seq(1), &closed), Err(DecodeError::Unknown { value: 0x17, .. })));

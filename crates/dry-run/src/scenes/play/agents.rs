@@ -1,21 +1,21 @@
 //! The lines of a scene in which an agent acts. Agents always have free capacity.
 
 use holdfast_base::types::{
-    AgentId, ConsultMode, Invitation, ReservationId, ReservationPurpose, ReservationTerms, WorkbinId,
+    AgentId, ConsultInvitation, ConsultMode, ReservationId, ReservationPurpose, ReservationTerms, WorkbinId,
 };
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{
-    Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, Target,
+    Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, TransferTarget,
 };
 use holdfast_domain::session::input::{Act, FromAgent, Input};
 
 use super::super::scene::{parse_pairs, parse_time};
-use super::Play;
+use super::SceneRunner;
 
 const OFFER_TIMEOUT_MS: u64 = 30_000;
 
-impl Play<'_> {
-    pub(super) fn agent(&mut self, agent: AgentId, verb: &str, rest: &str) -> Result<(), String> {
+impl SceneRunner<'_> {
+    pub(super) fn run_agent_command(&mut self, agent: AgentId, verb: &str, rest: &str) -> Result<(), String> {
         let word = (!rest.is_empty()).then(|| rest.to_owned());
         let act = match verb {
             "accepts" => Act::Accept { reservation: self.offer_to(&agent)? },
@@ -23,13 +23,13 @@ impl Play<'_> {
             "concludes" => Act::Conclude { disposition: word, note: None },
             "transfers" => Act::Transfer { target: self.transfer_target(rest)? },
             "closes" => Act::Close,
-            "consults" => self.consult(rest, ConsultMode::Consult),
-            "invites" => self.consult(rest, ConsultMode::Conference),
+            "consults" => self.consult_act(rest, ConsultMode::Consult),
+            "invites" => self.consult_act(rest, ConsultMode::Conference),
             "cancels" => Act::EndConsult {
-                consult: self.session.consults().last().ok_or("no consult is open")?.request_seq,
+                consult_seq: self.session.consults().last().ok_or("no consult is open")?.request_seq,
             },
             "pulls" => Act::Pull(Pull { expected_agent: word.map(AgentId), ..Pull::default() }),
-            "parks" => Act::Park(self.park(rest)?),
+            "parks" => Act::Park(self.parse_park(rest)?),
             "tags" => Act::ChangeTags(parse_tag_change(rest)),
             _ => {
                 return Err(format!(
@@ -40,14 +40,14 @@ impl Play<'_> {
         };
         let by = Actor::Staff(agent);
         let act = self.with_capacity(&by, act);
-        self.ask(by, act)
+        self.submit(by, act)
     }
 
     /// Reserves capacity if the session asks for it.
     fn with_capacity(&mut self, by: &Actor, act: Act) -> Act {
         let request = self.request(by.clone(), act.clone());
         let mut presence = holdfast_domain::session::Presence::starting_at(self.now);
-        let decided = self.session.decide(&mut presence, &request, &self.rules(), self.now);
+        let decided = self.session.decide(&mut presence, &request, &self.decision_context(), self.now);
         if !matches!(decided, Err(Rejection::NeedsCapacity(_))) {
             return act;
         }
@@ -58,8 +58,8 @@ impl Play<'_> {
     }
 
     fn new_reservation(&mut self) -> ReservationId {
-        self.asked += 1;
-        ReservationId(self.asked.into())
+        self.last_id += 1;
+        ReservationId(self.last_id.into())
     }
 
     /// Offers the agent an open consult, or else the conversation, and returns the offer's reservation.
@@ -84,14 +84,18 @@ impl Play<'_> {
         let reservation = self.new_reservation();
         let deadline = self.now.plus(OFFER_TIMEOUT_MS);
         let reserved = FromAgent::Reserved { reservation, agent: agent.clone(), queue, deadline, terms };
-        self.input(&Input::Agent(reserved)).map(|()| reservation)
+        self.apply_input(&Input::Agent(reserved)).map(|()| reservation)
     }
 
     /// A named colleague gets the offer at once.
-    pub(super) fn offer_invitation(&mut self, agent: AgentId, invitation: Invitation) -> Result<(), String> {
-        let Invitation { reservation, queue, deadline, weight, consult_seq: consult } = invitation;
+    pub(super) fn offer_invitation(
+        &mut self,
+        agent: AgentId,
+        invitation: ConsultInvitation,
+    ) -> Result<(), String> {
+        let ConsultInvitation { reservation, queue, deadline, weight, consult_seq: consult } = invitation;
         let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult));
-        self.input(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))
+        self.apply_input(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))
     }
 
     /// The agent of this name, unless a queue has the same name.
@@ -100,15 +104,17 @@ impl Play<'_> {
         found.map(|(agent, _)| agent.clone())
     }
 
-    fn consult(&self, name: &str, mode: ConsultMode) -> Act {
+    fn consult_act(&self, name: &str, mode: ConsultMode) -> Act {
         let target =
             self.colleague(name).map_or_else(|| ConsultTarget::Queue(name.to_owned()), ConsultTarget::Agent);
         Act::Consult(Consult { target, mode, note: None, is_agent_available: false })
     }
 
-    fn transfer_target(&self, text: &str) -> Result<Target, String> {
+    fn transfer_target(&self, text: &str) -> Result<TransferTarget, String> {
         if !text.contains('=') {
-            return Ok(self.colleague(text).map_or_else(|| Target::Queue(text.to_owned()), Target::Agent));
+            return Ok(self
+                .colleague(text)
+                .map_or_else(|| TransferTarget::Queue(text.to_owned()), TransferTarget::Agent));
         }
         let mut step = String::new();
         let mut returns = true;
@@ -119,15 +125,15 @@ impl Play<'_> {
                 _ => return Err(format!("expected step=NAME or return=false, not `{key}={value}`")),
             }
         }
-        Ok(Target::Step { step, returns_to_agent: returns })
+        Ok(TransferTarget::Step { step, returns_to_agent: returns })
     }
 
-    fn park(&self, options: &str) -> Result<Park, String> {
+    fn parse_park(&self, options: &str) -> Result<Park, String> {
         let mut park = Park::default();
         for (key, value) in parse_pairs(options)? {
             match (key.as_str(), value.as_str(), parse_time(&value)) {
                 ("workbin", name, _) => park.workbin = Some(WorkbinId::parse(name)),
-                ("due", _, Some(at)) => park.due_at = Some(self.began.plus(at)),
+                ("due", _, Some(at)) => park.due_at = Some(self.started_at.plus(at)),
                 ("on_due", "route", _) => park.on_due = OnDue::Route,
                 ("on_due", "close", _) => park.on_due = OnDue::Close,
                 _ => {

@@ -6,7 +6,7 @@ use holdfast_domain::session::event::{Actor, ContactIdentified};
 use holdfast_domain::session::input::Act;
 
 use super::super::scene::{Scene, parse_pairs};
-use super::Play;
+use super::SceneRunner;
 
 const PREVIOUS_SESSION_AGE_MS: u64 = 24 * 3_600_000;
 
@@ -27,10 +27,10 @@ impl Contact {
         let values: Vec<_> = scene.begin_pairs.iter().filter_map(own).collect();
         let verified = scene.begin_value("identity").is_some();
         Self { link_count: (verified || !values.is_empty()).into(), verified, ..Self::default() }
-            .with(center, values)
+            .with_values(center, values)
     }
 
-    fn with(mut self, center: &Center, values: Vec<(String, String)>) -> Result<Self, String> {
+    fn with_values(mut self, center: &Center, values: Vec<(String, String)>) -> Result<Self, String> {
         for (key, value) in values {
             match key.as_str() {
                 "verified" => {
@@ -52,26 +52,26 @@ impl Contact {
     }
 }
 
-impl Play<'_> {
+impl SceneRunner<'_> {
     /// `contact identified previous=ann`: staff link the conversation to a contact, which verifies it.
     pub(super) fn link_contact(&mut self, text: &str) -> Result<(), String> {
         let linked =
             Contact { link_count: self.contact.link_count + 1, verified: true, ..Contact::default() };
-        self.contact = linked.with(self.center, parse_pairs(text)?)?;
+        self.contact = linked.with_values(self.center, parse_pairs(text)?)?;
         self.send_link(self.session.seq())
     }
 
     /// Responds to the session's request, and stores its changes to the contact's tags.
-    pub(super) fn respond_to_identify(&mut self, covers: Seq) -> Result<(), String> {
+    pub(super) fn respond_to_identify(&mut self, covered_seq: Seq) -> Result<(), String> {
         if self.session.has_verified_contact() {
             self.contact.tags = self.session.contact_tags();
         }
-        self.send_link(covers)
+        self.send_link(covered_seq)
     }
 
-    fn send_link(&mut self, covers: Seq) -> Result<(), String> {
+    fn send_link(&mut self, covered_seq: Seq) -> Result<(), String> {
         let Contact { link_count: stamp, verified, previous, tags } = &self.contact;
-        let at = holdfast_base::types::Time(self.began.0.saturating_sub(PREVIOUS_SESSION_AGE_MS));
+        let at = holdfast_base::types::Time(self.started_at.0.saturating_sub(PREVIOUS_SESSION_AGE_MS));
         let previous =
             previous.clone().map(|agent| PreviousSession { session: SessionId([6; 16]), agent, at });
         let contact_id = ContactId::from(self.session.id());
@@ -80,13 +80,13 @@ impl Play<'_> {
             verified: *verified,
             previous,
             tags: tags.clone(),
-            covered_seq: covers,
+            covered_seq,
             stamp: *stamp,
             is_blocked: false,
             disclosure: None,
             is_manually_chosen: false,
             language: None,
         };
-        self.ask(Actor::System, Act::Identified(link.into()))
+        self.submit(Actor::System, Act::Identified(link.into()))
     }
 }

@@ -12,7 +12,7 @@ use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Phase, email};
 
 use super::super::scene::{Scene, unescape_breaks};
-use super::Play;
+use super::SceneRunner;
 
 /// What all of the customer's emails have in common.
 pub(super) struct Sender(ChannelEvent);
@@ -51,7 +51,7 @@ impl Sender {
     }
 }
 
-impl Play<'_> {
+impl SceneRunner<'_> {
     /// Receives `NICK: words` as an email, if the nickname is the sender's.
     pub(super) fn receive_email(&mut self, line: &str) -> Option<Result<(), String>> {
         let (speaker, text) = line.split_once(": ")?;
@@ -64,13 +64,13 @@ impl Play<'_> {
             envelope: None,
         });
         event.init.take_if(|_| self.session.phase() != Phase::NotCreated);
-        Some(self.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event))))
+        Some(self.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event))))
     }
 
     /// Records the next outgoing email as sent, if there is one.
     pub(super) fn send_email(&mut self) -> Option<Result<(), String>> {
         let next = self.session.next_send().filter(|_| self.email_sender.is_some())?;
-        let record = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent);
-        Some(self.ask(Actor::System, Act::RecordDelivery(record)))
+        let record = DeliveryRecorded::new(next.target, next.message_seq, DeliveryOutcome::Sent);
+        Some(self.submit(Actor::System, Act::RecordDelivery(record)))
     }
 }

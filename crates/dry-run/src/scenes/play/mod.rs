@@ -50,19 +50,19 @@ impl QueueLookup for SimulatedQueues {
     }
 }
 
-struct Play<'a> {
+struct SceneRunner<'a> {
     center: &'a Center,
     service: String,
     session: Session,
     presence: Presence,
-    world: SimulatedQueues,
+    queues: SimulatedQueues,
     masks: Masks,
-    began: Time,
+    started_at: Time,
     now: Time,
-    asked: u32,
+    last_id: u32,
     nicks: BTreeMap<PartyId, String>,
-    seen: Vec<OutputLine>,
-    steps: BTreeSet<(String, String)>,
+    output: Vec<OutputLine>,
+    entered_steps: BTreeSet<(String, String)>,
     /// The last outbound request that was added to the output.
     last_outbound: Option<OutboundId>,
     contact: Contact,
@@ -75,23 +75,23 @@ struct Play<'a> {
 ///
 /// # Errors
 /// A line cannot be performed. The error message starts with the line number.
-pub fn play(center: &Center, scene: &Scene) -> Result<SceneResult, String> {
+pub fn run_scene(center: &Center, scene: &Scene) -> Result<SceneResult, String> {
     let at_line = |number: usize| move |why: String| format!("{number}: {why}");
-    let mut play = Play::begin(center, scene).map_err(at_line(scene.title_line_number))?;
+    let mut play = SceneRunner::begin(center, scene).map_err(at_line(scene.title_line_number))?;
     let mut lines = Vec::new();
     for line in &scene.lines {
-        match (&line.what, line.at_ms) {
+        match (&line.content, line.at_ms) {
             (Written::Action(what), Some(at)) => {
-                if play.began.plus(at) > play.now && !play.is_bot_response(what) {
+                if play.started_at.plus(at) > play.now && !play.is_bot_response(what) {
                     play.skip_bot_turns().map_err(at_line(line.number))?;
                 }
                 play.advance_to(at);
                 play.flush_output(&mut lines, line.number);
                 lines.push(line.clone());
-                play.act(what).map_err(at_line(line.number))?;
+                play.run_action(what).map_err(at_line(line.number))?;
             }
             (Written::Output(_), Some(at)) => {
-                if play.began.plus(at) > play.now {
+                if play.started_at.plus(at) > play.now {
                     play.skip_bot_turns().map_err(at_line(line.number))?;
                 }
                 play.advance_to(at);
@@ -101,10 +101,10 @@ pub fn play(center: &Center, scene: &Scene) -> Result<SceneResult, String> {
     }
     let last = scene.lines.last().map_or(scene.title_line_number, |line| line.number);
     play.flush_output(&mut lines, last);
-    Ok(SceneResult { lines, entered_steps: play.steps })
+    Ok(SceneResult { lines, entered_steps: play.entered_steps })
 }
 
-impl<'a> Play<'a> {
+impl<'a> SceneRunner<'a> {
     fn begin(center: &'a Center, scene: &Scene) -> Result<Self, String> {
         let service = scene.begin_value("service").ok_or("`begin` requires service=NAME")?;
         let found = center.services.get(service).ok_or_else(|| format!("there is no service `{service}`"))?;
@@ -119,14 +119,14 @@ impl<'a> Play<'a> {
             service: service.to_owned(),
             session: Session::new(SessionId([7; 16])),
             presence: Presence::starting_at(began),
-            world: SimulatedQueues::default(),
+            queues: SimulatedQueues::default(),
             masks: center.masks_of(found),
-            began,
+            started_at: began,
             now: began,
-            asked: 0,
+            last_id: 0,
             nicks: BTreeMap::new(),
-            seen: Vec::new(),
-            steps: BTreeSet::new(),
+            output: Vec::new(),
+            entered_steps: BTreeSet::new(),
             last_outbound: None,
             events: Vec::new(),
             template_errors: BTreeSet::new(),
@@ -140,8 +140,8 @@ impl<'a> Play<'a> {
             };
             scene.begin_pairs.iter().filter_map(of).collect::<BTreeMap<_, _>>()
         };
-        for (queue, how) in under("queue") {
-            play.set_queue(&queue, &how)?;
+        for (queue, state) in under("queue") {
+            play.set_queue(&queue, &state)?;
         }
         let data = ["customer", "staff", "system"].into_iter().flat_map(|space| {
             under(space).into_iter().map(move |(key, value)| (format!("{space}.{key}"), value))
@@ -161,7 +161,7 @@ impl<'a> Play<'a> {
         play.email_sender = Sender::from_begin_line(center, scene, &init)?;
         if play.email_sender.is_none() {
             let customer = Some(scene.begin_value("customer").unwrap_or("Customer").to_owned());
-            play.ask(
+            play.submit(
                 Actor::System,
                 Act::Create { init: Box::new(init), customer_nick: customer, first_message: None },
             )?;
@@ -170,22 +170,22 @@ impl<'a> Play<'a> {
     }
 
     /// Sets a queue's state: a number of waiting customers, or `nobody` if no agent is signed in.
-    fn set_queue(&mut self, queue: &str, how: &str) -> Result<(), String> {
+    fn set_queue(&mut self, queue: &str, state: &str) -> Result<(), String> {
         if !self.center.queues.contains_key(queue) {
             return Err(format!("there is no queue `{queue}`"));
         }
-        let now = match how {
+        let now = match state {
             "nobody" => (0, false),
             waiting => (waiting.parse().map_err(|_| format!("expected queue.{queue}=5 or =nobody"))?, true),
         };
-        self.world.0.insert(queue.to_owned(), now);
+        self.queues.0.insert(queue.to_owned(), now);
         Ok(())
     }
 
-    fn rules(&self) -> DecisionContext<'_> {
+    fn decision_context(&self) -> DecisionContext<'_> {
         let service = &self.center.services[&self.service];
         let hours = service.hours.as_ref().and_then(|name| self.center.hours.get(name));
-        let (waiting, staffed) = self.world.length_and_staffing(&service.queue);
+        let (waiting, staffed) = self.queues.length_and_staffing(&service.queue);
         DecisionContext {
             service,
             service_queue: &self.center.queues[&service.queue],
@@ -195,48 +195,48 @@ impl<'a> Play<'a> {
             is_staffed: staffed,
             others_waiting: waiting,
             center: self.center,
-            queues: &self.world,
+            queues: &self.queues,
             masks: &self.masks,
         }
     }
 
     /// Advances the clock, and fires each timer at its deadline.
     fn advance_to(&mut self, until: u64) {
-        let until = self.began.plus(until);
+        let until = self.started_at.plus(until);
         for _ in 0..WAKES_MAX {
-            let wake = self.session.next_wake(&self.presence, &self.rules());
+            let wake = self.session.next_wake(&self.presence, &self.decision_context());
             let Some(at) = wake.filter(|at| *at <= until) else { break };
             self.now = self.now.max(at);
-            if self.input(&Input::Clock).is_err() {
+            if self.apply_input(&Input::Clock).is_err() {
                 break;
             }
         }
         self.now = self.now.max(until);
     }
 
-    fn ask(&mut self, by: Actor, act: Act) -> Result<(), String> {
+    fn submit(&mut self, by: Actor, act: Act) -> Result<(), String> {
         let request = self.request(by, act);
-        self.input(&request)
+        self.apply_input(&request)
     }
 
     fn request(&mut self, by: Actor, act: Act) -> Input {
-        self.asked += 1;
-        let id = MessageId(format!("scene-{}", self.asked));
+        self.last_id += 1;
+        let id = MessageId(format!("scene-{}", self.last_id));
         // The customer of a scene has read the question of an open action.
         let after = self.session.open_action().map(|_| self.session.seq());
         Input::Request(ActRequest { by, id, known_seq: after, act: act.normalized() })
     }
 
-    fn input(&mut self, input: &Input) -> Result<(), String> {
+    fn apply_input(&mut self, input: &Input) -> Result<(), String> {
         let mut presence = std::mem::replace(&mut self.presence, Presence::starting_at(self.now));
-        let decided = self.session.decide(&mut presence, input, &self.rules(), self.now);
+        let decided = self.session.decide(&mut presence, input, &self.decision_context(), self.now);
         self.presence = presence;
         let decision = decided.map_err(|rejection| rejection.to_string())?;
-        let at = self.now.since(self.began);
+        let at = self.now.since(self.started_at);
         for failure in &decision.template_failures {
             let error = format!("{}: {}", failure.config_path, failure.error);
             self.template_errors.insert(error.clone());
-            self.seen.push((at, error));
+            self.output.push((at, error));
         }
         for draft in decision.drafts {
             let event =
@@ -258,9 +258,9 @@ impl<'a> Play<'a> {
             return sent;
         }
         for effect in self.session.effects() {
-            match effect.what {
-                Effect::Reservation { reservation, command, .. } => {
-                    self.input(&Input::Agent(FromAgent::CommandDone { reservation, command }))?;
+            match effect.effect {
+                Effect::ReservationCommand { reservation, command, .. } => {
+                    self.apply_input(&Input::Agent(FromAgent::CommandDone { reservation, command }))?;
                 }
                 Effect::Invite { agent, invitation } => return self.offer_invitation(agent, invitation),
                 Effect::Outbound(asked) if self.last_outbound != Some(asked) => {
@@ -273,8 +273,8 @@ impl<'a> Play<'a> {
         Ok(())
     }
 
-    fn show_outbound(&mut self, asked: OutboundId) {
-        let line = match self.session.outbound_request(asked, &self.rules(), self.now) {
+    fn show_outbound(&mut self, id: OutboundId) {
+        let line = match self.session.outbound_request(id, &self.decision_context(), self.now) {
             Some((OutboundRequest::WebhookCall { name, data, .. }, _)) => {
                 let data: Vec<_> =
                     data.iter().map(|(key, value)| format!("{key}={}", escape_breaks(value))).collect();
@@ -285,24 +285,24 @@ impl<'a> Play<'a> {
             }
             Some((OutboundRequest::BotTurn(_), _)) | None => return,
         };
-        self.seen.push((self.now.since(self.began), line));
+        self.output.push((self.now.since(self.started_at), line));
     }
 
-    fn is_bot_response(&self, what: &str) -> bool {
-        let speaker = what.split([':', ' ']).next().unwrap_or_default();
+    fn is_bot_response(&self, line: &str) -> bool {
+        let speaker = line.split([':', ' ']).next().unwrap_or_default();
         self.center.bots.contains_key(speaker)
     }
 
     /// Sends an empty response to each pending bot request that the scene does not answer.
     fn skip_bot_turns(&mut self) -> Result<(), String> {
         while let Some(OutboundId::Turn(party, seq)) = self.pending_outbound() {
-            self.ask(Actor::System, Act::BotTurn { party, seq, acts: Vec::new(), step_result: None })?;
+            self.submit(Actor::System, Act::BotTurn { party, seq, acts: Vec::new(), step_result: None })?;
         }
         Ok(())
     }
 
     fn pending_outbound(&self) -> Option<OutboundId> {
-        self.session.effects().into_iter().find_map(|effect| match effect.what {
+        self.session.effects().into_iter().find_map(|effect| match effect.effect {
             Effect::Outbound(asked) => Some(asked),
             _ => None,
         })
@@ -336,30 +336,30 @@ impl<'a> Play<'a> {
                 Act::StepResponse { step_seq: seq, result: result.to_owned(), userdata: keep }
             }
         };
-        self.ask(Actor::System, act)
+        self.submit(Actor::System, act)
     }
 
     /// Performs one action: `NICK: words`, `NICK leaves`, or an agent's command.
-    fn act(&mut self, what: &str) -> Result<(), String> {
-        if what.is_empty() {
+    fn run_action(&mut self, line: &str) -> Result<(), String> {
+        if line.is_empty() {
             return Ok(());
         }
-        let name = what.split([':', ' ']).next().unwrap_or_default();
+        let name = line.split([':', ' ']).next().unwrap_or_default();
         let center = self.center;
         let is_external =
             center.bots.contains_key(name) || center.webhooks.contains_key(name) || name == "mail";
         if is_external {
-            return self.respond_externally(name, &what[name.len()..]);
+            return self.respond_externally(name, &line[name.len()..]);
         }
-        if let Some(received) = self.receive_email(what) {
+        if let Some(received) = self.receive_email(line) {
             return received;
         }
-        if let Some((speaker, text)) = what.split_once(": ")
+        if let Some((speaker, text)) = line.split_once(": ")
             && let Some(by) = self.party_by_nick(speaker)
         {
-            return self.ask(by, Act::message(unescape_breaks(text), Audience::All));
+            return self.submit(by, Act::message(unescape_breaks(text), Audience::All));
         }
-        let (speaker, verb) = what.split_once(' ').ok_or("expected `NAME: words` or `NAME verb`")?;
+        let (speaker, verb) = line.split_once(' ').ok_or("expected `NAME: words` or `NAME verb`")?;
         let (verb, rest) = verb.split_once(' ').unwrap_or((verb, ""));
         if speaker == "queue" {
             return self.set_queue(verb, rest);
@@ -368,11 +368,11 @@ impl<'a> Play<'a> {
             return self.link_contact(rest);
         }
         if let (Some(by), "leaves") = (self.party_by_nick(speaker), verb) {
-            return self.ask(by, Act::Leave { then: holdfast_domain::session::event::AfterLeave::Keep });
+            return self.submit(by, Act::Leave { then: holdfast_domain::session::event::AfterLeave::Keep });
         }
         let (agent, _) =
             self.center.agent(speaker).ok_or_else(|| format!("unknown participant `{speaker}`"))?;
-        self.agent(agent.clone(), verb, rest)
+        self.run_agent_command(agent.clone(), verb, rest)
     }
 
     /// A current or former participant, by nickname.
@@ -393,7 +393,7 @@ impl<'a> Play<'a> {
             Actor::Integration(_) | Actor::System => String::new(),
         };
         let given = matches!(&event.by, Actor::Party(party) if self.is_person(*party));
-        let line = match &event.what {
+        let line = match &event.kind {
             EventKind::Message { text, .. } if !given => {
                 Some(format!("{nick}{aside}: {}", escape_breaks(text)))
             }
@@ -422,54 +422,58 @@ impl<'a> Play<'a> {
             }
             EventKind::Disposition { code } => Some(format!("filed {code}")),
             EventKind::IdleAlert { .. } => Some("idle".to_owned()),
-            EventKind::Closed { why, .. } => Some(format!("closed {}", closed(*why))),
+            EventKind::Closed { reason: why, .. } => Some(format!("closed {}", close_reason_name(*why))),
             EventKind::Stopped { .. } => Some("over".to_owned()),
             EventKind::Step { step, state: StepState::CustomEntered(entered) } => {
-                self.steps.insert((entered.flow.clone(), step.clone()));
+                self.entered_steps.insert((entered.flow.clone(), step.clone()));
                 None
             }
             EventKind::Note { text, mentions, .. } if event.by == Actor::System => {
                 let mentions: String = mentions.iter().map(|agent| format!(" @{}", agent.0)).collect();
                 Some(format!("note{mentions}: {}", escape_breaks(text)))
             }
-            EventKind::InboxChanged(it) if it.why == InboxReason::Assigned && event.by == Actor::System => {
+            EventKind::InboxChanged(it)
+                if it.reason == InboxReason::Assigned && event.by == Actor::System =>
+            {
                 it.assignee.as_ref().map(|agent| format!("assigned {}", agent.0))
             }
             other => self.describe(other),
         };
-        let at = self.now.since(self.began);
-        self.seen.extend(line.map(|line| (at, line)));
+        let at = self.now.since(self.started_at);
+        self.output.extend(line.map(|line| (at, line)));
     }
 
     /// The output line for an event about tags, deadlines, consultations, parking or rules; `None` for any
     /// other event.
-    fn describe(&self, what: &EventKind) -> Option<String> {
-        Some(match what {
+    fn describe(&self, kind: &EventKind) -> Option<String> {
+        Some(match kind {
             EventKind::TagsChanged(change) => {
                 let added = change.add.iter().map(|tag| format!(" {tag}"));
                 let tags: String = added.chain(change.remove.iter().map(|tag| format!(" -{tag}"))).collect();
-                let of = if change.of == TagScope::Contact { "contact " } else { "" };
+                let of = if change.scope == TagScope::Contact { "contact " } else { "" };
                 format!("{of}tagged{tags}")
             }
             EventKind::ReplyDeadlineMissed(missed) => {
                 format!("missed {}", DeadlineKindJson::from(missed.kind).as_str())
             }
             EventKind::ConsultEnded(ended) => {
-                format!("consult ended {}", ConsultEndJson::from(ended.why).as_str())
+                format!("consult ended {}", ConsultEndJson::from(ended.reason).as_str())
             }
             EventKind::Parked(parked) => {
                 let workbin = parked.workbin.as_ref().map(|workbin| format!(" in {workbin}"));
                 format!(
                     "parked{} until {}",
                     workbin.unwrap_or_default(),
-                    format_time(parked.due.since(self.began))
+                    format_time(parked.due_at.since(self.started_at))
                 )
             }
             EventKind::RuleApplied(it) if it.skipped_effects.is_empty() => format!("rule {}", it.rule),
             EventKind::RuleApplied(it) => {
                 format!("rule {} skipped {}", it.rule, it.skipped_effects.join(" "))
             }
-            EventKind::Unparked(woken) => format!("unparked {}", UnparkReasonJson::from(woken.why).as_str()),
+            EventKind::Unparked(woken) => {
+                format!("unparked {}", UnparkReasonJson::from(woken.reason).as_str())
+            }
             _ => return None,
         })
     }
@@ -481,12 +485,12 @@ impl<'a> Play<'a> {
     }
 
     fn flush_output(&mut self, lines: &mut Vec<Line>, number: usize) {
-        let seen = std::mem::take(&mut self.seen).into_iter();
-        lines.extend(seen.map(|(at, what)| Line { number, at_ms: Some(at), what: Written::Output(what) }));
+        let seen = std::mem::take(&mut self.output).into_iter();
+        lines.extend(seen.map(|(at, what)| Line { number, at_ms: Some(at), content: Written::Output(what) }));
     }
 }
 
-const fn closed(why: CloseReason) -> &'static str {
+const fn close_reason_name(why: CloseReason) -> &'static str {
     match why {
         CloseReason::Requested => "asked",
         CloseReason::AfterLeave => "after_leave",

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::super::scene::Scene;
-use super::Play;
+use super::SceneRunner;
 
 /// A trial accepts no further action once its conversation has this many events.
 const EVENTS_MAX: usize = 1_000;
@@ -134,16 +134,16 @@ pub fn run(
     let unstaffed = center.queues.keys().filter(|_| script.unstaffed);
     scene.begin_pairs.extend(unstaffed.map(|queue| (format!("queue.{queue}"), "nobody".to_owned())));
     scene.begin_pairs.extend(script.begin);
-    let mut trial = Trial { play: Play::begin(&center, &scene).map_err(TrialError::Begin)?, flow };
+    let mut trial = Trial { runner: SceneRunner::begin(&center, &scene).map_err(TrialError::Begin)?, flow };
     let played = script.actions.into_iter().map_while(|action| trial.act(action).ok()).count();
-    let entries = trial.play.events.iter().filter_map(|event| trial.entry(event));
+    let entries = trial.runner.events.iter().filter_map(|event| trial.entry(event));
     Ok(FlowTrial {
         service,
         entries: entries.map(|entry| FlowTrialEntry { text: scrub(&entry.text), ..entry }).collect(),
         played,
-        possible: trial.possible(),
+        possible: trial.possible_actions(),
         expected_values: trial.expected_values(),
-        template_errors: trial.play.template_errors.iter().map(|error| scrub(error.as_str())).collect(),
+        template_errors: trial.runner.template_errors.iter().map(|error| scrub(error.as_str())).collect(),
     })
 }
 
@@ -167,18 +167,18 @@ fn prepare_service(center: &mut Center, flow: &str, service: Option<String>) -> 
 }
 
 struct Trial<'a> {
-    play: Play<'a>,
+    runner: SceneRunner<'a>,
     flow: &'a str,
 }
 
 impl Trial<'_> {
-    fn possible(&self) -> Vec<FlowTrialActionKind> {
+    fn possible_actions(&self) -> Vec<FlowTrialActionKind> {
         use FlowTrialActionKind as Kind;
-        let session = &self.play.session;
-        let open = self.play.pending_outbound();
+        let session = &self.runner.session;
+        let open = self.runner.pending_outbound();
         let is_calling = matches!(open, Some(OutboundId::Step(_)));
         let all = [
-            (Kind::Say, session.phase() == Phase::Online || session.is_asking(self.play.center)),
+            (Kind::Say, session.phase() == Phase::Online || session.is_asking(self.runner.center)),
             (Kind::Accept, session.queue().is_some()),
             (Kind::End, session.assignment().is_some()),
             (Kind::Bot, matches!(open, Some(OutboundId::Turn(..)))),
@@ -186,7 +186,7 @@ impl Trial<'_> {
             (Kind::Reject, is_calling),
             (Kind::Wait, session.phase() != Phase::Stopped && self.next_timer().is_some()),
         ];
-        let has_room = self.play.events.len() < EVENTS_MAX;
+        let has_room = self.runner.events.len() < EVENTS_MAX;
         all.into_iter().filter_map(|(kind, is_possible)| (is_possible && has_room).then_some(kind)).collect()
     }
 
@@ -194,26 +194,26 @@ impl Trial<'_> {
         use FlowTrialActionKind as Kind;
         let FlowTrialAction { kind, text, result, values } = action;
         let impossible = || "the action is not possible now".to_owned();
-        if !self.possible().contains(&kind) {
+        if !self.possible_actions().contains(&kind) {
             return Err(impossible());
         }
-        match (kind, self.play.pending_outbound()) {
+        match (kind, self.runner.pending_outbound()) {
             (Kind::Say, _) => {
                 let customer = Actor::Party(self.customer().ok_or_else(impossible)?);
-                self.play.skip_bot_turns()?;
-                self.play.ask(customer, Act::message(text.unwrap_or_default(), Audience::All))
+                self.runner.skip_bot_turns()?;
+                self.runner.submit(customer, Act::message(text.unwrap_or_default(), Audience::All))
             }
             (Kind::Wait, _) => self.wait(),
-            (Kind::Accept, _) => self.play.agent(AgentId(AGENT.to_owned()), "accepts", ""),
+            (Kind::Accept, _) => self.runner.run_agent_command(AgentId(AGENT.to_owned()), "accepts", ""),
             (Kind::End, _) => self.close_and_conclude(),
             (Kind::Bot, Some(OutboundId::Turn(party, seq))) => {
                 let acts = text.into_iter().map(BotAct::SendText).collect();
-                self.play.ask(Actor::System, Act::BotTurn { party, seq, acts, step_result: result })
+                self.runner.submit(Actor::System, Act::BotTurn { party, seq, acts, step_result: result })
             }
             (Kind::Respond | Kind::Reject, Some(OutboundId::Step(seq))) => {
                 let result = if kind == Kind::Respond { "ok" } else { "refused" };
                 let keep = values.into_iter().flatten().collect();
-                self.play.ask(
+                self.runner.submit(
                     Actor::System,
                     Act::StepResponse { step_seq: seq, result: result.to_owned(), userdata: keep },
                 )
@@ -223,46 +223,46 @@ impl Trial<'_> {
     }
 
     fn close_and_conclude(&mut self) -> Result<(), String> {
-        let play = &mut self.play;
+        let play = &mut self.runner;
         let agent = AgentId(AGENT.to_owned());
         if play.session.phase() == Phase::Online {
-            play.agent(agent.clone(), "closes", "")?;
+            play.run_agent_command(agent.clone(), "closes", "")?;
         }
         if play.session.assignment().is_none() {
             return Ok(());
         }
-        let disposition = play.rules().service.dispositions.first().cloned().unwrap_or_default();
-        play.agent(agent, "concludes", &disposition)
+        let disposition = play.decision_context().service.dispositions.first().cloned().unwrap_or_default();
+        play.run_agent_command(agent, "concludes", &disposition)
     }
 
     fn next_timer(&self) -> Option<Time> {
-        self.play.session.next_wake(&self.play.presence, &self.play.rules())
+        self.runner.session.next_wake(&self.runner.presence, &self.runner.decision_context())
     }
 
     fn wait(&mut self) -> Result<(), String> {
-        self.play.skip_bot_turns()?;
-        let known = self.play.events.len();
+        self.runner.skip_bot_turns()?;
+        let known = self.runner.events.len();
         for _ in 0..SILENT_TIMERS_MAX {
-            let is_silent = self.play.events[known..].iter().all(|event| self.entry(event).is_none());
+            let is_silent = self.runner.events[known..].iter().all(|event| self.entry(event).is_none());
             let Some(at) = self.next_timer().filter(|_| is_silent) else { break };
-            let until = at.since(self.play.began);
-            self.play.advance_to(until);
+            let until = at.since(self.runner.started_at);
+            self.runner.advance_to(until);
         }
         Ok(())
     }
 
     fn customer(&self) -> Option<PartyId> {
-        self.play.events.iter().find_map(|event| match &event.what {
+        self.runner.events.iter().find_map(|event| match &event.kind {
             EventKind::Joined(party) if party.role == Role::Customer => Some(party.id),
             _ => None,
         })
     }
 
     fn expected_values(&self) -> Vec<String> {
-        let play = &self.play;
+        let play = &self.runner;
         match play
             .pending_outbound()
-            .and_then(|id| play.session.outbound_request(id, &play.rules(), play.now))
+            .and_then(|id| play.session.outbound_request(id, &play.decision_context(), play.now))
         {
             Some((OutboundRequest::WebhookCall { response_paths: keep, .. }, _)) => {
                 keep.into_keys().collect()
@@ -275,15 +275,15 @@ impl Trial<'_> {
         use FlowTrialEntryKind as Kind;
         let entry = |kind: Kind, name: &str, text: &str| FlowTrialEntry {
             kind,
-            after_ms: event.at.since(self.play.began),
+            after_ms: event.at.since(self.runner.started_at),
             name: name.to_owned(),
             text: text.to_owned(),
             choices: Vec::new(),
         };
         let party = if let Actor::Party(party) = &event.by { Some(*party) } else { None };
-        let nick = party.and_then(|party| self.play.nicks.get(&party)).map_or("", String::as_str);
+        let nick = party.and_then(|party| self.runner.nicks.get(&party)).map_or("", String::as_str);
         let sent = if event.audience == Audience::All { Kind::Message } else { Kind::Note };
-        Some(match &event.what {
+        Some(match &event.kind {
             EventKind::Message { text, .. } if party == self.customer() => entry(Kind::Customer, nick, text),
             EventKind::Message { text, rich, .. } => {
                 let choices: Vec<String> = match rich.as_deref() {

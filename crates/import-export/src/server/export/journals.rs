@@ -40,27 +40,29 @@ impl RecordsService {
     ) -> Result<Candidate, RecordsError> {
         let id = JournalId::Session(session);
         let (Some(head), link) = self.router.contacts().stored_head_and_link(session).await? else {
-            return Ok(Candidate::Nothing);
+            return Ok(Candidate::Skipped);
         };
         // A creation that was never acknowledged may have left a list row with another time.
-        if head.started != started || filter.service.as_ref().is_some_and(|service| *service != head.service)
+        if head.started_at != started
+            || filter.service.as_ref().is_some_and(|service| *service != head.service)
         {
-            return Ok(Candidate::Nothing);
+            return Ok(Candidate::Skipped);
         }
-        let problem =
-            |why: &dyn std::fmt::Display| Ok(Candidate::Problem(format!("conversation {session}: {why}")));
+        let problem = |reason: &dyn std::fmt::Display| {
+            Ok(Candidate::Problem(format!("conversation {session}: {reason}")))
+        };
         let body = match stored::read_up_to(&*self.rows, &id, limit).await? {
             StoredRecord::TooLarge => {
                 return Ok(Candidate::Large(Continuation { session, started, next_piece: 0 }));
             }
-            StoredRecord::Nothing => return Ok(Candidate::Open),
+            StoredRecord::Missing => return Ok(Candidate::Open),
             StoredRecord::Erased(marker) => return self.export_erased(id, marker, Some(&head)).await,
-            StoredRecord::Damaged(why) => return problem(&why),
+            StoredRecord::Damaged(reason) => return problem(&reason),
             StoredRecord::Record(events) => JournalBody { link, ..JournalBody::new(id, events) },
         };
         let conversation = match ImportedRecord::decode(&body) {
             Ok(conversation) => conversation,
-            Err(why) => return problem(&why),
+            Err(reason) => return problem(&reason),
         };
         Ok(Candidate::Entry(self.final_entry(body, &conversation, &head).await?, started))
     }
@@ -103,16 +105,16 @@ impl RecordsService {
         let Some(kind) = center.channels.get(channel).map(|known| known.kind()) else {
             return Ok(Vec::new());
         };
-        let mut written = BTreeSet::new();
+        let mut raw_addresses = BTreeSet::new();
         for event in &conversation.events {
-            if let EventKind::Created(init) = &event.what {
-                written.extend(
+            if let EventKind::Created(init) = &event.kind {
+                raw_addresses.extend(
                     init.channel.iter().flat_map(|origin| origin.aliases.iter().chain([&origin.address])),
                 );
             }
-            written.extend(event.what.meta().and_then(|meta| meta.reply_address.as_ref()));
+            raw_addresses.extend(event.kind.meta().and_then(|meta| meta.reply_address.as_ref()));
         }
-        let addresses: Vec<_> = written
+        let addresses: Vec<_> = raw_addresses
             .into_iter()
             .filter_map(|address| ChannelAddress::new(kind, address))
             .flat_map(|address| address.other_thread().into_iter().chain([address]))
@@ -135,26 +137,26 @@ impl RecordsService {
     ) -> Result<Candidate, RecordsError> {
         let name = entry_id(&id);
         let statistics = match transfer::export(&*self.rows, &id).await {
-            Err(SourceError::Unreadable(why)) => {
-                return Ok(Candidate::Problem(format!("statistics of {name}: {why}")));
+            Err(SourceError::Unreadable(reason)) => {
+                return Ok(Candidate::Problem(format!("statistics of {name}: {reason}")));
             }
             statistics => statistics?,
         };
         // During an erasure, the head is not a stub yet.
         let stub = head.map(|head| encode_head(&Stub::from_head(head).into_head(head.id)).into());
         let entry = Entry::new(Kind::Erased, name, &ErasedBody { id, marker, stub, statistics });
-        Ok(Candidate::Entry(entry, head.map_or(Time(0), |head| head.started)))
+        Ok(Candidate::Entry(entry, head.map_or(Time(0), |head| head.started_at)))
     }
 
     /// The cursor is the first day and the first agent of the page.
     pub(super) async fn export_days(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
-        let (first, from) = cursor.unwrap_or("1/").split_once('/').ok_or(RecordsError::Cursor)?;
-        let first: u32 = first.parse().ok().filter(|run| *run > 0).ok_or(RecordsError::Cursor)?;
-        let end = first.checked_add(PAGE_DAYS_AND_AGENTS).ok_or(RecordsError::Cursor)?;
+        let (first, from) = cursor.unwrap_or("1/").split_once('/').ok_or(RecordsError::InvalidCursor)?;
+        let first: u32 = first.parse().ok().filter(|run| *run > 0).ok_or(RecordsError::InvalidCursor)?;
+        let end = first.checked_add(PAGE_DAYS_AND_AGENTS).ok_or(RecordsError::InvalidCursor)?;
         let mut agents = self.source.agents().await?.split_off(&AgentId(from.to_owned())).into_iter();
-        let some: Vec<_> = agents.by_ref().take(PAGE_AGENTS).collect();
-        let ids =
-            (first..end).flat_map(|run| some.iter().map(move |agent| JournalId::Agent(agent.clone(), run)));
+        let page_agents: Vec<_> = agents.by_ref().take(PAGE_AGENTS).collect();
+        let ids = (first..end)
+            .flat_map(|run| page_agents.iter().map(move |agent| JournalId::Agent(agent.clone(), run)));
         let mut page = ExportPage::default();
         let reads = ids.map(|id| self.export_day(id)).collect();
         page.fill(reads, usize::MAX).await?;
@@ -168,15 +170,17 @@ impl RecordsService {
 
     async fn export_day(&self, id: JournalId) -> Result<Candidate, RecordsError> {
         Ok(match stored::read(&*self.rows, &id).await? {
-            StoredRecord::Nothing if reading::heads(&*self.rows, &id).await?.epoch_starts.is_empty() => {
-                Candidate::Nothing
+            StoredRecord::Missing if reading::heads(&*self.rows, &id).await?.epoch_starts.is_empty() => {
+                Candidate::Skipped
             }
-            StoredRecord::Nothing => Candidate::Open,
+            StoredRecord::Missing => Candidate::Open,
             StoredRecord::Erased(marker) => self.export_erased(id, marker, None).await?,
             StoredRecord::TooLarge => {
-                Candidate::Problem(format!("working day {}: {}", entry_id(&id), InvalidJournal::Large))
+                Candidate::Problem(format!("working day {}: {}", entry_id(&id), InvalidJournal::TooLarge))
             }
-            StoredRecord::Damaged(why) => Candidate::Problem(format!("working day {}: {why}", entry_id(&id))),
+            StoredRecord::Damaged(reason) => {
+                Candidate::Problem(format!("working day {}: {reason}", entry_id(&id)))
+            }
             StoredRecord::Record(events) => {
                 Entry::new(Kind::AgentDay, entry_id(&id), &JournalBody::new(id, events)).into()
             }

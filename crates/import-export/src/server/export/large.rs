@@ -24,12 +24,12 @@ pub(super) struct Continuation {
 }
 
 impl Continuation {
-    /// `walk` is the cursor that follows the conversation; empty if nothing does.
-    pub(super) fn cursor(self, walk: &str) -> String {
-        format!("{walk}.{}.{}.{}", self.session, self.started.0, self.next_piece)
+    /// `walk_cursor` is the cursor that follows the conversation; empty if nothing does.
+    pub(super) fn cursor(self, walk_cursor: &str) -> String {
+        format!("{walk_cursor}.{}.{}.{}", self.session, self.started.0, self.next_piece)
     }
 
-    /// Parses what follows `walk` and its dot.
+    /// Parses what follows `walk_cursor` and its dot.
     pub(super) fn parse(text: &str) -> Option<Self> {
         let (session, rest) = text.split_once('.')?;
         let (started, piece) = rest.split_once('.')?;
@@ -42,28 +42,28 @@ impl Continuation {
 impl RecordsService {
     pub(super) async fn export_large(
         &self,
-        walk: &str,
-        at: Continuation,
+        walk_cursor: &str,
+        continuation: Continuation,
     ) -> Result<ExportPage, RecordsError> {
-        let Continuation { session, started, next_piece: piece } = at;
+        let Continuation { session, started, next_piece: piece } = continuation;
         let (found, is_finished) = if piece == 0 {
             match self.export_conversation(session, started, &Filter::default(), ENTRY_BYTES_MAX).await? {
                 Candidate::Entry(entry, _) if entry.data.len() > ENTRY_BYTES_MAX => {
-                    (Candidate::Nothing, false)
+                    (Candidate::Skipped, false)
                 }
-                Candidate::Large(_) => (Candidate::Nothing, false),
+                Candidate::Large(_) => (Candidate::Skipped, false),
                 found => (found, true),
             }
         } else if let Some((entry, is_last)) = self.export_piece(session, piece).await? {
             (Candidate::Entry(entry, started), is_last)
         } else {
-            let why = "it is damaged, or was erased during the export; repeat the export";
-            (Candidate::Problem(format!("conversation {session}: {why}")), true)
+            let reason = "it is damaged, or was erased during the export; repeat the export";
+            (Candidate::Problem(format!("conversation {session}: {reason}")), true)
         };
         let next = if is_finished {
-            walk.to_owned()
+            walk_cursor.to_owned()
         } else {
-            Continuation { next_piece: piece + 1, ..at }.cursor(walk)
+            Continuation { next_piece: piece + 1, ..continuation }.cursor(walk_cursor)
         };
         let mut page =
             ExportPage { cursor: Some(next).filter(|next| !next.is_empty()), ..ExportPage::default() };
@@ -92,7 +92,7 @@ impl RecordsService {
         else {
             return Ok(None);
         };
-        let piece = Some(Piece { number, first: body.first_seq(), is_last: true });
+        let piece = Some(Piece { number, first_seq: body.first_seq(), is_last: true });
         Ok(Some((self.final_entry(JournalBody { link, piece, ..body }, &outline, &head).await?, true)))
     }
 }

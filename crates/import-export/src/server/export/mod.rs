@@ -12,7 +12,7 @@ use holdfast_base::types::{AgentId, ContactId, JournalId, Time};
 use holdfast_config_store::accounts::security::{self as account_security, AccountSecurity};
 use holdfast_config_store::passwords::password_overrides;
 use holdfast_domain::contact::Contact;
-use holdfast_domain::stored::access::{encode_binding, encode_person};
+use holdfast_domain::stored::access::{encode_binding, encode_sso_user};
 use holdfast_store::changes::{ListEntry, ListWalk, MonthlyList, Subject};
 use holdfast_store::contacts::{keys, rows};
 use holdfast_store::rows::{Slice, Table};
@@ -35,7 +35,7 @@ enum Candidate {
     Large(Continuation),
     Open,
     Problem(String),
-    Nothing,
+    Skipped,
 }
 
 impl From<Entry> for Candidate {
@@ -59,27 +59,27 @@ impl ExportPage {
                     "{} {}: {}",
                     entry.kind.singular_and_plural().0,
                     entry.id,
-                    crate::InvalidJournal::Large
+                    crate::InvalidJournal::TooLarge
                 ));
             }
             Candidate::Entry(entry, started) => self.entries.push(Exported { entry, started: started.0 }),
             Candidate::Open => self.open += 1,
             Candidate::Problem(problem) => self.problems.push(problem),
-            Candidate::Large(_) | Candidate::Nothing => {}
+            Candidate::Large(_) | Candidate::Skipped => {}
         }
     }
 
-    /// Adds the results in order until they exceed `most` bytes. Returns how many it took, and the large
+    /// Adds the results in order until they exceed `bytes_max` bytes. Returns how many it took, and the large
     /// conversation if one has ended the page.
     async fn fill(
         &mut self,
         reads: Vec<impl Future<Output = Result<Candidate, RecordsError>>>,
-        most: usize,
+        bytes_max: usize,
     ) -> Result<(usize, Option<Continuation>), RecordsError> {
         let mut reads = stream::iter(reads).buffered(CONCURRENT_ENTRIES);
         let mut taken = 0;
         let mut bytes = 0;
-        while bytes <= most
+        while bytes <= bytes_max
             && let Some(found) = reads.next().await.transpose()?
         {
             if let Candidate::Large(large) = found {
@@ -122,12 +122,14 @@ impl RecordsService {
         cursor: Option<&str>,
     ) -> Result<ExportPage, RecordsError> {
         if let Some((walk, large)) = cursor.and_then(|cursor| cursor.split_once('.')) {
-            return self.export_large(walk, Continuation::parse(large).ok_or(RecordsError::Cursor)?).await;
+            return self
+                .export_large(walk, Continuation::parse(large).ok_or(RecordsError::InvalidCursor)?)
+                .await;
         }
         let latest = self.now().plus(FUTURE_MARGIN_MS);
         let mut walk = match cursor {
             Some(cursor) => {
-                ListWalk::from_bytes(&decode_cursor(cursor)?).map_err(|_| RecordsError::Cursor)?
+                ListWalk::from_bytes(&decode_cursor(cursor)?).map_err(|_| RecordsError::InvalidCursor)?
             }
             None => {
                 let newest = filter.to.map_or(latest, |to| Time(to).shifted(-1).min(latest));
@@ -135,7 +137,7 @@ impl RecordsService {
             }
         };
         if walk.reached_time().is_some_and(|reached| reached > latest.plus(FUTURE_MARGIN_MS)) {
-            return Err(RecordsError::Cursor);
+            return Err(RecordsError::InvalidCursor);
         }
         let listed = walk.next(&*self.rows, CANDIDATES_PER_PAGE).await?;
         let mut page = ExportPage::default();
@@ -158,15 +160,16 @@ impl RecordsService {
             }
             Subject::Item(id) => {
                 let item = self.router.contacts().item(id).await?.filter(|item| item.at == listed.at);
-                item.map_or(Candidate::Nothing, |item| Entry::new(Kind::Item, id, &item).into())
+                item.map_or(Candidate::Skipped, |item| Entry::new(Kind::Item, id, &item).into())
             }
-            Subject::Journal(JournalId::Agent(..)) => Candidate::Nothing,
+            Subject::Journal(JournalId::Agent(..)) => Candidate::Skipped,
         })
     }
 
     /// The cursor is the first id that has not been exported. Its first byte selects the partition of the list.
     async fn export_contacts(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
-        let first = cursor.map(|cursor| u128::from_str_radix(cursor, 16).map_err(|_| RecordsError::Cursor));
+        let first =
+            cursor.map(|cursor| u128::from_str_radix(cursor, 16).map_err(|_| RecordsError::InvalidCursor));
         let mut next = Some(first.transpose()?.unwrap_or(0));
         let mut listed = Vec::new();
         while let Some(from) = next.filter(|_| listed.len() < CANDIDATES_PER_PAGE) {
@@ -199,7 +202,7 @@ impl RecordsService {
     async fn export_contact(&self, id: ContactId, changed: Time) -> Result<Candidate, RecordsError> {
         let reader = self.router.contacts();
         let Some(mut profile) = reader.profile(id).await?.filter(|profile| !profile.erased) else {
-            return Ok(Candidate::Nothing);
+            return Ok(Candidate::Skipped);
         };
         let notes = reader.notes(&Contact::single(profile.clone())).await?;
         profile.recent_requests.clear();
@@ -211,10 +214,10 @@ impl RecordsService {
         let from = AgentId(cursor.unwrap_or_default().to_owned());
         let mut agents = self.source.agents().await?.split_off(&from).into_iter();
         let mut page = ExportPage::default();
-        let some: Vec<_> = agents.by_ref().take(CANDIDATES_PER_PAGE).collect();
-        page.fill(some.iter().map(|agent| self.export_person(agent)).collect(), usize::MAX).await?;
+        let page_agents: Vec<_> = agents.by_ref().take(CANDIDATES_PER_PAGE).collect();
+        page.fill(page_agents.iter().map(|agent| self.export_person(agent)).collect(), usize::MAX).await?;
         for password in password_overrides(&*self.rows).await? {
-            if some.contains(&password.agent) {
+            if page_agents.contains(&password.agent) {
                 let data = password.to_bytes();
                 page.push(Entry { kind: Kind::Password, id: password.agent.0, data }.into());
             }
@@ -224,17 +227,17 @@ impl RecordsService {
     }
 
     async fn export_person(&self, agent: &AgentId) -> Result<Candidate, RecordsError> {
-        let person = self.router.sso_user(agent).map(|person| Bytes::from(encode_person(agent, &person)));
+        let person = self.router.sso_user(agent).map(|person| Bytes::from(encode_sso_user(agent, &person)));
         let binding = self.router.binding(agent.clone()).await?;
         let stored = account_security::read(&*self.rows, agent).await?;
         let mut moved = AccountSecurity::default();
         let security = moved.merge(&stored).then(|| Bytes::from(moved.to_bytes()));
         if person.is_none() && binding.is_none() && security.is_none() {
-            return Ok(Candidate::Nothing);
+            return Ok(Candidate::Skipped);
         }
         let body = PersonBody {
             agent: agent.clone(),
-            person,
+            sso_user: person,
             binding: encode_binding(binding.as_ref()).into(),
             security,
         };
@@ -243,7 +246,7 @@ impl RecordsService {
 
     async fn export_privacy(&self, kind: Kind, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
         let found = self.privacy.export(cursor).await.map_err(|error| match error {
-            holdfast_privacy::PrivacyError::Invalid { field: "cursor", .. } => RecordsError::Cursor,
+            holdfast_privacy::PrivacyError::Invalid { field: "cursor", .. } => RecordsError::InvalidCursor,
             error => error.into(),
         })?;
         let mut page = ExportPage { cursor: found.cursor, ..ExportPage::default() };
@@ -261,7 +264,8 @@ impl RecordsService {
     }
 
     async fn export_audit(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
-        let cursor = cursor.map(|cursor| holdfast_audit::Cursor::parse(cursor).ok_or(RecordsError::Cursor));
+        let cursor =
+            cursor.map(|cursor| holdfast_audit::Cursor::parse(cursor).ok_or(RecordsError::InvalidCursor));
         let all = holdfast_audit::Filter::default();
         let limit = 4 * CANDIDATES_PER_PAGE;
         let found = holdfast_audit::query(&*self.rows, &all, cursor.transpose()?, limit).await?;
@@ -276,5 +280,5 @@ impl RecordsService {
 }
 
 fn decode_cursor(cursor: &str) -> Result<Vec<u8>, RecordsError> {
-    URL_SAFE_NO_PAD.decode(cursor).map_err(|_| RecordsError::Cursor)
+    URL_SAFE_NO_PAD.decode(cursor).map_err(|_| RecordsError::InvalidCursor)
 }

@@ -3,12 +3,12 @@
 use holdfast_base::types::AgentId;
 use holdfast_config_store::accounts::security::{self as account_security, AccountSecurity};
 use holdfast_config_store::passwords::{password_overrides, restore_password_overrides};
-use holdfast_domain::stored::access::{decode_binding, decode_person};
+use holdfast_domain::stored::access::{decode_binding, decode_sso_user};
 use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::{PrivacyError, RestoreMode, Restored};
 use holdfast_shard_api::access::PasswordOverride;
 
-use super::{BatchImport, EntryError, Imported, rejected};
+use super::{BatchImport, EntryError, ImportResult, rejected};
 use crate::InvalidJournal;
 use crate::api::{EntryResult, Outcome};
 use crate::body::PersonBody;
@@ -18,7 +18,7 @@ use crate::server::RecordsError;
 
 /// The most bytes of a password override or an audit entry, and of a person's groups and identity.
 const SMALL_VALUE_BYTES_MAX: usize = 2 << 10;
-const PERSON_BYTES: usize = 32 << 10;
+const PERSON_BYTES_MAX: usize = 32 << 10;
 
 impl BatchImport<'_> {
     /// Imports the entries at these positions together, because each call reads all stored overrides.
@@ -38,7 +38,7 @@ impl BatchImport<'_> {
             let Some(password) =
                 PasswordOverride::from_bytes(data).ok().filter(|_| data.len() <= SMALL_VALUE_BYTES_MAX)
             else {
-                results.push((at, Outcome::Rejected.because("its data cannot be decoded")));
+                results.push((at, Outcome::Rejected.with_detail("its data cannot be decoded")));
                 continue;
             };
             let outcome = match stored.iter().find(|known| known.agent == password.agent) {
@@ -57,24 +57,25 @@ impl BatchImport<'_> {
     }
 
     /// What this store knows of an account stays, because it comes from a sign-in.
-    pub(super) async fn import_person(&self, body: PersonBody) -> Imported {
-        let (PersonBody { agent, person, binding, security }, router) = (body, &self.records.router);
+    pub(super) async fn import_person(&self, body: PersonBody) -> ImportResult {
+        let (PersonBody { agent, sso_user: person, binding, security }, router) =
+            (body, &self.records.router);
         let bytes = binding.len() + person.as_ref().map_or(0, |person| person.len());
-        if !(1..=NAME_BYTES_MAX).contains(&agent.0.len()) || bytes > PERSON_BYTES {
+        if !(1..=NAME_BYTES_MAX).contains(&agent.0.len()) || bytes > PERSON_BYTES_MAX {
             return Err(rejected("its name or its data is too long"));
         }
         let invalid = |error| rejected(InvalidJournal::Data(error));
         let binding = decode_binding(&binding).map_err(invalid)?;
-        let person = person.map(|person| decode_person(&person)).transpose().map_err(invalid)?;
-        let is_secured = self.import_security(&agent, security.as_deref()).await?;
+        let person = person.map(|person| decode_sso_user(&person)).transpose().map_err(invalid)?;
+        let is_security_changed = self.import_security(&agent, security.as_deref()).await?;
         let person = person.filter(|_| router.sso_user(&agent).is_none());
         let binding = match (binding, router.binding(agent.clone()).await?) {
             (Some(new), Some(stored)) if new != stored => {
-                return Ok(Outcome::Conflict.because("the account is bound to another identity here"));
+                return Ok(Outcome::Conflict.with_detail("the account is bound to another identity here"));
             }
             (new, stored) => new.filter(|_| stored.is_none()),
         };
-        if person.is_none() && binding.is_none() && !is_secured {
+        if person.is_none() && binding.is_none() && !is_security_changed {
             return Ok(Outcome::Unchanged.into());
         }
         if !self.options.dry_run {
@@ -103,7 +104,7 @@ impl BatchImport<'_> {
         Ok(account_security::restore(rows, agent, &exported).await?)
     }
 
-    pub(super) async fn privacy_record(&self, data: &[u8]) -> Imported {
+    pub(super) async fn import_privacy_record(&self, data: &[u8]) -> ImportResult {
         let record: PrivacyRecord =
             serde_json::from_slice(data).map_err(|_| rejected("its data cannot be decoded"))?;
         let restored = if self.options.dry_run {
@@ -126,7 +127,7 @@ impl BatchImport<'_> {
         }
     }
 
-    pub(super) async fn audit_entry(&self, data: &[u8]) -> Imported {
+    pub(super) async fn import_audit_entry(&self, data: &[u8]) -> ImportResult {
         let entry =
             holdfast_audit::Entry::from_bytes(data).map_err(|error| rejected(InvalidJournal::Data(error)))?;
         if data.len() > SMALL_VALUE_BYTES_MAX || !PLAUSIBLE_TIMES.contains(&entry.at) {

@@ -4,7 +4,7 @@ use holdfast_domain::contact::import::{ContactImport, ContactImportOutcome, Dele
 use holdfast_domain::contact::{self, Contact, ContactRequest, ExternalItem, Note, limits};
 use holdfast_shard_api::request::Request;
 
-use super::{BatchImport, EntryError, Imported, rejected};
+use super::{BatchImport, EntryError, ImportResult, rejected};
 use crate::api::{EntryResult, Outcome};
 use crate::body::ContactBody;
 use crate::server::RecordsError;
@@ -13,7 +13,7 @@ use crate::server::RecordsError;
 const NOTES_PER_REQUEST: usize = 128;
 
 impl BatchImport<'_> {
-    pub(super) async fn contact(&self, body: ContactBody) -> Imported {
+    pub(super) async fn import_contact(&self, body: ContactBody) -> ImportResult {
         let (ContactBody { profile, changed_at: changed, mut notes }, reader) =
             (body, self.records.router.contacts());
         if notes.len() > limits::NOTES_MAX || profile.erased {
@@ -41,30 +41,30 @@ impl BatchImport<'_> {
         };
         ContactImport::Profile(Box::new(whole.clone())).validate(self.records.now()).map_err(rejected)?;
         if self.options.dry_run {
-            return Ok(result(whole.outcome(stored.as_ref())));
+            return Ok(entry_result(whole.outcome(stored.as_ref())));
         }
         let (ProfileImport { profile, mut notes, deleted_notes: deleted, .. }, mut first) = (whole, None);
         loop {
-            let some = notes.split_off(notes.len().saturating_sub(NOTES_PER_REQUEST));
+            let batch = notes.split_off(notes.len().saturating_sub(NOTES_PER_REQUEST));
             let profile = profile.clone();
             let is_last = notes.is_empty();
             let deleted = deleted.clone();
             let import = ProfileImport {
                 profile,
                 changed_at: changed,
-                notes: some,
+                notes: batch,
                 is_last_batch: is_last,
                 deleted_notes: deleted,
             };
-            let outcome = self.ask_directory(ContactImport::Profile(Box::new(import))).await?;
+            let outcome = self.send_to_directory(ContactImport::Profile(Box::new(import))).await?;
             let first = *first.get_or_insert(outcome);
             if is_last {
-                return Ok(result(first));
+                return Ok(entry_result(first));
             }
         }
     }
 
-    pub(super) async fn item(&self, item: ExternalItem) -> Imported {
+    pub(super) async fn import_item(&self, item: ExternalItem) -> ImportResult {
         let reader = self.records.router.contacts();
         let import = ContactImport::Item(Box::new(item.clone()));
         import.validate(self.records.now()).map_err(rejected)?;
@@ -72,9 +72,9 @@ impl BatchImport<'_> {
             return Err(rejected("the name of its unit is too long"));
         }
         if !self.options.dry_run {
-            return Ok(result(self.ask_directory(import).await?));
+            return Ok(entry_result(self.send_to_directory(import).await?));
         }
-        Ok(result(match reader.item(item.id).await? {
+        Ok(entry_result(match reader.item(item.id).await? {
             Some(stored) if stored == item => ContactImportOutcome::Unchanged,
             Some(_) => ContactImportOutcome::Conflict,
             None if reader.profile(item.contact).await?.is_some_and(|known| known.erased) => {
@@ -84,7 +84,7 @@ impl BatchImport<'_> {
         }))
     }
 
-    pub(super) async fn ask_directory(
+    pub(super) async fn send_to_directory(
         &self,
         import: ContactImport,
     ) -> Result<ContactImportOutcome, EntryError> {
@@ -103,15 +103,15 @@ impl BatchImport<'_> {
     }
 }
 
-fn result(outcome: ContactImportOutcome) -> EntryResult {
+fn entry_result(outcome: ContactImportOutcome) -> EntryResult {
     match outcome {
         ContactImportOutcome::Added => Outcome::Added.into(),
-        ContactImportOutcome::Updated => Outcome::Updated.because("the archive's copy is newer"),
+        ContactImportOutcome::Updated => Outcome::Updated.with_detail("the archive's copy is newer"),
         ContactImportOutcome::Unchanged => Outcome::Unchanged.into(),
         ContactImportOutcome::Erased => Outcome::Erased.into(),
         ContactImportOutcome::Conflict => {
-            Outcome::Conflict.because("this store has its own changes, which are kept")
+            Outcome::Conflict.with_detail("this store has its own changes, which are kept")
         }
-        ContactImportOutcome::NoContact => Outcome::Rejected.because("its contact is missing"),
+        ContactImportOutcome::NoContact => Outcome::Rejected.with_detail("its contact is missing"),
     }
 }

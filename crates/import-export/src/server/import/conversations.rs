@@ -16,7 +16,7 @@ use holdfast_shard_api::background::import::RecordImport;
 use holdfast_store::addresses::StoredFlags;
 use holdfast_store::reading;
 
-use super::{BatchImport, EntryError, IN_USE, Imported, difference, rejected};
+use super::{BatchImport, EntryError, IN_USE_DETAIL, ImportResult, difference, rejected};
 use crate::api::{EntryResult, FILE_EXPIRED_DETAIL, Outcome};
 use crate::body::{AddressFlags, JournalBody};
 use crate::conversation::{NAME_BYTES_MAX, encode};
@@ -27,17 +27,17 @@ const CLOCK_SKEW_MS_MAX: u64 = 86_400_000;
 const SESSION_ADDRESSES_MAX: usize = 64;
 const SESSION_FILES_MAX: usize = 10_000;
 
-pub(super) const UNREADABLE: &str = "this store's copy is unreadable";
-pub(super) const OTHER_EVENTS: &str = "this store has a conversation with its id and other events";
+pub(super) const UNREADABLE_DETAIL: &str = "this store's copy is unreadable";
+pub(super) const OTHER_EVENTS_DETAIL: &str = "this store has a conversation with its id and other events";
 
 impl BatchImport<'_> {
-    pub(super) async fn conversation(&self, body: JournalBody) -> Imported {
+    pub(super) async fn import_conversation(&self, body: JournalBody) -> ImportResult {
         let mut conversation = ImportedRecord::decode(&body).map_err(rejected)?;
         // An opt-out must be honored whatever becomes of the conversation.
         let has_new_flags = self.import_address_flags(&body.address_flags).await?;
         let mut result = match body.piece {
             Some(piece) => self.import_piece(&body, piece, &mut conversation).await?,
-            None => self.whole(&body, &mut conversation).await?,
+            None => self.import_whole(&body, &mut conversation).await?,
         };
         // A dry run has not stored the earlier pieces, so it does not know the conversation as a whole.
         let is_unknown = self.options.dry_run && result.outcome == Outcome::Added;
@@ -47,16 +47,16 @@ impl BatchImport<'_> {
         if !matches!(result.outcome, Outcome::Added | Outcome::Updated | Outcome::Unchanged) {
             return Ok(result);
         }
-        let has_new_link = self.link(conversation.id, &body).await?;
+        let has_new_link = self.import_link(conversation.id, &body).await?;
         if result.outcome == Outcome::Unchanged && (has_new_link || has_new_flags) {
             result.outcome = Outcome::Updated;
             result.detail = "its contact link or an opt-out differs".to_owned();
         }
-        let init = creation(&conversation).map_err(rejected)?;
+        let init = session_init(&conversation).map_err(rejected)?;
         let events = body.first_seq().0 as usize + body.events.len() - 1;
         self.announce(body.id.clone(), events, &init.unit).await?;
         let keep = self.center.services.get(&init.service).and_then(|service| service.keep);
-        let ended = conversation.events.iter().find(|event| matches!(event.what, EventKind::Closed { .. }));
+        let ended = conversation.events.iter().find(|event| matches!(event.kind, EventKind::Closed { .. }));
         let ended = ended.or(conversation.events.last()).map(|event| event.at);
         result.past_keep =
             keep.zip(ended).is_some_and(|(keep, ended)| ended.plus(keep) <= self.records.now());
@@ -69,16 +69,18 @@ impl BatchImport<'_> {
         Ok(result)
     }
 
-    async fn whole(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> Imported {
+    async fn import_whole(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> ImportResult {
         Ok(match stored::read(&*self.records.rows, &body.id).await? {
-            StoredRecord::Nothing => self.add_conversation(body, conversation).await?,
+            StoredRecord::Missing => self.add_conversation(body, conversation).await?,
             StoredRecord::Erased(_) => Outcome::Erased.into(),
-            StoredRecord::Damaged(why) => Outcome::Conflict.because(format!("{UNREADABLE}: {why}")),
-            StoredRecord::TooLarge => Outcome::Conflict.because(OTHER_EVENTS),
+            StoredRecord::Damaged(reason) => {
+                Outcome::Conflict.with_detail(format!("{UNREADABLE_DETAIL}: {reason}"))
+            }
+            StoredRecord::TooLarge => Outcome::Conflict.with_detail(OTHER_EVENTS_DETAIL),
             StoredRecord::Record(events) => {
                 match ImportedRecord::decode(&JournalBody::new(body.id.clone(), events)) {
                     Ok(stored) => self.reconcile(conversation, stored).await?,
-                    Err(_) => Outcome::Conflict.because(UNREADABLE),
+                    Err(_) => Outcome::Conflict.with_detail(UNREADABLE_DETAIL),
                 }
             }
         })
@@ -112,7 +114,9 @@ impl BatchImport<'_> {
             }
             if is_current || records.privacy.is_held(session).await? {
                 result.missing_files.push(id.clone());
-                warnings.extend(self.admit_file(conversation, file).err().map(|why| format!("{id}: {why}")));
+                warnings.extend(
+                    self.admit_file(conversation, file).err().map(|reason| format!("{id}: {reason}")),
+                );
             } else {
                 warnings.push(format!("{id}: {FILE_EXPIRED_DETAIL}"));
             }
@@ -126,21 +130,22 @@ impl BatchImport<'_> {
     /// The checks of a converted file's upload that need no content.
     fn admit_file(&self, conversation: &ImportedRecord, file: FileId) -> Result<(), String> {
         let store = self.records.files.as_ref().ok_or("the node has no file store")?;
-        let service = creation(conversation).ok().and_then(|init| self.center.services.get(&init.service));
+        let service =
+            session_init(conversation).ok().and_then(|init| self.center.services.get(&init.service));
         let mut rules = FileRules::with_defaults(service.and_then(|service| service.files.as_ref()), false);
-        rules.largest = rules.largest.min(store.max_file_size());
+        rules.max_file_bytes = rules.max_file_bytes.min(store.max_file_size());
         let Some(Notice::File { bytes, mime, .. }) = conversation.file_notice(file) else { return Ok(()) };
         let admitted = rules.admit_size(*bytes).and_then(|()| rules.admit_type(mime));
-        admitted.map_err(|why| format!("{why}; see the service's `files`"))
+        admitted.map_err(|reason| format!("{reason}; see the service's `files`"))
     }
 
-    async fn add_conversation(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> Imported {
+    async fn add_conversation(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> ImportResult {
         let (events, masked) = self.adapt_to_config(body, conversation)?;
         let (session, state) = conversation.replay().map_err(rejected)?;
         let head = self.head_of(&session)?;
         if self.options.dry_run {
             if !reading::heads(&*self.records.rows, &body.id).await?.epoch_starts.is_empty() {
-                return Ok(Outcome::Conflict.because(IN_USE));
+                return Ok(Outcome::Conflict.with_detail(IN_USE_DETAIL));
             }
         } else {
             let requests = RecordImport::split_record(&body.id, events, state.into(), Some(&head));
@@ -157,9 +162,9 @@ impl BatchImport<'_> {
         body: &JournalBody,
         conversation: &mut ImportedRecord,
     ) -> Result<(Vec<Bytes>, bool), EntryError> {
-        let Some(EventKind::Created(init)) = conversation.events.first_mut().map(|event| &mut event.what)
+        let Some(EventKind::Created(init)) = conversation.events.first_mut().map(|event| &mut event.kind)
         else {
-            return Err(rejected(InvalidJournal::Beginning));
+            return Err(rejected(InvalidJournal::BadStart));
         };
         let unknown = |what: &str, name: &str| {
             let name: String = name.chars().take(64).collect();
@@ -200,7 +205,7 @@ impl BatchImport<'_> {
                 event.mask(masks);
             }
             is_masked |= event.masked_count != before;
-            let is_changed = event.masked_count != before || matches!(event.what, EventKind::Created(_));
+            let is_changed = event.masked_count != before || matches!(event.kind, EventKind::Created(_));
             events.push(if is_changed {
                 encode(event).map_err(rejected)?.bytes
             } else {
@@ -215,25 +220,25 @@ impl BatchImport<'_> {
         &self,
         conversation: &mut ImportedRecord,
         stored: ImportedRecord,
-    ) -> Imported {
+    ) -> ImportResult {
         let Ok(difference) = difference::compare(&conversation.events, &stored.events) else {
-            return Ok(Outcome::Conflict.because(OTHER_EVENTS));
+            return Ok(Outcome::Conflict.with_detail(OTHER_EVENTS_DETAIL));
         };
         *conversation = stored;
-        if difference.redactions.is_empty() {
+        if difference.missing_redactions.is_empty() {
             return Ok(EntryResult { masked: difference.is_record_masked, ..Outcome::Unchanged.into() });
         }
         if self.records.privacy.is_held(conversation.id).await? {
             return Ok(
-                Outcome::Conflict.because("it was redacted, but a legal hold protects this store's copy")
+                Outcome::Conflict.with_detail("it was redacted, but a legal hold protects this store's copy")
             );
         }
         if !self.options.dry_run {
-            for redaction in difference.redactions {
+            for redaction in difference.missing_redactions {
                 self.redact(conversation.id, redaction).await?;
             }
         }
-        Ok(Outcome::Updated.because("the archive's copy is redacted"))
+        Ok(Outcome::Updated.with_detail("the archive's copy is redacted"))
     }
 
     async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), EntryError> {
@@ -250,19 +255,19 @@ impl BatchImport<'_> {
 
     /// Links the conversation, and returns whether that changes anything. If this store lacks the contact of
     /// the archive's link, as after a filtered export, the conversation is identified by its attributes.
-    async fn link(&self, session: SessionId, body: &JournalBody) -> Result<bool, EntryError> {
+    async fn import_link(&self, session: SessionId, body: &JournalBody) -> Result<bool, EntryError> {
         if self.options.dry_run {
             let (Some(link), reader) = (&body.link, self.records.router.contacts()) else { return Ok(false) };
             let is_outdated = reader.link(session).await?.is_none_or(|stored| link.should_replace(&stored));
             return Ok(is_outdated && reader.profile(link.contact).await?.is_some_and(|known| !known.erased));
         }
         let mut outcome = match &body.link {
-            Some(link) => self.ask_directory(ContactImport::Link { session, link: link.clone() }).await?,
+            Some(link) => self.send_to_directory(ContactImport::Link { session, link: link.clone() }).await?,
             None if body.needs_identification => ContactImportOutcome::NoContact,
             None => return Ok(false),
         };
         if outcome == ContactImportOutcome::NoContact {
-            outcome = self.ask_directory(ContactImport::Identify(session)).await?;
+            outcome = self.send_to_directory(ContactImport::Identify(session)).await?;
         }
         Ok(matches!(outcome, ContactImportOutcome::Added | ContactImportOutcome::Updated))
     }
@@ -305,9 +310,9 @@ fn merge_flags(stored: &mut StoredFlags, imported: &StoredFlags) {
     }
 }
 
-fn creation(conversation: &ImportedRecord) -> Result<&SessionInit, InvalidJournal> {
-    match conversation.events.first().map(|event| &event.what) {
+fn session_init(conversation: &ImportedRecord) -> Result<&SessionInit, InvalidJournal> {
+    match conversation.events.first().map(|event| &event.kind) {
         Some(EventKind::Created(init)) => Ok(init),
-        _ => Err(InvalidJournal::Beginning),
+        _ => Err(InvalidJournal::BadStart),
     }
 }

@@ -7,34 +7,34 @@ use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::stored::{decode_agent_event, encode_agent};
 use holdfast_shard_api::background::import::RecordImport;
 
-use super::{BatchImport, EntryError, Imported, rejected};
+use super::{BatchImport, EntryError, ImportResult, rejected};
 use crate::InvalidJournal;
 use crate::api::Outcome;
 use crate::body::JournalBody;
 use crate::conversation::replay_day;
 use crate::server::stored::{self, StoredRecord};
 
-pub(super) const WORKED_HERE: &str =
+pub(super) const WORKED_HERE_DETAIL: &str =
     "the agent has already worked on this store, so earlier days cannot be added";
 
 impl BatchImport<'_> {
-    pub(super) async fn day(&self, body: JournalBody) -> Imported {
-        let JournalId::Agent(agent, run) = &body.id else { return Err(rejected(InvalidJournal::Kind)) };
+    pub(super) async fn import_day(&self, body: JournalBody) -> ImportResult {
+        let JournalId::Agent(agent, run) = &body.id else { return Err(rejected(InvalidJournal::WrongKind)) };
         let day = replay_day(agent, *run, &body.events).map_err(rejected)?;
         let outcome = match stored::read(&*self.records.rows, &body.id).await? {
             StoredRecord::Erased(_) => return Ok(Outcome::Erased.into()),
             StoredRecord::Record(events) if events == body.events => Outcome::Unchanged,
             StoredRecord::Record(_) | StoredRecord::TooLarge | StoredRecord::Damaged(_) => {
-                return Ok(Outcome::Conflict.because(WORKED_HERE));
+                return Ok(Outcome::Conflict.with_detail(WORKED_HERE_DETAIL));
             }
-            StoredRecord::Nothing => {
+            StoredRecord::Missing => {
                 if !self.may_follow(agent, *run, day.as_checkpoint().opened_at).await? {
-                    return Ok(Outcome::Conflict.because(WORKED_HERE));
+                    return Ok(Outcome::Conflict.with_detail(WORKED_HERE_DETAIL));
                 }
                 let events = body.events.iter().map(|event| event.bytes.clone()).collect();
                 let requests = RecordImport::split_record(&body.id, events, final_state(&day).into(), None);
                 if !self.options.dry_run && self.store_record(requests).await?.is_some() {
-                    return Ok(Outcome::Conflict.because(WORKED_HERE));
+                    return Ok(Outcome::Conflict.with_detail(WORKED_HERE_DETAIL));
                 }
                 Outcome::Added
             }
@@ -63,10 +63,10 @@ impl BatchImport<'_> {
         }
         let Some(previous) = run.checked_sub(1).filter(|previous| *previous > 0) else { return Ok(run == 1) };
         match stored::read(&*self.records.rows, &JournalId::Agent(agent.clone(), previous)).await? {
-            StoredRecord::Nothing if !self.options.dry_run => {
+            StoredRecord::Missing if !self.options.dry_run => {
                 Err(rejected("the agent's previous day is missing"))
             }
-            StoredRecord::Nothing
+            StoredRecord::Missing
             | StoredRecord::Erased(_)
             | StoredRecord::TooLarge
             | StoredRecord::Damaged(_) => Ok(true),

@@ -15,7 +15,7 @@ use holdfast_domain::session::redaction::{CONTENT_FIELD, RANGES_MAX, TEXT_FIELD}
 pub(super) struct Difference {
     pub is_record_masked: bool,
     /// What the archive hides and the record shows.
-    pub redactions: Vec<MessageRedacted>,
+    pub missing_redactions: Vec<MessageRedacted>,
 }
 
 /// Fails with the first event that differs in another way.
@@ -26,13 +26,13 @@ pub(super) fn compare(archived: &[Event], stored: &[Event]) -> Result<Difference
         if archived == stored || is_same_creation(archived, stored) || is_same_email(archived, stored) {
             continue;
         }
-        let outline = |event: &Event| (event.at, event.by.clone(), event.audience, discriminant(&event.what));
+        let outline = |event: &Event| (event.at, event.by.clone(), event.audience, discriminant(&event.kind));
         if outline(archived) != outline(stored) {
             return Err(archived.seq);
         }
         match missing_redactions(archived, stored, &state) {
             Some(missing) if !missing.is_empty() && archived.masked_count > 0 => {
-                difference.redactions.extend(missing)
+                difference.missing_redactions.extend(missing)
             }
             Some(missing) if missing.is_empty() && stored.masked_count > 0 => {
                 difference.is_record_masked = true
@@ -43,7 +43,7 @@ pub(super) fn compare(archived: &[Event], stored: &[Event]) -> Result<Difference
     }
     let shorter = archived.len().min(stored.len());
     // Staff may have added notes or tags to the record since it was imported.
-    let is_complete = archived.iter().any(|event| matches!(event.what, EventKind::Stopped { .. }));
+    let is_complete = archived.iter().any(|event| matches!(event.kind, EventKind::Stopped { .. }));
     if archived.len() > stored.len() || archived.len() < stored.len() && !is_complete {
         return Err(Seq(shorter as u64 + 1));
     }
@@ -58,12 +58,12 @@ fn final_state(events: &[Event]) -> Session {
 
 /// The redactions that hide what only the archive hides; `None` unless the readable texts are equal.
 fn missing_redactions(archived: &Event, stored: &Event, state: &Session) -> Option<Vec<MessageRedacted>> {
-    let theirs = archived.what.text_fields();
-    let ours = stored.what.text_fields();
+    let theirs = archived.kind.text_fields();
+    let ours = stored.kind.text_fields();
     if ours.is_empty() || !theirs.iter().map(|(name, _)| name).eq(ours.iter().map(|(name, _)| name)) {
         return None;
     }
-    let has_content = |event: &Event| matches!(event.what, EventKind::Message { rich: Some(_), .. });
+    let has_content = |event: &Event| matches!(event.kind, EventKind::Message { rich: Some(_), .. });
     let mut redactions = Vec::new();
     for ((name, shown), (_, text)) in theirs.iter().zip(&ours) {
         redactions.extend(hidden_ranges(shown, text)?.chunks(RANGES_MAX).map(|ranges| MessageRedacted {
@@ -84,7 +84,7 @@ fn missing_redactions(archived: &Event, stored: &Event, state: &Session) -> Opti
 
 /// An import sets the configuration version, and the unit if it is empty.
 fn is_same_creation(archived: &Event, stored: &Event) -> bool {
-    let (EventKind::Created(init), EventKind::Created(imported)) = (&archived.what, &stored.what) else {
+    let (EventKind::Created(init), EventKind::Created(imported)) = (&archived.kind, &stored.kind) else {
         return false;
     };
     let mut init = init.clone();
@@ -92,14 +92,14 @@ fn is_same_creation(archived: &Event, stored: &Event) -> bool {
     if init.unit.is_empty() {
         init.unit.clone_from(&imported.unit);
     }
-    Event { what: EventKind::Created(init), ..archived.clone() } == *stored
+    Event { kind: EventKind::Created(init), ..archived.clone() } == *stored
 }
 
 /// The redaction of another event has removed the HTML from one of them.
 fn is_same_email(archived: &Event, stored: &Event) -> bool {
     let without_html = |event: &Event| {
         let mut event = event.clone();
-        event.what.omit_html(HtmlOmitted::Redacted);
+        event.kind.omit_html(HtmlOmitted::Redacted);
         event
     };
     without_html(archived) == without_html(stored)

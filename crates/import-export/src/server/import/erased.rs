@@ -10,8 +10,8 @@ use holdfast_shard_api::background::erasure::Holds as _;
 use holdfast_statistics::transfer;
 use holdfast_store::rows::Batch;
 
-use super::days::WORKED_HERE;
-use super::{BatchImport, EntryError, IN_USE, Imported, rejected};
+use super::days::WORKED_HERE_DETAIL;
+use super::{BatchImport, EntryError, IN_USE_DETAIL, ImportResult, rejected};
 use crate::InvalidJournal;
 use crate::api::Outcome;
 use crate::body::{ErasedBody, StoredEvent};
@@ -29,20 +29,20 @@ const DAY_MARGIN_MS: i64 = 3_600_000;
 /// The most events that an imported marker may count. An erasure reads every segment up to that number.
 const MARKER_EVENTS_MAX: u64 = 1 << 24;
 
-const HELD: &str = "it was erased, but a legal hold protects this store's copy";
+const LEGAL_HOLD_DETAIL: &str = "it was erased, but a legal hold protects this store's copy";
 
 impl BatchImport<'_> {
-    pub(super) async fn erased(&self, body: ErasedBody) -> Imported {
-        let stub = stub(&body)?;
+    pub(super) async fn import_erased(&self, body: ErasedBody) -> ImportResult {
+        let stub = decode_stub(&body)?;
         let eraser = self.records.router.eraser();
         let found = stored::read(&*self.records.rows, &body.id).await?;
         let is_other_day = match (&found, &body.id) {
             (StoredRecord::Record(events), JournalId::Agent(..)) => !is_same_day(&body, events),
             (StoredRecord::TooLarge | StoredRecord::Damaged(_), JournalId::Agent(..)) => true,
-            (StoredRecord::Nothing | StoredRecord::Erased(_), _) | (_, JournalId::Session(_)) => false,
+            (StoredRecord::Missing | StoredRecord::Erased(_), _) | (_, JournalId::Session(_)) => false,
         };
         if is_other_day {
-            return Ok(Outcome::Conflict.because(WORKED_HERE));
+            return Ok(Outcome::Conflict.with_detail(WORKED_HERE_DETAIL));
         }
         let ErasedBody { id, marker, statistics, .. } = body;
         let statistics = statistics.map(|value| transfer::import(&id, value, &PLAUSIBLE_TIMES)).transpose();
@@ -54,16 +54,16 @@ impl BatchImport<'_> {
             }
             (StoredRecord::Erased(_), _) => false,
             (StoredRecord::Record(_) | StoredRecord::TooLarge | StoredRecord::Damaged(_), _) => true,
-            (StoredRecord::Nothing, JournalId::Session(session)) => {
+            (StoredRecord::Missing, JournalId::Session(session)) => {
                 self.records.router.contacts().head(*session).await?.is_some()
             }
-            (StoredRecord::Nothing, JournalId::Agent(agent, run)) => {
+            (StoredRecord::Missing, JournalId::Agent(agent, run)) => {
                 self.may_follow(agent, *run, Time(u64::MAX)).await?;
                 false
             }
         };
         let done = if has_copy {
-            Outcome::Updated.because("the archive's copy is erased")
+            Outcome::Updated.with_detail("the archive's copy is erased")
         } else {
             Outcome::Added.into()
         };
@@ -73,14 +73,16 @@ impl BatchImport<'_> {
         if let (&JournalId::Session(session), true) = (&id, has_copy) {
             let is_held = self.records.privacy.is_held(session).await?;
             self.followups().sessions_to_erase.push(session);
-            return Ok(if is_held { Outcome::Conflict.because(HELD) } else { done });
+            return Ok(if is_held { Outcome::Conflict.with_detail(LEGAL_HOLD_DETAIL) } else { done });
         }
         if self.options.dry_run {
             return Ok(done);
         }
         match eraser.import_marker(id, marker, stub).await {
             Ok(_) => Ok(done),
-            Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(Outcome::Conflict.because(IN_USE)),
+            Err(RequestError::Rejected(Rejection::SessionOpen)) => {
+                Ok(Outcome::Conflict.with_detail(IN_USE_DETAIL))
+            }
             Err(error) => Err(error.into()),
         }
     }
@@ -119,17 +121,17 @@ fn is_same_day(body: &ErasedBody, events: &[StoredEvent]) -> bool {
         && body.statistics.clone().is_none_or(|value| transfer::import(&body.id, value, &period).is_ok())
 }
 
-fn stub(body: &ErasedBody) -> Result<Option<Head>, EntryError> {
+fn decode_stub(body: &ErasedBody) -> Result<Option<Head>, EntryError> {
     if body.marker.event_count > MARKER_EVENTS_MAX {
         return Err(rejected(format!("its marker counts more than {MARKER_EVENTS_MAX} events")));
     }
     let head = match (&body.id, &body.stub) {
         (JournalId::Session(session), Some(stub)) => decode_head(*session, stub).map_err(rejected)?,
         (JournalId::Agent(_, 1..), None) => return Ok(None),
-        _ => return Err(rejected(InvalidJournal::Kind)),
+        _ => return Err(rejected(InvalidJournal::WrongKind)),
     };
     let longest = head.service.len().max(head.unit.len()).max(head.channel.as_ref().map_or(0, String::len));
-    let is_valid = PLAUSIBLE_TIMES.contains(&head.started)
+    let is_valid = PLAUSIBLE_TIMES.contains(&head.started_at)
         && longest <= NAME_BYTES_MAX
         && head.seq.0 <= MARKER_EVENTS_MAX;
     if is_valid { Ok(Some(head)) } else { Err(rejected("its time, length or a name is out of range")) }

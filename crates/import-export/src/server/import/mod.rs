@@ -16,7 +16,7 @@ use std::time::Duration;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::{JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_shard_api::background::import::{RecordImport, RecordImported};
+use holdfast_shard_api::background::import::{ImportOutcome, RecordImport};
 use holdfast_shard_api::request::Request;
 use holdfast_store::changes::{self, Change, ChangeState, Subject};
 use holdfast_store::rows::WriteRejection;
@@ -49,11 +49,11 @@ impl<E: Into<RecordsError>> From<E> for EntryError {
     }
 }
 
-fn rejected(why: impl ToString) -> EntryError {
-    EntryError::Rejected(why.to_string())
+fn rejected(reason: impl ToString) -> EntryError {
+    EntryError::Rejected(reason.to_string())
 }
 
-type Imported = Result<EntryResult, EntryError>;
+type ImportResult = Result<EntryResult, EntryError>;
 
 struct BatchImport<'a> {
     records: &'a RecordsService,
@@ -61,11 +61,11 @@ struct BatchImport<'a> {
     center: Arc<Center>,
     /// By service.
     masks: BTreeMap<String, OnceLock<Masks>>,
-    followups: Mutex<AfterBatch>,
+    followups: Mutex<Followups>,
 }
 
 #[derive(Default)]
-struct AfterBatch {
+struct Followups {
     /// The start of each service's oldest conversation, from which retention must read again.
     oldest_by_service: BTreeMap<String, Time>,
     sessions_to_erase: Vec<SessionId>,
@@ -79,7 +79,7 @@ impl RecordsService {
         options: Options,
     ) -> Result<Vec<EntryResult>, RecordsError> {
         if !options.dry_run && self.rows.input_rejection() == Some(WriteRejection::Full) {
-            return Err(RecordsError::Full);
+            return Err(RecordsError::StoreFull);
         }
         let center = self.router.center();
         let masks = center.services.keys().map(|name| (name.clone(), OnceLock::new())).collect();
@@ -88,7 +88,8 @@ impl RecordsService {
         for (at, entry) in entries.iter().enumerate() {
             sequences.entry(ordering_key(entry)).or_default().push(at);
         }
-        let work: Vec<_> = sequences.values().map(|sequence| import.in_order(entries, sequence)).collect();
+        let work: Vec<_> =
+            sequences.values().map(|sequence| import.import_in_order(entries, sequence)).collect();
         let done = stream::iter(work).buffer_unordered(CONCURRENT_ENTRIES).try_concat().await;
         if !options.dry_run {
             import.follow_up().await?;
@@ -109,12 +110,12 @@ fn ordering_key(entry: &Entry) -> &str {
 }
 
 impl BatchImport<'_> {
-    fn followups(&self) -> MutexGuard<'_, AfterBatch> {
+    fn followups(&self) -> MutexGuard<'_, Followups> {
         self.followups.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     async fn follow_up(&self) -> Result<(), RecordsError> {
-        let AfterBatch { oldest_by_service: oldest, sessions_to_erase: erased } =
+        let Followups { oldest_by_service: oldest, sessions_to_erase: erased } =
             std::mem::take(&mut *self.followups());
         for (service, oldest) in oldest {
             self.records.privacy.record_import(&service, oldest).await?;
@@ -122,7 +123,7 @@ impl BatchImport<'_> {
         self.erase_copies(erased).await
     }
 
-    async fn in_order(
+    async fn import_in_order(
         &self,
         entries: &[Entry],
         sequence: &[usize],
@@ -131,17 +132,17 @@ impl BatchImport<'_> {
             sequence.iter().copied().partition(|at| entries[*at].kind == Kind::Password);
         let mut results = self.import_passwords(entries, &passwords).await?;
         for at in others {
-            results.push((at, self.with_retries(&entries[at]).await?));
+            results.push((at, self.import_with_retries(&entries[at]).await?));
         }
         Ok(results)
     }
 
-    async fn with_retries(&self, entry: &Entry) -> Result<EntryResult, RecordsError> {
+    async fn import_with_retries(&self, entry: &Entry) -> Result<EntryResult, RecordsError> {
         let mut pauses = RETRY_DELAYS_MS.into_iter();
         loop {
-            let pause = match (self.entry(entry).await, pauses.next()) {
+            let pause = match (self.import_entry(entry).await, pauses.next()) {
                 (Ok(result), _) => return Ok(result),
-                (Err(EntryError::Rejected(why)), _) => return Ok(Outcome::Rejected.because(why)),
+                (Err(EntryError::Rejected(reason)), _) => return Ok(Outcome::Rejected.with_detail(reason)),
                 (Err(EntryError::Request(RecordsError::Unavailable(_))), Some(pause)) => pause,
                 (Err(EntryError::Request(error)), _) => return Err(error),
             };
@@ -149,21 +150,21 @@ impl BatchImport<'_> {
         }
     }
 
-    async fn entry(&self, entry: &Entry) -> Imported {
+    async fn import_entry(&self, entry: &Entry) -> ImportResult {
         if entry.data.len() > ENTRY_BYTES_MAX {
-            return Err(rejected(InvalidJournal::Large));
+            return Err(rejected(InvalidJournal::TooLarge));
         }
         // Boxed, so that each entry in flight takes only the memory of its own kind.
         match entry.kind {
-            Kind::Conversation => Box::pin(self.conversation(body(entry)?)).await,
-            Kind::AgentDay => Box::pin(self.day(body(entry)?)).await,
-            Kind::Erased => Box::pin(self.erased(body(entry)?)).await,
-            Kind::Contact => Box::pin(self.contact(body(entry)?)).await,
-            Kind::Item => Box::pin(self.item(body(entry)?)).await,
-            Kind::Person => Box::pin(self.import_person(body(entry)?)).await,
-            Kind::Hold | Kind::Erasure => Box::pin(self.privacy_record(&entry.data)).await,
-            Kind::Audit => Box::pin(self.audit_entry(&entry.data)).await,
-            Kind::Password => Err(rejected(InvalidJournal::Kind)),
+            Kind::Conversation => Box::pin(self.import_conversation(decode_body(entry)?)).await,
+            Kind::AgentDay => Box::pin(self.import_day(decode_body(entry)?)).await,
+            Kind::Erased => Box::pin(self.import_erased(decode_body(entry)?)).await,
+            Kind::Contact => Box::pin(self.import_contact(decode_body(entry)?)).await,
+            Kind::Item => Box::pin(self.import_item(decode_body(entry)?)).await,
+            Kind::Person => Box::pin(self.import_person(decode_body(entry)?)).await,
+            Kind::Hold | Kind::Erasure => Box::pin(self.import_privacy_record(&entry.data)).await,
+            Kind::Audit => Box::pin(self.import_audit_entry(&entry.data)).await,
+            Kind::Password => Err(rejected(InvalidJournal::WrongKind)),
         }
     }
 
@@ -171,11 +172,11 @@ impl BatchImport<'_> {
     async fn store_record(&self, requests: Vec<RecordImport>) -> Result<Option<EntryResult>, EntryError> {
         for request in requests {
             match self.records.router.send(Request::Import(Box::new(request))).await?.into_imported()? {
-                RecordImported::Stored => {}
-                RecordImported::Erased => return Ok(Some(Outcome::Erased.into())),
-                RecordImported::Open => return Ok(Some(Outcome::Conflict.because(IN_USE))),
+                ImportOutcome::Stored => {}
+                ImportOutcome::Erased => return Ok(Some(Outcome::Erased.into())),
+                ImportOutcome::Open => return Ok(Some(Outcome::Conflict.with_detail(IN_USE_DETAIL))),
                 // The next attempt compares the two.
-                RecordImported::Exists => {
+                ImportOutcome::Exists => {
                     return Err(
                         RecordsError::Unavailable("the record was stored concurrently".to_owned()).into()
                     );
@@ -186,9 +187,9 @@ impl BatchImport<'_> {
     }
 
     /// Tells statistics and search about a record. An interrupted import may not have, so every import does.
-    async fn announce(&self, id: JournalId, events: usize, unit: &str) -> Result<(), EntryError> {
+    async fn announce(&self, id: JournalId, event_count: usize, unit: &str) -> Result<(), EntryError> {
         let subject = Subject::Journal(id);
-        let seq = Seq(events as u64);
+        let seq = Seq(event_count as u64);
         let change =
             Change { at: Time(0), subject, seq, state: ChangeState::Archived, unit: unit.to_owned() };
         let rows = &*self.records.rows;
@@ -200,8 +201,10 @@ impl BatchImport<'_> {
     }
 }
 
-const IN_USE: &str = "this store has an open conversation with its id, or the agent is at work";
+const IN_USE_DETAIL: &str = "this store has an open conversation with its id, or the agent is at work";
 
-fn body<T: holdfast_base::codec::Row<holdfast_base::codec::Store>>(entry: &Entry) -> Result<T, EntryError> {
+fn decode_body<T: holdfast_base::codec::Row<holdfast_base::codec::Store>>(
+    entry: &Entry,
+) -> Result<T, EntryError> {
     entry.body().map_err(|error| rejected(InvalidJournal::from(error)))
 }

@@ -6,18 +6,18 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_domain::stored::encode_head;
 use holdfast_shard_api::background::import::{RecordEnd, RecordImport, add_to_checksum};
-use holdfast_store::journal::record::{PART_BYTES, encode_part};
+use holdfast_store::journal::record::{PART_BYTES_MAX, encode_part};
 use holdfast_store::reading::{self, EndProof};
 
-use super::conversations::{OTHER_EVENTS, UNREADABLE};
-use super::{BatchImport, EntryError, IN_USE, Imported, rejected};
+use super::conversations::{OTHER_EVENTS_DETAIL, UNREADABLE_DETAIL};
+use super::{BatchImport, EntryError, IN_USE_DETAIL, ImportResult, rejected};
 use crate::ImportedRecord;
 use crate::api::{EntryResult, Outcome};
 use crate::body::{JournalBody, Piece};
 use crate::conversation::Replay;
 use crate::server::stored;
 
-const MISSING: &str = "an earlier piece of it is missing";
+const MISSING_PIECE_DETAIL: &str = "an earlier piece of it is missing";
 
 impl BatchImport<'_> {
     /// `conversation` holds the piece's events. After the last piece, it is the outline of the stored record.
@@ -26,9 +26,9 @@ impl BatchImport<'_> {
         body: &JournalBody,
         piece: Piece,
         conversation: &mut ImportedRecord,
-    ) -> Imported {
+    ) -> ImportResult {
         let bytes: usize = body.events.iter().map(|event| event.bytes.len()).sum();
-        if piece.number == 0 || !(1..=PART_BYTES).contains(&bytes) {
+        if piece.number == 0 || !(1..=PART_BYTES_MAX).contains(&bytes) {
             return Err(rejected("a piece must be numbered from 1, and hold up to 1 MiB of events"));
         }
         let rows = &*self.records.rows;
@@ -39,13 +39,14 @@ impl BatchImport<'_> {
             Some(EndProof::Record(record)) => record.part_count,
         };
         let part = stored::part(rows, session, piece.number).await?;
-        let part = part
-            .filter(|part| part.body.first_seq() == piece.first && (piece.is_last || piece.number < parts));
-        let Some(part) = part else { return Ok(Outcome::Conflict.because(OTHER_EVENTS)) };
+        let part = part.filter(|part| {
+            part.body.first_seq() == piece.first_seq && (piece.is_last || piece.number < parts)
+        });
+        let Some(part) = part else { return Ok(Outcome::Conflict.with_detail(OTHER_EVENTS_DETAIL)) };
         let result = self.reconcile(conversation, part.decoded).await?;
         if piece.is_last {
             let Some(outline) = stored::read_outline(rows, session, parts).await? else {
-                return Ok(Outcome::Conflict.because(UNREADABLE));
+                return Ok(Outcome::Conflict.with_detail(UNREADABLE_DETAIL));
             };
             *conversation = outline;
         }
@@ -57,9 +58,9 @@ impl BatchImport<'_> {
         body: &JournalBody,
         piece: Piece,
         conversation: &mut ImportedRecord,
-    ) -> Imported {
+    ) -> ImportResult {
         if !reading::heads(&*self.records.rows, &body.id).await?.epoch_starts.is_empty() {
-            return Ok(Outcome::Conflict.because(IN_USE));
+            return Ok(Outcome::Conflict.with_detail(IN_USE_DETAIL));
         }
         let ((events, masked), mut head) = match piece.number {
             1 => (self.adapt_to_config(body, conversation)?, Some(self.provisional_head(conversation)?)),
@@ -97,7 +98,9 @@ impl BatchImport<'_> {
         let previous = stored::part(&*self.records.rows, session, piece.number - 1).await?;
         let next = previous.and_then(|part| Some(part.decoded.events.last()?.seq.next()));
         let head = self.records.router.contacts().head(session).await?;
-        head.filter(|_| next == Some(piece.first)).map(|head| head.service).ok_or_else(|| rejected(MISSING))
+        head.filter(|_| next == Some(piece.first_seq))
+            .map(|head| head.service)
+            .ok_or_else(|| rejected(MISSING_PIECE_DETAIL))
     }
 
     /// Replays the stored parts and then the last piece, which is replaced by the outline of them all.
@@ -109,11 +112,12 @@ impl BatchImport<'_> {
         let id = conversation.id;
         let last = std::mem::take(&mut conversation.events);
         let mut replay = Replay::new(id);
-        let mut earlier_parts = 0;
+        let mut earlier_checksum = 0;
         for number in 1..piece.number {
-            let part =
-                stored::part(&*self.records.rows, id, number).await?.ok_or_else(|| rejected(MISSING))?;
-            earlier_parts = add_to_checksum(earlier_parts, &part.value);
+            let part = stored::part(&*self.records.rows, id, number)
+                .await?
+                .ok_or_else(|| rejected(MISSING_PIECE_DETAIL))?;
+            earlier_checksum = add_to_checksum(earlier_checksum, &part.value);
             replay.apply(&part.decoded.events).map_err(rejected)?;
             conversation.extend_outline(part.decoded.events);
         }
@@ -122,7 +126,7 @@ impl BatchImport<'_> {
         let (session, state) = replay.finish().map_err(rejected)?;
         Ok((
             self.head_of(&session)?,
-            RecordEnd { last: session.seq(), state: state.into(), earlier_checksum: earlier_parts },
+            RecordEnd { last_seq: session.seq(), state: state.into(), earlier_checksum },
         ))
     }
 }

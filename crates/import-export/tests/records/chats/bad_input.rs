@@ -6,21 +6,21 @@ use std::os::unix::fs::symlink;
 use holdfast_domain::session::event::EventKind;
 use serde_json::{Value, json};
 
-use super::{Fixture, START, agent, customer, with};
+use super::{Fixture, START_SECS, agent, customer, with};
 
 fn chat(id: impl Into<Value>, message: Value) -> Value {
     json!({"id": id.into(), "messages": [message]})
 }
 
-fn valid(id: u32) -> Value {
+fn valid_chat(id: u32) -> Value {
     chat(id, customer(0, "Grüße 👋"))
 }
 
 #[test]
 fn an_invalid_line_is_named_and_the_others_are_converted() {
     let message = |key, value| chat(2, with(agent(0, 1, "Hi"), key, value)).to_string();
-    let field = |key, value| with(valid(2), key, value).to_string();
-    let html = |html: String| chat(2, json!({"at": START, "from": "bot", "html": html})).to_string();
+    let field = |key, value| with(valid_chat(2), key, value).to_string();
+    let html = |html: String| chat(2, json!({"at": START_SECS, "from": "bot", "html": html})).to_string();
     for (line, expected) in [
         ("{\"id\": 2,".to_owned(), "invalid JSON at column 9"),
         ("[".repeat(1_000), "recursion limit"),
@@ -35,7 +35,10 @@ fn an_invalid_line_is_named_and_the_others_are_converted() {
         (field("messages", json!([])), "`messages`: must have a message"),
         (field("error", json!("TooBig")), "the conversation 2 is incomplete: TooBig"),
         (message("at", Value::Null), "`messages[0]`: missing field `at`"),
-        (message("at", json!(START * 1_000)), "`messages[0].at`: must be in Unix seconds, not milliseconds"),
+        (
+            message("at", json!(START_SECS * 1_000)),
+            "`messages[0].at`: must be in Unix seconds, not milliseconds",
+        ),
         (message("at", json!("2024-05-01T09:30:00")), "`messages[0].at`: must be RFC 3339 with an offset"),
         (message("at", json!(-1)), "`messages[0].at`: must be between the years"),
         (message("from", json!("user")), "`messages[0].from`: unknown variant `user`, expected one of"),
@@ -47,7 +50,7 @@ fn an_invalid_line_is_named_and_the_others_are_converted() {
         (html("a".repeat((2 << 20) + 1)), "`messages[0].html`: the HTML is larger than 2 MiB"),
     ] {
         let folder = Fixture::new();
-        let (report, errors) = folder.convert(format!("{}\n\n{line}\n{}\n", valid(1), valid(3)));
+        let (report, errors) = folder.convert(format!("{}\n\n{line}\n{}\n", valid_chat(1), valid_chat(3)));
         let [error] = &errors[..] else { panic!("{expected}: {errors:?}") };
         assert!(error.starts_with("in.jsonl, line 3: ") && error.contains(expected), "{expected}: {error}");
         assert!(error.len() < 500, "{expected}");
@@ -60,13 +63,13 @@ fn another_format_gets_one_error_and_replaces_no_archive() {
     let folder = Fixture::new();
     assert_eq!(folder.convert(" \n").1, ["in.jsonl: it is empty"]);
     assert!(!folder.path("out").exists());
-    let (_, errors) = folder.convert(format!("garbage\n{}", valid(1)));
+    let (_, errors) = folder.convert(format!("garbage\n{}", valid_chat(1)));
     assert!(errors[0].starts_with("in.jsonl, line 1: invalid JSON"), "{errors:?}");
     let archived = folder.conversations();
     for input in [
-        json!([valid(1), valid(2)]).to_string(),
-        format!("[\n{},\n{}\n]", valid(1), valid(2)),
-        format!("{:#}", valid(1)),
+        json!([valid_chat(1), valid_chat(2)]).to_string(),
+        format!("[\n{},\n{}\n]", valid_chat(1), valid_chat(2)),
+        format!("{:#}", valid_chat(1)),
         "{\"type\":\"conversation\",\"id\":\"1\",\"conversation_parts\":{}}\n".repeat(500),
         "{\"id\":1,\"status\":\"closed\",\"comments\":[]}\n".repeat(2),
         "{\"id\":1,\"inbox_id\":1,\"messages\":[{\"content\":\"Hi\"}]}\n".repeat(2),
@@ -77,7 +80,7 @@ fn another_format_gets_one_error_and_replaces_no_archive() {
         assert!(error.contains("JSON Lines") && error.contains("recipes"), "{error}");
         assert_eq!((report.summary.converted, &folder.conversations()), (0, &archived));
     }
-    let (_, errors) = folder.convert(with(valid(5), "rating", json!(0)).to_string());
+    let (_, errors) = folder.convert(with(valid_chat(5), "rating", json!(0)).to_string());
     assert_eq!(errors, ["in.jsonl, line 1: `rating`: must be from 1 to 5"]);
     assert_eq!(folder.conversations(), archived);
 }
@@ -85,7 +88,7 @@ fn another_format_gets_one_error_and_replaces_no_archive() {
 #[test]
 fn encodings_and_line_endings_give_the_same_archive() {
     let folder = Fixture::new();
-    let text = format!("{}\n{}\n", valid(1), valid(2));
+    let text = format!("{}\n{}\n", valid_chat(1), valid_chat(2));
     folder.convert(&text);
     let expected = folder.conversations();
     let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
@@ -127,7 +130,7 @@ fn only_files_below_the_directory_are_copied() {
     let copies: Vec<_> = copies.map(|copy| fs::read_to_string(copy.unwrap().path()).unwrap()).collect();
     assert_eq!(copies, ["shared"; 3]);
     let deleted = folder.conversations().into_iter().map(|conversation| {
-        conversation.events.iter().filter(|event| matches!(event.what, EventKind::FileDeleted { .. })).count()
+        conversation.events.iter().filter(|event| matches!(event.kind, EventKind::FileDeleted { .. })).count()
     });
     assert_eq!(deleted.collect::<Vec<_>>(), [0, 1]);
 }

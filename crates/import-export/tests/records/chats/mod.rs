@@ -13,18 +13,18 @@ use holdfast_import_export::archive::read_conversations;
 use holdfast_import_export::chats::{self, Dropped, Report, Settings, session_id};
 use serde_json::{Value, json};
 
-const START: u64 = 1_600_000_000;
-const HOUR: u64 = 3_600;
-const DAY: u64 = 24 * HOUR;
+const START_SECS: u64 = 1_600_000_000;
+const HOUR_SECS: u64 = 3_600;
+const DAY_SECS: u64 = 24 * HOUR_SECS;
 
 /// A directory with the input, `files` and the archive.
 struct Fixture(tempfile::TempDir);
 
 impl Fixture {
     fn new() -> Self {
-        let folder = Self(tempfile::tempdir().unwrap());
-        fs::create_dir(folder.path("files")).unwrap();
-        folder
+        let fixture = Self(tempfile::tempdir().unwrap());
+        fs::create_dir(fixture.path("files")).unwrap();
+        fixture
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -47,8 +47,9 @@ impl Fixture {
         };
         let mut errors = Vec::new();
         let report =
-            chats::convert(&[self.path("in.jsonl")], &self.path("out"), &settings, |place, error| {
-                errors.extend(error.map(|error| format!("{}: {error}", place.rsplit('/').next().unwrap())));
+            chats::convert(&[self.path("in.jsonl")], &self.path("out"), &settings, |location, error| {
+                errors
+                    .extend(error.map(|error| format!("{}: {error}", location.rsplit('/').next().unwrap())));
             });
         (report.unwrap(), errors)
     }
@@ -59,11 +60,11 @@ impl Fixture {
 }
 
 fn customer(seconds: u64, text: &str) -> Value {
-    json!({"at": START + seconds, "from": "customer", "text": text})
+    json!({"at": START_SECS + seconds, "from": "customer", "text": text})
 }
 
 fn agent(seconds: u64, id: u32, text: &str) -> Value {
-    json!({"at": START + seconds, "from": "agent", "author": {"id": id}, "internal": false, "text": text})
+    json!({"at": START_SECS + seconds, "from": "agent", "author": {"id": id}, "internal": false, "text": text})
 }
 
 fn with(mut object: Value, key: &str, value: Value) -> Value {
@@ -73,19 +74,19 @@ fn with(mut object: Value, key: &str, value: Value) -> Value {
 
 #[track_caller]
 fn convert(chat: &Value) -> (Vec<ImportedRecord>, Report) {
-    let folder = Fixture::new();
-    let (report, errors) = folder.convert(chat.to_string());
+    let fixture = Fixture::new();
+    let (report, errors) = fixture.convert(chat.to_string());
     assert_eq!(errors, [""; 0]);
-    (folder.conversations(), report)
+    (fixture.conversations(), report)
 }
 
 fn init(conversation: &ImportedRecord) -> &SessionInit {
-    let EventKind::Created(init) = &conversation.events[0].what else { panic!("no creation") };
+    let EventKind::Created(init) = &conversation.events[0].kind else { panic!("no creation") };
     init
 }
 
 fn texts(conversation: &ImportedRecord) -> Vec<&str> {
-    let texts = conversation.events.iter().filter_map(|event| match &event.what {
+    let texts = conversation.events.iter().filter_map(|event| match &event.kind {
         EventKind::Message { text, .. } | EventKind::Note { text, .. } => Some(text.as_str()),
         _ => None,
     });
@@ -97,7 +98,7 @@ fn assignments(conversation: &ImportedRecord) -> Vec<(&str, u64)> {
     let mut all = Vec::new();
     let mut since = conversation.events[0].at;
     for event in &conversation.events {
-        match &event.what {
+        match &event.kind {
             EventKind::Assigned { .. } => since = event.at,
             EventKind::Concluded { agent, .. } => all.push((agent.0.as_str(), event.at.since(since) / 1_000)),
             _ => {}
@@ -136,7 +137,7 @@ fn fields_become_contact_attributes_and_staff_userdata() {
     assert_eq!(json!(init.data), data);
     assert_eq!(texts(&conversations[0]), ["Hi", "Earlier", "Hello"]);
     assert!(events.is_sorted_by_key(|event| event.at));
-    assert!(events.iter().any(|event| event.what == EventKind::Disposition { code: "Sent again".into() }));
+    assert!(events.iter().any(|event| event.kind == EventKind::Disposition { code: "Sent again".into() }));
     let dropped = [(Dropped::EmptyMessage, 1), (Dropped::SecretData, 2), (Dropped::Placeholder, 1)];
     assert_eq!(report.summary.dropped, dropped.into());
     assert_eq!(report.summary.unmapped_agents, ["3".to_owned()].into());
@@ -148,11 +149,11 @@ fn customers_see_neither_a_note_nor_its_author_or_files() {
     for (from, id) in [("agent", 1), ("agent", 2), ("agent", 3), ("bot", 4), ("system", 5), ("customer", 6)] {
         let author = json!({"id": id, "name": format!("canary {id}")});
         let files = json!([{"name": "canary.txt"}]);
-        messages.push(json!({"at": START, "from": from, "author": author, "internal": true, "text": "canary", "files": files}));
+        messages.push(json!({"at": START_SECS, "from": from, "author": author, "internal": true, "text": "canary", "files": files}));
     }
     let (conversations, _) = convert(&json!({"id": 1, "customer": {"name": "Kim"}, "messages": messages}));
     let public = conversations[0].events.iter().filter(|event| event.audience == Audience::All);
-    let shown = public.filter_map(|event| match &event.what {
+    let shown = public.filter_map(|event| match &event.kind {
         EventKind::Joined(party) => Some(party.nick.as_str()),
         EventKind::Message { text, .. } | EventKind::Note { text, .. } => Some(text.as_str()),
         EventKind::Notice(Notice::File { name, .. }) => Some(name.as_str()),
@@ -164,11 +165,15 @@ fn customers_see_neither_a_note_nor_its_author_or_files() {
 
 #[test]
 fn a_thread_is_split_after_a_reply_and_a_day_of_silence_or_after_a_month() {
-    let note = with(agent(HOUR, 1, "note"), "internal", json!(true));
+    let note = with(agent(HOUR_SECS, 1, "note"), "internal", json!(true));
     let messages = [
-        vec![customer(0, "a"), note, customer(2 * DAY, "no reply yet"), agent(4 * DAY, 1, "b")],
-        vec![customer(5 * DAY - 1, "thanks"), customer(6 * DAY - 1, "c"), agent(36 * DAY - 1, 1, "d")],
-        vec![agent(66 * DAY, 1, "e")],
+        vec![customer(0, "a"), note, customer(2 * DAY_SECS, "no reply yet"), agent(4 * DAY_SECS, 1, "b")],
+        vec![
+            customer(5 * DAY_SECS - 1, "thanks"),
+            customer(6 * DAY_SECS - 1, "c"),
+            agent(36 * DAY_SECS - 1, 1, "d"),
+        ],
+        vec![agent(66 * DAY_SECS, 1, "e")],
     ];
     let messages = messages.concat();
     let (parts, report) = convert(&json!({"id": "t", "rating": 5, "messages": messages}));
@@ -188,7 +193,7 @@ fn handle_time_ends_at_a_silence_or_a_handover() {
     let mut messages =
         vec![customer(0, "Hi"), agent(60, 1, "a"), agent(100, 2, "b"), customer(130, "Thanks")];
     // For three years, nothing starts a new part.
-    messages.extend((1..=55).map(|reminder| agent(reminder * 20 * DAY, 1, "Any news?")));
+    messages.extend((1..=55).map(|reminder| agent(reminder * 20 * DAY_SECS, 1, "Any news?")));
     let (parts, _) = convert(&json!({"id": 1, "messages": messages}));
     assert_eq!(assignments(&parts[0]), [vec![("tom", 40), ("ida", 30)], vec![("tom", 0); 55]].concat());
 }
@@ -196,7 +201,7 @@ fn handle_time_ends_at_a_silence_or_a_handover() {
 #[test]
 fn long_texts_are_split_between_numbers_and_a_cut_is_reported() {
     let text = format!("{} 4111 1111 1111 1111 end", "a".repeat(limits::TEXT_BYTES - 10));
-    let html = json!({"at": START, "from": "bot", "html": format!("<p>{}</p>", "ä".repeat(350_000))});
+    let html = json!({"at": START_SECS, "from": "bot", "html": format!("<p>{}</p>", "ä".repeat(350_000))});
     let (parts, report) = convert(&json!({"id": 1, "messages": [customer(0, &text), html]}));
     let texts = texts(&parts[0]);
     assert_eq!((texts[..2].concat(), texts[1]), (text, " 4111 1111 1111 1111 end"));
@@ -207,10 +212,11 @@ fn long_texts_are_split_between_numbers_and_a_cut_is_reported() {
 #[test]
 fn an_image_that_is_not_among_the_files_appears_as_deleted() {
     let html = "<img src='listed?a&amp;b'><img src='other'><img src='e' alt='👍'><img src='pixel' width='1'>";
-    let listed = json!({"at": START, "from": "customer", "html": html, "files": [{"name": "a.png", "url": "listed?a&b"}]});
-    let alone = json!({"at": START, "from": "customer", "html": "<img src='data:image/png;base64,AA=='>"});
+    let listed = json!({"at": START_SECS, "from": "customer", "html": html, "files": [{"name": "a.png", "url": "listed?a&b"}]});
+    let alone =
+        json!({"at": START_SECS, "from": "customer", "html": "<img src='data:image/png;base64,AA=='>"});
     let (parts, report) = convert(&json!({"id": 1, "messages": [listed, alone]}));
-    let names = parts[0].events.iter().filter_map(|event| match &event.what {
+    let names = parts[0].events.iter().filter_map(|event| match &event.kind {
         EventKind::Notice(Notice::File { name, .. }) => Some(name.as_str()),
         _ => None,
     });

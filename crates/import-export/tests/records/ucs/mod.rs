@@ -44,7 +44,7 @@ fn replay(conversation: &ImportedRecord) -> Session {
 }
 
 fn init(conversation: &ImportedRecord) -> &SessionInit {
-    let EventKind::Created(init) = &conversation.events[0].what else {
+    let EventKind::Created(init) = &conversation.events[0].kind else {
         panic!("it begins with its creation")
     };
     init
@@ -53,7 +53,7 @@ fn init(conversation: &ImportedRecord) -> &SessionInit {
 /// The second, party, audience and text of each message.
 fn messages(conversation: &ImportedRecord) -> Vec<(u64, Actor, Audience, &str)> {
     let started = conversation.events[0].at;
-    let messages = conversation.events.iter().filter_map(|event| match &event.what {
+    let messages = conversation.events.iter().filter_map(|event| match &event.kind {
         EventKind::Message { text, .. } => {
             Some((event.at.since(started) / 1_000, event.by.clone(), event.audience, text.as_str()))
         }
@@ -102,7 +102,7 @@ fn the_id_never_changes() {
 #[test]
 fn parties_visibility_and_notices_are_mapped() {
     let (conversation, summary) = convert(MODERN);
-    let kinds = || conversation.events.iter().map(|event| &event.what);
+    let kinds = || conversation.events.iter().map(|event| &event.kind);
     let roles = kinds().filter_map(|what| match what {
         EventKind::Joined(party) => {
             Some((party.role, party.agent.clone().map(|agent| agent.0), party.audience))
@@ -125,14 +125,14 @@ fn parties_visibility_and_notices_are_mapped() {
             (24, party(4), Audience::Supervisors, "For the review."),
         ]
     );
-    assert!(matches!(conversation.events[3].what, EventKind::Message { .. }), "ordered by eventId");
+    assert!(matches!(conversation.events[3].kind, EventKind::Message { .. }), "ordered by eventId");
     assert!(conversation.events.is_sorted_by_key(|event| event.at));
     let notices: Vec<_> =
         kinds().filter_map(|what| if let EventKind::Notice(it) = what { Some(it) } else { None }).collect();
     assert!(matches!(notices[0], Notice::File { name, bytes: 2048, .. } if name == "bill.pdf"));
     let custom = Notice::Custom { name: "IDLE_CONTROL_SET".to_owned(), data: "off".to_owned() };
     assert_eq!(notices[1..], [&Notice::Url("https://example.com/credit".to_owned()), &custom]);
-    assert!(kinds().any(|what| *what == EventKind::Closed { why: CloseReason::Idle, verdict: None }));
+    assert!(kinds().any(|what| *what == EventKind::Closed { reason: CloseReason::Idle, verdict: None }));
     assert_eq!(kinds().filter(|what| matches!(what, EventKind::Left { .. })).count(), 4);
     assert_eq!(
         summary.dropped,
@@ -165,7 +165,7 @@ fn oversized_content_is_split_or_reported() {
     assert_eq!(replay(&conversation).data().len(), limits::USERDATA_KEYS_MAX);
     assert_eq!(
         summary.dropped,
-        [(Dropped::ExcessData, 51), (Dropped::ExcessText, 1), (Dropped::Sender, 1)].into()
+        [(Dropped::ExcessData, 51), (Dropped::ExcessText, 1), (Dropped::UnjoinedSender, 1)].into()
     );
 }
 
@@ -225,7 +225,7 @@ proptest! {
             format!("<{name} userId='{user}' timeShift='{shift}' eventId='{id}'>{body}</{name}>")
         }).collect();
         let (conversation, _) = convert(transcript(&xml));
-        let count = |is_it: fn(&EventKind) -> bool| conversation.events.iter().filter(|event| is_it(&event.what)).count();
+        let count = |is_it: fn(&EventKind) -> bool| conversation.events.iter().filter(|event| is_it(&event.kind)).count();
         let (joined, left) = (count(|it| matches!(it, EventKind::Joined(_))), count(|it| matches!(it, EventKind::Left { .. })));
         let assigned = count(|it| matches!(it, EventKind::Assigned { .. }));
         let concluded = count(|it| matches!(it, EventKind::Concluded { .. }));

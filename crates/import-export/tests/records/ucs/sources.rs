@@ -13,8 +13,10 @@ use super::{COMPACT, MODERN, convert, init, pairs, settings};
 fn convert_and_read(source: &Path) -> (Vec<ImportedRecord>, Summary, Vec<String>) {
     let out = tempfile::tempdir().expect("a directory");
     let mut errors = Vec::new();
-    let report = |place: &str, error: Option<&ucs::TranscriptError>| {
-        errors.extend(error.map(|error| format!("{}: {error}", place.rsplit('/').next().unwrap_or(place))));
+    let report = |location: &str, error: Option<&ucs::TranscriptError>| {
+        errors.extend(
+            error.map(|error| format!("{}: {error}", location.rsplit('/').next().unwrap_or(location))),
+        );
     };
     let summary = ucs::convert(source, out.path(), &settings(), report).expect("the source is readable");
     let mut conversations = read_conversations(out.path()).expect("the archive is valid");

@@ -32,7 +32,7 @@ impl Dialog<'_> {
         } else if !has_answered {
             self.answer_email(email).await
         } else if is_goodbye_to(text, [self.turn.bot.nick.as_str()]) && is_thanks(text) {
-            Ok(Reply(Vec::new(), Some(SOLVED_RESULT)).recording(self.lookup_with_verdict(Outcome::Helpful)))
+            Ok(Reply(Vec::new(), Some(SOLVED_RESULT)).with_lookup(self.lookup_with_verdict(Outcome::Helpful)))
         } else {
             Ok(SILENT_HANDOVER)
         }
@@ -49,7 +49,7 @@ impl Dialog<'_> {
             None if found.reaches_threshold() => (Outcome::HandedOver, SILENT_HANDOVER),
             None => (Outcome::NotFound, SILENT_HANDOVER),
         };
-        Ok(reply.recording(Some(self.lookup(outcome, email, &found))))
+        Ok(reply.with_lookup(Some(self.new_lookup(outcome, email, &found))))
     }
 
     /// A generated answer that passes its checks. Without a model, the only article that reaches the threshold.

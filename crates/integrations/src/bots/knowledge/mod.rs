@@ -25,12 +25,12 @@ use crate::model::{Feature, chat};
 use crate::{Failure, RequestContext};
 
 // The ids of choices. That of an article is its handle and the position of a passage, joined by a dot.
-const PERSON: &str = "person";
+const PERSON_CHOICE: &str = "person";
 /// The same choice below the request for more detail.
 const PERSON_AFTER_MISS_CHOICE: &str = "person-after-miss";
-const NONE: &str = "none";
-const YES: &str = "yes";
-const NO: &str = "no";
+const NONE_CHOICE: &str = "none";
+const YES_CHOICE: &str = "yes";
+const NO_CHOICE: &str = "no";
 
 /// Typed answers that confirm, besides the title of the choice.
 const YES_PHRASES: [&str; 5] = ["yes", "yep", "yeah", "yes it did", "yes it does"];
@@ -58,7 +58,8 @@ pub(super) async fn take_turn(
     let RequestContext { shared, request, .. } = *context;
     // The rest of the time is for storing the fallback.
     let deadline = shared.monotonic_now() + request.timeout * 3 / 4;
-    let library = shared.timeout(request.timeout, library(context)).await.ok_or(Failure::NoResponse)??;
+    let library =
+        shared.timeout(request.timeout, wait_for_library(context)).await.ok_or(Failure::NoResponse)??;
     let language = turn.language.clone();
     let unit = library.center.services.get(&request.service).map(|service| service.unit.clone());
     let last = turn.transcript.iter().rfind(|entry| entry.party == Some(turn.party));
@@ -83,7 +84,7 @@ pub(super) async fn take_turn(
 }
 
 /// A recovered conversation may need a turn while the node is still being assembled.
-pub(super) async fn library(context: &RequestContext<'_>) -> Result<Library, Failure> {
+pub(super) async fn wait_for_library(context: &RequestContext<'_>) -> Result<Library, Failure> {
     let mut slot = context.shared.knowledge.subscribe();
     loop {
         let started = slot.borrow_and_update().upgrade();
@@ -163,7 +164,7 @@ fn question_with_choices(text: &str, choices: &[(&str, &str)]) -> BotAct {
 struct Reply(Vec<BotAct>, Option<&'static str>);
 
 impl Reply {
-    fn recording(mut self, lookup: Option<KnowledgeLookup>) -> Self {
+    fn with_lookup(mut self, lookup: Option<KnowledgeLookup>) -> Self {
         let set = |lookup: KnowledgeLookup| {
             BotAct::SetUserdata(BTreeMap::from([(lookup::KEY.to_owned(), lookup.to_string())]))
         };
@@ -179,7 +180,7 @@ impl Dialog<'_> {
             None if self.turn.queued_turns == 0 => self.welcome(),
             Some(message) if message.role == Role::Customer => {
                 let message = self.opening_question(message).await?.unwrap_or(message);
-                match self.without_lookup(message) {
+                match self.reply_without_lookup(message) {
                     Some(reply) => reply,
                     None => self.look_up(message).await?,
                 }
@@ -221,22 +222,22 @@ impl Dialog<'_> {
             .any(|it| contains_phrase(text, it))
     }
 
-    fn has_offered(&self) -> bool {
-        self.has_asked(NO) || self.has_asked(NONE)
+    fn has_offered_answer(&self) -> bool {
+        self.has_choice(NO_CHOICE) || self.has_choice(NONE_CHOICE)
     }
 
     /// The choice that a typed yes or no stands for. Yes accepts the answer, or the first title.
     fn implied_choice(&self, text: &str) -> Option<&str> {
         let says = |phrases: &[&str]| !matches!(match_choice(text, phrases), Match::None);
-        let (first, _) = self.last_question.choices.first().filter(|_| self.has_offered())?;
+        let (first, _) = self.last_question.choices.first().filter(|_| self.has_offered_answer())?;
         if text.contains('👎') || says(&[self.texts.no, self.texts.none, "none", "nope", "not really"]) {
-            Some(NO)
+            Some(NO_CHOICE)
         } else {
             (says(&[self.texts.yes]) || says(&YES_PHRASES)).then_some(first.as_str())
         }
     }
 
-    fn without_lookup(&self, message: &TranscriptEntry) -> Option<Reply> {
+    fn reply_without_lookup(&self, message: &TranscriptEntry) -> Option<Reply> {
         let (Self { bot, turn, .. }, text) = (self, message.text.as_str());
         let answer = message.answer().cloned().or_else(|| self.last_question.parse_answer(text));
         let picked = answer.as_ref().and_then(|answer| answer.picked_ids.first()).map(String::as_str);
@@ -246,9 +247,11 @@ impl Dialog<'_> {
         // Any emoji counts as a courtesy, but most of them do not confirm an answer.
         let thanks = is_courtesy(text) && text.contains(|c: char| c.is_alphabetic() || c == '👍');
         Some(match picked.or_else(|| self.implied_choice(text)) {
-            Some(YES) => self.solved(),
-            Some(NO | NONE) => self.hand_over().recording(self.lookup_with_verdict(Outcome::Rejected)),
-            Some(PERSON | PERSON_AFTER_MISS_CHOICE) => self.hand_over(),
+            Some(YES_CHOICE) => self.solved(),
+            Some(NO_CHOICE | NONE_CHOICE) => {
+                self.hand_over().with_lookup(self.lookup_with_verdict(Outcome::Rejected))
+            }
+            Some(PERSON_CHOICE | PERSON_AFTER_MISS_CHOICE) => self.hand_over(),
             // Otherwise it answers a question of the flow, which precedes the bot.
             Some(id) if message.seq == turn.seq => {
                 self.reply_with_article(id).unwrap_or_else(|| self.reply_to_miss())
@@ -256,7 +259,7 @@ impl Dialog<'_> {
             Some(_) => self.welcome(),
             None if self.wants_agent(text) || is_exhausted => self.hand_over(),
             None if is_question(message) => return None,
-            None if self.has_asked(YES) && message.is_message() && thanks => self.solved(),
+            None if self.has_choice(YES_CHOICE) && message.is_message() && thanks => self.solved(),
             None if self.last_question.choices.is_empty() && turn.queued_turns == 0 => self.welcome(),
             None => self.reply_to_miss(),
         })
@@ -268,14 +271,14 @@ impl Dialog<'_> {
         search.embedding_timeout = search.embedding_timeout.min(context.request.timeout / 4);
         let model = self.answer_model();
         let transcript = &turn.transcript[..turn.transcript.partition_point(|it| it.seq <= question.seq)];
-        let denies =
-            self.has_offered() && search_key(&question.text).starts_with(&(search_key(texts.no) + " "));
+        let denies = self.has_offered_answer()
+            && search_key(&question.text).starts_with(&(search_key(texts.no) + " "));
         // Without a model, the previous message would only find the same titles again.
-        let needs_context = !denies && (model.is_some() || !self.has_offered());
+        let needs_context = !denies && (model.is_some() || !self.has_offered_answer());
         let previous = last_questions(transcript)[1].filter(|_| needs_context).map(|it| it.text.as_str());
         let found = library.look_up(&search, &question.text, previous).await.map_err(unavailable)?;
         if denies && !found.reaches_threshold() {
-            return Ok(self.hand_over().recording(self.lookup_with_verdict(Outcome::Rejected)));
+            return Ok(self.hand_over().with_lookup(self.lookup_with_verdict(Outcome::Rejected)));
         }
         let (outcome, reply) = match library.outbound.model_client(&library.center, model, Feature::Answer) {
             _ if !found.reaches_threshold() && (found.offered().is_empty() || turn.queued_turns > 0) => {
@@ -290,7 +293,7 @@ impl Dialog<'_> {
                     }
                     Ok(Generated::Declined) => (Outcome::HandedOver, self.hand_over()),
                     // Nothing can be solved before an answer, and closing the chat would strand the customer.
-                    Ok(Generated::Solved) if self.has_asked(YES) => return Ok(self.solved()),
+                    Ok(Generated::Solved) if self.has_choice(YES_CHOICE) => return Ok(self.solved()),
                     Ok(Generated::Solved | Generated::Rejected(_)) | Err(_) => {
                         (Outcome::Fallback, self.offer_titles(&found))
                     }
@@ -298,7 +301,7 @@ impl Dialog<'_> {
             }
             None | Some(_) => (Outcome::TitlesOffered, self.offer_titles(&found)),
         };
-        Ok(reply.recording(Some(self.lookup(outcome, question, &found))))
+        Ok(reply.with_lookup(Some(self.new_lookup(outcome, question, &found))))
     }
 
     fn answer_model(&self) -> Option<&String> {
@@ -306,7 +309,12 @@ impl Dialog<'_> {
         self.bot.answer_model.as_ref().or(service.and_then(|service| service.answer_model.as_ref()))
     }
 
-    fn lookup(&self, outcome: Outcome, question: &TranscriptEntry, found: &SearchResult) -> KnowledgeLookup {
+    fn new_lookup(
+        &self,
+        outcome: Outcome,
+        question: &TranscriptEntry,
+        found: &SearchResult,
+    ) -> KnowledgeLookup {
         let articles = found.hits.iter().map(|hit| (hit.article().id.clone(), hit.percent())).collect();
         KnowledgeLookup {
             outcome,
@@ -316,7 +324,7 @@ impl Dialog<'_> {
         }
     }
 
-    fn has_asked(&self, id: &str) -> bool {
+    fn has_choice(&self, id: &str) -> bool {
         self.last_question.choices.iter().any(|(choice, _)| choice == id)
     }
 
@@ -337,14 +345,14 @@ impl Dialog<'_> {
         {
             text = question.trim_start();
         }
-        Reply(vec![question_with_choices(text, &[(PERSON, self.texts.person)])], None)
+        Reply(vec![question_with_choices(text, &[(PERSON_CHOICE, self.texts.person)])], None)
     }
 
     /// Asks once for more detail, unless the customer's next message is already waiting or there are no articles.
     fn reply_to_miss(&self) -> Reply {
         if self.turn.queued_turns > 0 {
             Reply(Vec::new(), None)
-        } else if self.has_asked(PERSON_AFTER_MISS_CHOICE)
+        } else if self.has_choice(PERSON_AFTER_MISS_CHOICE)
             || !self.library.catalog.articles().any(|it| self.scope.admits(it))
         {
             self.hand_over()
@@ -366,7 +374,7 @@ impl Dialog<'_> {
         let ids: Vec<_> =
             hits.iter().map(|hit| format!("{}.{}", hit.article().short_name(), hit.best_passage())).collect();
         let titles = ids.iter().zip(hits).map(|(id, hit)| (id.as_str(), hit.article().title.as_str()));
-        let choices: Vec<_> = titles.chain([(NONE, last)]).collect();
+        let choices: Vec<_> = titles.chain([(NONE_CHOICE, last)]).collect();
         Reply(vec![question_with_choices(self.texts.choose, &choices)], None)
     }
 
@@ -382,7 +390,10 @@ impl Dialog<'_> {
         Reply(
             vec![
                 BotAct::SendText(text),
-                question_with_choices(self.texts.helped, &[(YES, self.texts.yes), (NO, self.texts.no)]),
+                question_with_choices(
+                    self.texts.helped,
+                    &[(YES_CHOICE, self.texts.yes), (NO_CHOICE, self.texts.no)],
+                ),
             ],
             None,
         )
@@ -394,6 +405,6 @@ impl Dialog<'_> {
 
     fn solved(&self) -> Reply {
         Reply(vec![BotAct::SendText(self.texts.solved.to_owned())], Some("solved"))
-            .recording(self.lookup_with_verdict(Outcome::Helpful))
+            .with_lookup(self.lookup_with_verdict(Outcome::Helpful))
     }
 }

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use futures_util::future::join;
-use holdfast_channel_adapters::{CheckReport, ErrorClass, Finding, Reason};
+use holdfast_channel_adapters::{CheckReport, ErrorClass, FailureReason, Finding};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_mail::{AuthenticationResults, Dmarc, Email, Headers, TrustedServer};
 
@@ -23,7 +23,10 @@ const SAMPLE_BYTES: usize = 32 << 10;
 pub(super) const TEST_SUBJECT: &str = "Holdfast connection test";
 
 impl Channels {
-    pub(in crate::channels) async fn check_mailbox(&self, mailbox: &Mailbox) -> Result<CheckReport, Reason> {
+    pub(in crate::channels) async fn check_mailbox(
+        &self,
+        mailbox: &Mailbox,
+    ) -> Result<CheckReport, FailureReason> {
         let shared = self.shared()?;
         // Unboxed, these futures are copied into each caller's frame, which overflows a debug build's stack.
         let imap = self.timeout(SERVER_TIMEOUT, Box::pin(self.check_imap(mailbox)));
@@ -34,7 +37,7 @@ impl Channels {
         Ok(CheckReport { findings, templates: Vec::new() })
     }
 
-    async fn check_smtp(&self, shared: &Shared, mailbox: &Mailbox) -> Result<Finding, Reason> {
+    async fn check_smtp(&self, shared: &Shared, mailbox: &Mailbox) -> Result<Finding, FailureReason> {
         let signed_in = Finding::passed("The SMTP server accepted the connection and any configured login.");
         if !channel::needs_test_email(mailbox) {
             return channel::check(shared, mailbox).await.map(|()| signed_in);
@@ -62,7 +65,7 @@ impl Channels {
         }
     }
 
-    async fn check_imap(&self, mailbox: &Mailbox) -> Result<Vec<Finding>, Reason> {
+    async fn check_imap(&self, mailbox: &Mailbox) -> Result<Vec<Finding>, FailureReason> {
         let mut imap = Connection::open(self.shared()?, mailbox).await?;
         imap.create_folders(mailbox).await?;
         let moving = check_moving(&mut imap, mailbox, self.runtime.random()).await?;
@@ -85,7 +88,11 @@ impl Channels {
 }
 
 /// Moves an email of its own through the three folders, and deletes it.
-async fn check_moving(imap: &mut Connection, mailbox: &Mailbox, random: u128) -> Result<Finding, Reason> {
+async fn check_moving(
+    imap: &mut Connection,
+    mailbox: &Mailbox,
+    random: u128,
+) -> Result<Finding, FailureReason> {
     let id = format!("{random:032x}@holdfast.invalid");
     let email = format!(
         "From: {}\r\nMessage-ID: <{id}>\r\nSubject: {TEST_SUBJECT}\r\n\r\nTest\r\n",

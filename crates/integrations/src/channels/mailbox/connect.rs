@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use async_imap::error::Error;
 use async_imap::{Authenticator, Client, Session};
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use holdfast_config::center::messaging::Mailbox;
 use reqwest::Url;
 use rustls::pki_types::ServerName;
@@ -35,21 +35,21 @@ impl Authenticator for Sasl {
     }
 }
 
-pub(super) async fn sign_in(shared: &Shared, mailbox: &Mailbox) -> Result<Session<Stream>, Reason> {
+pub(super) async fn sign_in(shared: &Shared, mailbox: &Mailbox) -> Result<Session<Stream>, FailureReason> {
     let login = channel::imap_login(mailbox).map_err(channel::classify_failure)?;
     let mut client = connect(&mailbox.imap).await?;
     let result = match login {
-        Auth::None => return Err(rejected()),
+        Auth::None => return Err(login_rejected()),
         Auth::Password { user, password } if password.is_ascii() => client.login(user, password).await,
         Auth::Password { user, password } => {
             client.authenticate("PLAIN", Sasl(format!("\0{user}\0{password}"))).await
         }
         Auth::Bearer { user, grant } => loop {
-            let token = shared.smtp_token.get(shared, &grant).await.map_err(channel::classify_failure)?;
+            let token = shared.smtp_tokens.get(shared, &grant).await.map_err(channel::classify_failure)?;
             let response = Sasl(format!("user={user}\x01auth=Bearer {}\x01\x01", token.value));
             let result = client.authenticate("XOAUTH2", response).await;
             if result.is_err() {
-                shared.smtp_token.clear(&grant);
+                shared.smtp_tokens.clear(&grant);
             }
             match result {
                 // It may have been revoked, and a new one may work.
@@ -59,11 +59,11 @@ pub(super) async fn sign_in(shared: &Shared, mailbox: &Mailbox) -> Result<Sessio
         },
     };
     result.map_err(|(error, _)| {
-        if matches!(error, Error::No(_) | Error::Bad(_)) { rejected() } else { connection_lost(error) }
+        if matches!(error, Error::No(_) | Error::Bad(_)) { login_rejected() } else { connection_lost(error) }
     })
 }
 
-async fn connect(url: &str) -> Result<Client<Stream>, Reason> {
+async fn connect(url: &str) -> Result<Client<Stream>, FailureReason> {
     let url = Url::parse(url).map_err(|_| unavailable("the URL is invalid"))?;
     let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
     let is_implicit = url.scheme() == "imaps";
@@ -90,18 +90,18 @@ async fn encrypt(host: &str, stream: Stream) -> io::Result<Stream> {
     Ok(Box::new(encrypted))
 }
 
-pub(super) fn unavailable(cause: impl std::fmt::Display) -> Reason {
-    Reason::new(ErrorClass::Transient, format!("The IMAP server is unavailable: {cause}."))
+pub(super) fn unavailable(cause: impl std::fmt::Display) -> FailureReason {
+    FailureReason::new(ErrorClass::Transient, format!("The IMAP server is unavailable: {cause}."))
         .with_fix("Check `imap`, the firewall and the server's certificate.")
 }
 
 /// The library's errors quote what the server sent, which may be an email.
-pub(super) fn connection_lost<E>(_: E) -> Reason {
+pub(super) fn connection_lost<E>(_: E) -> FailureReason {
     unavailable("the connection ended, or a response was invalid")
 }
 
-pub(super) fn rejected() -> Reason {
-    Reason::new(ErrorClass::AuthExpired, "The IMAP server rejected the login.").with_fix(
+pub(super) fn login_rejected() -> FailureReason {
+    FailureReason::new(ErrorClass::AuthExpired, "The IMAP server rejected the login.").with_fix(
         "Check the user name and the credentials, and that the account may use IMAP for this mailbox.",
     )
 }

@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
-use holdfast_channel_adapters::Reason;
+use holdfast_channel_adapters::FailureReason;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::MediaRef;
@@ -11,7 +11,7 @@ use holdfast_mail::{Attachment, Body, DecodedFiles, EMAIL_BYTES_MAX, FileLocatio
 use holdfast_shard_api::outbound::Download;
 
 use super::imap::Connection;
-use super::receive::{Arrival, without_missing};
+use super::receive::{Arrival, present_entries};
 use crate::channels::{Channels, ImportError, IncomingFile};
 
 /// Emails with the same `Message-ID` or size that are searched in one folder.
@@ -36,14 +36,19 @@ impl DownloadState {
 
 /// A file's stored location: `UIDVALIDITY UID SIZE <MESSAGE-ID> PART`.
 struct Locator {
-    validity: u32,
+    uid_validity: u32,
     uid: u32,
     /// The search that finds the email without its UID.
     search_criteria: String,
     part: FileLocation,
 }
 
-pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file: &Attachment) -> MediaRef {
+pub(super) fn to_media_ref(
+    arrival: &Arrival<'_>,
+    headers: &Headers,
+    body: &Body,
+    file: &Attachment,
+) -> MediaRef {
     let is_card = file.declared_mime.ends_with("vcard")
         || file.name.as_deref().is_some_and(|name| name.to_ascii_lowercase().ends_with(".vcf"));
     let is_signature = file.is_technical()
@@ -51,8 +56,8 @@ pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file:
     let listed = arrival.listed;
     let id = headers.message_id.as_deref().unwrap_or_default();
     MediaRef {
-        location: format!("{} {} {} <{id}> {}", arrival.validity, listed.uid, listed.size, file.location),
-        details: without_missing([
+        location: format!("{} {} {} <{id}> {}", arrival.uid_validity, listed.uid, listed.size, file.location),
+        details: present_entries([
             (email::CHANNEL_DETAIL, Some(arrival.channel.to_owned())),
             (email::SHA256_DETAIL, Some(file.sha256.clone())),
             (email::PICTURE_HASH_DETAIL, file.is_inline.then(|| file.location.content_hash.clone())),
@@ -79,7 +84,7 @@ impl Locator {
             format!("HEADER Message-ID \"{id}\"")
         };
         Some(Self {
-            validity: validity.parse().ok()?,
+            uid_validity: validity.parse().ok()?,
             uid: uid.parse().ok()?,
             search_criteria: criteria,
             part: FileLocation::parse(part)?,
@@ -104,7 +109,7 @@ impl Channels {
                 .await
                 .map_err(|error| ImportError::Temporary(error.to_string()))?,
         };
-        let file = incoming(download.media.name.clone(), &Bytes::from(content.ok_or_else(missing)?));
+        let file = incoming_file(download.media.name.clone(), &Bytes::from(content.ok_or_else(missing)?));
         self.file_host.import(download, file).await
     }
 
@@ -113,7 +118,7 @@ impl Channels {
         mailbox: &Mailbox,
         downloads: &mut DownloadState,
         locator: &Locator,
-    ) -> Result<Option<Vec<u8>>, Reason> {
+    ) -> Result<Option<Vec<u8>>, FailureReason> {
         let mut imap = match downloads.connection.take() {
             Some(imap) => imap,
             None => Connection::open(self.shared()?, mailbox).await?,
@@ -133,9 +138,9 @@ impl Channels {
         imap: &mut Connection,
         mailbox: &Mailbox,
         locator: &Locator,
-    ) -> Result<DecodedFiles, Reason> {
+    ) -> Result<DecodedFiles, FailureReason> {
         let has_file = |files: &DecodedFiles| files.get(&locator.part).is_some();
-        if imap.select(&mailbox.folder).await? == locator.validity {
+        if imap.select(&mailbox.folder).await? == locator.uid_validity {
             let encoded = imap.fetch(locator.uid, locator.part.range.clone()).await?.unwrap_or_default();
             let part = locator.part.clone();
             if let Some(files) = self.spawn_blocking(move || part.decode_all(&encoded)).await.filter(has_file)
@@ -160,7 +165,7 @@ impl Channels {
     }
 }
 
-fn incoming(name: Option<String>, content: &Bytes) -> IncomingFile {
+fn incoming_file(name: Option<String>, content: &Bytes) -> IncomingFile {
     let chunks: Vec<std::io::Result<Bytes>> =
         content.chunks(CHUNK_BYTES).map(|chunk| Ok(content.slice_ref(chunk))).collect();
     IncomingFile {

@@ -2,7 +2,7 @@
 //! emails to read, because anyone can copy them.
 
 use holdfast_base::types::SessionId;
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use holdfast_config::center::messaging::{Channel, Mailbox};
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email as keys;
@@ -10,12 +10,12 @@ use holdfast_mail::{EMAIL_BYTES_MAX, Email, HEADER_BYTES_MAX, Kind, find_tokens}
 use holdfast_privacy::EmailSelector;
 
 use super::imap::{COMMAND_UIDS_MAX, Connection, ListedEmail, is_rejection};
-use super::reader::{day, since_criterion};
+use super::reader::{imap_date, since_criterion};
 use super::receive::Arrival;
 use super::review::store_failure;
 use crate::channels::Channels;
 
-const FIELDS: &str =
+const HEADER_FIELDS: &str =
     "FROM REPLY-TO MESSAGE-ID IN-REPLY-TO REFERENCES RETURN-PATH CONTENT-TYPE X-FAILED-RECIPIENTS";
 
 impl Channels {
@@ -25,8 +25,8 @@ impl Channels {
         let mut outcome = Ok(());
         for channel in &originals.mailboxes {
             let result = match center.channels.get(channel).and_then(Channel::mailbox) {
-                Some(mailbox) => Sweep { channels: self, channel, mailbox, originals }.run().await,
-                None => Err(Reason::new(ErrorClass::Transient, "This node cannot read its secrets.")),
+                Some(mailbox) => Sweep { channels: self, channel, mailbox, selector: originals }.run().await,
+                None => Err(FailureReason::new(ErrorClass::Transient, "This node cannot read its secrets.")),
             };
             let failure = |error| format!("deleting emails from the mailbox of `{channel}` failed: {error}");
             outcome = outcome.and(result.map_err(failure));
@@ -35,7 +35,7 @@ impl Channels {
     }
 }
 
-fn account(mailbox: &Mailbox) -> (&str, &str) {
+fn account_key(mailbox: &Mailbox) -> (&str, &str) {
     (&mailbox.imap, mailbox.imap_user())
 }
 
@@ -43,17 +43,17 @@ struct Sweep<'a> {
     channels: &'a Channels,
     channel: &'a str,
     mailbox: &'a Mailbox,
-    originals: &'a EmailSelector,
+    selector: &'a EmailSelector,
 }
 
 impl Sweep<'_> {
-    async fn run(&self) -> Result<(), Reason> {
+    async fn run(&self) -> Result<(), FailureReason> {
         let mut imap = Connection::open(self.channels.shared()?, self.mailbox).await?;
         imap.create_folders(self.mailbox).await?;
         let (junk, folders) = (imap.junk_folder().await?, imap.folders().await?);
         let trash = folders.last().filter(|(is_trash, _)| *is_trash).map(|(_, name)| name.as_str());
         let Mailbox { processed_folder, review_folder, .. } = self.mailbox;
-        let period = &self.originals.arrival_period;
+        let period = &self.selector.arrival_period;
         for (is_trash, folder) in &folders {
             // These hold what was kept out of conversations. An email in the inbox may still start one.
             let has_strays = *is_trash
@@ -65,10 +65,10 @@ impl Sweep<'_> {
                 }
                 result => result?,
             };
-            let criteria = if has_strays && self.originals.unlinked_emails_until.is_some() {
+            let criteria = if has_strays && self.selector.unlinked_emails_until.is_some() {
                 "ALL".to_owned()
             } else {
-                format!("{} BEFORE {}", since_criterion(period.start), day(period.end))
+                format!("{} BEFORE {}", since_criterion(period.start), imap_date(period.end))
             };
             for batch in imap.search_with_deleted(&criteria).await?.chunks(COMMAND_UIDS_MAX) {
                 let erased = self.select_erased(&mut imap, batch, folder, has_strays).await?;
@@ -86,9 +86,9 @@ impl Sweep<'_> {
         uids: &[u32],
         folder: &str,
         has_strays: bool,
-    ) -> Result<Vec<u32>, Reason> {
+    ) -> Result<Vec<u32>, FailureReason> {
         let mut erased = Vec::new();
-        for (listed, head) in imap.fetch_headers(uids, FIELDS).await? {
+        for (listed, head) in imap.fetch_headers(uids, HEADER_FIELDS).await? {
             if !self
                 .parse_with_tokens(head, usize::MAX)
                 .await
@@ -97,8 +97,9 @@ impl Sweep<'_> {
                 continue;
             }
             // The reader derived the email's id from the same bytes.
-            let wanted = if listed.size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { EMAIL_BYTES_MAX + 1 };
-            let Some(raw) = imap.fetch(listed.uid, 0..wanted).await? else { continue };
+            let fetch_bytes =
+                if listed.size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { EMAIL_BYTES_MAX + 1 };
+            let Some(raw) = imap.fetch(listed.uid, 0..fetch_bytes).await? else { continue };
             // Only a body that the reader has parsed is known to be harmless.
             let size = if folder == self.mailbox.processed_folder { listed.size } else { usize::MAX };
             if self.is_erased(listed, &raw, size, has_strays).await? {
@@ -127,14 +128,14 @@ impl Sweep<'_> {
         let arrived = listed.arrived.0.to_string();
         let mut clues = senders.chain(&headers.message_id).chain(&headers.references).chain([&arrived]);
         let is_report = headers.is_server_report || *kind != Kind::Message;
-        is_report && self.originals.arrival_period.contains(&listed.arrived)
-            || clues.any(|clue| self.originals.has_identifier(clue))
-            || self.names_erased(tokens)
+        is_report && self.selector.arrival_period.contains(&listed.arrived)
+            || clues.any(|clue| self.selector.has_identifier(clue))
+            || self.has_erased_token(tokens)
     }
 
-    fn names_erased(&self, tokens: &[String]) -> bool {
+    fn has_erased_token(&self, tokens: &[String]) -> bool {
         let token = self.channels.reply_key(self.channel).latest_authentic(tokens, None);
-        token.is_some_and(|token| self.originals.sessions.contains(&SessionId(token.session)))
+        token.is_some_and(|token| self.selector.sessions.contains(&SessionId(token.session)))
     }
 
     /// An erased conversation had the email. Or none has it, and it is about an erased one, like a bounce or a sent
@@ -146,18 +147,19 @@ impl Sweep<'_> {
         raw: &[u8],
         size: usize,
         by_sender: bool,
-    ) -> Result<bool, Reason> {
-        let Self { channels, channel: own, originals, .. } = *self;
+    ) -> Result<bool, FailureReason> {
+        let Self { channels, channel: own, selector: originals, .. } = *self;
         let (center, secret) = (channels.router.center(), channels.router.secret());
         let others = center.channels.iter().filter_map(|(name, it)| Some((name.as_str(), it.mailbox()?)));
-        let others =
-            Vec::from_iter(others.filter(|(name, it)| *name != own && account(it) == account(self.mailbox)));
+        let others = Vec::from_iter(
+            others.filter(|(name, it)| *name != own && account_key(it) == account_key(self.mailbox)),
+        );
         for (channel, mailbox) in [(own, self.mailbox)].into_iter().chain(others) {
             let Some((mut email, tokens)) = self.parse_with_tokens(raw.to_vec(), size).await else {
                 return Ok(false);
             };
-            let is_about_erased = self.names_erased(&[&tokens[..], &email.token_candidates].concat());
-            let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
+            let is_about_erased = self.has_erased_token(&[&tokens[..], &email.token_candidates].concat());
+            let arrival = Arrival { center: &center, channel, mailbox, secret, uid_validity: 0, listed };
             let Some(event) = arrival.intake(&mut email).event else {
                 if channel == own && !is_about_erased {
                     return Ok(false);

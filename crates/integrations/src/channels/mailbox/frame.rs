@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
-use holdfast_channel_adapters::{ContentKind, Fallback, Outgoing, PartBody, render};
+use holdfast_channel_adapters::{ContentKind, Fallback, OutgoingMessage, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
 use holdfast_domain::contact::ChannelAddress;
@@ -20,7 +20,7 @@ use holdfast_shard_api::{RequestError, Summary};
 use super::capabilities;
 use super::quoted::EARLIER_EVENTS_MAX;
 use crate::channels::outgoing::split_quote;
-use crate::channels::{Channels, system};
+use crate::channels::{Channels, system_principal};
 use crate::email::channel;
 use crate::email::template::{self, Body, QuotedMessage};
 
@@ -32,22 +32,24 @@ pub(super) fn empty_body(center: &Center, mailbox: &Mailbox, conversation: &Sess
 
 const QUOTED_MERGES_MAX: usize = 16;
 
-fn are_all_in(copied: &[String], cc: &str) -> bool {
-    copied.iter().all(|address| split_addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
+fn are_all_in(copy_recipients: &[String], cc: &str) -> bool {
+    copy_recipients.iter().all(|address| split_addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
 }
 
-/// The latest merge into a conversation whose Cc then lacked one of `copied`. They must not read what precedes
+/// The latest merge into a conversation whose Cc then lacked one of `copy_recipients`. They must not read what precedes
 /// it, because they may have been copied only on the source.
-fn last_merge_without(copied: &[String], events: &[Arc<Event>]) -> Option<Seq> {
+fn last_merge_without(copy_recipients: &[String], events: &[Arc<Event>]) -> Option<Seq> {
     let (mut cc, mut merge) = ("", None);
     for event in events {
-        match &event.what {
+        match &event.kind {
             EventKind::Created(init) => cc = init.data.get(REPLY_CC_KEY).map_or("", String::as_str),
             EventKind::UserdataChanged { removed, .. } if removed.iter().any(|key| key == REPLY_CC_KEY) => {
                 cc = ""
             }
             EventKind::UserdataChanged { set, .. } => cc = set.get(REPLY_CC_KEY).map_or(cc, String::as_str),
-            EventKind::Linked(link) if link.kind == LinkKind::MergedFrom && !are_all_in(copied, cc) => {
+            EventKind::Linked(link)
+                if link.kind == LinkKind::MergedFrom && !are_all_in(copy_recipients, cc) =>
+            {
                 merge = Some(event.seq);
             }
             _ => {}
@@ -57,21 +59,21 @@ fn last_merge_without(copied: &[String], events: &[Arc<Event>]) -> Option<Seq> {
 }
 
 /// Whether the merge is complete, the target's recipient wrote the source too, and the others are in its Cc.
-fn may_quote(target: &Summary, source: &Summary, copied: &[String]) -> bool {
+fn may_quote(target: &Summary, source: &Summary, copy_recipients: &[String]) -> bool {
     let cc = source.data.get(REPLY_CC_KEY).map_or("", String::as_str);
     let channels = target.staffing.channel.as_deref().zip(source.staffing.channel.as_deref());
     source.head.merged_into() == Some(target.head.id)
-        && are_all_in(copied, cc)
+        && are_all_in(copy_recipients, cc)
         && channels.is_some_and(|(one, other)| {
             ChannelAddress::is_same_sender(&one.reply_address, &other.reply_address)
         })
 }
 
 /// Adds the HTML of a message. In `outgoing`, it names pasted pictures and reduces a rating to one sentence.
-pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &OutgoingMessage) {
+pub(super) fn add_html(body: &mut Body, outgoing: &mut OutgoingMessage, message: &OutgoingMessage) {
     let mut shown = outgoing.clone();
     let mut forwarded = "";
-    if let EventKind::Message { text, rich, .. } = &message.event.what {
+    if let EventKind::Message { text, rich, .. } = &message.event.kind {
         let (own, quoted) = split_quote(&message.session, text);
         (shown.text, forwarded) = (own.to_owned(), quoted);
         if let Some(sentence) = channel::rating_sentence(text, rich.as_deref()) {
@@ -101,13 +103,13 @@ impl Channels {
     pub(super) async fn add_footer_and_quote(
         &self,
         body: &mut Body,
-        copied: &[String],
+        copy_recipients: &[String],
         center: &Center,
         mailbox: &Mailbox,
         message: &OutgoingMessage,
     ) -> Option<()> {
         let conversation = &message.session;
-        let envelope = message.event.what.envelope();
+        let envelope = message.event.kind.envelope();
         let agent = message.author.as_ref().filter(|_| message.is_by_agent).map_or("", |it| it.nick.as_str());
         let signature = envelope.map(|it| it.signature.clone()).or_else(|| mailbox.signature_for(agent));
         let mut messages = conversation.joined_messages(center).unwrap_or_default();
@@ -124,7 +126,9 @@ impl Channels {
         body.push_reference(conversation);
         // A forger could use the quote of an automatic email to send spam.
         if envelope.map_or(message.is_by_agent, |it| it.quotes_history) {
-            body.push_quote(&self.quoted_history(conversation.id(), message.event.seq, copied).await.ok()?);
+            body.push_quote(
+                &self.quoted_history(conversation.id(), message.event.seq, copy_recipients).await.ok()?,
+            );
         }
         Some(())
     }
@@ -140,26 +144,29 @@ impl Channels {
 
     /// The public messages before an event as they are now, the newest first. A conversation that continues
     /// another, and in which the customer has not written, has that one's too, as it has those of merged ones.
-    /// `copied` are the readers in Cc and Bcc.
+    /// `copy_recipients` are the readers in Cc and Bcc.
     pub(crate) async fn quoted_history(
         &self,
         session: SessionId,
         before: Seq,
-        copied: &[String],
+        copy_recipients: &[String],
     ) -> Result<Vec<QuotedMessage>, RequestError> {
-        let (mut history, previous, mut merged) = self.public_messages(session, before, copied).await?;
+        let (mut history, previous, mut merged) =
+            self.public_messages(session, before, copy_recipients).await?;
         if let Some(previous) = previous.filter(|_| !history.iter().any(|it| it.by_customer))
             && let Some(summary) = self.summary_unless_erased(previous).await?
         {
-            history.extend(self.public_messages(previous, summary.seq.next(), copied).await?.0);
+            history.extend(self.public_messages(previous, summary.seq.next(), copy_recipients).await?.0);
         }
         for _ in 0..QUOTED_MERGES_MAX {
             let Some((target, source)) = merged.pop() else { break };
             let Some(target) = self.summary_unless_erased(target).await? else { continue };
             let source = self.summary_unless_erased(source).await?;
-            let Some(source) = source.filter(|source| may_quote(&target, source, copied)) else { continue };
+            let Some(source) = source.filter(|source| may_quote(&target, source, copy_recipients)) else {
+                continue;
+            };
             let (messages, _, further) =
-                self.public_messages(source.head.id, source.seq.next(), copied).await?;
+                self.public_messages(source.head.id, source.seq.next(), copy_recipients).await?;
             history.extend(messages);
             merged.extend(further);
         }
@@ -168,7 +175,7 @@ impl Channels {
     }
 
     async fn summary_unless_erased(&self, session: SessionId) -> Result<Option<Summary>, RequestError> {
-        match self.router.summary(system(), session).await {
+        match self.router.summary(system_principal(), session).await {
             Err(RequestError::Rejected(_)) => Ok(None),
             summary => summary.map(Some),
         }
@@ -179,27 +186,28 @@ impl Channels {
         &self,
         session: SessionId,
         before: Seq,
-        copied: &[String],
+        copy_recipients: &[String],
     ) -> Result<(Vec<QuotedMessage>, Option<SessionId>, Vec<(SessionId, SessionId)>), RequestError> {
         let (mut events, mut parties) = (Vec::new(), BTreeMap::new());
         let mut from = Some(Seq(before.0.saturating_sub(EARLIER_EVENTS_MAX)));
         while let Some(start) = from {
-            let page = self.router.page(system(), session, start, EVENTS_PER_PAGE).await?;
+            let page = self.router.page(system_principal(), session, start, EVENTS_PER_PAGE).await?;
             from = (page.has_more && page.next > start).then_some(page.next);
             parties.extend(page.parties.into_iter().map(|it| (it.party, (it.role, it.nick))));
             events.extend(page.events);
         }
-        let hidden = last_merge_without(copied, &events[..events.partition_point(|it| it.seq < before)]);
+        let hidden_until =
+            last_merge_without(copy_recipients, &events[..events.partition_point(|it| it.seq < before)]);
         let (mut amendments, mut unsent) = (Amendments::default(), BTreeSet::new());
         let (mut messages, mut previous, mut merged) = (Vec::new(), None, Vec::new());
         let (mut is_closed, mut in_forward) = (false, false);
         for event in &events {
             amendments.collect(event);
-            let is_quotable = event.seq < before && Some(event.seq) > hidden;
-            match &event.what {
+            let is_quotable = event.seq < before && Some(event.seq) > hidden_until;
+            match &event.kind {
                 EventKind::Created(init) => {
                     let reopened = init.reopened.as_ref().filter(|_| init.creator == Actor::System);
-                    previous = reopened.map(|it| it.predecessor).filter(|_| hidden.is_none());
+                    previous = reopened.map(|it| it.predecessor).filter(|_| hidden_until.is_none());
                     in_forward = init.channel.as_ref().is_some_and(|it| it.forwarded_from.is_some());
                 }
                 EventKind::Joined(party) => _ = parties.insert(party.id, (party.role, party.nick.clone())),
@@ -240,7 +248,7 @@ impl Channels {
                 let is_shown =
                     by_customer || !matches!(role, Role::Flow | Role::System) && !unsent.contains(&event.seq);
                 let current = amendments.apply(event).filter(|_| is_shown)?;
-                let text = current.what.unfolded_text()?.to_owned();
+                let text = current.kind.unfolded_text()?.to_owned();
                 Some(QuotedMessage { author, at: event.arrived_at(), text, by_customer, in_forward })
             });
         Ok((quoted.collect(), previous, merged))

@@ -46,8 +46,8 @@ use std::time::Duration;
 
 use futures_util::future::{join_all, pending};
 use holdfast_channel_adapters::{
-    Capabilities, ChannelAdapter, Context, ConversationInfo, ErrorClass, FileRule, InboundBatch,
-    InvalidSignature, Job, LengthUnit, ProviderProfile, RawRequest, Reason, Response, Setup, Step,
+    Capabilities, ChannelAdapter, Context, ConversationInfo, ErrorClass, FailureReason, FileRule,
+    InboundBatch, InvalidSignature, Job, LengthUnit, ProviderProfile, RawRequest, Response, Setup, Step,
 };
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
@@ -77,7 +77,7 @@ impl ChannelAdapter for MailboxAdapter {
         &self.0
     }
 
-    fn provider(&self) -> ProviderProfile {
+    fn provider_profile(&self) -> ProviderProfile {
         ProviderProfile::default()
     }
 
@@ -103,9 +103,9 @@ fn capabilities() -> Capabilities {
     Capabilities { file_rules: files, ..Capabilities::text_only(CHANNEL_TEXT_BYTES_MAX, LengthUnit::Bytes) }
 }
 
-struct Polling(Weak<Channels>);
+struct PollingJob(Weak<Channels>);
 
-impl MaintenanceJob for Polling {
+impl MaintenanceJob for PollingJob {
     /// It needs no fence, because two readers at once are harmless.
     fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let channels = self.0.upgrade();
@@ -126,15 +126,15 @@ impl MaintenanceJob for Polling {
 impl Channels {
     /// The job that reads all mailboxes.
     pub fn mailbox_job(&self) -> Arc<dyn MaintenanceJob> {
-        Arc::new(Polling(self.weak_self.clone()))
+        Arc::new(PollingJob(self.weak_self.clone()))
     }
 
     /// Never returns.
     async fn read_mailboxes(&self, mailboxes: &[(String, Mailbox)]) {
-        let turns = RwLock::new(());
+        let retry_lock = RwLock::new(());
         let mut readers = Vec::new();
         for (name, mailbox) in mailboxes {
-            readers.push(Reader::new(self, name, mailbox, &turns).run());
+            readers.push(Reader::new(self, name, mailbox, &retry_lock).run());
         }
         join_all(readers).await;
         pending::<()>().await;
@@ -150,8 +150,8 @@ impl Channels {
         }
     }
 
-    fn shared(&self) -> Result<Arc<Shared>, Reason> {
-        let stopping = || Reason::new(ErrorClass::Transient, "The node is stopping.");
+    fn shared(&self) -> Result<Arc<Shared>, FailureReason> {
+        let stopping = || FailureReason::new(ErrorClass::Transient, "The node is stopping.");
         self.outbound.get().and_then(Weak::upgrade).ok_or_else(stopping)
     }
 

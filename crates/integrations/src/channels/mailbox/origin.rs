@@ -8,7 +8,7 @@ use holdfast_mail::{
 };
 use holdfast_text::email::bare_address;
 
-use super::receive::{Arrival, is_same};
+use super::receive::{Arrival, is_same_address};
 use crate::email::punycode_address;
 
 /// The accounts of web servers, which often send from their host's domain.
@@ -44,7 +44,7 @@ impl Arrival<'_> {
         // Any sender can claim to be a group, and would thereby avoid the DMARC check of the author's domain.
         let may_use_token = dmarc != Dmarc::Fail
             && !self.is_relay(headers, &author.address)
-            && (is_same(&author.address, &from.address) || self.is_own_domain(&from.address));
+            && (is_same_address(&author.address, &from.address) || self.is_own_domain(&from.address));
         let token_of = |sender: &Sender| {
             key.latest_authentic(&email.token_candidates, Some(&punycode_address(&sender.address)))
         };
@@ -56,7 +56,7 @@ impl Arrival<'_> {
         }
         let mut relays = vec![from.address.as_str(), author.address.as_str()];
         relays.dedup();
-        relays.retain(|address| !is_same(address, &sender.address));
+        relays.retain(|address| !is_same_address(address, &sender.address));
         let is_newsletter = email.kind == Kind::Bulk
             && headers.relay.is_group_post
             && !self.is_group_post(headers)
@@ -139,14 +139,18 @@ impl Arrival<'_> {
         let headers = &email.headers;
         let body = email.body.as_ref().ok();
         let is_form = self.is_form_email(email, author);
-        let is_person =
-            |it: &&Sender| self.is_person(headers, &it.address) && !(is_form && is_same(&it.address, author));
+        let is_person = |it: &&Sender| {
+            self.is_person(headers, &it.address) && !(is_form && is_same_address(&it.address, author))
+        };
         if let Some((sender, forward)) = self.forwarded_sender(email, author) {
             return Some((sender.clone(), Some(forward)));
         }
         let reply_to: Vec<&Sender> = headers.reply_addresses.iter().filter(is_person).collect();
         if let Some(&first) = reply_to.first() {
-            return reply_to.iter().all(|it| !is_same(&it.address, author)).then(|| (first.clone(), None));
+            return reply_to
+                .iter()
+                .all(|it| !is_same_address(&it.address, author))
+                .then(|| (first.clone(), None));
         }
         // Our own transcripts are automatic, and may have such fields too.
         let is_to_itself =
@@ -171,7 +175,7 @@ impl Arrival<'_> {
         let is_relayed = headers
             .from
             .as_ref()
-            .is_some_and(|from| !is_same(&from.address, author) && !self.is_internal(&from.address));
+            .is_some_and(|from| !is_same_address(&from.address, author) && !self.is_internal(&from.address));
         if is_forged || is_relayed || !is_staff && !is_colleague {
             return None;
         }
@@ -219,14 +223,14 @@ impl Arrival<'_> {
 
     /// Whether many people's email comes through this address: ours, an alias of it, a form or a group.
     pub(super) fn is_relay(&self, headers: &Headers, address: &str) -> bool {
-        let is_alias = matches!(&headers.to[..], [only] if is_same(only, address))
+        let is_alias = matches!(&headers.to[..], [only] if is_same_address(only, address))
             && (self.is_own_domain(address)
                 || headers.relay.original_sender.is_some()
                 || headers.relay.original_from.is_some());
         is_alias
             || self.is_own(address)
             || self.is_form(address)
-            || headers.relay.group_addresses.iter().any(|it| is_same(it, address))
+            || headers.relay.group_addresses.iter().any(|it| is_same_address(it, address))
     }
 
     /// Whether a form sent it. A colleague may write such fields too, so the sender's address or a header
@@ -235,12 +239,12 @@ impl Arrival<'_> {
         let is_filled_in = |body: &Body| {
             body.forwards.is_empty()
                 && body.has_form_fields()
-                && body.form_senders().iter().all(|it| !is_same(&it.address, author))
+                && body.form_senders().iter().all(|it| !is_same_address(&it.address, author))
         };
         self.is_form(author)
             || self.is_internal(author)
                 && (is_no_reply(author)
-                    || email.headers.may_be_from_site(is_among(author, FORM_OR_PERSON_ACCOUNTS)))
+                    || email.headers.may_be_from_site(has_local_part_in(author, FORM_OR_PERSON_ACCOUNTS)))
                 && !self.is_staff(author)
                 && email.headers.references.is_empty()
                 && email.body.as_ref().is_ok_and(is_filled_in)
@@ -256,13 +260,13 @@ impl Arrival<'_> {
 
     fn is_form(&self, address: &str) -> bool {
         self.is_listed_form(address)
-            || (is_among(address, WEB_SERVER_ACCOUNTS)
-                || is_among(address, SITE_ACCOUNTS) && self.is_internal(address))
+            || (has_local_part_in(address, WEB_SERVER_ACCOUNTS)
+                || has_local_part_in(address, SITE_ACCOUNTS) && self.is_internal(address))
                 && !self.is_own(address)
     }
 
     fn is_listed_form(&self, address: &str) -> bool {
-        self.mailbox.forms.iter().any(|form| is_same(form, address))
+        self.mailbox.forms.iter().any(|form| is_same_address(form, address))
     }
 
     /// Whether it is ours or an agent's. An agent without an address is recognized by their sign-in name in our
@@ -271,13 +275,13 @@ impl Arrival<'_> {
         let local = address.split('@').next().filter(|_| self.is_own_domain(address));
         self.is_own(address)
             || self.center.agents.iter().any(|(name, agent)| match agent.email_address(name) {
-                Some(known) => is_same(known, address),
+                Some(known) => is_same_address(known, address),
                 None => local.is_some_and(|local| local.eq_ignore_ascii_case(&name.0)),
             })
     }
 
     pub(super) fn is_own(&self, address: &str) -> bool {
-        self.own_addresses().any(|own| is_same(own, address))
+        self.own_addresses().any(|own| is_same_address(own, address))
     }
 
     /// A public provider's domain is not ours, even if our mailbox is there.
@@ -302,7 +306,7 @@ impl Arrival<'_> {
     }
 }
 
-fn is_among(address: &str, accounts: &str) -> bool {
+fn has_local_part_in(address: &str, accounts: &str) -> bool {
     let local = address.split('@').next().unwrap_or_default();
     accounts.split(' ').any(|name| name.eq_ignore_ascii_case(local))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
-use holdfast_channel_adapters::{Outgoing, PartBody, render};
+use holdfast_channel_adapters::{OutgoingMessage, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{Actor, EventKind, Notice};
@@ -13,8 +13,8 @@ use holdfast_mail::{Email, Thread};
 use holdfast_shard_api::{EventPage, RequestError};
 
 use super::capabilities;
-use crate::channels::outgoing::content;
-use crate::channels::{Channels, system};
+use crate::channels::outgoing::convert_content;
+use crate::channels::{Channels, system_principal};
 use crate::email::template::{Brand, forward_to_plain, reference_line, to_plain};
 use crate::email::{channel, resume};
 
@@ -36,7 +36,7 @@ impl Channels {
         let session = SessionId(token.session);
         let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS_MAX);
         let read = async {
-            let page = self.router.page(system(), session, Seq(from), EVENTS_PER_PAGE).await?;
+            let page = self.router.page(system_principal(), session, Seq(from), EVENTS_PER_PAGE).await?;
             let (brand, reference) =
                 self.brand_of(session, (token.thread != Thread::Web).then_some(mailbox)).await?;
             let history = self.quoted_history(session, Seq(token.seq.into()), &[]).await?;
@@ -72,7 +72,7 @@ impl Channels {
         session: SessionId,
         mailbox: Option<&Mailbox>,
     ) -> Result<(Option<Brand>, Option<String>), RequestError> {
-        let summary = self.router.summary(system(), session).await?;
+        let summary = self.router.summary(system_principal(), session).await?;
         let center = self.router.center();
         let language = summary.language();
         let brand = center.services.get(&summary.head.service).map(|service| match mailbox {
@@ -89,13 +89,13 @@ fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
         page.parties.iter().map(|it| (it.party, (it.role, it.nick.as_str()))).collect();
     let (mut known, mut personal) = (Vec::new(), None);
     for event in &page.events {
-        if let EventKind::Joined(party) = &event.what {
+        if let EventKind::Joined(party) = &event.kind {
             parties.insert(party.id, (party.role, party.nick.as_str()));
         }
-        personal = event.what.envelope().map(|it| it.signature.clone()).or(personal);
+        personal = event.kind.envelope().map(|it| it.signature.clone()).or(personal);
         let author = if let Actor::Party(party) = &event.by { parties.get(party).copied() } else { None };
         let (role, nick) = author.unwrap_or((Role::Flow, ""));
-        let texts = if event.audience == Audience::All { renderings(&event.what) } else { Vec::new() };
+        let texts = if event.audience == Audience::All { renderings(&event.kind) } else { Vec::new() };
         if role == Role::Customer {
             known.extend(texts.into_iter().filter(|text| text.len() >= REPEATED_BYTES_MIN));
         } else if !texts.is_empty() {
@@ -111,8 +111,8 @@ fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
 }
 
 /// The forms that an event has in the different kinds of email.
-fn renderings(what: &EventKind) -> Vec<String> {
-    if let EventKind::Message { text, rich, .. } = what {
+fn renderings(kind: &EventKind) -> Vec<String> {
+    if let EventKind::Message { text, rich, .. } = kind {
         let plain = to_plain(text, "");
         let mut all = vec![text.clone(), plain.clone(), to_plain(text, "image: ")];
         let (own, quoted) = forward::split_remark_and_quote(text);
@@ -122,7 +122,11 @@ fn renderings(what: &EventKind) -> Vec<String> {
             all.extend([marked, in_html].map(|quoted| to_plain(own, "") + &quoted));
         }
         if let Some(RichPart::Content(shown)) = rich.as_deref() {
-            let outgoing = Outgoing { text: plain, content: Some(content(shown)), ..Outgoing::default() };
+            let outgoing = OutgoingMessage {
+                text: plain,
+                content: Some(convert_content(shown)),
+                ..OutgoingMessage::default()
+            };
             let text_of = |body: PartBody| if let PartBody::Text(text) = body { Some(text) } else { None };
             all.extend(
                 render::split(&outgoing, &capabilities()).into_iter().filter_map(|it| text_of(it.body)),
@@ -130,9 +134,9 @@ fn renderings(what: &EventKind) -> Vec<String> {
             all.extend(channel::rating_sentence(text, rich.as_deref()));
         }
         all
-    } else if let EventKind::Notice(Notice::File { name, .. }) = what {
+    } else if let EventKind::Notice(Notice::File { name, .. }) = kind {
         vec![format!("📎 {name}")]
-    } else if let EventKind::Notice(Notice::Url(url)) = what {
+    } else if let EventKind::Notice(Notice::Url(url)) = kind {
         vec![url.clone()]
     } else {
         Vec::new()

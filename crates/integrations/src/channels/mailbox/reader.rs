@@ -5,16 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use holdfast_base::types::{MessageId, SessionId, Time};
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::session::event::{Actor, CHANNEL_FILES_MAX, Redirect};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
 use holdfast_mail::{EMAIL_BYTES_MAX, Email, HEADER_BYTES_MAX};
 use holdfast_shard_api::RequestError;
-use holdfast_shard_api::messaging::inbound::{
-    Acknowledged, DropReason, InboundEvent, InboundKind, SpamStatus,
-};
+use holdfast_shard_api::messaging::inbound::{DropReason, InboundAck, InboundEvent, InboundKind, SpamStatus};
 use jiff::Timestamp;
 use tokio::sync::RwLock;
 
@@ -22,7 +20,7 @@ use super::imap::{Connection, ListedEmail, is_rejection};
 use super::receive::{Arrival, Intake, ReviewReason};
 use super::tries::{UNFINISHED_TRIES_MAX, UnfinishedTries};
 use crate::channels::activity::report_disconnected;
-use crate::channels::{ActivityTopic, Channels, system};
+use crate::channels::{ActivityTopic, Channels, system_principal};
 
 pub(super) const EMAILS_PER_COMMAND: usize = 100;
 /// Milliseconds of reading between two moves. After a failover, the next reader repeats that work.
@@ -34,8 +32,8 @@ const RETRY_POLLS: u32 = 30;
 const LOGIN_BACKOFF_POLLS: u32 = 6;
 /// How often, and at which interval, an email checks for room among its conversation's pending attachments.
 const ATTACHMENT_SLOT_POLLS: (usize, Duration) = (50, Duration::from_millis(100));
-pub(super) const DAY: u64 = 86_400_000;
-const AUTO_REPLY_WITHIN_MS: u64 = 2 * DAY;
+pub(super) const DAY_MS: u64 = 86_400_000;
+const AUTO_REPLY_WITHIN_MS: u64 = 2 * DAY_MS;
 
 enum EmailState {
     /// It arrived before `since`.
@@ -47,7 +45,7 @@ enum EmailState {
     Downloading {
         session: SessionId,
         sender: Vec<String>,
-        files: usize,
+        file_count: usize,
     },
     ReadyToMove {
         needs_review: bool,
@@ -61,8 +59,8 @@ pub(super) struct Reader<'a> {
     /// Shared by all readers. A second try runs alone, so that no other mailbox's email is blamed for it.
     retry_lock: &'a RwLock<()>,
     /// `None` until the first email.
-    tries: Option<UnfinishedTries>,
-    validity: u32,
+    unfinished_tries: Option<UnfinishedTries>,
+    uid_validity: u32,
     /// By UID, with the time of arrival.
     emails: BTreeMap<u32, (Time, EmailState)>,
     /// The senders with an email that was not stored in this poll. Their later ones must not overtake it.
@@ -79,7 +77,7 @@ impl<'a> Reader<'a> {
         channels: &'a Channels,
         name: &'a str,
         mailbox: &'a Mailbox,
-        turns: &'a RwLock<()>,
+        retry_lock: &'a RwLock<()>,
     ) -> Self {
         let emails = BTreeMap::new();
         let delayed = BTreeSet::new();
@@ -87,9 +85,9 @@ impl<'a> Reader<'a> {
             channels,
             name,
             mailbox,
-            retry_lock: turns,
-            tries: None,
-            validity: 0,
+            retry_lock,
+            unfinished_tries: None,
+            uid_validity: 0,
             emails,
             delayed_senders: delayed,
             polls: 0,
@@ -101,10 +99,10 @@ impl<'a> Reader<'a> {
     /// Never returns.
     pub(super) async fn run(mut self) {
         let interval = Duration::from_millis(self.mailbox.poll_every);
-        let mut kept = None;
+        let mut connection = None;
         loop {
-            let was_connected = kept.is_some();
-            let result = self.poll(kept.take()).await;
+            let was_connected = connection.is_some();
+            let result = self.poll(connection.take()).await;
             self.report_oldest();
             // Servers end a connection when its token expires, so only the failure of a new one counts.
             if result.is_err() && was_connected {
@@ -112,7 +110,7 @@ impl<'a> Reader<'a> {
             }
             self.report_health(result.as_ref().err());
             let is_rejected = result.as_ref().is_err_and(|error| error.class == ErrorClass::AuthExpired);
-            kept = result.ok();
+            connection = result.ok();
             self.channels
                 .runtime
                 .sleep(if is_rejected { interval * LOGIN_BACKOFF_POLLS } else { interval })
@@ -120,8 +118,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    async fn poll(&mut self, kept: Option<Connection>) -> Result<Connection, Reason> {
-        let mut imap = if let Some(imap) = kept {
+    async fn poll(&mut self, connection: Option<Connection>) -> Result<Connection, FailureReason> {
+        let mut imap = if let Some(imap) = connection {
             imap
         } else {
             let mut imap = Connection::open(self.channels.shared()?, self.mailbox).await?;
@@ -132,8 +130,8 @@ impl<'a> Reader<'a> {
         let validity = imap.select(&self.mailbox.folder).await?;
         let uids = imap.search(&since_criterion(self.mailbox.since_time())).await?;
         let mut next_move = Time(0);
-        if self.tries.is_none() && !uids.is_empty() {
-            self.tries = UnfinishedTries::load(self.channels, self.name).await;
+        if self.unfinished_tries.is_none() && !uids.is_empty() {
+            self.unfinished_tries = UnfinishedTries::load(self.channels, self.name).await;
         }
         'emails: for batch in self.begin_poll(validity, uids).chunks(EMAILS_PER_COMMAND) {
             self.channels.router.journals().yield_to_chats().await;
@@ -156,7 +154,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Moves the finished emails during a poll, and returns when to do so again.
-    async fn move_during_poll(&mut self, imap: &mut Connection) -> Result<Time, Reason> {
+    async fn move_during_poll(&mut self, imap: &mut Connection) -> Result<Time, FailureReason> {
         let started = self.channels.runtime.now();
         match self.move_finished(imap).await {
             // A full folder must not stop the reading. The poll's last attempt reports it.
@@ -171,12 +169,12 @@ impl<'a> Reader<'a> {
 
     /// Forgets the emails that have left the inbox, and returns those to read.
     fn begin_poll(&mut self, validity: u32, mut uids: Vec<u32>) -> Vec<u32> {
-        let is_same_folder = std::mem::replace(&mut self.validity, validity) == validity;
+        let is_same_folder = std::mem::replace(&mut self.uid_validity, validity) == validity;
         self.emails.retain(|uid, _| is_same_folder && uids.binary_search(uid).is_ok());
-        self.tries.iter_mut().for_each(|tries| tries.retain(validity, &uids));
+        self.unfinished_tries.iter_mut().for_each(|tries| tries.retain(validity, &uids));
         self.delayed_senders.clear();
         self.polls = (self.polls + 1) % RETRY_POLLS;
-        uids.retain(|uid| match self.emails.get(uid).map(|(_, progress)| progress) {
+        uids.retain(|uid| match self.emails.get(uid).map(|(_, state)| state) {
             None => true,
             Some(EmailState::Waiting { failed_fetches }) => {
                 *failed_fetches < FETCH_ATTEMPTS_MAX || self.polls == 0
@@ -194,7 +192,7 @@ impl<'a> Reader<'a> {
         imap: &mut Connection,
         uid: u32,
         listed: Option<ListedEmail>,
-    ) -> Result<bool, Reason> {
+    ) -> Result<bool, FailureReason> {
         let seen = listed.map_or_else(|| self.channels.runtime.now(), |it| it.arrived);
         let entry = self.emails.entry(uid).or_insert((seen, EmailState::Waiting { failed_fetches: 0 }));
         if let (_, EmailState::Waiting { failed_fetches }) = entry {
@@ -208,15 +206,15 @@ impl<'a> Reader<'a> {
         }
         // While the store fails, a batch takes minutes.
         self.report_oldest();
-        let (channels, name, turns) = (self.channels, self.name, self.retry_lock);
-        let unfinished = self.tries.as_ref().map_or(0, |tries| tries.of(uid));
-        let _turn = if unfinished == 0 { Ok(turns.read().await) } else { Err(turns.write().await) };
+        let (channels, name, retry_lock) = (self.channels, self.name, self.retry_lock);
+        let unfinished = self.unfinished_tries.as_ref().map_or(0, |tries| tries.count_for(uid));
+        let _turn = if unfinished == 0 { Ok(retry_lock.read().await) } else { Err(retry_lock.write().await) };
         if unfinished >= UNFINISHED_TRIES_MAX {
             if channels.set_aside(name, listed).await {
                 self.emails.insert(uid, (arrived, self.finish(Some(ReviewReason::CrashedReader))));
                 return Ok(true);
             }
-        } else if let Some(tries) = &mut self.tries
+        } else if let Some(tries) = &mut self.unfinished_tries
             && let Some(_attempt) = tries.begin(channels, name, uid).await
         {
             return self.read(imap, listed).await.map(|()| true);
@@ -225,10 +223,10 @@ impl<'a> Reader<'a> {
         Ok(false)
     }
 
-    async fn read(&mut self, imap: &mut Connection, listed: ListedEmail) -> Result<(), Reason> {
+    async fn read(&mut self, imap: &mut Connection, listed: ListedEmail) -> Result<(), FailureReason> {
         let ListedEmail { uid, arrived, size } = listed;
-        let wanted = if size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { EMAIL_BYTES_MAX + 1 };
-        let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
+        let fetch_bytes = if size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { EMAIL_BYTES_MAX + 1 };
+        let Some(raw) = imap.try_fetch(uid, 0..fetch_bytes).await? else { return Ok(()) };
         let center = self.channels.router.center();
         let service =
             center.channels.get(self.name).and_then(|channel| center.services.get(&channel.service));
@@ -250,8 +248,8 @@ impl<'a> Reader<'a> {
         let secret = self.channels.router.secret();
         let channel = self.name;
         let mailbox = self.mailbox;
-        let validity = self.validity;
-        let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
+        let validity = self.uid_validity;
+        let arrival = Arrival { center: &center, channel, mailbox, secret, uid_validity: validity, listed };
         let mut intake =
             email.map_or_else(|| ReviewReason::Malformed.into(), |mut email| arrival.intake(&mut email));
         if self.channels.runtime.now().since(arrived) > AUTO_REPLY_WITHIN_MS {
@@ -260,8 +258,8 @@ impl<'a> Reader<'a> {
                 .filter(|it| it.as_str() == email::KIND_PERSONAL)
                 .for_each(|it| *it = email::KIND_UNATTENDED.to_owned());
         }
-        let progress = self.store(intake).await;
-        self.emails.insert(uid, (arrived, progress));
+        let state = self.store(intake).await;
+        self.emails.insert(uid, (arrived, state));
         Ok(())
     }
 
@@ -296,7 +294,7 @@ impl<'a> Reader<'a> {
             }
         }
         if let Some(token) = copy_of {
-            self.channels.note_copied(&mut event, token).await;
+            self.channels.mark_if_copied(&mut event, token).await;
         }
         let is_bounce = matches!(event.kind, InboundKind::Receipt(_));
         let Some((acknowledged, files)) = self.submit_email(event, fallback, note, &relays).await else {
@@ -304,24 +302,22 @@ impl<'a> Reader<'a> {
             self.delayed_senders.extend((!is_bounce).then_some(sender));
             return EmailState::Waiting { failed_fetches: 0 };
         };
-        if let (Acknowledged::Stored(Some(session)), false) = (acknowledged, is_bounce) {
-            self.channels.activity.note(self.name, ActivityTopic::Received);
+        if let (InboundAck::Stored(Some(session)), false) = (acknowledged, is_bounce) {
+            self.channels.activity.record(self.name, ActivityTopic::Received);
             test_phrase
                 .iter()
-                .for_each(|phrase| self.channels.activity.note_test(self.name, phrase, session));
+                .for_each(|phrase| self.channels.activity.record_test(self.name, phrase, session));
         }
         match acknowledged {
-            Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session) if files > 0 => {
-                EmailState::Downloading { session, sender, files }
+            InboundAck::Stored(Some(session)) | InboundAck::Duplicate(session) if files > 0 => {
+                EmailState::Downloading { session, sender, file_count: files }
             }
-            Acknowledged::Dropped(DropReason::Rejected) => self.finish(Some(ReviewReason::Rejected)),
-            Acknowledged::Dropped(DropReason::Unmatched) if unmatched.is_some() => self.finish(unmatched),
-            Acknowledged::Dropped(DropReason::Unmatched) if is_bounce => {
+            InboundAck::Dropped(DropReason::Rejected) => self.finish(Some(ReviewReason::Rejected)),
+            InboundAck::Dropped(DropReason::Unmatched) if unmatched.is_some() => self.finish(unmatched),
+            InboundAck::Dropped(DropReason::Unmatched) if is_bounce => {
                 self.finish(Some(ReviewReason::UnknownBounce))
             }
-            Acknowledged::Stored(_) | Acknowledged::Duplicate(_) | Acknowledged::Dropped(_) => {
-                self.finish(review)
-            }
+            InboundAck::Stored(_) | InboundAck::Duplicate(_) | InboundAck::Dropped(_) => self.finish(review),
         }
     }
 
@@ -345,17 +341,17 @@ impl<'a> Reader<'a> {
         fallback: Option<InboundEvent>,
         note: Option<InboundEvent>,
         relays: &[String],
-    ) -> Option<(Acknowledged, usize)> {
+    ) -> Option<(InboundAck, usize)> {
         for relay in relays {
             if self.channels.router.address_flags(self.name, relay).await.ok()?.block.is_some() {
                 holdfast_metrics::messaging().inbound_events.with_label_values(&[self.name, "blocked"]).inc();
-                return Some((Acknowledged::Dropped(DropReason::Blocked), 0));
+                return Some((InboundAck::Dropped(DropReason::Blocked), 0));
             }
         }
         let result = self.submit(event).await?;
         match (result.0, fallback, note) {
-            (Acknowledged::Dropped(DropReason::Unmatched), Some(fallback), _) => self.submit(fallback).await,
-            (Acknowledged::Stored(_) | Acknowledged::Duplicate(_), _, Some(note)) => {
+            (InboundAck::Dropped(DropReason::Unmatched), Some(fallback), _) => self.submit(fallback).await,
+            (InboundAck::Stored(_) | InboundAck::Duplicate(_), _, Some(note)) => {
                 self.submit(note).await.and(Some(result))
             }
             _ => Some(result),
@@ -363,7 +359,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The result and the number of files; `None` if it must be submitted again in the next poll.
-    async fn submit(&mut self, event: InboundEvent) -> Option<(Acknowledged, usize)> {
+    async fn submit(&mut self, event: InboundEvent) -> Option<(InboundAck, usize)> {
         let files = if let InboundKind::Message(message) = &event.kind { message.files.len() } else { 0 };
         if self.delayed_senders.contains(&event.addresses) {
             return None;
@@ -379,9 +375,11 @@ impl<'a> Reader<'a> {
         None
     }
 
-    fn pending_files(&self, of: &[String]) -> usize {
-        let counts = self.emails.values().map(|(_, progress)| match progress {
-            EmailState::Downloading { sender, files, .. } if sender.as_slice() == of => *files,
+    fn pending_files(&self, addresses: &[String]) -> usize {
+        let counts = self.emails.values().map(|(_, state)| match state {
+            EmailState::Downloading { sender, file_count: files, .. } if sender.as_slice() == addresses => {
+                *files
+            }
             _ => 0,
         });
         counts.sum()
@@ -404,24 +402,24 @@ impl<'a> Reader<'a> {
     /// Asks each conversation once whether its attachments are settled.
     async fn check_downloads(&mut self) {
         let mut settled = BTreeMap::new();
-        for (_, progress) in self.emails.values_mut() {
-            let EmailState::Downloading { session, .. } = *progress else { continue };
+        for (_, state) in self.emails.values_mut() {
+            let EmailState::Downloading { session, .. } = *state else { continue };
             let is_settled = match settled.get(&session).copied() {
                 Some(is_settled) => is_settled,
-                None => has_settled(self.channels, self.name, session).await,
+                None => are_downloads_settled(self.channels, self.name, session).await,
             };
             settled.insert(session, is_settled);
             if is_settled {
-                *progress = EmailState::ReadyToMove { needs_review: false };
+                *state = EmailState::ReadyToMove { needs_review: false };
             }
         }
     }
 
-    async fn move_finished(&mut self, imap: &mut Connection) -> Result<(), Reason> {
+    async fn move_finished(&mut self, imap: &mut Connection) -> Result<(), FailureReason> {
         self.check_downloads().await;
         let mailbox = self.mailbox;
         for (is_review, folder) in [(false, &mailbox.processed_folder), (true, &mailbox.review_folder)] {
-            for batch in self.finished(is_review).chunks(EMAILS_PER_COMMAND) {
+            for batch in self.finished_uids(is_review).chunks(EMAILS_PER_COMMAND) {
                 imap.move_to(batch, folder).await?;
                 self.emails.retain(|uid, _| batch.binary_search(uid).is_err());
             }
@@ -429,23 +427,23 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    fn finished(&self, is_review: bool) -> Vec<u32> {
+    fn finished_uids(&self, is_review: bool) -> Vec<u32> {
         let is_done = |it: &EmailState| matches!(it, EmailState::ReadyToMove { needs_review } if *needs_review == is_review);
-        self.emails.iter().filter(|(_, (_, progress))| is_done(progress)).map(|(uid, _)| *uid).collect()
+        self.emails.iter().filter(|(_, (_, state))| is_done(state)).map(|(uid, _)| *uid).collect()
     }
 
     fn report_oldest(&self) {
-        let waiting = self.emails.values().filter(|(_, progress)| !matches!(progress, EmailState::TooOld));
+        let waiting = self.emails.values().filter(|(_, state)| !matches!(state, EmailState::TooOld));
         let oldest = waiting.map(|(arrived, _)| arrived.0 / 1_000).min();
         holdfast_metrics::messaging().set_oldest_email(self.name, oldest.unwrap_or(0));
     }
 
-    fn report_health(&mut self, fault: Option<&Reason>) {
+    fn report_health(&mut self, fault: Option<&FailureReason>) {
         report_disconnected(self.name, fault.is_some());
         let is_stuck =
             |it: &EmailState| matches!(it, EmailState::Waiting { failed_fetches: FETCH_ATTEMPTS_MAX.. });
-        let stuck = self.emails.values().any(|(_, progress)| is_stuck(progress)).then(|| {
-            Reason::new(
+        let stuck = self.emails.values().any(|(_, state)| is_stuck(state)).then(|| {
+            FailureReason::new(
                 ErrorClass::Transient,
                 "The IMAP server does not return one of the emails. The others are read.",
             )
@@ -456,7 +454,7 @@ impl<'a> Reader<'a> {
         let fault = fault.or(stuck.as_ref());
         let has_changed = self.is_failing.replace(fault.is_some()) != Some(fault.is_some());
         if has_changed || fault.is_some() {
-            self.channels.activity.note_mailbox(self.name, fault);
+            self.channels.activity.record_mailbox(self.name, fault);
         }
         match fault {
             _ if !has_changed => {}
@@ -474,10 +472,10 @@ impl Drop for Reader<'_> {
     }
 }
 
-async fn has_settled(channels: &Channels, name: &str, session: SessionId) -> bool {
+async fn are_downloads_settled(channels: &Channels, name: &str, session: SessionId) -> bool {
     let act = Act::ReceiveChannelEvent(Box::new(email::download_probe(name)));
     let request = ActRequest { by: Actor::System, id: MessageId("downloads".into()), known_seq: None, act };
-    match channels.router.act(system(), session, request).await {
+    match channels.router.act(system_principal(), session, request).await {
         Err(RequestError::Rejected(Rejection::Redirect(redirect))) => *redirect != Redirect::SendInFlight,
         Err(RequestError::Rejected(Rejection::NoMessage | Rejection::NoSession)) => true,
         Ok(_) | Err(_) => false,
@@ -486,9 +484,9 @@ async fn has_settled(channels: &Channels, name: &str, session: SessionId) -> boo
 
 /// A search compares days in the server's time zone, so it starts a day earlier.
 pub(super) fn since_criterion(start: Time) -> String {
-    format!("SINCE {}", day(Time(start.0.saturating_sub(DAY))))
+    format!("SINCE {}", imap_date(Time(start.0.saturating_sub(DAY_MS))))
 }
 
-pub(super) fn day(at: Time) -> String {
+pub(super) fn imap_date(at: Time) -> String {
     Timestamp::from_millisecond(at.0.cast_signed()).unwrap_or_default().strftime("%d-%b-%Y").to_string()
 }

@@ -36,7 +36,7 @@ pub(super) struct Arrival<'a> {
     pub(super) channel: &'a str,
     pub(super) mailbox: &'a Mailbox,
     pub(super) secret: [u8; 32],
-    pub(super) validity: u32,
+    pub(super) uid_validity: u32,
     pub(super) listed: ListedEmail,
 }
 
@@ -125,14 +125,16 @@ impl Arrival<'_> {
             (Some(origin), _)
                 if origin.kind == keys::KIND_AUTOMATIC_REPLY && !self.is_reply_to_us(email, &key) =>
             {
-                let intake = self.message(email, &origin);
+                let intake = self.message_intake(email, &origin);
                 Intake {
-                    fallback: self.message(email, &Origin { kind: keys::KIND_UNATTENDED, ..origin }).event,
+                    fallback: self
+                        .message_intake(email, &Origin { kind: keys::KIND_UNATTENDED, ..origin })
+                        .event,
                     ..intake
                 }
             }
             (Some(origin), _) if !is_report || is_mistaken_for_report(email, &origin) => {
-                self.message(email, &origin)
+                self.message_intake(email, &origin)
             }
             (None, _) if !is_report => ReviewReason::NoSender.into(),
             (_, Some(token)) => self.with_cc_bounces(email, self.bounce_event(email, token)),
@@ -165,7 +167,7 @@ impl Arrival<'_> {
     /// Our own website submits its forms without a DMARC check.
     fn is_authenticated_sender(&self, email: &Email, address: &str) -> bool {
         let headers = &email.headers;
-        headers.from.as_ref().is_some_and(|from| is_same(&from.address, address))
+        headers.from.as_ref().is_some_and(|from| is_same_address(&from.address, address))
             && (super::dmarc(self.mailbox, headers) == Dmarc::Pass
                 || self.is_own_domain(address) && self.is_authentic(headers))
     }
@@ -176,7 +178,7 @@ impl Arrival<'_> {
             .then(|| self.with_service(email, &punycode_address(&origin.sender.address)))
     }
 
-    pub(super) fn event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
+    pub(super) fn new_event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
         InboundEvent {
             addresses: Vec::new(),
             provider_id: email.id.clone(),
@@ -210,16 +212,16 @@ impl Arrival<'_> {
             retries_max: 0,
         };
         let facts =
-            without_missing([(keys::MAY_RESUME_FACT, (token.thread == Thread::Web).then(String::new))]);
-        Some(InboundEvent { reply_facts: facts, ..self.event(email, InboundKind::Receipt(receipt)) })
+            present_entries([(keys::MAY_RESUME_FACT, (token.thread == Thread::Web).then(String::new))]);
+        Some(InboundEvent { reply_facts: facts, ..self.new_event(email, InboundKind::Receipt(receipt)) })
     }
 
-    pub(super) fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
+    pub(super) fn message_intake(&self, email: &Email, origin: &Origin<'_>) -> Intake {
         let headers = &email.headers;
         let address = punycode_address(&origin.sender.address);
         let mut content = match &email.body {
             Ok(body) => self.content(email, body, origin),
-            Err(why) => InboundKind::Unsupported(why.to_string()),
+            Err(reason) => InboundKind::Unsupported(reason.to_string()),
         };
         if let InboundKind::Message(message) = &mut content {
             message.envelope = Some(envelope_of(email, origin).into());
@@ -242,16 +244,16 @@ impl Arrival<'_> {
             .chain(&headers.cc)
             .map(String::as_str)
             .chain(senders)
-            .filter(|it| !self.is_own(it) && !is_same(it, &address));
+            .filter(|it| !self.is_own(it) && !is_same_address(it, &address));
         let subject = origin.forward.map_or(&headers.subject, |forward| &forward.subject);
         let others = others.collect::<Vec<_>>().join(", ");
         let sent_by =
             if origin.forward.is_none() { origin.relay_addresses.join(", ") } else { String::new() };
         let mut relays = origin.relay_addresses.clone();
-        let is_proven = self.is_authenticated_sender(email, &origin.sender.address);
+        let is_authenticated = self.is_authenticated_sender(email, &origin.sender.address);
         let thread = if origin.is_anonymous {
             relays.push(&origin.sender.address);
-            ChannelAddress::single_email_thread(&address, &email.id, is_proven)
+            ChannelAddress::single_email_thread(&address, &email.id, is_authenticated)
         } else {
             self.with_service(email, &address)
         };
@@ -259,12 +261,12 @@ impl Arrival<'_> {
             addresses: vec![ChannelAddress::email_thread(&thread, origin.is_verified)],
             nick: origin.sender.name.clone().or(Some(address)),
             reply_facts: self.facts(email, origin),
-            data: without_missing([
+            data: present_entries([
                 (keys::SUBJECT_KEY, Some(subject.clone())),
                 (keys::CC_KEY, Some(others)),
                 (keys::SENT_BY_KEY, Some(sent_by)),
             ]),
-            ..self.event(email, content)
+            ..self.new_event(email, content)
         };
         let event = self.with_thread_facts(event, email, origin);
         let new_text = email.body.as_ref().map(Body::new_text).unwrap_or_default();
@@ -296,7 +298,7 @@ impl Arrival<'_> {
             return InboundKind::Message(InboundMessage { text, ..InboundMessage::default() });
         }
         let mut files: Vec<_> =
-            body.files.iter().map(|file| download::media(self, &email.headers, body, file)).collect();
+            body.files.iter().map(|file| download::to_media_ref(self, &email.headers, body, file)).collect();
         // The customer did not attach their own email, and must not be asked for another format.
         for file in files
             .iter_mut()
@@ -329,7 +331,7 @@ impl Arrival<'_> {
         let main_lines = forwarded.and_then(lines_below_headers).or_else(|| body?.main_lines.clone());
         let is_machine = self.is_machine_mail(email, origin);
         let answers = origin.token.map(|token| format!("{} {}", SessionId(token.session), token.seq));
-        without_missing([
+        present_entries([
             (keys::KIND_FACT, Some(origin.kind.to_owned())),
             (
                 keys::ANSWERED_EMAIL_FACT,
@@ -359,7 +361,7 @@ fn forwarding_note(event: &InboundEvent, origin: &Origin<'_>, subject: &str) -> 
     );
     Some(InboundEvent {
         provider_id: format!("{}.note", event.provider_id),
-        reply_facts: without_missing([
+        reply_facts: present_entries([
             (keys::KIND_FACT, Some(keys::KIND_AUTOMATIC_REPLY.to_owned())),
             (keys::TOPIC_FACT, event.reply_facts.get(keys::TOPIC_FACT).cloned()),
             (keys::CITED_SESSION_FACT, event.reply_facts.get(keys::CITED_SESSION_FACT).cloned()),
@@ -380,11 +382,11 @@ fn is_mistaken_for_report(email: &Email, origin: &Origin<'_>) -> bool {
         && (email.token_candidates.is_empty() || origin.token.is_some())
 }
 
-pub(super) fn is_same(one: &str, other: &str) -> bool {
+pub(super) fn is_same_address(one: &str, other: &str) -> bool {
     punycode_address(one).eq_ignore_ascii_case(&punycode_address(other))
 }
 
-pub(super) fn without_missing<const N: usize>(
+pub(super) fn present_entries<const N: usize>(
     entries: [(&str, Option<String>); N],
 ) -> BTreeMap<String, String> {
     entries.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect()
@@ -419,7 +421,7 @@ fn envelope_of(email: &Email, origin: &Origin<'_>) -> Envelope {
 }
 
 fn unreadable_reason(email: &Email) -> Option<ReviewReason> {
-    email.body.as_ref().err().map(|why| match why {
+    email.body.as_ref().err().map(|reason| match reason {
         Unreadable::TooLarge => ReviewReason::TooLarge,
         Unreadable::TooComplex => ReviewReason::TooComplex,
         Unreadable::Malformed => ReviewReason::Malformed,

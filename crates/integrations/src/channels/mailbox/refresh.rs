@@ -12,7 +12,7 @@ use crate::channels::Channels;
 impl Channels {
     /// `None` if there is none, or the store is unavailable.
     pub(crate) async fn latest_refresh_token(&self, configured: &str) -> Option<String> {
-        let (partition, cipher) = row(configured);
+        let (partition, cipher) = partition_and_cipher(configured);
         let slice = Slice {
             table: Table::RecordIndex,
             partition,
@@ -27,7 +27,7 @@ impl Channels {
     }
 
     pub(crate) async fn save_refresh_token(&self, configured: &str, latest: &str) {
-        let (partition, cipher) = row(configured);
+        let (partition, cipher) = partition_and_cipher(configured);
         let put = Mutation::Put {
             table: Table::RecordIndex,
             partition,
@@ -41,7 +41,7 @@ impl Channels {
     }
 }
 
-fn row(configured: &str) -> (Bytes, NonceCipher) {
+fn partition_and_cipher(configured: &str) -> (Bytes, NonceCipher) {
     let key = hmac::Key::new(hmac::HMAC_SHA256, configured.as_bytes());
     let derive = |purpose: &[u8]| {
         hmac::sign(&key, purpose).as_ref()[..16]

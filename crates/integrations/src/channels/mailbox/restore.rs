@@ -2,18 +2,18 @@
 //! has deleted its emails from the mailbox.
 
 use holdfast_base::types::Time;
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use holdfast_config::center::messaging::Mailbox;
 
 use super::imap::Connection;
-use super::reader::{DAY, EMAILS_PER_COMMAND, since_criterion};
+use super::reader::{DAY_MS, EMAILS_PER_COMMAND, since_criterion};
 use super::tries::UnfinishedTries;
 use crate::channels::Channels;
 
 /// Milliseconds after which a restore no longer matters, even if no email has been read since.
-const RESTORE_RELEVANT_MS: u64 = 14 * DAY;
+const RESTORE_RELEVANT_MS: u64 = 14 * DAY_MS;
 /// How long an email may have waited in the inbox when the backup was taken.
-const INBOX_BACKLOG_MS: u64 = DAY;
+const INBOX_BACKLOG_MS: u64 = DAY_MS;
 
 impl Channels {
     /// Does nothing once an email has been read after the restore, so it needs no record of its own.
@@ -22,12 +22,13 @@ impl Channels {
         imap: &mut Connection,
         channel: &str,
         mailbox: &Mailbox,
-    ) -> Result<(), Reason> {
+    ) -> Result<(), FailureReason> {
         let status = self.router.journals().status().get();
         let recent =
             status.lost_periods.last().filter(|lost| self.runtime.now() < lost.to.plus(RESTORE_RELEVANT_MS));
         let Some(lost) = recent else { return Ok(()) };
-        let unavailable = || Reason::new(ErrorClass::Transient, "The store is unavailable. Try again.");
+        let unavailable =
+            || FailureReason::new(ErrorClass::Transient, "The store is unavailable. Try again.");
         let read_at = UnfinishedTries::load(self, channel).await.ok_or_else(unavailable)?.last_read_at();
         if read_at > Some(lost.to) {
             return Ok(());

@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_channel_adapters::{ErrorClass, Reason};
+use holdfast_channel_adapters::{ErrorClass, FailureReason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::contact::{ChannelAddress, Identifier, IdentifierKind};
 use holdfast_domain::session::email as keys;
@@ -18,11 +18,11 @@ use holdfast_store::contacts::{ContactReader, Hasher};
 
 use super::imap::{Connection, timed_out};
 use super::reader::since_criterion;
-use super::receive::{Arrival, Intake, ReviewReason, is_same};
-use super::spam::REVIEW;
+use super::receive::{Arrival, Intake, ReviewReason, is_same_address};
+use super::spam::REVIEW_LABEL;
 use crate::channels::Channels;
 
-const PAGE: usize = 20;
+const PAGE_SIZE: usize = 20;
 pub(super) const TIMEOUT: Duration = Duration::from_secs(25);
 const UNAVAILABLE_REASON: &str = "unavailable";
 
@@ -47,7 +47,7 @@ impl Channels {
         name: &str,
         mailbox: &Mailbox,
         cursor: Option<u64>,
-    ) -> Result<(Vec<ReviewEmail>, Option<u64>), Reason> {
+    ) -> Result<(Vec<ReviewEmail>, Option<u64>), FailureReason> {
         let listing = async {
             let mut imap = Connection::open(self.shared()?, mailbox).await?;
             imap.create_folders(mailbox).await?;
@@ -56,16 +56,16 @@ impl Channels {
             let validity = imap.select(&mailbox.review_folder).await?;
             let (uids, next) = page_of_uids(imap.search("ALL").await?, cursor.map(|it| it as u32));
             for uid in uids {
-                let unread = self.describe_for_review(&mut imap, name, mailbox, uid).await?;
-                let id = (unread.reason == ReviewReason::Spam.label())
-                    .then(|| format!("{REVIEW}-{validity}-{uid}"));
-                emails.push(ReviewEmail { release_id: id, ..unread });
+                let entry = self.describe_for_review(&mut imap, name, mailbox, uid).await?;
+                let id = (entry.reason == ReviewReason::Spam.label())
+                    .then(|| format!("{REVIEW_LABEL}-{validity}-{uid}"));
+                emails.push(ReviewEmail { release_id: id, ..entry });
             }
             let (junk, next_junk) =
                 self.junk_emails(&mut imap, mailbox, cursor.map(|it| (it >> 32) as u32)).await?;
             emails.extend(junk);
             let next = (u64::from(next_junk) << 32) | u64::from(next);
-            Ok::<_, Reason>((emails, (next > 0).then_some(next)))
+            Ok::<_, FailureReason>((emails, (next > 0).then_some(next)))
         };
         self.timeout(TIMEOUT, Box::pin(listing)).await.ok_or_else(timed_out)?
     }
@@ -78,47 +78,47 @@ impl Channels {
         channel: &str,
         mailbox: &Mailbox,
         uid: u32,
-    ) -> Result<ReviewEmail, Reason> {
-        let mut unread = ReviewEmail {
+    ) -> Result<ReviewEmail, FailureReason> {
+        let mut entry = ReviewEmail {
             reason: UNAVAILABLE_REASON,
             folder: mailbox.review_folder.clone(),
             ..ReviewEmail::default()
         };
-        let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(unread) };
-        unread.arrived = Some(listed.arrived);
+        let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(entry) };
+        entry.arrived = Some(listed.arrived);
         if self.is_set_aside(channel, listed).await? {
-            return Ok(ReviewEmail { reason: ReviewReason::CrashedReader.label(), ..unread });
+            return Ok(ReviewEmail { reason: ReviewReason::CrashedReader.label(), ..entry });
         }
         // For an oversized email, the mailbox reader derived the email's id from the first `HEADER_BYTES`
         // bytes. Fetch the same bytes, so that the id matches.
-        let wanted = if listed.size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { 2 * HEADER_BYTES_MAX };
-        let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(unread) };
-        let is_cut = raw.len() == 2 * HEADER_BYTES_MAX;
+        let fetch_bytes = if listed.size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { 2 * HEADER_BYTES_MAX };
+        let Some(raw) = imap.try_fetch(uid, 0..fetch_bytes).await? else { return Ok(entry) };
+        let is_truncated = raw.len() == 2 * HEADER_BYTES_MAX;
         let Some(mut email) = self.spawn_blocking(move || Email::read(&raw, listed.size)).await else {
-            return Ok(ReviewEmail { reason: ReviewReason::Malformed.label(), ..unread });
+            return Ok(ReviewEmail { reason: ReviewReason::Malformed.label(), ..entry });
         };
         let center = self.router.center();
         let secret = self.router.secret();
-        let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
+        let arrival = Arrival { center: &center, channel, mailbox, secret, uid_validity: 0, listed };
         let intake = arrival.intake(&mut email);
         if self.was_diverted_as_spam(channel, &intake).await? {
-            let unread = ReviewEmail { reason: ReviewReason::Spam.label(), ..unread };
+            let entry = ReviewEmail { reason: ReviewReason::Spam.label(), ..entry };
             if !self.has_contact(&intake).await.map_err(store_failure)? {
-                return Ok(unread);
+                return Ok(entry);
             }
-            return self.with_headers(unread, channel, email, Intake::default()).await;
+            return self.with_headers(entry, channel, email, Intake::default()).await;
         }
         let reason = match intake.review.or(intake.review_if_unmatched) {
             Some(reason) => reason.label(),
             None if matches!(email.kind, Kind::Bounce { .. }) => ReviewReason::UnknownBounce.label(),
-            None if is_cut => "unreadable",
+            None if is_truncated => "unreadable",
             None => ReviewReason::Rejected.label(),
         };
-        self.with_headers(ReviewEmail { reason, ..unread }, channel, email, intake).await
+        self.with_headers(ReviewEmail { reason, ..entry }, channel, email, intake).await
     }
 
     /// Whether its sender is or was marked, and it has no other reason to be listed.
-    async fn was_diverted_as_spam(&self, channel: &str, intake: &Intake) -> Result<bool, Reason> {
+    async fn was_diverted_as_spam(&self, channel: &str, intake: &Intake) -> Result<bool, FailureReason> {
         let Some(event) =
             intake.event.as_ref().filter(|_| intake.review.or(intake.review_if_unmatched).is_none())
         else {
@@ -142,11 +142,11 @@ impl Channels {
     /// Adds the sender and the subject, unless they may have been redacted or erased.
     pub(super) async fn with_headers(
         &self,
-        unread: ReviewEmail,
+        entry: ReviewEmail,
         channel: &str,
         email: Email,
         intake: Intake,
-    ) -> Result<ReviewEmail, Reason> {
+    ) -> Result<ReviewEmail, FailureReason> {
         let Email { headers, token_candidates: tokens, .. } = email;
         let from = headers.from.as_ref().map(|it| it.address.clone());
         let is_customers = |kind: &InboundKind| {
@@ -158,35 +158,32 @@ impl Channels {
             let is_copy = headers.is_reply()
                 || !tokens.is_empty()
                 || headers.message_id.as_deref() == Some(REMOVED_MESSAGE_ID);
-            return Ok(ReviewEmail { from, subject: (!is_copy).then_some(headers.subject), ..unread });
+            return Ok(ReviewEmail { from, subject: (!is_copy).then_some(headers.subject), ..entry });
         };
         let stored = self.stored_userdata(channel, event).await.map_err(store_failure)?;
-        let Some(mut stored) = stored else { return Ok(unread) };
+        let Some(mut stored) = stored else { return Ok(entry) };
         // If the sender is not the customer, the conversation stores the sender's address in its CC list. An
         // address that is now missing from that list has been redacted.
         let is_redacted = |from: &str| {
             let [received, kept] = [&event.data, &stored].map(|data| {
-                data.get(keys::CC_KEY).is_some_and(|cc| keys::split_addresses(cc).any(|it| is_same(it, from)))
+                data.get(keys::CC_KEY)
+                    .is_some_and(|cc| keys::split_addresses(cc).any(|it| is_same_address(it, from)))
             });
             received && !kept
         };
         let from = from.filter(|from| !is_redacted(from));
-        Ok(ReviewEmail {
-            from,
-            subject: Some(stored.remove(keys::SUBJECT_KEY).unwrap_or_default()),
-            ..unread
-        })
+        Ok(ReviewEmail { from, subject: Some(stored.remove(keys::SUBJECT_KEY).unwrap_or_default()), ..entry })
     }
 }
 
-pub(super) fn store_failure(_: RequestError) -> Reason {
-    Reason::new(ErrorClass::Transient, "The conversation of an email cannot be read. Try again.")
+pub(super) fn store_failure(_: RequestError) -> FailureReason {
+    FailureReason::new(ErrorClass::Transient, "The conversation of an email cannot be read. Try again.")
 }
 
 /// The newest of these ascending UIDs below `before`, newest first, and the next page's `before` or else 0.
 pub(super) fn page_of_uids(mut uids: Vec<u32>, before: Option<u32>) -> (Vec<u32>, u32) {
     uids.retain(|uid| before.is_none_or(|before| *uid < before));
-    let mut newest = uids.split_off(uids.len().saturating_sub(PAGE));
+    let mut newest = uids.split_off(uids.len().saturating_sub(PAGE_SIZE));
     let next = newest.first().copied().filter(|_| !uids.is_empty());
     newest.reverse();
     (newest, next.unwrap_or(0))
@@ -195,15 +192,18 @@ pub(super) fn page_of_uids(mut uids: Vec<u32>, before: Option<u32>) -> (Vec<u32>
 /// Lists the emails in the inbox that the mail server fails to return. The mailbox reader moves all other
 /// emails out of the inbox, so the unavailable emails become the oldest in the inbox. This function therefore
 /// checks only the oldest emails.
-async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<Vec<ReviewEmail>, Reason> {
+async fn unavailable_emails(
+    imap: &mut Connection,
+    mailbox: &Mailbox,
+) -> Result<Vec<ReviewEmail>, FailureReason> {
     imap.select(&mailbox.folder).await?;
     let mut uids = imap.search(&since_criterion(mailbox.since_time())).await?;
-    uids.truncate(25 * PAGE);
+    uids.truncate(25 * PAGE_SIZE);
     let listed = imap.list(&uids).await?;
     let arrived = |uid: u32| listed.iter().find(|it| it.uid == uid).map(|it| it.arrived);
     uids.retain(|uid| arrived(*uid).is_none_or(|at| at >= mailbox.since_time()));
     let mut failed = Vec::new();
-    for uid in uids.into_iter().take(PAGE) {
+    for uid in uids.into_iter().take(PAGE_SIZE) {
         if imap.list(&[uid]).await?.is_empty() || imap.try_fetch(uid, 0..1).await?.is_none() {
             failed.push(uid);
         }
@@ -211,11 +211,11 @@ async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<
     // The mailbox reader may have moved some of these emails out of the inbox in the meantime.
     let present = imap.search(&since_criterion(mailbox.since_time())).await?;
     failed.retain(|uid| present.contains(uid));
-    let unread = |uid| ReviewEmail {
+    let entry = |uid| ReviewEmail {
         reason: UNAVAILABLE_REASON,
         folder: mailbox.folder.clone(),
         arrived: arrived(uid),
         ..ReviewEmail::default()
     };
-    Ok(failed.into_iter().map(unread).collect())
+    Ok(failed.into_iter().map(entry).collect())
 }

@@ -20,12 +20,12 @@ use holdfast_text::email::is_recipient;
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::receive::{Intake, is_same};
+use super::receive::{Intake, is_same_address};
 use super::{capabilities, frame};
 use crate::channels::activity::ErrorSource;
 use crate::channels::outgoing::parse_file_copy;
 use crate::channels::send::error_outcome;
-use crate::channels::{Account, ActivityTopic, Channels, system};
+use crate::channels::{Account, ActivityTopic, Channels, system_principal};
 use crate::email::channel::{self, ParentEmail, ReplyEmail};
 use crate::email::{AttemptProgress, punycode_address};
 
@@ -84,14 +84,14 @@ impl Channels {
         };
         match channel::send(&shared, mailbox, reply, &mut progress).await {
             Ok(()) => {
-                self.activity.note(&account.name, ActivityTopic::Sent);
+                self.activity.record(&account.name, ActivityTopic::Sent);
                 self.note_skipped_cc(message, &progress.skipped_cc).await;
                 Outcome::Sent(Sent { used_fallback: fallback, ..Sent::default() })
             }
             Err(reason) => {
                 self.cc_deferrals.put(id, deferrals + u8::from(progress.has_deferred_cc));
                 if !progress.has_deferred_cc {
-                    self.activity.note_error(&account.name, &reason, ErrorSource::Response);
+                    self.activity.record_error(&account.name, &reason, ErrorSource::Response);
                 }
                 error_outcome(reason.into(), false)
             }
@@ -109,16 +109,16 @@ impl Channels {
         );
         let id = MessageId(format!("rejected cc {}", message.position));
         let request = ActRequest { by: Actor::System, id, known_seq: None, act: Act::Note { text } };
-        let _ = self.router.act(system(), message.session.id(), request).await;
+        let _ = self.router.act(system_principal(), message.session.id(), request).await;
     }
 
     /// Writes the note for a bounce of Cc or Bcc recipients.
     pub(super) async fn describe_bounce(&self, intake: &mut Intake) {
         let Some((token, addresses)) = &intake.cc_bounce else { return };
         let session = SessionId(token.session);
-        let mut sent = self.event(session, Seq(token.seq.into())).await.ok();
-        if let Some(EventKind::ResendRequested(resend)) = sent.as_ref().map(|event| &event.what) {
-            sent = self.event(session, resend.seq).await.ok();
+        let mut sent = self.read_event(session, Seq(token.seq.into())).await.ok();
+        if let Some(EventKind::ResendRequested(resend)) = sent.as_ref().map(|event| &event.kind) {
+            sent = self.read_event(session, resend.seq).await.ok();
         }
         let names = name_recipients(sent.as_deref(), addresses);
         if let Some(InboundKind::Message(note)) =
@@ -139,8 +139,8 @@ impl Channels {
         let conversation = &message.session;
         let (to, is_verified) = ChannelAddress::split_email(&message.address);
         let body = frame::empty_body(center, mailbox, conversation);
-        let envelope = message.event.what.envelope();
-        let cc = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
+        let envelope = message.event.kind.envelope();
+        let cc = message.event.kind.meta().and_then(|meta| meta.cc.as_deref());
         let bcc = envelope.map(|it| it.bcc.as_str()).filter(|bcc| !bcc.is_empty());
         let thread = match (is_verified, cc.or(bcc).is_some()) {
             (true, false) => Thread::Verified,
@@ -148,9 +148,9 @@ impl Channels {
             (true, true) => Thread::VerifiedWithCc,
             (false, true) => Thread::UnverifiedWithCc,
         };
-        let written = conversation.next_send().map_or(message.event.at, |next| next.queued_at);
+        let queued_at = conversation.next_send().map_or(message.event.at, |next| next.queued_at);
         let service = ChannelAddress::email_service(&message.address);
-        let mut token = channel::reply_token(thread, service, conversation.id(), message.position, written);
+        let mut token = channel::reply_token(thread, service, conversation.id(), message.position, queued_at);
         token.topic =
             conversation.channel().and_then(|origin| holdfast_mail::Topic::parse(origin.topic.as_ref()?));
         let parent = match self.parent_email(message).await {
@@ -177,7 +177,7 @@ impl Channels {
         };
         let mut events = vec![message.event.clone()];
         for seq in conversation.joined_messages(center).unwrap_or_default() {
-            events.push(self.event(conversation.id(), seq).await.map_err(|_| unavailable())?);
+            events.push(self.read_event(conversation.id(), seq).await.map_err(|_| unavailable())?);
         }
         let is_from_key = events.iter().any(|event| matches!(event.by, Actor::Integration(_)));
         let is_limited = !(message.is_by_agent || message.position != message.event.seq || is_from_key);
@@ -205,14 +205,15 @@ impl Channels {
         first: &OutgoingMessage,
         events: Vec<Arc<Event>>,
     ) -> Result<bool, Outcome> {
-        let parts = first.event.what.envelope().map(|envelope| envelope.part_count as usize);
+        let parts = first.event.kind.envelope().map(|envelope| envelope.part_count as usize);
         if parts.is_some_and(|parts| parts != events.len()) {
             return Err(unsendable());
         }
-        let (mut fallback, mut position, mut room) = (false, 0, u64::from(email::CONTENT_BYTES_MAX));
+        let (mut fallback, mut position, mut remaining_bytes) =
+            (false, 0, u64::from(email::CONTENT_BYTES_MAX));
         for event in events {
             let message = OutgoingMessage { event, ..first.clone() };
-            if parts.is_none() || matches!(message.event.what, EventKind::Message { .. }) {
+            if parts.is_none() || matches!(message.event.kind, EventKind::Message { .. }) {
                 fallback |= self.add_content(reply, account, &message).await?;
                 continue;
             }
@@ -221,8 +222,8 @@ impl Channels {
                 outgoing => outgoing?.file.ok_or_else(unsendable)?,
             };
             position += 1;
-            if file.size <= room {
-                room -= file.size;
+            if file.size <= remaining_bytes {
+                remaining_bytes -= file.size;
                 let content = self.file_content(&file).await.ok_or_else(unavailable)?;
                 reply.add_file(position, file, content).ok_or_else(unsendable)?;
             } else if account.public_url.is_empty() {
@@ -284,11 +285,11 @@ impl Channels {
         }
         let mut session = message.session.id();
         for _ in 0..EARLIER_SESSIONS_MAX {
-            let first = self.event(session, Seq(1)).await?;
-            let EventKind::Created(init) = &first.what else { break };
+            let first = self.read_event(session, Seq(1)).await?;
+            let EventKind::Created(init) = &first.kind else { break };
             let Some(reopened) = &init.reopened else { break };
             session = reopened.predecessor;
-            let summary = self.router.summary(system(), session).await?;
+            let summary = self.router.summary(system_principal(), session).await?;
             if let Some(state) =
                 summary.staffing.channel.as_ref().filter(|it| it.reply_facts.contains_key(email::KIND_FACT))
             {
@@ -298,8 +299,8 @@ impl Channels {
         Ok(None)
     }
 
-    async fn event(&self, session: SessionId, seq: Seq) -> Result<Arc<Event>, RequestError> {
-        let page = self.router.page(system(), session, Seq(seq.0.saturating_sub(1)), 1).await?;
+    async fn read_event(&self, session: SessionId, seq: Seq) -> Result<Arc<Event>, RequestError> {
+        let page = self.router.page(system_principal(), session, Seq(seq.0.saturating_sub(1)), 1).await?;
         page.events.into_iter().find(|event| event.seq == seq).ok_or(RequestError::Unknown)
     }
 }
@@ -307,13 +308,14 @@ impl Channels {
 /// Webhooks read notes, so a note names only an address that is in the email's Cc. Any other may be a Bcc, the
 /// address to which a Bcc forwards, or redacted.
 fn name_recipients(sent: Option<&Event>, addresses: &[String]) -> String {
-    let cc = sent.and_then(|event| event.what.meta()?.cc.as_deref()).unwrap_or_default();
-    let bcc = sent.and_then(|event| event.what.envelope()).map_or("", |envelope| envelope.bcc.as_str());
-    let name = |address: &String| match email::split_addresses(bcc).position(|it| is_same(it, address)) {
-        Some(index) => format!("Bcc recipient {}", index + 1),
-        None if email::split_addresses(cc).any(|it| is_same(it, address)) => address.clone(),
-        None => "another recipient".to_owned(),
-    };
+    let cc = sent.and_then(|event| event.kind.meta()?.cc.as_deref()).unwrap_or_default();
+    let bcc = sent.and_then(|event| event.kind.envelope()).map_or("", |envelope| envelope.bcc.as_str());
+    let name =
+        |address: &String| match email::split_addresses(bcc).position(|it| is_same_address(it, address)) {
+            Some(index) => format!("Bcc recipient {}", index + 1),
+            None if email::split_addresses(cc).any(|it| is_same_address(it, address)) => address.clone(),
+            None => "another recipient".to_owned(),
+        };
     addresses.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
@@ -330,8 +332,8 @@ fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>
 
 /// An address may have been redacted since the email was written.
 fn valid_recipients(list: Option<&str>, to: &str) -> Vec<String> {
-    let usable =
-        email::split_addresses(list.unwrap_or_default()).filter(|it| is_recipient(it) && !is_same(it, to));
+    let usable = email::split_addresses(list.unwrap_or_default())
+        .filter(|it| is_recipient(it) && !is_same_address(it, to));
     usable.map(punycode_address).collect()
 }
 

@@ -15,7 +15,7 @@ use holdfast_shard_api::messaging::inbound::InboundEvent;
 use holdfast_store::addresses::AddressBook;
 use holdfast_store::contacts::Hasher;
 
-use crate::channels::{Channels, system};
+use crate::channels::{Channels, system_principal};
 
 /// The latest conversations of a thread that are searched, and the pages of events in each.
 const SEARCHED_SESSIONS_MAX: usize = 16;
@@ -56,7 +56,7 @@ impl Channels {
             sessions.extend(book.parent(channel, id).await?);
         }
         for session in sessions {
-            match self.router.summary(system(), session).await {
+            match self.router.summary(system_principal(), session).await {
                 Err(RequestError::Rejected(Rejection::Erased | Rejection::NoSession)) => {}
                 Ok(_) | Err(RequestError::Quarantined) => return Ok(true),
                 Err(error) => return Err(error),
@@ -91,12 +91,12 @@ impl Channels {
         let mut userdata = Userdata::new();
         let mut from = Seq(0);
         for _ in 0..PAGES_MAX {
-            let page = self.router.page(system(), session, from, EVENTS_PER_PAGE).await?;
+            let page = self.router.page(system_principal(), session, from, EVENTS_PER_PAGE).await?;
             for event in &page.events {
-                if let EventKind::UserdataChanged { set, removed } = &event.what {
+                if let EventKind::UserdataChanged { set, removed } = &event.kind {
                     userdata.retain(|key, _| !removed.contains(key));
                     userdata.extend(set.clone());
-                } else if is_message_of(&event.what, email) {
+                } else if is_message_of(&event.kind, email) {
                     return Ok(Some(userdata));
                 }
             }
@@ -110,9 +110,9 @@ impl Channels {
 }
 
 /// The id of a large email is unknown, because only its start is fetched again.
-fn is_message_of(what: &EventKind, email: &InboundEvent) -> bool {
+fn is_message_of(kind: &EventKind, email: &InboundEvent) -> bool {
     let message_id = email.reply_facts.get(keys::MESSAGE_ID_FACT).filter(|id| !id.is_empty());
-    what.meta().is_some_and(|meta| {
+    kind.meta().is_some_and(|meta| {
         meta.provider_id.as_ref() == Some(&email.provider_id)
             || message_id.is_some() && meta.facts.get(keys::MESSAGE_ID_FACT) == message_id
     })

@@ -8,7 +8,7 @@ use holdfast_mail::{Dmarc, Email, Headers, Kind, REMOVED_MESSAGE_ID, Thread, Tok
 use holdfast_shard_api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
 
 use super::origin::Origin;
-use super::receive::{Arrival, Intake, ReviewReason, is_same, without_missing};
+use super::receive::{Arrival, Intake, ReviewReason, is_same_address, present_entries};
 use super::{dmarc, trusted_server};
 use crate::email::punycode_address;
 
@@ -22,7 +22,7 @@ impl Arrival<'_> {
         let key = TokenKey::new(&self.secret, self.channel);
         let headers = &email.headers;
         let cited = origin.token.or_else(|| key.latest_authentic(&email.token_candidates, None));
-        event.reply_facts.extend(without_missing([
+        event.reply_facts.extend(present_entries([
             (keys::TOPIC_FACT, origin.token.and_then(|token| token.topic).map(Topic::encode)),
             (keys::CITED_SESSION_FACT, cited.map(|token| SessionId(token.session).to_string())),
         ]));
@@ -40,7 +40,7 @@ impl Arrival<'_> {
             let may_join = is_direct
                 && !headers.references.is_empty()
                 && (!origin.is_anonymous || self.is_own(&origin.sender.address));
-            event.reply_facts.extend(without_missing([
+            event.reply_facts.extend(present_entries([
                 (keys::TOPIC_FACT, (!is_forged && !is_bulk).then(|| key.topic(subject).encode())),
                 (keys::PARENT_SESSION_FACT, may_join.then(|| parent.unwrap_or_default())),
             ]));
@@ -49,18 +49,18 @@ impl Arrival<'_> {
         if let Some(token) =
             origin.token.filter(|it| it.thread == Thread::VerifiedWithCc && !origin.is_verified)
         {
-            event.reply_facts.extend(without_missing([(
+            event.reply_facts.extend(present_entries([(
                 keys::PARENT_SESSION_FACT,
                 is_direct.then(|| SessionId(token.session).to_string()),
             )]));
         }
         let ours = self.own_recipients(headers);
         let cc = recipients(headers).filter(|it| {
-            !ours.contains(it) && self.is_person(headers, it) && !is_same(it, &origin.sender.address)
+            !ours.contains(it) && self.is_person(headers, it) && !is_same_address(it, &origin.sender.address)
         });
-        let trusted = if origin.is_verified && is_direct && !is_bulk { keys::CC_ADDRESSES_MAX } else { 0 };
-        event.data.extend(without_missing([
-            (keys::REPLY_CC_KEY, Some(cc.take(trusted).collect::<Vec<_>>().join(", "))),
+        let cc_max = if origin.is_verified && is_direct && !is_bulk { keys::CC_ADDRESSES_MAX } else { 0 };
+        event.data.extend(present_entries([
+            (keys::REPLY_CC_KEY, Some(cc.take(cc_max).collect::<Vec<_>>().join(", "))),
             (keys::WRITTEN_TO_KEY, Some(ours.join(", ").to_lowercase())),
         ]));
         let address = &origin.sender.address;
@@ -72,7 +72,7 @@ impl Arrival<'_> {
 
     /// The recipients that are this mailbox or, by the best evidence, an alias of it.
     fn own_recipients<'e>(&self, headers: &'e Headers) -> Vec<&'e str> {
-        let is_delivered = |address: &str| headers.delivered_to.iter().any(|it| is_same(it, address));
+        let is_delivered = |address: &str| headers.delivered_to.iter().any(|it| is_same_address(it, address));
         let mut ours: Vec<&str> =
             recipients(headers).filter(|it| self.is_own(it) || is_delivered(it)).collect();
         if ours.is_empty() {
@@ -92,7 +92,7 @@ impl Arrival<'_> {
             return None;
         }
         let mut event = self
-            .message(email, origin)
+            .message_intake(email, origin)
             .event
             .filter(|event| event.reply_facts.contains_key(keys::PARENT_SESSION_FACT))?;
         let is_authentic = self.is_authentic(headers);
@@ -136,12 +136,12 @@ impl Arrival<'_> {
         };
         let note = Some(InboundEvent {
             addresses: vec![self.mailbox.address().to_owned()],
-            reply_facts: without_missing([
+            reply_facts: present_entries([
                 (keys::KIND_FACT, Some(keys::KIND_NOTE.to_owned())),
                 (keys::PARENT_SESSION_FACT, Some(SessionId(token.session).to_string())),
                 (keys::NO_CUSTOMER_FACT, Some(String::new())),
             ]),
-            ..self.event(email, InboundKind::Message(InboundMessage::default()))
+            ..self.new_event(email, InboundKind::Message(InboundMessage::default()))
         });
         let (event, note) = if customer.is_empty() { (note, None) } else { (receipt, note) };
         let bounced = Some((token, others.into_iter().map(str::to_owned).collect()));

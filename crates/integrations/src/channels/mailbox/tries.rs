@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_base::types::Time;
-use holdfast_channel_adapters::Reason;
+use holdfast_channel_adapters::FailureReason;
 use holdfast_shard_api::{BoxFuture, RequestError};
 use holdfast_store::journal::record::index_partition;
 use holdfast_store::reading;
@@ -34,7 +34,7 @@ pub(super) struct UnfinishedTries {
 pub(super) struct TryGuard<'a> {
     channels: &'a Channels,
     channel: &'a str,
-    withdrawn: UnfinishedTries,
+    state_after: UnfinishedTries,
 }
 
 impl UnfinishedTries {
@@ -55,7 +55,7 @@ impl UnfinishedTries {
         (self.version > 0).then(|| Time(self.version.cast_unsigned() / 1_000))
     }
 
-    pub(super) fn of(&self, uid: u32) -> u32 {
+    pub(super) fn count_for(&self, uid: u32) -> u32 {
         self.by_uid.get(&uid).copied().unwrap_or(0)
     }
 
@@ -66,12 +66,12 @@ impl UnfinishedTries {
         channel: &'a str,
         uid: u32,
     ) -> Option<TryGuard<'a>> {
-        self.version = (self.version + 1).max(channels.microseconds());
+        self.version = (self.version + 1).max(channels.now_micros());
         let mut begun = self.clone();
         *begun.by_uid.entry(uid).or_default() += 1;
         self.version += 1;
         self.by_uid.remove(&uid);
-        let attempt = TryGuard { channels, channel, withdrawn: self.clone() };
+        let attempt = TryGuard { channels, channel, state_after: self.clone() };
         begun.save(channels, channel).await.then_some(attempt)
     }
 
@@ -85,7 +85,7 @@ impl Drop for TryGuard<'_> {
     /// If this write is lost, the one before the next email replaces it.
     fn drop(&mut self) {
         if !std::thread::panicking() {
-            let saved = self.withdrawn.save(self.channels, self.channel);
+            let saved = self.state_after.save(self.channels, self.channel);
             self.channels.runtime.spawn(Box::pin(async move { _ = saved.await }));
         }
     }
@@ -94,15 +94,19 @@ impl Drop for TryGuard<'_> {
 impl Channels {
     /// Records that nothing may fetch this email again. False if the store is unavailable.
     pub(super) async fn set_aside(&self, channel: &str, listed: ListedEmail) -> bool {
-        self.write_tries(channel, &set_aside_row(listed), vec![1], self.microseconds()).await
+        self.write_tries(channel, &set_aside_row(listed), vec![1], self.now_micros()).await
     }
 
     /// Whether an email in the review folder has ended its readers.
-    pub(super) async fn is_set_aside(&self, channel: &str, listed: ListedEmail) -> Result<bool, Reason> {
+    pub(super) async fn is_set_aside(
+        &self,
+        channel: &str,
+        listed: ListedEmail,
+    ) -> Result<bool, FailureReason> {
         Ok(self.read_tries(channel, &set_aside_row(listed)).await?.is_some())
     }
 
-    async fn read_tries(&self, channel: &str, row: &str) -> Result<Option<Bytes>, Reason> {
+    async fn read_tries(&self, channel: &str, row: &str) -> Result<Option<Bytes>, FailureReason> {
         let read =
             reading::partition(&*self.activity.rows, Table::RecordIndex, partition(channel), Bytes::new());
         let rows = read.await.map_err(|_| store_failure(RequestError::Unknown))?;
@@ -121,7 +125,7 @@ impl Channels {
         Box::pin(async move { write.await.is_ok() })
     }
 
-    fn microseconds(&self) -> i64 {
+    fn now_micros(&self) -> i64 {
         self.runtime.now().0.cast_signed().saturating_mul(1_000)
     }
 }

@@ -10,7 +10,7 @@ use holdfast_shard_api::RequestError;
 use serde::{Deserialize, Serialize};
 
 use super::AccountCheck;
-use crate::channels::{ActivityTopic, Channels, system};
+use crate::channels::{ActivityTopic, Channels, system_principal};
 
 const REPLY: &str = "Holdfast received your test message.";
 
@@ -82,11 +82,11 @@ async fn reply_to_test(
     since: u64,
     progress: &mut TestProgress,
 ) -> Result<(), RequestError> {
-    let who = system();
+    let principal = system_principal();
     let id = MessageId(format!("channel-try-{since}"));
     let act = Act::message(REPLY, Audience::All);
     let request = ActRequest { by: Actor::System, id, known_seq: None, act };
-    let seq = match channels.router().act(who.clone(), session, request).await {
+    let seq = match channels.router().act(principal.clone(), session, request).await {
         Ok(receipt) => receipt.seq,
         Err(RequestError::Rejected(rejection)) => {
             let fix = "Check that the channel's service is open, and that its flow does not close the conversation.";
@@ -96,32 +96,32 @@ async fn reply_to_test(
         }
         Err(error) => return Err(error),
     };
-    let page = channels.router().page(who, session, seq, limits::EVENTS_PER_PAGE).await?;
-    page.events.iter().for_each(|event| progress.add(seq, &event.what));
+    let page = channels.router().page(principal, session, seq, limits::EVENTS_PER_PAGE).await?;
+    page.events.iter().for_each(|event| progress.apply_event(seq, &event.kind));
     Ok(())
 }
 
 impl TestProgress {
     /// What to report if the test gets no further; `None` if it has passed.
-    pub fn problem(&self, checked: &AccountCheck) -> Option<Finding> {
+    pub fn problem(&self, check: &AccountCheck) -> Option<Finding> {
         if self.session.is_none() {
             return Some(Finding::failed(
                 "The test message did not arrive.",
-                missing_message_fix(checked, self),
+                missing_message_fix(check, self),
             ));
         }
         if let Some((cause, fix)) = &self.failure {
             let fix = fix.as_deref().unwrap_or("Look up the code in the provider's documentation.");
             return Some(Finding::failed(format!("The reply was not delivered. {cause}"), fix));
         }
-        if self.receipt.is_some() || self.sent && !checked.receipts {
+        if self.receipt.is_some() || self.sent && !check.receipts {
             return None;
         }
         if !self.sent {
             let fix = "Check the last error in the channel's status, and the node's log.";
             return Some(Finding::failed("The reply was not sent in time.", fix));
         }
-        let fix = match checked.webhook {
+        let fix = match check.webhook {
             Some(_) => {
                 "Open the conversation on your phone, and subscribe to all the fields of the webhook settings."
             }
@@ -130,7 +130,7 @@ impl TestProgress {
         Some(Finding::failed("No receipt arrived for the reply.", fix))
     }
 
-    fn add(&mut self, reply: Seq, event: &EventKind) {
+    fn apply_event(&mut self, reply: Seq, event: &EventKind) {
         match event {
             // A reply behind a message that cannot be sent has the same problem.
             EventKind::DeliveryRecorded(record) if record.seq <= reply => match record.outcome {
@@ -165,15 +165,15 @@ impl TestProgress {
     }
 }
 
-fn missing_message_fix(checked: &AccountCheck, progress: &TestProgress) -> &'static str {
+fn missing_message_fix(check: &AccountCheck, progress: &TestProgress) -> &'static str {
     if progress.bad_signature {
         "Requests arrived with an invalid signature. Compare the channel's secret with the provider's, and \
          `messaging.public_url` with the URL that you entered there."
-    } else if checked.is_shared {
+    } else if check.is_shared {
         "The channel is shared, so your message may have gone to `upstream`. Try another phone, or raise `share`."
     } else if progress.any_message {
         "Other messages arrived. Start the test again, and send exactly its phrase."
-    } else if checked.webhook.is_none() {
+    } else if check.webhook.is_none() {
         "Check that you wrote to the channel's own number or address, and that the provider routes it to this account."
     } else {
         "Enter the webhook settings at the provider, and check that the channel's IDs are those of the \

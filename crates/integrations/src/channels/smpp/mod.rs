@@ -8,7 +8,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use holdfast_channel_adapters::{CheckReport, ErrorClass, Finding, Outcome, Part, PartBody, Reason, Secret};
+use holdfast_channel_adapters::{
+    CheckReport, ErrorClass, FailureReason, Finding, Outcome, Part, PartBody, Secret,
+};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, Provider, ReceiptIdFormat, Smpp, SmsAlphabet};
 use holdfast_shard_api::messaging::delivery::OutgoingMessage;
@@ -39,9 +41,11 @@ impl Binds {
         Self { rows, open: Mutex::default(), stop: CancellationToken::new() }
     }
 
-    fn get(&self, name: &str) -> Result<Arc<Bind>, Reason> {
+    fn get(&self, name: &str) -> Result<Arc<Bind>, FailureReason> {
         let bind = self.open.lock().get(name).map(|(_, bind)| bind.clone());
-        bind.ok_or_else(|| Reason::new(ErrorClass::Transient, "This node has not opened the bind yet."))
+        bind.ok_or_else(|| {
+            FailureReason::new(ErrorClass::Transient, "This node has not opened the bind yet.")
+        })
     }
 
     async fn close_outdated(&self, is_outdated: impl Fn(&str, &Smpp) -> bool) {
@@ -75,7 +79,7 @@ impl Channels {
 
     /// Why this node has no bind for a channel; `None` if it has one or needs none.
     #[must_use]
-    pub fn bind_failure(&self, name: &str) -> Option<Reason> {
+    pub fn bind_failure(&self, name: &str) -> Option<FailureReason> {
         self.binds.get(name).ok()?.failure()
     }
 
@@ -85,7 +89,7 @@ impl Channels {
         loop {
             let center = self.router.center();
             self.binds
-                .close_outdated(|name, own| center.channels.get(name).and_then(keys) != Some(own))
+                .close_outdated(|name, own| center.channels.get(name).and_then(smpp_config) != Some(own))
                 .await;
             self.open_binds(&center);
             self.timeout(REFRESH_INTERVAL, self.router.center_changed(center.version)).await;
@@ -98,7 +102,7 @@ impl Channels {
             if open.contains_key(name) || self.binds.stop.is_cancelled() {
                 continue;
             }
-            let bind = Arc::new(Bind::new(settings(keys)));
+            let bind = Arc::new(Bind::new(bind_settings(keys)));
             open.insert(name.clone(), (keys.clone(), bind.clone()));
             let receiver = BindListener { channels: self.clone(), name: name.clone() };
             self.runtime.spawn(Box::pin(async move { bind.run(&receiver).await }));
@@ -118,7 +122,7 @@ impl Channels {
         to: &str,
         segment: &Segment,
     ) -> Result<Outcome, JobError> {
-        let adapter = adapter(keys(&account.config).ok_or_else(JobError::unexpected)?);
+        let adapter = adapter(smpp_config(&account.config).ok_or_else(JobError::unexpected)?);
         let bind = self.binds.get(&account.name).map_err(JobError::from)?;
         let id = bind.submit(&adapter.sender_address, to, segment).await.map_err(JobError::from)?;
         Ok(Outcome::Sent { provider_id: adapter.message_id(&id), receipt_wait: None })
@@ -132,7 +136,7 @@ pub(super) fn split_into_requests(
     message: &OutgoingMessage,
     parts: Vec<Part>,
 ) -> Vec<(Part, Option<Segment>)> {
-    let Some(adapter) = keys(&account.config).map(adapter) else {
+    let Some(adapter) = smpp_config(&account.config).map(adapter) else {
         return parts.into_iter().map(|part| (part, None)).collect();
     };
     let ([.., session], [.., position]) = (message.session.id().0, message.position.0.to_be_bytes());
@@ -162,16 +166,16 @@ pub(super) fn adapter(keys: &Smpp) -> holdfast_smpp::Account {
     }
 }
 
-fn keys(channel: &Channel) -> Option<&Smpp> {
+fn smpp_config(channel: &Channel) -> Option<&Smpp> {
     if let Provider::Smpp(keys) = &channel.provider { Some(keys) } else { None }
 }
 
 /// The SMPP channels whose secrets this node can read.
 fn usable_channels(center: &Center) -> impl Iterator<Item = (&String, &Smpp)> {
-    center.channels.iter().filter_map(|(name, channel)| Some((name, keys(channel)?)))
+    center.channels.iter().filter_map(|(name, channel)| Some((name, smpp_config(channel)?)))
 }
 
-fn settings(keys: &Smpp) -> Settings {
+fn bind_settings(keys: &Smpp) -> Settings {
     let (scheme, address) = keys.server.split_once("://").unwrap_or_default();
     Settings {
         address: address.to_owned(),

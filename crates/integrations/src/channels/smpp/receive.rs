@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_channel_adapters::Reason;
+use holdfast_channel_adapters::FailureReason;
 use holdfast_config::center::Center;
 use holdfast_runtime::Backoff;
 use holdfast_smpp::{Inbox, Incoming, Listener, Unavailable};
 
 use super::rows::ChannelRows;
-use super::{adapter, keys, usable_channels};
+use super::{adapter, smpp_config, usable_channels};
 use crate::channels::Channels;
 use crate::channels::activity::report_disconnected;
 
@@ -36,12 +36,12 @@ impl BindListener {
         self.inbox(incoming)?.receive(incoming).await
     }
 
-    async fn forget(&self, incoming: &Incoming) -> Result<(), Unavailable> {
+    async fn record_acknowledged(&self, incoming: &Incoming) -> Result<(), Unavailable> {
         self.inbox(incoming)?.on_acknowledged(incoming).await
     }
 
-    /// Retries with backoff. Returns whether it succeeded within `limit`.
-    async fn retry<F>(&self, limit: Duration, attempt: impl Fn() -> F) -> bool
+    /// Retries with backoff. Returns whether it succeeded within `timeout`.
+    async fn retry<F>(&self, timeout: Duration, attempt: impl Fn() -> F) -> bool
     where
         F: Future<Output = Result<(), Unavailable>>,
     {
@@ -51,12 +51,12 @@ impl BindListener {
                 self.channels.runtime.sleep(backoff.next_delay()).await;
             }
         };
-        self.channels.timeout(limit, retrying).await.is_some()
+        self.channels.timeout(timeout, retrying).await.is_some()
     }
 
     /// Channels with one login receive each other's deliveries, which are assigned by the business's number.
     fn channel_of<'a>(&'a self, center: &'a Center, incoming: &Incoming) -> Option<&'a str> {
-        let own = keys(center.channels.get(&self.name)?)?;
+        let own = smpp_config(center.channels.get(&self.name)?)?;
         let named = |address: &str| {
             usable_channels(center).find(|(_, other)| {
                 (&other.server, &other.system_id) == (&own.server, &own.system_id)
@@ -81,7 +81,7 @@ impl Listener for BindListener {
     }
 
     async fn on_acknowledged(&self, incoming: &Incoming) {
-        if !self.retry(ACK_CLEANUP_TIMEOUT, || self.forget(incoming)).await {
+        if !self.retry(ACK_CLEANUP_TIMEOUT, || self.record_acknowledged(incoming)).await {
             tracing::warn!(outside = self.name, "cannot record that an SMS was acknowledged");
         }
     }
@@ -94,7 +94,7 @@ impl Listener for BindListener {
             .inc();
     }
 
-    fn on_bind_changed(&self, state: Result<(), &Reason>) {
+    fn on_bind_changed(&self, state: Result<(), &FailureReason>) {
         report_disconnected(&self.name, state.is_err());
         match state {
             Ok(()) => tracing::info!(outside = self.name, "bound to the SMS center"),
@@ -124,7 +124,7 @@ impl Channels {
 
     fn inbox(&self, center: &Center, name: &str) -> Result<Inbox<ChannelRows<'_>>, Unavailable> {
         let account = self.account(center, name).map_err(|_| Unavailable)?;
-        let adapter = adapter(keys(&account.config).ok_or(Unavailable)?);
+        let adapter = adapter(smpp_config(&account.config).ok_or(Unavailable)?);
         Ok(Inbox { account: adapter, host: ChannelRows::new(self, account) })
     }
 }

@@ -16,7 +16,7 @@ const TABLE: Table = Table::SmsParts;
 const CURSOR_KEY: &[u8] = holdfast_encryption::rows::SMS_CURSOR_KEY;
 /// Rows are written once, so their timestamps are constant. That of the cursor is its hour.
 const WRITE_TIMESTAMP: i64 = 1;
-const DELETED: i64 = 2;
+const DELETE_TIMESTAMP: i64 = 2;
 /// After a prefix, it is greater than the rest of any key.
 const MAX_KEY_SUFFIX: [u8; 64] = [0xFF; 64];
 
@@ -35,7 +35,7 @@ impl<'a> ChannelRows<'a> {
         [self.account.name.as_bytes(), &[0], suffix].concat().into()
     }
 
-    fn hour(&self, hour: u64) -> Bytes {
+    fn hour_partition(&self, hour: u64) -> Bytes {
         self.partition(&hour.to_be_bytes())
     }
 
@@ -56,19 +56,19 @@ impl<'a> ChannelRows<'a> {
         match change {
             Change::Put { hour, key, value } => Mutation::Put {
                 table: TABLE,
-                partition: self.hour(hour),
+                partition: self.hour_partition(hour),
                 clustering: key.into(),
                 value: value.into(),
                 timestamp: WRITE_TIMESTAMP,
             },
             Change::Delete { hour, key } => Mutation::Delete {
                 table: TABLE,
-                partition: self.hour(hour),
+                partition: self.hour_partition(hour),
                 clustering: key.into(),
-                timestamp: DELETED,
+                timestamp: DELETE_TIMESTAMP,
             },
             Change::DeleteHour(hour) => {
-                Mutation::DeletePartition { table: TABLE, partition: self.hour(hour) }
+                Mutation::DeletePartition { table: TABLE, partition: self.hour_partition(hour) }
             }
             Change::AdvanceCursor(hour) => self.put_cursor(hour, i64::try_from(hour).unwrap_or(i64::MAX)),
         }
@@ -118,7 +118,7 @@ impl Host for ChannelRows<'_> {
     }
 
     async fn read(&self, hour: u64, prefix: &[u8]) -> Result<Vec<StoredRow>, Unavailable> {
-        self.read_prefix(self.hour(hour), prefix).await
+        self.read_prefix(self.hour_partition(hour), prefix).await
     }
 
     async fn scan_cursor(&self) -> Result<Option<u64>, Unavailable> {

@@ -12,7 +12,7 @@ use super::layout::{COLUMN_WIDTH_PX, direction};
 
 const DEFAULT_ACCENT: [u8; 3] = [0x0b, 0x5f, 0x74];
 pub(super) const LOGO_ID: &str = "logo@holdfast";
-pub(super) const MUTED: &str = "color:#6b7280;font-size:14px";
+pub(super) const MUTED_STYLE: &str = "color:#6b7280;font-size:14px";
 
 /// The look and the words of a service's emails, for one customer.
 #[derive(Clone, Default)]
@@ -39,7 +39,9 @@ impl Brand {
         Self {
             name: name.or_else(|| service.title.clone()).or_else(of_unit).unwrap_or_default(),
             language: language.to_owned(),
-            rating_question: question.unwrap_or_else(|| ServiceText::Survey.built_in(language)).to_owned(),
+            rating_question: question
+                .unwrap_or_else(|| ServiceText::Survey.built_in_text(language))
+                .to_owned(),
             resume_label: label(ServiceText::ResumeLink).to_owned(),
             unsubscribe_label: label(ServiceText::ResumeUnsubscribe).to_owned(),
             logo: appearance.and_then(|it| it.logo.clone()),

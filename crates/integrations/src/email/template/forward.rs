@@ -3,7 +3,7 @@
 use holdfast_channel_adapters::render::html;
 use holdfast_domain::session::forward::OUR_MESSAGE_MARK;
 
-use super::{MUTED, QUOTE, direction, marked, split_picture, to_plain};
+use super::{MUTED_STYLE, QUOTE_STYLE, direction, plain_quote, split_picture, to_plain};
 
 struct ForwardedMessage<'a> {
     heading: &'a str,
@@ -24,7 +24,7 @@ fn parse_message(paragraph: &str) -> Option<ForwardedMessage<'_>> {
 
 pub(crate) fn forward_to_plain(quoted: &str) -> String {
     let plain = |paragraph: &str| match parse_message(paragraph).filter(|it| it.is_markdown) {
-        Some(message) => marked(message.heading, &to_plain(&message.text, "")),
+        Some(message) => plain_quote(message.heading, &to_plain(&message.text, "")),
         None => paragraph.to_owned(),
     };
     quoted.split("\n\n").map(plain).collect::<Vec<_>>().join("\n\n")
@@ -40,7 +40,7 @@ pub(crate) fn forward_to_html(quoted: &str) -> impl Iterator<Item = String> {
             if is_markdown { html::from_markdown(&name_pictures(&text)) } else { html::from_plain(&text) };
         let heading = html::escape(heading);
         format!(
-            r#"<div style="{MUTED}">{heading}</div><div dir="{}" style="{QUOTE}">{text}</div>"#,
+            r#"<div style="{MUTED_STYLE}">{heading}</div><div dir="{}" style="{QUOTE_STYLE}">{text}</div>"#,
             direction(&text)
         )
     })

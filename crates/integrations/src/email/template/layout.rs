@@ -5,17 +5,17 @@ const EMPTY_LINE: &str = "<br>\n<br>\n";
 
 /// The `dir` of a paragraph of our own HTML. `auto` follows the first letter, which is often a name's.
 pub(super) fn direction(html: &str) -> &'static str {
-    let is_reversed =
+    let is_rtl =
         |c: char| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
     let text = html.split('<').map(|piece| piece.rsplit('>').next().unwrap_or_default());
     let words = text
         .flat_map(str::split_whitespace)
         .filter(|it| it.contains(char::is_alphabetic) && !it.contains("://"));
-    let reversed = words.clone().filter(|word| word.contains(is_reversed)).count();
-    match reversed {
+    let rtl_words = words.clone().filter(|word| word.contains(is_rtl)).count();
+    match rtl_words {
         0 => "auto",
         // Such texts have many Latin names, but the opposite is rare.
-        _ if 3 * reversed >= words.count() => "rtl",
+        _ if 3 * rtl_words >= words.count() => "rtl",
         _ => "ltr",
     }
 }

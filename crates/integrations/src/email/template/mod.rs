@@ -19,7 +19,7 @@ use jiff::Timestamp;
 use lettre::message::{MultiPart, SinglePart};
 
 pub(crate) use self::brand::Brand;
-use self::brand::{LOGO_ID, MUTED};
+use self::brand::{LOGO_ID, MUTED_STYLE};
 pub(crate) use self::forward::{forward_to_html, forward_to_plain};
 pub(crate) use self::layout::width_attribute;
 use self::layout::{direction, split_by_direction};
@@ -30,7 +30,7 @@ use crate::push::page_path;
 
 /// The messages that an email quotes, and the bytes of each. Together they stay within 8 KiB.
 const QUOTE_LIMITS: (usize, usize) = (3, 2_600);
-const QUOTE: &str = "margin:4px 0;padding:0 12px;border:0;border-left:2px solid #d1d5db";
+const QUOTE_STYLE: &str = "margin:4px 0;padding:0 12px;border:0;border-left:2px solid #d1d5db";
 const RATING_LINK_TTL_MS: u64 = 7 * 24 * 3_600_000;
 /// Stands for any URL in a known text.
 const URL_PLACEHOLDER: &str = "https://link";
@@ -114,7 +114,7 @@ impl Body {
     /// Precedes the quote, because mail programs fold only a quote that ends the email.
     pub(crate) fn push_reference(&mut self, conversation: &Session) {
         if let Some(line) = reference_line(conversation.data()) {
-            self.html_paragraphs.push(format!(r#"<div style="{MUTED}">{}</div>"#, html::escape(&line)));
+            self.html_paragraphs.push(format!(r#"<div style="{MUTED_STYLE}">{}</div>"#, html::escape(&line)));
             self.text_paragraphs.push(line);
         }
     }
@@ -122,7 +122,7 @@ impl Body {
     pub(crate) fn push_unsubscribe_link(&mut self, url: &str) {
         let label = &self.brand.unsubscribe_label;
         let link = format!(
-            r#"<a href="{}" style="{MUTED};text-decoration:underline">{}</a>"#,
+            r#"<a href="{}" style="{MUTED_STYLE};text-decoration:underline">{}</a>"#,
             html::escape(url),
             html::escape(label)
         );
@@ -134,12 +134,12 @@ impl Body {
     pub(crate) fn push_quote(&mut self, history: &[QuotedMessage]) {
         for (heading, text) in history.iter().take(QUOTE_LIMITS.0).map(QuotedMessage::render) {
             self.html_paragraphs.push(format!(
-                r#"<div style="{MUTED}">{}<blockquote type="cite" dir="{}" style="{QUOTE};{MUTED}">{}</blockquote></div>"#,
+                r#"<div style="{MUTED_STYLE}">{}<blockquote type="cite" dir="{}" style="{QUOTE_STYLE};{MUTED_STYLE}">{}</blockquote></div>"#,
                 html::escape(&heading),
                 direction(&html::escape(&text)),
                 html::from_plain(&text),
             ));
-            self.text_paragraphs.push(marked(&heading, &text));
+            self.text_paragraphs.push(plain_quote(&heading, &text));
         }
     }
 
@@ -182,7 +182,7 @@ pub(crate) fn reference_line(data: &BTreeMap<String, String>) -> Option<String> 
     data.get(reference::KEY).map(|reference| format!("#{reference}"))
 }
 
-fn marked(heading: &str, text: &str) -> String {
+fn plain_quote(heading: &str, text: &str) -> String {
     format!("{heading}\n> {}", text.replace('\n', "\n> "))
 }
 
@@ -200,7 +200,7 @@ impl Brand {
         known.extend([self.resume_label.clone(), URL_PLACEHOLDER.to_owned()]);
         known.extend(reference);
         for (heading, text) in history.iter().take(QUOTE_LIMITS.0 * 2).map(QuotedMessage::render) {
-            known.extend([marked(&heading, &text), format!("{heading}\n{text}")]);
+            known.extend([plain_quote(&heading, &text), format!("{heading}\n{text}")]);
         }
         known.extend([self.unsubscribe_label.clone(), URL_PLACEHOLDER.to_owned()]);
         known
@@ -218,7 +218,7 @@ pub(crate) fn rating_url(
 ) -> Option<String> {
     let base = center.public_url()?;
     let link = Link::Rating(conversation.id(), party, address.unwrap_or(0));
-    let token = (shared.sign)(secret, link, shared.runtime.now().plus(RATING_LINK_TTL_MS));
+    let token = (shared.sign_link)(secret, link, shared.runtime.now().plus(RATING_LINK_TTL_MS));
     Some(format!("{base}/{}&rate={token}", page_path(conversation)))
 }
 

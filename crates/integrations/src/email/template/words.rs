@@ -16,7 +16,7 @@ const TEXTS_BY_LANGUAGE: [(&str, &str, &str); 12] = [
     ("zh", "您发给{}的消息", "请回复 1 到 5 之间的数字。"),
 ];
 
-fn words(language: &str) -> (&'static str, &'static str, &'static str) {
+fn texts_of(language: &str) -> (&'static str, &'static str, &'static str) {
     let general = language.split(['-', '_']).next().unwrap_or_default();
     TEXTS_BY_LANGUAGE
         .into_iter()
@@ -25,9 +25,9 @@ fn words(language: &str) -> (&'static str, &'static str, &'static str) {
 }
 
 pub(crate) fn subject(company: &str, language: &str) -> String {
-    words(language).1.replace("{}", company)
+    texts_of(language).1.replace("{}", company)
 }
 
 pub(super) fn reply_with_number(language: &str) -> &'static str {
-    words(language).2
+    texts_of(language).2
 }

@@ -16,7 +16,7 @@ pub(super) fn classify(run: &mut Run, findings: &mut Findings) {
                     twice.push((attempt.message, first, seq));
                 }
             }
-            (Reply::Rejected, _) => message.refused = true,
+            (Reply::Rejected, _) => message.is_rejected = true,
             (Reply::None | Reply::Retry, _) => {}
         }
     }
@@ -26,7 +26,7 @@ pub(super) fn classify(run: &mut Run, findings: &mut Findings) {
             format!("{}: acknowledged at seq {first} and at seq {second}", run.describe_message(message))
         });
     }
-    for message in run.messages.iter().filter(|m| m.first_ack.is_none() && !m.refused) {
+    for message in run.messages.iter().filter(|m| m.first_ack.is_none() && !m.is_rejected) {
         findings.add(Kind::UnknownOutcome, || format!("{}: no response", run.describe_message(message)));
     }
 }

@@ -14,7 +14,7 @@ use super::expect::RunThresholds;
 use super::findings::Findings;
 use super::model::Run;
 
-pub(super) fn check_all(run: &mut Run, expect: &RunThresholds, findings: &mut Findings) {
+pub(super) fn check_all(run: &mut Run, thresholds: &RunThresholds, findings: &mut Findings) {
     answers::classify(run, findings);
     transcripts::index_transcripts(run, findings);
     let stored_seqs = transcripts::check(run, findings);
@@ -24,7 +24,7 @@ pub(super) fn check_all(run: &mut Run, expect: &RunThresholds, findings: &mut Fi
     visible::check(run, findings);
     capacity::check(run, findings);
     owners::check(run, findings);
-    if let Some(most) = expect.latest {
-        late::check(run, most * 1_000, findings);
+    if let Some(delay_ms_max) = thresholds.latest {
+        late::check(run, delay_ms_max * 1_000, findings);
     }
 }

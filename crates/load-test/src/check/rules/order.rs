@@ -10,7 +10,7 @@ use crate::check::model::{Reply, Run, SenderStep};
 
 pub(super) fn check(run: &Run, stored_seqs: &StoredSeqs, findings: &mut Findings) {
     for session in run.sessions.values() {
-        for (_, presence) in &session.present {
+        for (_, presence) in &session.presences {
             Sender { run, stored_seqs, highest_acked_seq: 0, highest_seq_by_socket: HashMap::new() }
                 .walk(&presence.steps, findings);
         }
@@ -28,8 +28,8 @@ impl Sender<'_> {
     fn walk(&mut self, steps: &[SenderStep], findings: &mut Findings) {
         for step in steps {
             match *step {
-                SenderStep::Sent(attempt) => self.begun(attempt, findings),
-                SenderStep::Answered(attempt) => {
+                SenderStep::Sent(attempt) => self.check_sent(attempt, findings),
+                SenderStep::Responded(attempt) => {
                     if let Reply::Ack(seq) = self.run.attempts[attempt as usize].reply {
                         self.highest_acked_seq = self.highest_acked_seq.max(seq);
                     }
@@ -38,7 +38,7 @@ impl Sender<'_> {
         }
     }
 
-    fn begun(&mut self, attempt: u32, findings: &mut Findings) {
+    fn check_sent(&mut self, attempt: u32, findings: &mut Findings) {
         let attempt = &self.run.attempts[attempt as usize];
         let Some(&seq) = self.stored_seqs.get(&attempt.message) else { return };
         // Check the order only on the first attempt. By the time of a retry, the message may already have
@@ -56,8 +56,8 @@ impl Sender<'_> {
         }
         // A rejected attempt imposes no order: its message may be retried, and then be stored after messages
         // that were sent later.
-        let carried = !matches!(attempt.reply, Reply::Rejected | Reply::Retry);
-        if attempt.connection != 0 && carried {
+        let imposes_order = !matches!(attempt.reply, Reply::Rejected | Reply::Retry);
+        if attempt.connection != 0 && imposes_order {
             let highest = self.highest_seq_by_socket.entry(attempt.connection).or_default();
             *highest = seq.max(*highest);
         }

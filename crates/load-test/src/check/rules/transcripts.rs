@@ -15,8 +15,8 @@ pub(super) type StoredSeqs = HashMap<MessageIndex, u64>;
 /// Indexes each transcript by seq, and checks its order. An incomplete transcript is discarded.
 pub(super) fn index_transcripts(run: &mut Run, findings: &mut Findings) {
     for session in run.sessions.values_mut() {
-        for (actor, presence) in &mut session.present {
-            let view = &mut presence.view;
+        for (actor, presence) in &mut session.presences {
+            let view = &mut presence.transcript;
             if view.reported_count.is_none_or(|count| count != view.events.len() as u64) {
                 *view = TranscriptView::default();
                 continue;
@@ -28,9 +28,9 @@ pub(super) fn index_transcripts(run: &mut Run, findings: &mut Findings) {
 
 fn index_view(view: &mut TranscriptView, session: &str, actor: u32, findings: &mut Findings) {
     let mut last = 0;
-    for (place, event) in view.events.iter().enumerate() {
+    for (index, event) in view.events.iter().enumerate() {
         let seq = event.seq;
-        if view.index_by_seq.insert(seq, u32::try_from(place).unwrap_or(u32::MAX)).is_some() {
+        if view.index_by_seq.insert(seq, u32::try_from(index).unwrap_or(u32::MAX)).is_some() {
             findings.add(Kind::Duplicated, || {
                 format!("session {session}: the transcript of actor {actor} has seq {seq} twice")
             });
@@ -79,8 +79,8 @@ impl ViewCounts {
 struct Occurrence {
     view: u32,
     seq: u64,
-    same: bool,
-    times: u32,
+    is_unchanged: bool,
+    count: u32,
 }
 
 /// Adds the occurrences of all messages of a session; returns how many complete transcripts it has.
@@ -90,18 +90,19 @@ fn collect_occurrences(
     occurrences: &mut HashMap<MessageIndex, Vec<Occurrence>>,
 ) -> ViewCounts {
     let mut views = ViewCounts::default();
-    for (actor, presence) in session.present.iter().filter(|(_, p)| p.view.reported_count.is_some()) {
-        for event in &presence.view.events {
+    for (actor, presence) in session.presences.iter().filter(|(_, p)| p.transcript.reported_count.is_some()) {
+        for event in &presence.transcript.events {
             let MessageRef::Own(message) = event.content.message else { continue };
             let typed = &run.messages[message as usize];
-            let same = [Some(typed.digest), typed.masked_digest].contains(&Some(event.content.digest));
+            let is_unchanged =
+                [Some(typed.digest), typed.masked_digest].contains(&Some(event.content.digest));
             let found = occurrences.entry(message).or_default();
             match found.last_mut() {
                 Some(occurrence) if occurrence.view == views.all => {
-                    occurrence.times += 1;
-                    occurrence.same &= same;
+                    occurrence.count += 1;
+                    occurrence.is_unchanged &= is_unchanged;
                 }
-                _ => found.push(Occurrence { view: views.all, seq: event.seq, same, times: 1 }),
+                _ => found.push(Occurrence { view: views.all, seq: event.seq, is_unchanged, count: 1 }),
             }
         }
         views.all += 1;
@@ -112,13 +113,13 @@ fn collect_occurrences(
 
 fn check_message(run: &Run, message: &Message, found: &[Occurrence], views: u32, findings: &mut Findings) {
     let here = || run.describe_message(message);
-    if found.iter().any(|occurrence| occurrence.times > 1) {
+    if found.iter().any(|occurrence| occurrence.count > 1) {
         findings.add(Kind::Duplicated, || format!("{}: more than once in a transcript", here()));
     }
     if found.windows(2).any(|pair| pair[0].seq != pair[1].seq) {
         findings.add(Kind::Reordered, || format!("{}: at different seqs in two transcripts", here()));
     }
-    if found.iter().any(|occurrence| !occurrence.same) {
+    if found.iter().any(|occurrence| !occurrence.is_unchanged) {
         findings.add(Kind::Changed, || format!("{}: the transcript has different text", here()));
     }
     match message.first_ack {
@@ -135,7 +136,7 @@ fn check_message(run: &Run, message: &Message, found: &[Occurrence], views: u32,
                 });
             }
         }
-        None if message.refused && !found.is_empty() => {
+        None if message.is_rejected && !found.is_empty() => {
             findings.add(Kind::Phantom, || format!("{}: rejected, but present in the transcript", here()));
         }
         None => {}
@@ -144,7 +145,7 @@ fn check_message(run: &Run, message: &Message, found: &[Occurrence], views: u32,
 
 /// Reports messages from this run's parties that no client sent, such as a retry stored under another id.
 fn report_unsent(session: &Session, findings: &mut Findings) {
-    let views = || session.present.iter().map(|(_, presence)| &presence.view);
+    let views = || session.presences.iter().map(|(_, presence)| &presence.transcript);
     let ours: HashSet<u32> = views()
         .flat_map(|view| &view.events)
         .filter(|event| matches!(event.content.message, MessageRef::Own(_)))

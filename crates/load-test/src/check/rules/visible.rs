@@ -12,17 +12,17 @@ pub(super) fn check(run: &Run, findings: &mut Findings) {
             format!("session {id} seq {seq}: contains a value that should have been masked")
         });
     }
-    let is_typed_aside = |seen: &ReceivedEvent| match seen.content.message {
+    let is_sent_staff_only = |seen: &ReceivedEvent| match seen.content.message {
         MessageRef::Own(message) => run.messages[message as usize].staff_only,
         MessageRef::None | MessageRef::Foreign(_) => false,
     };
     for session in run.sessions.values() {
-        for (actor, presence) in &session.present {
+        for (actor, presence) in &session.presences {
             if run.side(*actor) != Some(Side::Customer) {
                 continue;
             }
-            let shown = presence.live.iter().chain(&presence.view.events);
-            for seen in shown.filter(|seen| seen.staff_only || is_typed_aside(seen)) {
+            let shown = presence.live_events.iter().chain(&presence.transcript.events);
+            for seen in shown.filter(|seen| seen.staff_only || is_sent_staff_only(seen)) {
                 let id = &session.id;
                 let reader = run.actor_name(*actor);
                 findings.add(Kind::Exposed, || {

@@ -25,7 +25,7 @@ pub(super) enum Corruption {
     DropTranscripts,
 }
 
-pub(super) const WAYS: [(Corruption, Kind); 13] = [
+pub(super) const EXPECTED_KINDS: [(Corruption, Kind); 13] = [
     (Corruption::Lose, Kind::Lost),
     (Corruption::LoseFromCustomerView, Kind::Lost),
     (Corruption::StoreTwice, Kind::Duplicated),
@@ -41,45 +41,49 @@ pub(super) const WAYS: [(Corruption, Kind); 13] = [
     (Corruption::DropTranscripts, Kind::Lost),
 ];
 
-pub(super) fn corrupt(lines: &mut Vec<Line<'static>>, way: Corruption, s: u32, id: &str) {
-    match way {
+pub(super) fn corrupt(lines: &mut Vec<Line<'static>>, corruption: Corruption, s: u32, id: &str) {
+    match corruption {
         Corruption::Lose => remove_lines(lines, s, &|line| {
-            named(line, id) && !matches!(line, Line::Send(_) | Line::Answer(_))
+            has_message_id(line, id) && !matches!(line, Line::Send(_) | Line::Answer(_))
         }),
         Corruption::LoseFromCustomerView => {
             let reader = recipient_of(lines, s, id);
-            remove_lines(lines, s, &|line| matches!(line, Line::Kept(e) if e.a == reader) && named(line, id));
+            remove_lines(lines, s, &|line| {
+                matches!(line, Line::Kept(e) if e.a == reader) && has_message_id(line, id)
+            });
         }
         Corruption::StoreTwice => store_twice(lines, s, id),
         Corruption::ShowTwice => {
-            let at = shown(lines, s, id);
+            let at = delivery_position(lines, s, id);
             lines.insert(at, lines[at].clone());
         }
-        Corruption::AckWrongSeq => outcome(lines, s, id, &|old| match old {
+        Corruption::AckWrongSeq => change_outcome(lines, s, id, &|old| match old {
             Outcome::Ack(seq) => Outcome::Ack(seq + 1),
             other => other,
         }),
         Corruption::ShowLate => show_late(lines, s, id),
         Corruption::SkipDelivery => {
-            let at = shown(lines, s, id);
+            let at = delivery_position(lines, s, id);
             lines.remove(at);
         }
         Corruption::ChangeStoredText => {
-            change(lines, s, &|line| matches!(line, Line::Kept(_)) && named(line, id))
+            change_text(lines, s, &|line| matches!(line, Line::Kept(_)) && has_message_id(line, id))
         }
         Corruption::ChangeLiveText => {
-            change(lines, s, &|line| matches!(line, Line::Event(_)) && named(line, id))
+            change_text(lines, s, &|line| matches!(line, Line::Event(_)) && has_message_id(line, id))
         }
-        Corruption::Phantom => ghost(lines, s),
+        Corruption::Phantom => insert_phantom(lines, s),
         Corruption::DropResponse => {
-            remove_lines(lines, s, &|line| matches!(line, Line::Answer(_)) && named(line, id))
+            remove_lines(lines, s, &|line| matches!(line, Line::Answer(_)) && has_message_id(line, id))
         }
-        Corruption::RejectButStore => outcome(lines, s, id, &|_| Outcome::Refused("text_too_long".into())),
+        Corruption::RejectButStore => {
+            change_outcome(lines, s, id, &|_| Outcome::Refused("text_too_long".into()))
+        }
         Corruption::DropTranscripts => remove_lines(lines, s, &|line| matches!(line, Line::Transcript(_))),
     }
 }
 
-fn named(line: &Line<'_>, id: &str) -> bool {
+fn has_message_id(line: &Line<'_>, id: &str) -> bool {
     match line {
         Line::Send(send) => send.m == id,
         Line::Answer(answer) => answer.m == id,
@@ -102,8 +106,8 @@ fn session(line: &Line<'_>) -> u32 {
 }
 
 /// Removes lines of a session, and corrects its transcripts' counts.
-fn remove_lines(lines: &mut Vec<Line<'static>>, s: u32, which: &dyn Fn(&Line<'_>) -> bool) {
-    lines.retain(|line| session(line) != s || !which(line));
+fn remove_lines(lines: &mut Vec<Line<'static>>, s: u32, predicate: &dyn Fn(&Line<'_>) -> bool) {
+    lines.retain(|line| session(line) != s || !predicate(line));
     recount(lines);
 }
 
@@ -119,26 +123,26 @@ pub(super) fn recount(lines: &mut [Line<'static>]) {
     }
 }
 
-fn place(lines: &[Line<'static>], s: u32, which: impl Fn(&Line<'_>) -> bool) -> usize {
-    lines.iter().position(|line| session(line) == s && which(line)).expect("a line should match")
+fn position_of(lines: &[Line<'static>], s: u32, predicate: impl Fn(&Line<'_>) -> bool) -> usize {
+    lines.iter().position(|line| session(line) == s && predicate(line)).expect("a line should match")
 }
 
 fn recipient_of(lines: &[Line<'static>], s: u32, id: &str) -> u32 {
-    let at = place(lines, s, |line| matches!(line, Line::Send(_)) && named(line, id));
+    let at = position_of(lines, s, |line| matches!(line, Line::Send(_)) && has_message_id(line, id));
     let Line::Send(send) = &lines[at] else { unreachable!() };
     if send.a % 2 == 1 { send.a + 1 } else { send.a - 1 }
 }
 
-fn shown(lines: &[Line<'static>], s: u32, id: &str) -> usize {
+fn delivery_position(lines: &[Line<'static>], s: u32, id: &str) -> usize {
     let reader = recipient_of(lines, s, id);
-    place(lines, s, |line| matches!(line, Line::Event(e) if e.a == reader) && named(line, id))
+    position_of(lines, s, |line| matches!(line, Line::Event(e) if e.a == reader) && has_message_id(line, id))
 }
 
 fn store_twice(lines: &mut Vec<Line<'static>>, s: u32, id: &str) {
     let kept: Vec<Event<'static>> = lines
         .iter()
         .filter_map(|line| match line {
-            Line::Kept(e) if e.s == s && named(line, id) => Some(e.clone()),
+            Line::Kept(e) if e.s == s && has_message_id(line, id) => Some(e.clone()),
             _ => None,
         })
         .collect();
@@ -148,7 +152,7 @@ fn store_twice(lines: &mut Vec<Line<'static>>, s: u32, id: &str) {
 
 /// Swaps a live event with the next one on its connection, or removes it if it is the last.
 fn show_late(lines: &mut Vec<Line<'static>>, s: u32, id: &str) {
-    let first = shown(lines, s, id);
+    let first = delivery_position(lines, s, id);
     let Line::Event(event) = &lines[first] else { unreachable!() };
     let a = event.a;
     let c = event.c;
@@ -159,8 +163,8 @@ fn show_late(lines: &mut Vec<Line<'static>>, s: u32, id: &str) {
     }
 }
 
-fn change(lines: &mut [Line<'static>], s: u32, which: &dyn Fn(&Line<'_>) -> bool) {
-    for line in lines.iter_mut().filter(|line| session(line) == s && which(line)) {
+fn change_text(lines: &mut [Line<'static>], s: u32, predicate: &dyn Fn(&Line<'_>) -> bool) {
+    for line in lines.iter_mut().filter(|line| session(line) == s && predicate(line)) {
         if let Line::Event(event) | Line::Kept(event) = line {
             let text = format!("{} ", event.x.clone().expect("test events should include their text"));
             event.h = digest(&text);
@@ -169,7 +173,7 @@ fn change(lines: &mut [Line<'static>], s: u32, which: &dyn Fn(&Line<'_>) -> bool
     }
 }
 
-fn ghost(lines: &mut Vec<Line<'static>>, s: u32) {
+fn insert_phantom(lines: &mut Vec<Line<'static>>, s: u32) {
     let last = lines.iter().rposition(|line| matches!(line, Line::Event(e) if e.s == s));
     let at = last.expect("the session should have a live event");
     let Line::Event(event) = lines[at].clone() else { unreachable!() };
@@ -177,35 +181,39 @@ fn ghost(lines: &mut Vec<Line<'static>>, s: u32) {
     lines.insert(at + 1, Line::Event(ghost));
 }
 
-fn outcome(
+fn change_outcome(
     lines: &mut [Line<'static>],
     s: u32,
     id: &str,
     next: &dyn Fn(Outcome<'static>) -> Outcome<'static>,
 ) {
-    for line in lines.iter_mut().filter(|line| session(line) == s && named(line, id)) {
+    for line in lines.iter_mut().filter(|line| session(line) == s && has_message_id(line, id)) {
         if let Line::Answer(answer) = line {
             answer.r = next(answer.r.clone());
         }
     }
 }
 
-fn good() -> Vec<Line<'static>> {
-    let mut world = HistoryBuilder::new(1);
+fn valid_history() -> Vec<Line<'static>> {
+    let mut builder = HistoryBuilder::new(1);
     for _ in 0..3 {
-        let talk = world.add_session();
-        (0..8).for_each(|turn| world.send_and_deliver(talk, turn % 3 != 1));
+        let talk = builder.add_session();
+        (0..8).for_each(|turn| builder.send_and_deliver(talk, turn % 3 != 1));
     }
-    world.finish()
+    builder.finish()
 }
 
-fn found(way: Corruption) {
-    let mut lines = good();
-    corrupt(&mut lines, way, 2, "t3");
+fn assert_detected(corruption: Corruption) {
+    let mut lines = valid_history();
+    corrupt(&mut lines, corruption, 2, "t3");
     let report = check_history(&lines);
-    let expected = WAYS.iter().find(|(each, _)| *each == way).expect("WAYS should list every variant").1;
-    assert!(!report.verdict.is_ok(), "{way:?}: {}", report.verdict);
-    assert!(kinds(&report).contains(&expected), "{way:?}: {:?}", report.findings);
+    let expected = EXPECTED_KINDS
+        .iter()
+        .find(|(each, _)| *each == corruption)
+        .expect("WAYS should list every variant")
+        .1;
+    assert!(!report.verdict.is_ok(), "{corruption:?}: {}", report.verdict);
+    assert!(kinds(&report).contains(&expected), "{corruption:?}: {:?}", report.findings);
     assert!(report.verdict.to_string().starts_with("verdict: BROKEN "));
 }
 
@@ -213,7 +221,7 @@ macro_rules! each_is_found {
     ($($test:ident: $way:ident),* $(,)?) => {$(
         #[test]
         fn $test() {
-            found(Corruption::$way);
+            assert_detected(Corruption::$way);
         }
     )*};
 }

@@ -9,7 +9,7 @@ use crate::history::{
 type SenderStep = (&'static str, &'static str, u32, u32);
 
 /// A history with these steps, whose messages are stored and delivered in the given order.
-fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static>> {
+fn history(steps: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static>> {
     let mut lines = vec![
         Line::Session(Session { s: 1, id: "0198".into() }),
         Line::Actor(Actor { a: 1, name: "customer".into(), side: Side::Customer }),
@@ -17,11 +17,11 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
         Line::Listen(StreamStart { a: 2, s: 1, c: 9, from: 0, b: 0 }),
     ];
     let seq = |id: &str| stored_seqs.iter().position(|stand| *stand == id).expect("unknown id") as u64 + 1;
-    for (t, &(what, id, n, c)) in (1..).zip(did) {
+    for (t, &(action, id, n, c)) in (1..).zip(steps) {
         let a = 1;
         let s = 1;
         let m = id.into();
-        lines.push(match what {
+        lines.push(match action {
             "send" => {
                 Line::Send(Send { a, s, m, n, c, i: t, b: t, h: digest(id), k: None, x: None, v: false })
             }
@@ -51,27 +51,27 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
 
 #[test]
 fn a_send_after_an_acknowledgement_must_be_stored_later() {
-    let did = [("send", "a", 1, 0), ("ack", "a", 1, 0), ("send", "b", 1, 0), ("ack", "b", 1, 0)];
-    assert!(check_history(&history(&did, &["a", "b"])).verdict.is_ok());
-    assert_eq!(kinds(&check_history(&history(&did, &["b", "a"]))), [Kind::Reordered]);
+    let steps = [("send", "a", 1, 0), ("ack", "a", 1, 0), ("send", "b", 1, 0), ("ack", "b", 1, 0)];
+    assert!(check_history(&history(&steps, &["a", "b"])).verdict.is_ok());
+    assert_eq!(kinds(&check_history(&history(&steps, &["b", "a"]))), [Kind::Reordered]);
 }
 
 #[test]
 fn sends_on_one_socket_must_be_stored_in_order() {
-    let did = [("send", "a", 1, 4), ("send", "b", 1, 4), ("ack", "a", 1, 0), ("ack", "b", 1, 0)];
-    assert!(check_history(&history(&did, &["a", "b"])).verdict.is_ok());
-    assert_eq!(kinds(&check_history(&history(&did, &["b", "a"]))), [Kind::Reordered]);
+    let steps = [("send", "a", 1, 4), ("send", "b", 1, 4), ("ack", "a", 1, 0), ("ack", "b", 1, 0)];
+    assert!(check_history(&history(&steps, &["a", "b"])).verdict.is_ok());
+    assert_eq!(kinds(&check_history(&history(&steps, &["b", "a"]))), [Kind::Reordered]);
 }
 
 #[test]
 fn concurrent_http_requests_are_unordered() {
-    let did = [("send", "a", 1, 0), ("send", "b", 1, 0), ("ack", "a", 1, 0), ("ack", "b", 1, 0)];
-    assert!(check_history(&history(&did, &["b", "a"])).verdict.is_ok());
+    let steps = [("send", "a", 1, 0), ("send", "b", 1, 0), ("ack", "a", 1, 0), ("ack", "b", 1, 0)];
+    assert!(check_history(&history(&steps, &["b", "a"])).verdict.is_ok());
 }
 
 #[test]
 fn a_temporarily_rejected_send_may_be_stored_later() {
-    let did = [
+    let steps = [
         ("send", "a", 1, 4),
         ("send", "b", 1, 4),
         ("again", "a", 1, 0),
@@ -79,20 +79,20 @@ fn a_temporarily_rejected_send_may_be_stored_later() {
         ("send", "a", 2, 4),
         ("ack", "a", 2, 0),
     ];
-    assert!(check_history(&history(&did, &["b", "a"])).verdict.is_ok());
+    assert!(check_history(&history(&steps, &["b", "a"])).verdict.is_ok());
 }
 
 #[test]
 fn a_retry_is_not_ordered_after_intervening_sends() {
     // The socket fails after message `a` is sent, so `a` may have been stored. The next socket carries `b`
     // and then the retry of `a`.
-    let did = [
+    let steps = [
         ("send", "a", 1, 4),
         ("send", "b", 1, 5),
         ("ack", "b", 1, 0),
         ("send", "a", 2, 5),
         ("ack", "a", 2, 0),
     ];
-    assert!(check_history(&history(&did, &["a", "b"])).verdict.is_ok());
-    assert!(check_history(&history(&did, &["b", "a"])).verdict.is_ok());
+    assert!(check_history(&history(&steps, &["a", "b"])).verdict.is_ok());
+    assert!(check_history(&history(&steps, &["b", "a"])).verdict.is_ok());
 }

@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 
-use super::corruptions::{Corruption, WAYS, corrupt};
+use super::corruptions::{Corruption, EXPECTED_KINDS, corrupt};
 use super::world::HistoryBuilder;
 use super::{check_history, kinds};
 use crate::history::Line;
@@ -11,14 +11,14 @@ use crate::history::Line;
 #[derive(Clone, Copy, Debug)]
 enum Act {
     Say(bool),
-    Repeat(bool),
+    Retry(bool),
     Reconnect(bool),
 }
 
 fn acts() -> impl Strategy<Value = Vec<Act>> {
     let act = prop_oneof![
         5 => any::<bool>().prop_map(Act::Say),
-        1 => any::<bool>().prop_map(Act::Repeat),
+        1 => any::<bool>().prop_map(Act::Retry),
         1 => any::<bool>().prop_map(Act::Reconnect),
     ];
     prop::collection::vec(act, 1..20)
@@ -26,22 +26,22 @@ fn acts() -> impl Strategy<Value = Vec<Act>> {
 
 /// A valid history. Fixed messages surround the random ones, so that every corruption is observable.
 fn valid_history(sessions: &[Vec<Act>]) -> Vec<Line<'static>> {
-    let mut world = HistoryBuilder::new(1);
+    let mut builder = HistoryBuilder::new(1);
     for acts in sessions {
-        let talk = world.add_session();
-        world.send_and_deliver(talk, true);
+        let session = builder.add_session();
+        builder.send_and_deliver(session, true);
         for act in acts {
             match *act {
-                Act::Say(customer) => world.send_and_deliver(talk, customer),
-                Act::Repeat(customer) => world.send_with_retry(talk, customer),
-                Act::Reconnect(customer) => world.reconnect(talk, customer),
+                Act::Say(customer) => builder.send_and_deliver(session, customer),
+                Act::Retry(customer) => builder.send_with_retry(session, customer),
+                Act::Reconnect(customer) => builder.reconnect(session, customer),
             }
         }
-        world.send_and_deliver(talk, false);
-        world.send_and_deliver(talk, true);
-        world.send_and_deliver(talk, true);
+        builder.send_and_deliver(session, false);
+        builder.send_and_deliver(session, true);
+        builder.send_and_deliver(session, true);
     }
-    world.finish()
+    builder.finish()
 }
 
 proptest! {
@@ -56,7 +56,7 @@ proptest! {
     #[test]
     fn a_random_corruption_is_found(
         sessions in prop::collection::vec(acts(), 1..4),
-        way in prop::sample::select(WAYS.to_vec()),
+        way in prop::sample::select(EXPECTED_KINDS.to_vec()),
         at in any::<prop::sample::Index>(),
     ) {
         let s = at.index(sessions.len()) as u32 + 1;

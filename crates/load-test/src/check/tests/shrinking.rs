@@ -1,6 +1,6 @@
 //! Minimization of a long history with one violation.
 
-use super::corruptions::{WAYS, corrupt};
+use super::corruptions::{EXPECTED_KINDS, corrupt};
 use super::world::HistoryBuilder;
 use super::{RunThresholds, check_history, to_history_bytes};
 use crate::check::shrink;
@@ -8,7 +8,7 @@ use crate::check::shrink;
 #[test]
 fn each_fault_shrinks_to_a_few_lines_without_message_text() {
     let folder = tempfile::tempdir().unwrap();
-    for (way, kind) in WAYS {
+    for (way, kind) in EXPECTED_KINDS {
         let mut world = HistoryBuilder::new(1);
         for _ in 0..5 {
             let talk = world.add_session();

@@ -4,18 +4,18 @@ use super::super::model::{Message, Run};
 use super::super::silence::Silence;
 use crate::history::{Micros, digest};
 
-fn longest(messages: &[(Micros, Option<Micros>)]) -> (Micros, Micros) {
+fn longest_silence(messages: &[(Micros, Option<Micros>)]) -> (Micros, Micros) {
     let message = |&(begun, acked): &(Micros, Option<Micros>)| Message {
         actor: 1,
         session: 1,
         id: "m".into(),
         digest: digest(""),
         masked_digest: None,
-        intended: begun,
-        begun,
+        intended_at: begun,
+        begun_at: begun,
         was_retried: false,
         first_ack: acked.map(|at| (1, at)),
-        refused: false,
+        is_rejected: false,
         staff_only: false,
         delivered_at: None,
     };
@@ -26,16 +26,16 @@ fn longest(messages: &[(Micros, Option<Micros>)]) -> (Micros, Micros) {
 
 #[test]
 fn idle_time_is_not_a_gap() {
-    assert_eq!(longest(&[(0, Some(5)), (1_000, Some(1_007))]), (7, 1_000));
+    assert_eq!(longest_silence(&[(0, Some(5)), (1_000, Some(1_007))]), (7, 1_000));
 }
 
 #[test]
 fn any_acknowledgement_ends_a_gap() {
-    assert_eq!(longest(&[(0, Some(100)), (10, Some(40)), (20, Some(70))]), (40, 0));
+    assert_eq!(longest_silence(&[(0, Some(100)), (10, Some(40)), (20, Some(70))]), (40, 0));
 }
 
 #[test]
 fn unacknowledged_messages_are_ignored() {
-    assert_eq!(longest(&[(0, None), (50, Some(60))]), (10, 50));
-    assert_eq!(longest(&[]), (0, 0));
+    assert_eq!(longest_silence(&[(0, None), (50, Some(60))]), (10, 50));
+    assert_eq!(longest_silence(&[]), (0, 0));
 }

@@ -4,15 +4,15 @@ use super::world::HistoryBuilder;
 use super::{Kind, RunThresholds, check, check_history, kinds, to_history_bytes};
 use crate::history::{Assignment, Event, Line, Owner, Send};
 
-/// A history with one staff-only message, which the customer receives if `shown` is set.
-fn staff_only_history(shown: bool) -> Vec<Line<'static>> {
-    let mut world = HistoryBuilder::new(1);
-    let talk = world.add_session();
-    (0..4).for_each(|turn| world.send_and_deliver(talk, turn % 2 == 0));
+/// A history with one staff-only message, which the customer receives if `is_leaked` is set.
+fn staff_only_history(is_leaked: bool) -> Vec<Line<'static>> {
+    let mut builder = HistoryBuilder::new(1);
+    let session = builder.add_session();
+    (0..4).for_each(|turn| builder.send_and_deliver(session, turn % 2 == 0));
     let is_it = |id: &Option<std::borrow::Cow<'_, str>>| id.as_deref() == Some("t1");
-    let lines = world.finish().into_iter().filter_map(|line| match line {
+    let lines = builder.finish().into_iter().filter_map(|line| match line {
         Line::Send(send) if send.m == "t1" => Some(Line::Send(Send { v: true, ..send })),
-        Line::Event(event) | Line::Kept(event) if is_it(&event.m) && event.a == 1 && !shown => None,
+        Line::Event(event) | Line::Kept(event) if is_it(&event.m) && event.a == 1 && !is_leaked => None,
         Line::Event(event) if is_it(&event.m) => Some(Line::Event(Event { v: true, ..event })),
         Line::Kept(event) if is_it(&event.m) => Some(Line::Kept(Event { v: true, ..event })),
         other => Some(other),
@@ -33,12 +33,12 @@ fn a_staff_only_message_must_not_reach_the_customer() {
 
 #[test]
 fn an_agent_must_stay_within_capacity() {
-    let mut world = HistoryBuilder::new(1);
+    let mut builder = HistoryBuilder::new(1);
     for _ in 0..3 {
-        let talk = world.add_session();
-        world.send_and_deliver(talk, true);
+        let session = builder.add_session();
+        builder.send_and_deliver(session, true);
     }
-    let lines = world.finish();
+    let lines = builder.finish();
     let with = |assignments: [(u64, u64); 3]| {
         let assignment = |(s, (from, until)): (u32, (u64, u64))| {
             Line::Assignment(Assignment { a: 2, s, from, until, k: 2 })
@@ -55,10 +55,10 @@ fn an_agent_must_stay_within_capacity() {
 
 #[test]
 fn timers_must_fire_on_time() {
-    let mut world = HistoryBuilder::new(1);
-    let talk = world.add_session();
-    world.send_and_deliver(talk, true);
-    let good = world.finish();
+    let mut builder = HistoryBuilder::new(1);
+    let session = builder.add_session();
+    builder.send_and_deliver(session, true);
+    let good = builder.finish();
     let event = |q: u64, t: u64, y: &'static str, d: Option<u64>| {
         let Some(Line::Kept(last)) = good.iter().rfind(|line| matches!(line, Line::Kept(_))) else {
             unreachable!()
@@ -88,10 +88,10 @@ fn timers_must_fire_on_time() {
 
 #[test]
 fn a_shard_has_one_owner_in_an_epoch() {
-    let mut world = HistoryBuilder::new(1);
-    let talk = world.add_session();
-    world.send_and_deliver(talk, true);
-    let mut lines = world.finish();
+    let mut builder = HistoryBuilder::new(1);
+    let session = builder.add_session();
+    builder.send_and_deliver(session, true);
+    let mut lines = builder.finish();
     let owner = |e: u64, n: &'static str| Line::Owner(Owner { g: 7, e: 1 << 32 | e, n: n.into(), t: e });
     lines.extend([owner(1, "n1"), owner(2, "n2"), owner(2, "n2")]);
     assert!(check_history(&lines).verdict.is_ok());

@@ -7,7 +7,7 @@ use crate::history::{
 #[derive(Clone, Debug, Default)]
 struct TestSession {
     events: Vec<Event<'static>>,
-    typed: u32,
+    message_count: u32,
     /// The customer's and the agent's connection, each with its number of delivered events.
     sockets: [(u32, usize); 2],
 }
@@ -15,7 +15,7 @@ struct TestSession {
 #[derive(Debug, Default)]
 pub(super) struct HistoryBuilder {
     lines: Vec<Line<'static>>,
-    talks: Vec<TestSession>,
+    sessions: Vec<TestSession>,
     clock: u64,
     connections: u32,
 }
@@ -23,8 +23,8 @@ pub(super) struct HistoryBuilder {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum SendOutcome {
     Plain,
-    Repeated,
-    Refused,
+    Retried,
+    Rejected,
 }
 
 impl HistoryBuilder {
@@ -34,29 +34,29 @@ impl HistoryBuilder {
 
     /// Adds a session with a customer, an agent and its initial events.
     pub fn add_session(&mut self) -> usize {
-        let talk = self.talks.len();
-        let number = talk as u32 + 1;
-        self.talks.push(TestSession::default());
-        let id = format!("0198-{talk}").into();
+        let session = self.sessions.len();
+        let number = session as u32 + 1;
+        self.sessions.push(TestSession::default());
+        let id = format!("0198-{session}").into();
         self.lines.push(Line::Session(Session { s: number, id }));
         for (side, name) in [(Side::Customer, "customer"), (Side::Agent, "agent")] {
-            let name = format!("{name} {talk}").into();
-            self.lines.push(Line::Actor(Actor { a: actor(talk, side == Side::Customer), name, side }));
+            let name = format!("{name} {session}").into();
+            self.lines.push(Line::Actor(Actor { a: actor(session, side == Side::Customer), name, side }));
         }
         for kind in ["created", "joined", "joined"] {
-            self.event(talk, kind, 0, None);
+            self.event(session, kind, 0, None);
         }
-        self.reconnect(talk, true);
-        self.reconnect(talk, false);
-        talk
+        self.reconnect(session, true);
+        self.reconnect(session, false);
+        session
     }
 
-    fn event(&mut self, talk: usize, kind: &'static str, by: u32, said: Option<(&str, &str)>) -> u64 {
+    fn event(&mut self, session: usize, kind: &'static str, by: u32, said: Option<(&str, &str)>) -> u64 {
         let text = said.map_or("", |(_, text)| text);
-        let q = self.talks[talk].events.len() as u64 + 1;
-        self.talks[talk].events.push(Event {
+        let q = self.sessions[session].events.len() as u64 + 1;
+        self.sessions[session].events.push(Event {
             a: 0,
-            s: talk as u32 + 1,
+            s: session as u32 + 1,
             c: 0,
             q,
             t: 0,
@@ -72,77 +72,77 @@ impl HistoryBuilder {
     }
 
     /// Reconnects one side, which receives the events that it missed.
-    pub fn reconnect(&mut self, talk: usize, customer: bool) {
+    pub fn reconnect(&mut self, session: usize, is_customer: bool) {
         self.connections += 1;
-        let socket = &mut self.talks[talk].sockets[usize::from(!customer)];
+        let socket = &mut self.sessions[session].sockets[usize::from(!is_customer)];
         socket.0 = self.connections;
         let from = socket.1 as u64;
-        let a = actor(talk, customer);
-        let s = talk as u32 + 1;
+        let a = actor(session, is_customer);
+        let s = session as u32 + 1;
         let c = self.connections;
         self.lines.push(Line::Listen(StreamStart { a, s, c, from, b: 0 }));
-        self.show(talk, customer);
+        self.deliver_events(session, is_customer);
     }
 
-    fn show(&mut self, talk: usize, customer: bool) {
-        let (connection, seen) = self.talks[talk].sockets[usize::from(!customer)];
-        let fresh: Vec<_> = self.talks[talk].events.drain(seen..).collect();
-        self.talks[talk].events.extend(fresh.iter().cloned());
+    fn deliver_events(&mut self, session: usize, is_customer: bool) {
+        let (connection, seen) = self.sessions[session].sockets[usize::from(!is_customer)];
+        let fresh: Vec<_> = self.sessions[session].events.drain(seen..).collect();
+        self.sessions[session].events.extend(fresh.iter().cloned());
         for event in fresh {
             self.clock += 100;
-            let line = Event { a: actor(talk, customer), c: connection, t: self.clock, ..event };
+            let line = Event { a: actor(session, is_customer), c: connection, t: self.clock, ..event };
             self.lines.push(Line::Event(line));
         }
-        self.talks[talk].sockets[usize::from(!customer)].1 = self.talks[talk].events.len();
+        self.sessions[session].sockets[usize::from(!is_customer)].1 = self.sessions[session].events.len();
     }
 
-    pub fn send_and_deliver(&mut self, talk: usize, customer: bool) {
-        self.way(talk, customer, SendOutcome::Plain);
+    pub fn send_and_deliver(&mut self, session: usize, is_customer: bool) {
+        self.send_with_outcome(session, is_customer, SendOutcome::Plain);
     }
 
     /// Sends a message, loses the connection before the response, and retries.
-    pub fn send_with_retry(&mut self, talk: usize, customer: bool) {
-        self.way(talk, customer, SendOutcome::Repeated);
+    pub fn send_with_retry(&mut self, session: usize, is_customer: bool) {
+        self.send_with_outcome(session, is_customer, SendOutcome::Retried);
     }
 
-    pub fn send_rejected(&mut self, talk: usize, customer: bool) {
-        self.way(talk, customer, SendOutcome::Refused);
+    pub fn send_rejected(&mut self, session: usize, is_customer: bool) {
+        self.send_with_outcome(session, is_customer, SendOutcome::Rejected);
     }
 
-    fn way(&mut self, talk: usize, customer: bool, way: SendOutcome) {
-        let typed = self.talks[talk].typed;
-        self.talks[talk].typed += 1;
+    fn send_with_outcome(&mut self, session: usize, is_customer: bool, send_outcome: SendOutcome) {
+        let typed = self.sessions[session].message_count;
+        self.sessions[session].message_count += 1;
         let id = format!("t{typed}");
-        let text = format!("text {typed} of {talk}, \"quoted\" שלום");
-        self.send(talk, customer, &id, &text, 1);
+        let text = format!("text {typed} of {session}, \"quoted\" שלום");
+        self.send(session, is_customer, &id, &text, 1);
         let mut attempt = 1;
-        if way == SendOutcome::Repeated {
-            self.reconnect(talk, customer);
+        if send_outcome == SendOutcome::Retried {
+            self.reconnect(session, is_customer);
             attempt = 2;
-            self.send(talk, customer, &id, &text, 2);
+            self.send(session, is_customer, &id, &text, 2);
         }
-        let outcome = if way == SendOutcome::Refused {
+        let outcome = if send_outcome == SendOutcome::Rejected {
             Outcome::Refused("session_closed".into())
         } else {
-            Outcome::Ack(self.event(talk, "message", 2 - u32::from(customer), Some((&id, &text))))
+            Outcome::Ack(self.event(session, "message", 2 - u32::from(is_customer), Some((&id, &text))))
         };
         self.clock += 300;
-        let a = actor(talk, customer);
-        let s = talk as u32 + 1;
+        let a = actor(session, is_customer);
+        let s = session as u32 + 1;
         let answer = Response { a, s, m: id.into(), n: attempt, e: self.clock, r: outcome };
         self.lines.push(Line::Answer(answer));
-        self.show(talk, true);
-        self.show(talk, false);
+        self.deliver_events(session, true);
+        self.deliver_events(session, false);
     }
 
-    fn send(&mut self, talk: usize, customer: bool, id: &str, text: &str, attempt: u32) {
+    fn send(&mut self, session: usize, is_customer: bool, id: &str, text: &str, attempt: u32) {
         self.clock += 50;
         let line = Send {
-            a: actor(talk, customer),
-            s: talk as u32 + 1,
+            a: actor(session, is_customer),
+            s: session as u32 + 1,
             m: id.to_owned().into(),
             n: attempt,
-            c: self.talks[talk].sockets[usize::from(!customer)].0,
+            c: self.sessions[session].sockets[usize::from(!is_customer)].0,
             i: self.clock,
             b: self.clock,
             h: digest(text),
@@ -155,20 +155,20 @@ impl HistoryBuilder {
 
     /// Reads the transcripts back, as each side sees them.
     pub fn finish(mut self) -> Vec<Line<'static>> {
-        for (talk, entry) in self.talks.iter().enumerate() {
-            for customer in [true, false] {
-                let a = actor(talk, customer);
+        for (session, entry) in self.sessions.iter().enumerate() {
+            for is_customer in [true, false] {
+                let a = actor(session, is_customer);
                 let count = entry.events.len() as u64;
                 self.lines.extend(entry.events.iter().map(|event| Line::Kept(Event { a, ..event.clone() })));
-                self.lines.push(Line::Transcript(Transcript { a, s: talk as u32 + 1, count }));
+                self.lines.push(Line::Transcript(Transcript { a, s: session as u32 + 1, count }));
             }
         }
         self.lines
     }
 }
 
-fn actor(talk: usize, customer: bool) -> u32 {
-    talk as u32 * 2 + 2 - u32::from(customer)
+fn actor(session: usize, is_customer: bool) -> u32 {
+    session as u32 * 2 + 2 - u32::from(is_customer)
 }
 
 pub(super) fn first_send(lines: &[Line<'static>]) -> Send<'static> {

@@ -64,13 +64,13 @@ pub struct ClientDrillArgs {
 }
 
 impl ClientDrillArgs {
-    /// Runs the drill. `hash` computes the password hash of its agent.
-    pub fn main(&self, hash: fn(&str) -> Result<String>) -> ExitCode {
+    /// Runs the drill. `hash_password` computes the password hash of its agent.
+    pub fn main(&self, hash_password: fn(&str) -> Result<String>) -> ExitCode {
         let mut error_code = EXIT_NOT_STARTED;
         let until_signal = async {
             let mut terminated = signal(SignalKind::terminate())?;
             tokio::select! {
-                has_passed = self.run(hash, &mut error_code) => has_passed,
+                has_passed = self.run(hash_password, &mut error_code) => has_passed,
                 _ = tokio::signal::ctrl_c() => Err(anyhow!("interrupted")),
                 _ = terminated.recv() => Err(anyhow!("terminated")),
             }
@@ -90,10 +90,10 @@ impl ClientDrillArgs {
         self.scenarios.is_empty() || self.scenarios.contains(&scenario)
     }
 
-    async fn run(&self, hash: fn(&str) -> Result<String>, error_code: &mut u8) -> Result<bool> {
+    async fn run(&self, hash_password: fn(&str) -> Result<String>, error_code: &mut u8) -> Result<bool> {
         let listener = tokio::net::TcpListener::bind(self.listen).await;
         let listener = listener.with_context(|| format!("cannot listen on {}", self.listen))?;
-        let node = Node::start(hash).await?;
+        let node = Node::start(hash_password).await?;
         println!("URL: http://{}", listener.local_addr()?);
         println!(
             "Start a chat in the service `{CANARY_NAME}`, and send back the text of each agent message."
@@ -155,11 +155,11 @@ impl ClientDrillArgs {
     }
 }
 
-/// Checks a condition until it holds. Returns false if it does not within `limit`.
-async fn poll_until(limit: Duration, mut holds: impl AsyncFnMut() -> Result<bool>) -> Result<bool> {
+/// Checks a condition until it holds. Returns false if it does not within `timeout`.
+async fn poll_until(timeout: Duration, mut holds: impl AsyncFnMut() -> Result<bool>) -> Result<bool> {
     let clock = Clock::start();
     while !holds().await? {
-        if Duration::from_micros(clock.micros()) > limit {
+        if Duration::from_micros(clock.micros()) > timeout {
             return Ok(false);
         }
         Clock::sleep(CHECK_EVERY).await;

@@ -32,7 +32,7 @@ pub(super) struct Node {
     token: String,
 }
 
-fn center(password_hash: &str) -> String {
+fn center_config(password_hash: &str) -> String {
     format!(
         r#"unit.{CANARY_NAME} = {{ title = "Drill" }}
 queue.{CANARY_NAME} = {{ unit = "{CANARY_NAME}" }}
@@ -52,8 +52,8 @@ password_hash = "{password_hash}"
 }
 
 impl Node {
-    /// Starts the temporary node. `hash` hashes its agent's password.
-    pub async fn start(hash: fn(&str) -> Result<String>) -> Result<Self> {
+    /// Starts the temporary node. `hash_password` hashes its agent's password.
+    pub async fn start(hash_password: fn(&str) -> Result<String>) -> Result<Self> {
         // It fails only if a provider is installed already.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         let http = reqwest::Client::builder().no_proxy().timeout(NODE_TIMEOUT).build()?;
@@ -63,7 +63,7 @@ impl Node {
         let mut node =
             Self { directory, process: None, addresses: Addresses::default(), http, token: String::new() };
         let password = format!("{:032x}", random());
-        fs::write(node.directory.join("center.toml"), center(&hash(&password)?))?;
+        fs::write(node.directory.join("center.toml"), center_config(&hash_password(&password)?))?;
         node.restart().await?;
         let credentials = json!({"agent": CANARY_NAME, "password": password, "device": CANARY_NAME});
         let sign_in = node.http.post(format!("{}/v1/sign-in", node.addresses.staff)).json(&credentials);

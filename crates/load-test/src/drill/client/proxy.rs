@@ -27,7 +27,7 @@ pub(super) enum MessageFault {
 /// The active faults, and what the proxy has seen. Connections and response chunks are numbered from 1.
 #[derive(Default)]
 pub(super) struct State {
-    pub node: String,
+    pub node_address: String,
     pub connections: u64,
     pub chunks: u64,
     /// Connections up to this one are closed.
@@ -44,13 +44,13 @@ pub(super) struct State {
     /// Whether a connection gets no further response once it has carried a creation.
     pub mutes_creations: bool,
     pub delays_echoes: bool,
-    pub messages: MessageFault,
+    pub message_fault: MessageFault,
     pub offline_attempts: u64,
     pub creation_attempts: u64,
     /// The attempts of the current scenario, and those of them that were discarded.
     pub echoes: Vec<Echo>,
-    pub discarded: Vec<Echo>,
-    pub has_read_echo: bool,
+    pub discarded_echoes: Vec<Echo>,
+    pub has_parsed_echo: bool,
 }
 
 impl State {
@@ -60,7 +60,7 @@ impl State {
         self.hold_after_chunk = None;
         self.is_offline = false;
         self.discards_echo = false;
-        self.messages = MessageFault::Passed;
+        self.message_fault = MessageFault::Passed;
     }
 
     fn is_discarding(&self) -> bool {
@@ -71,9 +71,9 @@ impl State {
         match request {
             Request::Creation => self.creation_attempts += 1,
             Request::Echo(echo) if self.echoes.len() < ECHOES_MAX => {
-                self.has_read_echo = true;
+                self.has_parsed_echo = true;
                 if self.is_discarding() {
-                    self.discarded.push(echo.clone());
+                    self.discarded_echoes.push(echo.clone());
                 }
                 self.echoes.push(echo);
             }
@@ -88,7 +88,7 @@ pub(super) struct Proxy(watch::Sender<State>);
 impl Proxy {
     /// Forwards each connection to `node`.
     pub fn start(listener: TcpListener, node: String) -> Self {
-        let proxy = Self(watch::Sender::new(State { node, ..State::default() }));
+        let proxy = Self(watch::Sender::new(State { node_address: node, ..State::default() }));
         Clock::spawn(proxy.clone().accept(listener));
         proxy
     }
@@ -103,7 +103,7 @@ impl Proxy {
         self.0.send_modify(change);
     }
 
-    async fn until(&self, holds: impl FnMut(&State) -> bool) {
+    async fn wait_until(&self, holds: impl FnMut(&State) -> bool) {
         let mut changes = self.0.subscribe();
         drop(changes.wait_for(holds).await);
     }
@@ -121,7 +121,8 @@ impl Proxy {
     }
 
     async fn relay(self, mut client: TcpStream, number: u64) {
-        let Ok(mut node) = TcpStream::connect(self.read_state(|state| state.node.clone())).await else {
+        let Ok(mut node) = TcpStream::connect(self.read_state(|state| state.node_address.clone())).await
+        else {
             return;
         };
         let _ = (client.set_nodelay(true), node.set_nodelay(true));
@@ -130,14 +131,14 @@ impl Proxy {
         let is_muted = AtomicBool::new(false);
         tokio::select! {
             biased;
-            () = self.until(|state| number <= state.cut_up_to.max(state.silent_up_to)) => {}
-            _ = self.requests(from_client, to_node, &is_muted) => return,
-            _ = self.responses(from_node, to_client, &is_muted) => return,
+            () = self.wait_until(|state| number <= state.cut_up_to.max(state.silent_up_to)) => {}
+            _ = self.relay_requests(from_client, to_node, &is_muted) => return,
+            _ = self.relay_responses(from_node, to_client, &is_muted) => return,
         }
-        self.until(|state| number <= state.cut_up_to).await;
+        self.wait_until(|state| number <= state.cut_up_to).await;
     }
 
-    async fn requests(
+    async fn relay_requests(
         &self,
         mut from: ReadHalf<'_>,
         mut to: WriteHalf<'_>,
@@ -151,7 +152,7 @@ impl Proxy {
                 let mutes = request == Request::Creation && self.read_state(|state| state.mutes_creations);
                 is_muted.fetch_or(mutes, Ordering::Relaxed);
                 self.update_state(|state| state.record(request));
-                self.until(|state| !state.delays_echoes).await;
+                self.wait_until(|state| !state.delays_echoes).await;
             }
             if !self.read_state(State::is_discarding) {
                 to.write_all(&buffer[..length]).await.ok()?;
@@ -159,7 +160,7 @@ impl Proxy {
         }
     }
 
-    async fn responses(
+    async fn relay_responses(
         &self,
         mut from: ReadHalf<'_>,
         mut to: WriteHalf<'_>,
@@ -174,18 +175,18 @@ impl Proxy {
             }
             self.update_state(|state| state.chunks += 1);
             let number = self.read_state(|state| state.chunks);
-            self.until(|state| state.hold_after_chunk.is_none_or(|last| number <= last)).await;
+            self.wait_until(|state| state.hold_after_chunk.is_none_or(|last| number <= last)).await;
             let chunk = &buffer[..length];
             let is_upgrade = chunk.starts_with(b"HTTP/1.1 101");
             is_socket |= is_upgrade;
-            if is_socket && self.read_state(|state| state.messages == MessageFault::Dropped) {
+            if is_socket && self.read_state(|state| state.message_fault == MessageFault::Dropped) {
                 let (head, frames) =
                     chunk.split_at(if is_upgrade { offset_after(chunk, "\r\n\r\n")? } else { 0 });
                 to.write_all(&[head, &without_events(frames)].concat()).await.ok()?;
                 continue;
             }
             if offset_after(chunk, MESSAGE_PREFIX).is_some() {
-                self.until(|state| state.messages == MessageFault::Passed).await;
+                self.wait_until(|state| state.message_fault == MessageFault::Passed).await;
             }
             self.update_state(|state| {
                 state.is_delivered |= String::from_utf8_lossy(chunk).contains(&state.latest_agent_text)

@@ -24,12 +24,13 @@ pub(super) const SAME_KEY: Rule =
 pub(super) const KEEP_WRITE: Rule = rule(2, "Keep a write until it is acknowledged, and resend it (rule 3).");
 pub(super) const ONE_WRITE: Rule =
     rule(2, "Send the next write only after the previous one is acknowledged.");
-pub(super) const AFTER: Rule = rule(2, "Send your position as `after` with each message.");
+pub(super) const SEND_AFTER: Rule = rule(2, "Send your position as `after` with each message.");
 pub(super) const SAME_WRITE: Rule = rule(3, "Retry a write with the same id and body.");
 pub(super) const RETRY_ERRORS: Rule = rule(3, "Retry a write that gets 429 or 5xx, with the same id.");
-pub(super) const NO_LIMIT: Rule = rule(3, "Retry without a limit until the node is back, with the same id.");
+pub(super) const RETRY_FOREVER: Rule =
+    rule(3, "Retry without a limit until the node is back, with the same id.");
 pub(super) const BACK_OFF: Rule = rule(3, "Wait for Retry-After, or else back off from 0.1 to 4 seconds.");
-pub(super) const POSITION: Rule =
+pub(super) const RESUME_FROM_POSITION: Rule =
     rule(4, "Reconnect from your last seq, and show each event once, in order.");
 pub(super) const NOT_FROM_ACK: Rule = rule(4, "Never take the position from an acknowledgement.");
 pub(super) const SILENCE: Rule = rule(5, "Replace a silent connection within 15 seconds.");

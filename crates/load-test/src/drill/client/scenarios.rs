@@ -67,11 +67,11 @@ impl Scenario {
             Self::Echo => rules::ECHO,
             Self::LostWrite => rules::KEEP_WRITE,
             Self::LostAck => rules::SAME_WRITE,
-            Self::Outage => rules::POSITION,
+            Self::Outage => rules::RESUME_FROM_POSITION,
             Self::EarlyAck => rules::NOT_FROM_ACK,
             Self::Silence => rules::SILENCE,
             Self::StoreFull => rules::RETRY_ERRORS,
-            Self::NodeRestart | Self::LongOutage => rules::NO_LIMIT,
+            Self::NodeRestart | Self::LongOutage => rules::RETRY_FOREVER,
             Self::ClientRestart => rules::SAVE_WRITE,
         }
     }
@@ -79,26 +79,26 @@ impl Scenario {
 
 /// The client broke a rule. Any other error aborts the drill.
 #[derive(Debug, thiserror::Error)]
-#[error("{what}")]
+#[error("{description}")]
 pub(super) struct Violation {
-    what: String,
+    description: String,
     pub rule: Option<Rule>,
 }
 
 fn require(holds: bool, kind: Kind, what: String) -> Result<()> {
-    ensure!(holds, Violation { what: Finding { kind, description: what }.to_string(), rule: None });
+    ensure!(holds, Violation { description: Finding { kind, description: what }.to_string(), rule: None });
     Ok(())
 }
 
-fn require_rule(holds: bool, rule: Rule, what: String) -> Result<()> {
-    ensure!(holds, Violation { what, rule: Some(rule) });
+fn require_rule(holds: bool, rule: Rule, description: String) -> Result<()> {
+    ensure!(holds, Violation { description, rule: Some(rule) });
     Ok(())
 }
 
 /// Checks what the transcript does not show.
 fn check_requests(echoes: &[Echo]) -> Result<()> {
     for Echo { text, id, after, .. } in echoes {
-        require_rule(after.is_some(), rules::AFTER, format!("the echo of {text} has no `after`"))?;
+        require_rule(after.is_some(), rules::SEND_AFTER, format!("the echo of {text} has no `after`"))?;
         let first = echoes.iter().find(|other| id.is_some() && other.id == *id);
         let is_unchanged = first.is_none_or(|first| first.after == *after);
         require_rule(is_unchanged, rules::SAME_WRITE, format!("a retry of {text} has another `after`"))?;
@@ -142,7 +142,7 @@ impl<'a> Drill<'a> {
             Ok(!self.sessions().await?.is_empty())
         };
         let wait = self.args.wait;
-        self.hold();
+        self.hold_responses();
         if !self.release_until(Duration::from_secs(wait.into()), is_created).await? {
             ensure!(
                 self.proxy.read_state(|state| state.connections > 0),
@@ -161,7 +161,7 @@ impl<'a> Drill<'a> {
         self.earlier_echo_count = self.expected_echoes.len();
         self.proxy.update_state(|state| {
             state.echoes.clear();
-            state.discarded.clear();
+            state.discarded_echoes.clear();
         });
         match scenario {
             Scenario::Creation => self.drop_creation().await?,
@@ -177,7 +177,7 @@ impl<'a> Drill<'a> {
             Scenario::Outage => self.run_outage().await?,
             Scenario::EarlyAck => {
                 self.run_overtaking_ack(MessageFault::Delayed).await?;
-                self.proxy.update_state(|state| state.messages = MessageFault::Passed);
+                self.proxy.update_state(|state| state.message_fault = MessageFault::Passed);
                 self.await_echoes().await?;
                 self.run_overtaking_ack(MessageFault::Dropped).await?;
                 self.proxy.update_state(State::cut_all);
@@ -194,10 +194,10 @@ impl<'a> Drill<'a> {
                 self.hold_acknowledgement().await?;
                 self.go_offline();
                 tokio::join!(self.node.restart(), Clock::sleep(FAULT_DURATION)).0?;
-                self.proxy.update_state(|state| state.node = self.node.public_address());
+                self.proxy.update_state(|state| state.node_address = self.node.public_address());
                 self.proxy.update_state(State::cut_all);
             }
-            Scenario::LongOutage => self.long_outage().await?,
+            Scenario::LongOutage => self.run_long_outage().await?,
             Scenario::ClientRestart => self.restart_with_outbox().await?,
         }
         self.await_echoes().await?;
@@ -218,7 +218,7 @@ impl<'a> Drill<'a> {
 
     /// Whether the proxy could parse any of the client's messages.
     pub fn has_parsed_echo(&self) -> bool {
-        self.proxy.read_state(|state| state.has_read_echo)
+        self.proxy.read_state(|state| state.has_parsed_echo)
     }
 
     /// With `--restart`, the response to the retry is dropped too, and the client is restarted without it.
@@ -258,7 +258,7 @@ impl<'a> Drill<'a> {
         self.await_delivery(self.timeout).await?;
         Clock::sleep(DUPLICATE_WAIT).await;
         // A WebSocket keeps the order of its writes.
-        let mut unanswered = self.proxy.read_state(|state| state.discarded.clone());
+        let mut unanswered = self.proxy.read_state(|state| state.discarded_echoes.clone());
         unanswered.retain(|echo| echo.is_http);
         let is_serial = unanswered.iter().all(|echo| echo.text == unanswered[0].text);
         require_rule(is_serial, rules::ONE_WRITE, "several messages were in flight at once".to_owned())?;
@@ -273,7 +273,7 @@ impl<'a> Drill<'a> {
         self.await_delivery(self.timeout).await?;
         let is_echoed = |state: &State| state.echoes.iter().any(|echo| echo.text == state.latest_agent_text);
         poll_until(FAULT_DURATION, async || Ok(self.proxy.read_state(is_echoed))).await?;
-        self.proxy.update_state(|state| state.messages = messages);
+        self.proxy.update_state(|state| state.message_fault = messages);
         self.send_as_agent().await?;
         // A waiting poll returns only the first of the two.
         Clock::sleep(RECORD_LAG).await;
@@ -287,27 +287,28 @@ impl<'a> Drill<'a> {
     }
 
     async fn fill_store(&mut self) -> Result<()> {
-        self.hold();
+        self.hold_responses();
         self.send_as_agent().await?;
         self.node.set_store_full(true).await?;
         self.proxy.update_state(|state| state.hold_after_chunk = None);
         self.await_delivery(self.timeout).await?;
         Clock::sleep(STORE_FULL_DURATION).await;
         let count = self.proxy.read_state(|state| state.echoes.len());
-        let what =
+        let description =
             format!("{count} attempts within {STORE_FULL_DURATION:?}, although Retry-After was longer");
-        require_rule(count <= STORE_FULL_ATTEMPTS_MAX, rules::BACK_OFF, what)?;
+        require_rule(count <= STORE_FULL_ATTEMPTS_MAX, rules::BACK_OFF, description)?;
         self.node.set_store_full(false).await
     }
 
-    async fn long_outage(&mut self) -> Result<()> {
+    async fn run_long_outage(&mut self) -> Result<()> {
         self.discard_echo().await?;
         self.go_offline();
         self.proxy.update_state(|state| state.offline_attempts = 0);
         let is_flood =
             async || Ok(self.proxy.read_state(|state| state.offline_attempts > LONG_OUTAGE_CONNECTIONS_MAX));
-        let what = format!("more than {LONG_OUTAGE_CONNECTIONS_MAX} connections within {LONG_OUTAGE:?}");
-        require_rule(!poll_until(LONG_OUTAGE, is_flood).await?, rules::BACK_OFF, what)?;
+        let description =
+            format!("more than {LONG_OUTAGE_CONNECTIONS_MAX} connections within {LONG_OUTAGE:?}");
+        require_rule(!poll_until(LONG_OUTAGE, is_flood).await?, rules::BACK_OFF, description)?;
         self.proxy.update_state(State::cut_all);
         Ok(())
     }
@@ -338,7 +339,7 @@ impl<'a> Drill<'a> {
         Ok(())
     }
 
-    fn hold(&self) {
+    fn hold_responses(&self) {
         self.proxy.update_state(|state| state.hold_after_chunk = Some(state.chunks));
     }
 
@@ -350,10 +351,10 @@ impl<'a> Drill<'a> {
     /// Releases only the responses that the node sent before a write was stored.
     async fn release_until(
         &self,
-        limit: Duration,
+        timeout: Duration,
         is_stored: impl AsyncFn() -> Result<bool>,
     ) -> Result<bool> {
-        poll_until(limit, async || {
+        poll_until(timeout, async || {
             let chunks = self.proxy.read_state(|state| state.chunks);
             let is_done = is_stored().await?;
             if !is_done {
@@ -365,7 +366,7 @@ impl<'a> Drill<'a> {
     }
 
     async fn hold_acknowledgement(&mut self) -> Result<()> {
-        self.hold();
+        self.hold_responses();
         self.send_as_agent().await?;
         let is_stored =
             self.release_until(self.timeout, async || Ok(self.first_missing_echo().await?.is_none())).await?;
@@ -381,13 +382,13 @@ impl<'a> Drill<'a> {
         Ok(seq)
     }
 
-    async fn await_delivery(&self, limit: Duration) -> Result<()> {
+    async fn await_delivery(&self, timeout: Duration) -> Result<()> {
         let is_delivered =
-            poll_until(limit, async || Ok(self.proxy.read_state(|state| state.is_delivered))).await?;
+            poll_until(timeout, async || Ok(self.proxy.read_state(|state| state.is_delivered))).await?;
         require(
             is_delivered,
             Kind::Undelivered,
-            format!("the client did not read a new message within {limit:?}"),
+            format!("the client did not read a new message within {timeout:?}"),
         )
     }
 
@@ -440,7 +441,11 @@ impl<'a> Drill<'a> {
             let is_new = !echoed.contains(&text);
             // No fault has touched the echo of an earlier scenario, so its message was read again.
             let is_reread = !is_new && self.expected_echoes[..self.earlier_echo_count].contains(text);
-            require_rule(!is_reread, rules::POSITION, format!("duplicated: {text} was echoed again"))?;
+            require_rule(
+                !is_reread,
+                rules::RESUME_FROM_POSITION,
+                format!("duplicated: {text} was echoed again"),
+            )?;
             require(is_new, Kind::Duplicated, format!("{text} was echoed twice"))?;
             echoed.push(text);
             require(echoed.is_sorted(), Kind::Reordered, format!("{text} was echoed after a later message"))?;

@@ -10,7 +10,7 @@ use tokio_tungstenite::tungstenite::protocol::frame::FrameHeader;
 pub(super) const MESSAGE_PREFIX: &str = "drill-";
 /// More than the server accepts in one request.
 const BUFFER_BYTES_MAX: usize = 512 * 1024;
-const ID_MAX: usize = 64;
+const ID_BYTES_MAX: usize = 64;
 
 /// One attempt to send an echo.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -50,30 +50,37 @@ impl Tap {
             self.buffer.extend_from_slice(bytes);
         }
         let mut requests = Vec::new();
-        while let Some(message) = if self.is_socket { frame(&self.buffer) } else { request(&self.buffer) } {
+        while let Some(message) =
+            if self.is_socket { parse_frame(&self.buffer) } else { parse_request(&self.buffer) }
+        {
             self.buffer.drain(..message.wire_bytes);
             self.is_socket |= message.head.contains("\nupgrade:websocket");
             if message.head.starts_with("post/v1/sessionshttp/") {
                 requests.push(Request::Creation);
             } else {
-                requests.extend(echo(&message).map(Request::Echo));
+                requests.extend(parse_echo(&message).map(Request::Echo));
             }
         }
         requests
     }
 }
 
-fn echo(message: &Message) -> Option<Echo> {
+fn parse_echo(message: &Message) -> Option<Echo> {
     let Echo { text, id, after, .. } = serde_json::from_slice(&message.body).ok()?;
     let text = text[text.find(MESSAGE_PREFIX)?..].get(..MESSAGE_PREFIX.len() + 3)?.to_owned();
-    Some(Echo { text, id: id.filter(|id| id.len() <= ID_MAX), after, is_http: !message.head.is_empty() })
+    Some(Echo {
+        text,
+        id: id.filter(|id| id.len() <= ID_BYTES_MAX),
+        after,
+        is_http: !message.head.is_empty(),
+    })
 }
 
 pub(super) fn offset_after(bytes: &[u8], part: &str) -> Option<usize> {
     Some(bytes.windows(part.len()).position(|window| window == part.as_bytes())? + part.len())
 }
 
-fn request(bytes: &[u8]) -> Option<Message> {
+fn parse_request(bytes: &[u8]) -> Option<Message> {
     let (head, rest) = bytes.split_at(offset_after(bytes, "\r\n\r\n")?);
     let text = String::from_utf8_lossy(head).to_lowercase().replace(' ', "");
     if text.contains("\ntransfer-encoding:chunked") {
@@ -87,7 +94,7 @@ fn request(bytes: &[u8]) -> Option<Message> {
     Some(Message { wire_bytes: head.len() + size, head: text, body })
 }
 
-fn frame(bytes: &[u8]) -> Option<Message> {
+fn parse_frame(bytes: &[u8]) -> Option<Message> {
     let mut cursor = Cursor::new(bytes);
     let (header, size) = FrameHeader::parse(&mut cursor).ok()??;
     let start = usize::try_from(cursor.position()).ok()?;
@@ -100,7 +107,7 @@ fn frame(bytes: &[u8]) -> Option<Message> {
 /// The server's complete WebSocket frames, except for events.
 pub(super) fn without_events(mut bytes: &[u8]) -> Vec<u8> {
     let mut kept = Vec::new();
-    while let Some(Message { wire_bytes: length, body, .. }) = frame(bytes) {
+    while let Some(Message { wire_bytes: length, body, .. }) = parse_frame(bytes) {
         if offset_after(&body, "\"event\":").is_none() {
             kept.extend_from_slice(&bytes[..length]);
         }

@@ -8,48 +8,49 @@ use super::status::{DrillStatus, Node, Status};
 /// The reasons why a scenario must not start. The list is empty if the scenario is safe.
 #[must_use]
 pub fn blockers(scenario: Scenario, status: &Status, drill_statuses: &[DrillStatus]) -> Vec<String> {
-    let mut why = Vec::new();
-    let away = status.members().filter(|node| node.state != "up");
-    why.extend(
-        away.map(|node| format!("{} is {}: all nodes must be up before a drill", node.name, node.state)),
+    let mut reasons = Vec::new();
+    let unavailable = status.members().filter(|node| node.state != "up");
+    reasons.extend(
+        unavailable
+            .map(|node| format!("{} is {}: all nodes must be up before a drill", node.name, node.state)),
     );
     if status.raft.leader.is_none() {
-        why.push("there is no Raft leader, so failover is not possible".to_owned());
+        reasons.push("there is no Raft leader, so failover is not possible".to_owned());
     }
     let orphans = status.shards.iter().filter(|shard| shard.owner.is_none()).count();
     if orphans > 0 {
-        why.push(format!("{orphans} shards already have no owner"));
+        reasons.push(format!("{orphans} shards already have no owner"));
     }
-    why.extend(quorum_problem(scenario, status));
-    for DrillStatus { name, allowed, by, .. } in drill_statuses {
+    reasons.extend(quorum_problem(scenario, status));
+    for DrillStatus { name, is_allowed: allowed, by, .. } in drill_statuses {
         if !allowed {
-            why.push(format!("drills are disabled on {name}: node.drills is false"));
+            reasons.push(format!("drills are disabled on {name}: node.drills is false"));
         }
-        why.extend(by.as_ref().map(|by| format!("a drill by {by} is already running on {name}")));
+        reasons.extend(by.as_ref().map(|by| format!("a drill by {by} is already running on {name}")));
     }
-    why
+    reasons
 }
 
 /// Checks that the scenario leaves a quorum of voters, and at least one node to take over the shards. Returns
 /// the reason if the check fails.
 fn quorum_problem(scenario: Scenario, status: &Status) -> Option<String> {
-    let loses = scenario.unavailable_nodes();
+    let lost_nodes = scenario.unavailable_nodes();
     let voters = status.members().filter(|node| node.votes).count();
     let needed = voters / 2 + 1;
-    let left = voters.saturating_sub(loses);
-    if loses == 0 || left >= needed && status.members().count() > loses {
+    let left = voters.saturating_sub(lost_nodes);
+    if lost_nodes == 0 || left >= needed && status.members().count() > lost_nodes {
         return None;
     }
-    Some(format!("{loses} of {voters} voters would be down, and a quorum needs {needed}"))
+    Some(format!("{lost_nodes} of {voters} voters would be down, and a quorum needs {needed}"))
 }
 
 /// Returns the nodes on which no process manager, such as systemd, was detected. The result is empty unless
 /// the scenario ends processes.
 #[must_use]
 pub fn unmanaged_nodes(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
-    let alone = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());
+    let unmanaged = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());
     if scenario.ends_processes() {
-        alone.map(|drill_status| drill_status.name.as_str()).collect()
+        unmanaged.map(|drill_status| drill_status.name.as_str()).collect()
     } else {
         Vec::new()
     }
@@ -95,7 +96,7 @@ mod tests {
     }
 
     fn drill_status(allowed: bool, by: Option<&str>) -> DrillStatus {
-        DrillStatus { name: "n1".to_owned(), allowed, by: by.map(Into::into), restarted_by: None }
+        DrillStatus { name: "n1".to_owned(), is_allowed: allowed, by: by.map(Into::into), restarted_by: None }
     }
 
     #[test]

@@ -35,16 +35,16 @@ struct Problem {
 }
 
 impl Nodes {
-    /// Discovers the cluster's nodes by asking the node at the URL `first`.
+    /// Discovers the cluster's nodes by asking the node at the URL `seed_url`.
     ///
     /// # Errors
-    /// The node at `first` does not respond, or is not part of a cluster.
-    pub async fn discover(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
+    /// The node at `seed_url` does not respond, or is not part of a cluster.
+    pub async fn discover(seed_url: &str, key: SecretString, drill_id: String) -> Result<(Self, Status)> {
         let http = reqwest::Client::builder().timeout(DRILL_REQUEST_TIMEOUT).build()?;
-        let first = first.trim_end_matches('/').to_owned();
-        let scheme = if first.starts_with("https:") { "https" } else { "http" };
-        let mut nodes = Self { http, key, scheme, seed_url: first, drill_id: drill, endpoints: Vec::new() };
-        let status = nodes.ask_status(&nodes.seed_url).await?;
+        let seed_url = seed_url.trim_end_matches('/').to_owned();
+        let scheme = if seed_url.starts_with("https:") { "https" } else { "http" };
+        let mut nodes = Self { http, key, scheme, seed_url, drill_id, endpoints: Vec::new() };
+        let status = nodes.fetch_status(&nodes.seed_url).await?;
         nodes.endpoints = status.endpoints()?;
         Ok((nodes, status))
     }
@@ -53,7 +53,7 @@ impl Nodes {
         self.endpoints.iter().find(|node| node.name == name).with_context(|| format!("unknown node {name}"))
     }
 
-    fn ops(&self, node: &NodeEndpoints) -> String {
+    fn ops_url(&self, node: &NodeEndpoints) -> String {
         format!("{}://{}", self.scheme, node.ops)
     }
 
@@ -68,10 +68,10 @@ impl Nodes {
         bail!("{status}: {}", problem.detail);
     }
 
-    async fn ask_status(&self, url: &str) -> Result<Status> {
+    async fn fetch_status(&self, url: &str) -> Result<Status> {
         let text = self.send(self.http.get(format!("{url}/cluster.json"))).await;
         let text = text.with_context(|| format!("cannot get the cluster status from {url}"))?;
-        Status::read(&text)
+        Status::parse(&text)
     }
 
     /// Reads the cluster status, including the store's replication settings, from the node at `--ops`.
@@ -82,7 +82,8 @@ impl Nodes {
 
     /// The cluster status as seen by each responding node.
     pub async fn statuses(&self) -> Vec<Status> {
-        let asked = self.endpoints.iter().map(|node| async { self.ask_status(&self.ops(node)).await.ok() });
+        let asked =
+            self.endpoints.iter().map(|node| async { self.fetch_status(&self.ops_url(node)).await.ok() });
         join_all(asked).await.into_iter().flatten().collect()
     }
 
@@ -93,7 +94,7 @@ impl Nodes {
     pub async fn drill_statuses(&self) -> Result<Vec<DrillStatus>> {
         let mut drill_statuses = Vec::new();
         for node in &self.endpoints {
-            let url = format!("{}/v1/drill", self.ops(node));
+            let url = format!("{}/v1/drill", self.ops_url(node));
             let text = self.send(self.http.get(&url)).await;
             let text = text.with_context(|| format!("cannot reach {} at {url}", node.name))?;
             let drill_status: Value = serde_json::from_str(&text)?;
@@ -102,13 +103,13 @@ impl Nodes {
         Ok(drill_statuses)
     }
 
-    /// Injects a fault into the node `name`. The fault expires after the duration `lasts`.
+    /// Injects a fault into the node `name`. The fault expires after the duration `duration`.
     ///
     /// # Errors
     /// The node rejects the request, or does not respond.
-    pub async fn inject(&self, name: &str, fault: &Value, lasts: Duration) -> Result<()> {
-        let url = format!("{}/v1/drill", self.ops(self.endpoints_of(name)?));
-        let for_ms = u64::try_from(lasts.as_millis())?;
+    pub async fn inject(&self, name: &str, fault: &Value, duration: Duration) -> Result<()> {
+        let url = format!("{}/v1/drill", self.ops_url(self.endpoints_of(name)?));
+        let for_ms = u64::try_from(duration.as_millis())?;
         let asked = json!({ "drill": self.drill_id, "harm": fault, "for_ms": for_ms });
         self.send(self.http.post(url).json(&asked)).await.with_context(|| name.to_owned())?;
         Ok(())
@@ -131,7 +132,7 @@ impl Nodes {
     /// themselves.
     pub async fn end_faults_and_unlock(&self) {
         let asked = self.endpoints.iter().map(|node| async {
-            let request = self.http.delete(format!("{}/v1/drill", self.ops(node)));
+            let request = self.http.delete(format!("{}/v1/drill", self.ops_url(node)));
             self.send(request).await
         });
         let _ = join_all(asked).await;
@@ -139,7 +140,7 @@ impl Nodes {
 
     /// Makes each responding node activate the newest configuration now, rather than at its next check.
     pub async fn refresh_configuration(&self) {
-        let request = |node: &NodeEndpoints| self.http.get(format!("{}/v1/admin/config", self.ops(node)));
+        let request = |node: &NodeEndpoints| self.http.get(format!("{}/v1/admin/config", self.ops_url(node)));
         let _ = join_all(self.endpoints.iter().map(|node| self.send(request(node)))).await;
     }
 
@@ -150,7 +151,7 @@ impl Nodes {
     pub async fn store_verdicts(&self, verdicts: &[Value]) -> Result<()> {
         let mut errors = Vec::new();
         'nodes: for node in &self.endpoints {
-            let url = format!("{}/v1/drill/verdicts", self.ops(node));
+            let url = format!("{}/v1/drill/verdicts", self.ops_url(node));
             for verdict in verdicts {
                 if let Err(error) = self.send(self.http.post(&url).json(verdict)).await {
                     errors.push(format!("{}: {error:#}", node.name));
@@ -165,7 +166,7 @@ impl Nodes {
     /// Returns the name and the metrics text of each node that responds.
     pub async fn metrics(&self) -> Vec<(String, String)> {
         let asked = self.endpoints.iter().map(|node| async {
-            let text = self.send(self.http.get(format!("{}/metrics", self.ops(node)))).await.ok()?;
+            let text = self.send(self.http.get(format!("{}/metrics", self.ops_url(node)))).await.ok()?;
             Some((node.name.clone(), text))
         });
         join_all(asked).await.into_iter().flatten().collect()

@@ -93,7 +93,7 @@ pub struct NodeEndpoints {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DrillStatus {
     pub name: String,
-    pub allowed: bool,
+    pub is_allowed: bool,
     /// Who is running a drill on the node, if anyone.
     pub by: Option<String>,
     /// The process manager, such as systemd, that restarts the node; `None` if no manager was detected.
@@ -105,7 +105,7 @@ impl DrillStatus {
         let text = |key: &str| json[key].as_str().map(ToOwned::to_owned);
         Self {
             name: name.to_owned(),
-            allowed: json["allowed"] == true,
+            is_allowed: json["allowed"] == true,
             by: text("by"),
             restarted_by: text("restarted_by"),
         }
@@ -113,7 +113,7 @@ impl DrillStatus {
 }
 
 impl Status {
-    pub(super) fn read(text: &str) -> Result<Self> {
+    pub(super) fn parse(text: &str) -> Result<Self> {
         serde_json::from_str(text)
             .context("cannot parse the node's response; it runs an incompatible release")
     }

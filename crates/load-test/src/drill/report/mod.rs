@@ -78,7 +78,7 @@ impl Load {
     /// The average load from the first send to the last acknowledgement; `None` if no message was
     /// acknowledged.
     pub fn measure(history: &History) -> Option<Self> {
-        let acknowledged = history.customer_messages.iter().filter_map(|message| message.acknowledged);
+        let acknowledged = history.customer_messages.iter().filter_map(|message| message.acknowledged_at);
         let first = history.customer_messages.iter().map(|message| message.first_sent_at).min()?;
         let seconds = acknowledged.clone().max()?.saturating_sub(first).max(1) as f64 / 1e6;
         let sessions: BTreeSet<_> = history.customer_messages.iter().map(|message| message.session).collect();
@@ -94,7 +94,7 @@ impl Load {
 pub struct Report {
     /// When the drill began, in RFC 3339 format.
     pub began_at: String,
-    pub ended: String,
+    pub ended_at: String,
     pub subject: TestedCluster,
     pub scenarios: Vec<Scenario>,
     /// The operator's pause limit (`--most`), in milliseconds above the baseline.
@@ -127,7 +127,7 @@ enum Outcome {
 }
 
 impl Outcome {
-    fn word(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             Self::Passed => "passed",
             Self::Failed => "failed",
@@ -164,7 +164,7 @@ impl Report {
     }
 
     fn baseline_limit(&self) -> f64 {
-        self.pause_limit_ms.map_or(HEALTHY_BASELINE_MS_MAX, |most| most.max(HEALTHY_BASELINE_MS_MAX))
+        self.pause_limit_ms.map_or(HEALTHY_BASELINE_MS_MAX, |limit_ms| limit_ms.max(HEALTHY_BASELINE_MS_MAX))
     }
 
     fn is_healthy(&self, scenario: Scenario) -> bool {
@@ -240,21 +240,21 @@ impl Report {
     /// The report as JSON. A pause that never ended is null.
     fn to_json(&self) -> Value {
         let findings = self.findings.iter().map(|one| {
-            json!({ "what": one.label, "found": one.found, "most": one.most, "unit": one.unit, "holds": one.is_met() })
+            json!({ "what": one.label, "found": one.value, "most": one.limit, "unit": one.unit, "holds": one.is_met() })
         });
         json!({
             "began": self.began_at, "passed": self.is_passed(), "broken_off": self.abort_reason,
             "verdict": self.verdict.as_ref().map(ToString::to_string),
-            "result": self.outcome().word(), "summary": prose::result_text(self), "ended": self.ended,
+            "result": self.outcome().label(), "summary": prose::result_text(self), "ended": self.ended_at,
             "subject": self.subject, "objective_ms": self.pause_limit_ms, "history_sha256": self.history_sha256,
             "load": self.load, "not_tested": prose::untested(self),
             "findings": findings.collect::<Vec<_>>(),
-            "rounds": self.rounds.iter().map(round).collect::<Vec<_>>(),
+            "rounds": self.rounds.iter().map(round_json).collect::<Vec<_>>(),
         })
     }
 }
 
-fn round(measured: &MeasuredRound) -> Value {
+fn round_json(measured: &MeasuredRound) -> Value {
     let round = &measured.round;
     let [quiet, hit, others] = measured.pauses().map(
         |Percentiles { count, p50, p99, max }| json!({ "conversations": count, "p50": p50, "p99": p99, "max": max }),
@@ -294,7 +294,7 @@ mod tests {
             session,
             scheduled_at: scheduled,
             first_sent_at: scheduled,
-            acknowledged,
+            acknowledged_at: acknowledged,
         };
         let messages = vec![
             message(1, 0, Some(4_000)),
@@ -303,7 +303,7 @@ mod tests {
         ];
         let history = History { customer_messages: messages, ..History::default() };
         let rounds = vec![MeasuredRound::measure(round, &history, &["n<2>".into(), "n3".into()])];
-        let finding = Finding { label: "kill: pause".into(), found: 120.0, most: 504.0, unit: "ms" };
+        let finding = Finding { label: "kill: pause".into(), value: 120.0, limit: 504.0, unit: "ms" };
         let verdict = Some(Verdict { sent: 9, acknowledged: 9, delivered: 9, ..Verdict::default() });
         Report {
             began_at: "2026-01-01T00:00:00Z".into(),
@@ -358,7 +358,7 @@ mod tests {
     #[test]
     fn a_drill_with_an_exceeded_limit_or_without_a_verdict_does_not_pass() {
         let mut report = report();
-        report.findings[0].most = 100.0;
+        report.findings[0].limit = 100.0;
         assert!(!report.is_passed() && table::summary(&report).ends_with("drill: FAILED\n"));
         report.findings.clear();
         report.verdict = None;
@@ -373,7 +373,7 @@ mod tests {
                 session: n % 7,
                 scheduled_at: 0,
                 first_sent_at: first_sent,
-                acknowledged: Some(first_sent + 20_000),
+                acknowledged_at: Some(first_sent + 20_000),
             }
         };
         let history = History { customer_messages: (0..100).map(message).collect(), ..History::default() };
@@ -430,7 +430,7 @@ mod tests {
         assert_eq!(report.verdicts(1), [json!({ "scenario": "kill", "result": "passed", "pause_ms": 120 })]);
         report.scenarios.push(Scenario::Noop);
         report.rounds.push(noop);
-        report.findings[0].most = 100.0;
+        report.findings[0].limit = 100.0;
         assert_eq!(results(&report), ["failed", "passed"]);
         report.rounds[0].impact.baseline_pauses = vec![1_762.0];
         assert_eq!(results(&report), ["inconclusive", "passed"]);
@@ -448,7 +448,7 @@ mod tests {
     #[test]
     fn the_html_report_has_the_chart_and_escapes_names() {
         let message =
-            MessageTiming { session: 1, scheduled_at: 1, first_sent_at: 1, acknowledged: Some(5_000) };
+            MessageTiming { session: 1, scheduled_at: 1, first_sent_at: 1, acknowledged_at: Some(5_000) };
         let page =
             page::render_html(&report(), &History { customer_messages: vec![message], ..History::default() });
         assert!(page.contains("<svg") && page.contains("n&lt;2&gt;") && !page.contains("n<2>"));

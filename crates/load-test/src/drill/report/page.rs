@@ -15,7 +15,7 @@ const STYLE: &str = "body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;ma
     header{border-left:6px solid;padding:.1rem 1.2rem;background:#f6f8fa;color:#9a6700}\
     header p{color:#1c2733}.passed{color:#1a7f37}.failed{color:#c0392b}svg{width:100%;height:auto}";
 
-const METHOD: &str = "<h2>Method</h2>\n<p>The drill held test conversations on the running cluster, injected \
+const METHOD_HTML: &str = "<h2>Method</h2>\n<p>The drill held test conversations on the running cluster, injected \
     each fault, and compared what was sent with what was received and stored. A <i>pause</i> lasts from a \
     message's intended send time to its acknowledgement. The <i>p99 pause</i> is the pause that 99 % of the \
     conversations never exceeded. The <i>baseline</i> is the p99 pause before the fault. A conversation is \
@@ -26,7 +26,7 @@ const METHOD: &str = "<h2>Method</h2>\n<p>The drill held test conversations on t
 
 /// Renders the report as HTML.
 pub fn render_html(report: &Report, history: &History) -> String {
-    let word = report.outcome().word();
+    let word = report.outcome().label();
     let mut page = format!(
         "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Failover drill at {}</title>\
          <style>{STYLE}</style>\n<header class={word}><h1>Failover drill: {word}</h1><p>{}</p></header>\n\
@@ -50,23 +50,23 @@ pub fn render_html(report: &Report, history: &History) -> String {
             lines.join("\n<li>")
         );
     }
-    let marks: Vec<FaultBand> = report.rounds.iter().map(|measured| mark(&measured.round)).collect();
+    let marks: Vec<FaultBand> = report.rounds.iter().map(|measured| fault_band(&measured.round)).collect();
     let picture = render(
         "pause of each message over time; red: from the fault until full recovery",
         &history.customer_messages,
         &marks,
     );
     let _ = writeln!(page, "<h2>Pauses seen by clients</h2>\n{picture}");
-    rounds(&mut page, report);
-    page + METHOD
+    write_rounds(&mut page, report);
+    page + METHOD_HTML
 }
 
-fn mark(round: &super::super::round::Round) -> FaultBand {
+fn fault_band(round: &super::super::round::Round) -> FaultBand {
     let span = Span { from: round.fault_window.from, to: round.last_unhealthy_at };
     FaultBand { span, label: format!("{} {}", round.scenario.name(), round.number) }
 }
 
-fn rounds(page: &mut String, report: &Report) {
+fn write_rounds(page: &mut String, report: &Report) {
     page.push_str(
         "<table><tr><th>scenario<th>node<th>baseline ms<th>affected ms<th>others ms<th>failed \
          requests<th>recovery ms<th>failover phases on the slowest node, ms\n",

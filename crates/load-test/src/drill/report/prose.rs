@@ -24,7 +24,7 @@ pub fn facts(report: &Report) -> Vec<(&'static str, String)> {
         ("Replication (data center:copies)", subject.replication.clone()),
         ("Operator", subject.operator.clone()),
         ("Authenticated as", subject.authenticated_as.clone()),
-        ("Period", Some(format!("{} to {}", report.began_at, report.ended))),
+        ("Period", Some(format!("{} to {}", report.began_at, report.ended_at))),
         ("Test load", load),
         ("Customers' addresses", Some(subject.urls.join(", "))),
         ("Agents' addresses", Some(subject.staff_urls.join(", "))),
@@ -74,10 +74,10 @@ pub fn result_text(report: &Report) -> String {
         }
     };
     let unverified = || "The messages could not be verified.".to_owned();
-    format!("{outcome} {}", report.verdict.as_ref().map_or_else(unverified, messages))
+    format!("{outcome} {}", report.verdict.as_ref().map_or_else(unverified, messages_text))
 }
 
-fn messages(verdict: &Verdict) -> String {
+fn messages_text(verdict: &Verdict) -> String {
     let violations = [
         (verdict.lost, "lost"),
         (verdict.duplicated, "duplicated"),
@@ -89,7 +89,7 @@ fn messages(verdict: &Verdict) -> String {
         (verdict.over_capacity + verdict.late_timers + verdict.two_owners, "of routing or ownership"),
     ];
     let found =
-        violations.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}"));
+        violations.iter().filter(|(count, _)| *count > 0).map(|(count, label)| format!("{count} {label}"));
     let found = found.chain(verdict.missed_thresholds()).collect::<Vec<_>>().join(", ");
     let violations = if found.is_empty() {
         "None was lost, duplicated, reordered, changed or shown to the wrong audience".to_owned()
@@ -128,20 +128,20 @@ pub fn scenario_text(report: &Report, scenario: Scenario) -> Vec<String> {
             "Round {number} targeted {target}. All nodes were in service after {seconds:.1} s."
         ));
     }
-    lines.extend(report.findings_of(scenario).map(|(what, finding)| {
-        let Finding { found, most, unit, .. } = finding;
+    lines.extend(report.findings_of(scenario).map(|(label, finding)| {
+        let Finding { value: found, limit: most, unit, .. } = finding;
         let side = if finding.is_met() { "within" } else { "ABOVE" };
-        let text = format!("The {what} came to {found:.0} {unit}");
+        let text = format!("The {label} came to {found:.0} {unit}");
         format!("{}, {side} the limit of {}.", text.trim_end(), format!("{most:.0} {unit}").trim_end())
     }));
     lines
 }
 
-fn objective(check: Check, most: Option<f64>) -> Option<String> {
+fn objective(check: Check, limit_ms: Option<f64>) -> Option<String> {
     let Check::P99Pause(group, limit) = check else {
         return matches!(check, Check::NoFailure(_)).then(|| "; no request fails".to_owned());
     };
-    let limit = match most.map_or(limit, PauseLimit::AboveBaseline) {
+    let limit = match limit_ms.map_or(limit, PauseLimit::AboveBaseline) {
         PauseLimit::Absolute(ms) => format!("{ms} ms"),
         PauseLimit::AboveBaseline(ms) => format!("{ms} ms plus the baseline"),
         PauseLimit::AboveTimeout(ms) => format!("{ms} ms plus the baseline and the heartbeat timeout"),

@@ -12,7 +12,7 @@ pub fn rounds_table(report: &Report) -> String {
         "\n{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>11}\n",
         "scenario", "no.", "node", "baseline ms", "affected ms", "others ms", "failed", "recovery ms"
     );
-    report.rounds.iter().for_each(|round| line(&mut text, round));
+    report.rounds.iter().for_each(|round| write_round(&mut text, round));
     text.push_str(
         "Pauses are median/p99/max of each conversation's longest pause, from the intended send time.\n\
          affected: owned by the node, or its customer was connected to it.\n\
@@ -39,12 +39,12 @@ pub fn summary(report: &Report) -> String {
     let _ = writeln!(text, "\nNot tested\n  {}", prose::untested(report).join("\n  "));
     let _ = writeln!(text, "\n{}\n", prose::result_text(report));
     for finding in &report.findings {
-        let Finding { label: what, found, most, unit } = finding;
+        let Finding { label: what, value: found, limit: most, unit } = finding;
         let word = if finding.is_met() { "ok    " } else { "MISSED" };
         let _ = writeln!(text, "{word}  {what}: {found:.0} {unit} (limit {most:.0} {unit})");
     }
-    if let Some(why) = &report.abort_reason {
-        let _ = writeln!(text, "ABORTED  {why}");
+    if let Some(reason) = &report.abort_reason {
+        let _ = writeln!(text, "ABORTED  {reason}");
     }
     if let Some(verdict) = &report.verdict {
         let _ = writeln!(text, "{verdict}");
@@ -59,7 +59,7 @@ pub fn summary(report: &Report) -> String {
     text
 }
 
-fn line(text: &mut String, measured: &MeasuredRound) {
+fn write_round(text: &mut String, measured: &MeasuredRound) {
     let round = &measured.round;
     let [baseline, affected, others] = measured.pauses();
     let _ = writeln!(

@@ -16,8 +16,8 @@ pub fn is_scenario(name: &str) -> bool {
 
 impl Report {
     /// Reports the verdicts to the cluster. A failure is printed, and does not change the drill's result.
-    pub async fn submit_verdicts(&self, nodes: &Nodes, rounds_each: u32) {
-        match nodes.store_verdicts(&self.verdicts(rounds_each)).await {
+    pub async fn submit_verdicts(&self, nodes: &Nodes, rounds_per_scenario: u32) {
+        match nodes.store_verdicts(&self.verdicts(rounds_per_scenario)).await {
             Ok(()) => eprintln!("the verdict was recorded for the cluster's metrics"),
             Err(error) => eprintln!(
                 "warning: the verdict was not recorded for the cluster's metrics, which needs a node newer than \
@@ -28,12 +28,13 @@ impl Report {
 
     /// A request body for each scenario, or only for the one that was aborted. The others then keep their
     /// earlier verdicts.
-    pub(super) fn verdicts(&self, rounds_each: u32) -> Vec<Value> {
-        let last = (self.rounds.len() / rounds_each as usize).min(self.scenarios.len().saturating_sub(1));
+    pub(super) fn verdicts(&self, rounds_per_scenario: u32) -> Vec<Value> {
+        let last =
+            (self.rounds.len() / rounds_per_scenario as usize).min(self.scenarios.len().saturating_sub(1));
         let begun =
             self.scenarios.iter().take(last + 1).skip(if self.abort_reason.is_some() { last } else { 0 });
         let verdict = |&scenario: &Scenario| {
-            let result = self.outcome_of(&[scenario]).word();
+            let result = self.outcome_of(&[scenario]).label();
             json!({ "scenario": scenario.name(), "result": result, "pause_ms": self.pause_ms(scenario) })
         };
         begun.map(verdict).collect()

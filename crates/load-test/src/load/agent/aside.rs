@@ -1,7 +1,7 @@
 //! Sends one staff-only message in some conversations, so that the checker can verify that no customer sees
 //! it (guarantee P7).
 
-use super::super::link::wire::{Ack, OutgoingMessage, Refused};
+use super::super::link::wire::{Ack, OutgoingMessage, Rejection};
 use super::super::part::{masked_digest, micros};
 use super::super::run::Run;
 use super::super::strew::insert_canary;
@@ -31,10 +31,10 @@ enum State {
 
 impl StaffMessage {
     /// Prepares the message of conversation `number`, which is `session` in the history.
-    pub fn new(run: &Run, may_say: bool, number: usize, session: u32) -> Self {
-        let says = may_say && number.is_multiple_of(LOAD_SESSIONS_PER_STAFF_MESSAGE);
+    pub fn new(run: &Run, may_send: bool, number: usize, session: u32) -> Self {
+        let should_send = may_send && number.is_multiple_of(LOAD_SESSIONS_PER_STAFF_MESSAGE);
         let text = if run.options.plants_canaries { insert_canary(TEXT, number) } else { TEXT.to_owned() };
-        let state = if says { State::Due(0) } else { State::Done };
+        let state = if should_send { State::Due(0) } else { State::Done };
         let masked = masked_digest(run, &text);
         Self { session, attempts: 0, state, text, masked_digest: masked }
     }
@@ -93,7 +93,7 @@ impl StaffMessage {
             x: None,
             v: true,
         }));
-        let say = OutgoingMessage {
+        let message = OutgoingMessage {
             op: Some("send"),
             session: Some(id),
             id: &name,
@@ -101,34 +101,34 @@ impl StaffMessage {
             after,
             audience: Some("staff"),
         };
-        Some(say.json())
+        Some(message.json())
     }
 
     /// Handles an acknowledgement, if it is for this message.
     pub fn on_ack(&mut self, log: &mut ActorLog, ack: &Ack<'_>, now: Micros) {
         if ack.id.0 == message_id(log) {
-            self.answer(log, Outcome::Ack(ack.seq), now);
+            self.log_response(log, Outcome::Ack(ack.seq), now);
             self.state = State::Done;
         }
     }
 
     /// Handles a rejection, and returns whether it was for this message.
-    pub fn on_rejection(&mut self, log: &mut ActorLog, refused: &Refused<'_>, now: Micros) -> bool {
-        if refused.id.as_ref().is_none_or(|id| id.0 != message_id(log)) {
+    pub fn on_rejection(&mut self, log: &mut ActorLog, rejection: &Rejection<'_>, now: Micros) -> bool {
+        if rejection.id.as_ref().is_none_or(|id| id.0 != message_id(log)) {
             return false;
         }
-        let code = refused.code().to_owned().into();
-        if refused.is_retryable() {
-            self.answer(log, Outcome::Again(code), now);
+        let code = rejection.code().to_owned().into();
+        if rejection.is_retryable() {
+            self.log_response(log, Outcome::Again(code), now);
             self.state = State::Due(now + micros(LOAD_RETRY_DELAY));
         } else {
-            self.answer(log, Outcome::Refused(code), now);
+            self.log_response(log, Outcome::Refused(code), now);
             self.state = State::Done;
         }
         true
     }
 
-    fn answer(&self, log: &mut ActorLog, r: Outcome<'_>, e: Micros) {
+    fn log_response(&self, log: &mut ActorLog, r: Outcome<'_>, e: Micros) {
         // Ignore a duplicate response.
         if matches!(self.state, State::Sent(_)) {
             let a = log.number();

@@ -21,7 +21,7 @@ pub(super) struct Chat {
     /// The session's id as clients see it.
     pub id: String,
     pub number: usize,
-    pub part: SideProgress,
+    pub progress: SideProgress,
     pub reservation: String,
     /// The current wake-up time. Any other entries for this chat in `AgentClient::wake_times` are stale.
     pub wake_at: Option<Micros>,
@@ -45,24 +45,25 @@ impl Chat {
     /// A newly offered chat. After a transfer, it continues the previous agent's script.
     pub fn new(run: &Arc<Run>, id: &str, number: usize) -> Self {
         let number_in_history = u32::try_from(number).unwrap_or(u32::MAX).saturating_add(1);
-        let mut part = SideProgress::new(run, number, Side::Agent, number_in_history);
-        let handed = run.sessions[number].turns_at_transfer.get();
+        let mut progress = SideProgress::new(run, number, Side::Agent, number_in_history);
+        let turns_at_transfer = run.sessions[number].turns_at_transfer.get();
         // After a transfer, the staff-only message has already been sent.
-        let says_aside = handed.is_none() && matches!(run.options.content, Content::Corpus(_));
-        part.resume_script(handed.copied().unwrap_or_default());
+        let sends_staff_message =
+            turns_at_transfer.is_none() && matches!(run.options.content, Content::Corpus(_));
+        progress.resume_script(turns_at_transfer.copied().unwrap_or_default());
         Self {
             id: id.to_owned(),
             number,
-            part,
+            progress,
             reservation: String::new(),
             wake_at: None,
-            substitute_connection: handed.map(|_| run.next_connection()),
+            substitute_connection: turns_at_transfer.map(|_| run.next_connection()),
             queue: String::new(),
             accept_at: None,
             transfer_sent_at: None,
             wrap_up_at: None,
             wrap_up_sent_at: None,
-            staff_message: StaffMessage::new(run, says_aside, number, number_in_history),
+            staff_message: StaffMessage::new(run, sends_staff_message, number, number_in_history),
             assigned_since: None,
         }
     }
@@ -89,13 +90,13 @@ impl Chat {
     /// Whether a response is pending on this connection.
     pub fn awaits_response(&self) -> bool {
         // An offer that is not accepted yet comes again on the next connection.
-        let is_joining = !self.part.may_send && self.accept_at.is_none();
-        self.part.in_flight_since().is_some() || is_joining || self.staff_message.awaits_response()
+        let is_joining = !self.progress.may_send && self.accept_at.is_none();
+        self.progress.in_flight_since().is_some() || is_joining || self.staff_message.awaits_response()
     }
 
     /// Records that the agent has joined.
     pub fn record_join(&mut self, now: Micros) {
-        self.part.allow_sending();
+        self.progress.allow_sending();
         self.assigned_since = Some(now);
     }
 
@@ -110,7 +111,7 @@ impl Chat {
     pub fn log_assignment(&mut self, log: &mut ActorLog, (agent_capacity, until): (Option<u32>, Micros)) {
         if let (Some(from), Some(k)) = (self.assigned_since.take(), agent_capacity) {
             let a = log.number();
-            let s = self.part.session();
+            let s = self.progress.session();
             log.write(&Line::Assignment(Assignment { a, s, from, until, k }));
         }
     }
@@ -135,22 +136,27 @@ impl Chat {
             let op = Op::Accept { id: reservation, reservation, session };
             link.write(to_json(&op));
         }
-        if self.part.may_send
-            && let Some(aside) =
-                self.staff_message.due_frame(log, link.connection_number, &self.id, self.part.last_seq, now)
+        if self.progress.may_send
+            && let Some(aside) = self.staff_message.due_frame(
+                log,
+                link.connection_number,
+                &self.id,
+                self.progress.last_seq,
+                now,
+            )
         {
             link.write(aside);
         }
         if self.transfer_sent_at.is_none() && !self.should_transfer(run) {
             return None;
         }
-        let again = self.transfer_sent_at.map_or(now, |asked| asked + micros(LOAD_RESPONSE_TIMEOUT));
-        if again <= now {
+        let resend_at = self.transfer_sent_at.map_or(now, |asked| asked + micros(LOAD_RESPONSE_TIMEOUT));
+        if resend_at <= now {
             self.transfer_sent_at = Some(now);
             self.log_assignment(log, (agent_capacity, now));
             // Publish the script's position first, because the next agent may join before the response
             // arrives.
-            let _ = run.sessions[self.number].turns_at_transfer.set(self.part.script_position());
+            let _ = run.sessions[self.number].turns_at_transfer.set(self.progress.script_position());
             let op = Op::Transfer { session: &self.id, id: TRANSFER_REQUEST_ID, queue: &self.queue };
             link.write(to_json(&op));
         }
@@ -166,9 +172,9 @@ impl Chat {
             run.sessions[self.number].turns_at_transfer.get().is_none() && self.staff_message.is_done();
         is_chosen
             && is_first
-            && self.part.may_send
-            && self.part.is_between_turns()
-            && !self.part.is_finished()
+            && self.progress.may_send
+            && self.progress.is_between_turns()
+            && !self.progress.is_finished()
     }
 
     /// Whether a transfer was requested.
@@ -177,9 +183,9 @@ impl Chat {
     }
 
     /// Handles a rejected transfer, by retrying it or else keeping the conversation.
-    pub fn transfer_rejected(&mut self, for_now: bool, now: Micros) {
+    pub fn on_transfer_rejected(&mut self, is_retryable: bool, now: Micros) {
         let waited = micros(LOAD_RESPONSE_TIMEOUT - LOAD_RETRY_DELAY);
-        self.transfer_sent_at = for_now.then(|| now.saturating_sub(waited));
+        self.transfer_sent_at = is_retryable.then(|| now.saturating_sub(waited));
         self.assigned_since = self.transfer_sent_at.is_none().then_some(now);
     }
 
@@ -198,16 +204,17 @@ impl Chat {
         agent_capacity: Option<u32>,
     ) -> Option<Micros> {
         let now = run.now();
-        let glance = now + micros(LOAD_POLL_INTERVAL);
+        let next_poll_at = now + micros(LOAD_POLL_INTERVAL);
         if !run.sessions[self.number].has_customer_left.load(Ordering::Acquire)
             || !self.staff_message.is_done()
         {
-            return Some(glance);
+            return Some(next_poll_at);
         }
-        let filed_at = *self.wrap_up_at.get_or_insert_with(|| now + run.random_agent_delay());
-        let again = self.wrap_up_sent_at.map_or(filed_at, |asked| asked + micros(LOAD_RESPONSE_TIMEOUT));
-        if again > now {
-            return Some(again.min(now + micros(LOAD_RETRY_DELAY)));
+        let wrap_up_at = *self.wrap_up_at.get_or_insert_with(|| now + run.random_agent_delay());
+        let resend_at =
+            self.wrap_up_sent_at.map_or(wrap_up_at, |asked| asked + micros(LOAD_RESPONSE_TIMEOUT));
+        if resend_at > now {
+            return Some(resend_at.min(now + micros(LOAD_RETRY_DELAY)));
         }
         self.wrap_up_sent_at = Some(now);
         self.log_assignment(log, (agent_capacity, now));
@@ -215,6 +222,6 @@ impl Chat {
         let disposition = &run.options.disposition;
         let op = Op::Conclude { session: &self.id, id: CONCLUDE_REQUEST_ID, disposition, note };
         link.write(to_json(&op));
-        Some(glance)
+        Some(next_poll_at)
     }
 }

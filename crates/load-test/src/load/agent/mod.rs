@@ -14,13 +14,13 @@ use std::time::Duration;
 use anyhow::Result;
 
 use self::chat::{CONCLUDE_REQUEST_ID, Chat, TRANSFER_REQUEST_ID};
-use super::link::wire::{Ack, Event, Frame, Offer, OfferEnded, Op, Refused, to_json};
+use super::link::wire::{Ack, Event, Frame, Offer, OfferEnded, Op, Rejection, to_json};
 use super::link::{ConnectFailure, Connecting, Monitor, MonitorEvent, ReadOutcome, SocketLink};
 use super::part::{NextAction, SendChannel, micros};
 use super::run::{Counts, Run};
 use crate::clock::Clock;
 use crate::history::{ActorLog, Micros, Side};
-use holdfast_base::limits::{LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_RETRY_DELAY};
+use holdfast_base::limits::{LOAD_RECONNECT_BACKOFF, LOAD_RECONNECT_BACKOFF_MAX, LOAD_RETRY_DELAY};
 use holdfast_base::types::SessionId;
 
 /// The idle time after which an agent sends a ping, as the agent's web page does while it is visible.
@@ -86,7 +86,7 @@ impl AgentClient {
     /// Runs until the end of the run. Returns the log and the latest token, for reading the transcripts.
     pub async fn run(mut self) -> Result<(ActorLog, String)> {
         let run = Arc::clone(&self.run);
-        let mut wait = LOAD_RECONNECT_WAIT;
+        let mut wait = LOAD_RECONNECT_BACKOFF;
         let mut attempt = 0;
         let mut second = None;
         self.agent_capacity = run.agent_capacity(&self.token, self.index).await;
@@ -97,17 +97,17 @@ impl AgentClient {
             };
             let end = match connected {
                 Ok(link) => self.serve_connection(link, attempt).await,
-                Err(refusal) => {
-                    if matches!(refusal, ConnectFailure::TokenRejected) {
+                Err(failure) => {
+                    if matches!(failure, ConnectFailure::TokenRejected) {
                         self.token = run.sign_in(&run.options.agents[self.index], self.index).await?;
                     }
                     attempt += 1;
                     run.sleep_with_jitter(wait).await;
-                    wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+                    wait = (wait * 2).min(LOAD_RECONNECT_BACKOFF_MAX);
                     continue;
                 }
             };
-            wait = LOAD_RECONNECT_WAIT;
+            wait = LOAD_RECONNECT_BACKOFF;
             if matches!(end, DisconnectReason::TokenRejected) {
                 self.token = run.sign_in(&run.options.agents[self.index], self.index).await?;
             }
@@ -119,7 +119,7 @@ impl AgentClient {
                 }
                 DisconnectReason::Moved(link, offset) => (attempt, second) = (attempt + offset, Some(*link)),
             }
-            self.chats.values_mut().for_each(|chat| chat.part.on_disconnected());
+            self.chats.values_mut().for_each(|chat| chat.progress.on_disconnected());
         }
         let until = (self.agent_capacity, run.now());
         self.chats.values_mut().for_each(|chat| chat.log_assignment(&mut self.log, until));
@@ -138,7 +138,7 @@ impl AgentClient {
     async fn wait_after_loss(&mut self) {
         Counts::increment(&self.run.counts.reconnected);
         if !(self.monitor.on_lost() && self.chats.values().any(Chat::awaits_response)) {
-            Clock::sleep(self.run.jitter(LOAD_RECONNECT_WAIT)).await;
+            Clock::sleep(self.run.jitter(LOAD_RECONNECT_BACKOFF)).await;
         }
     }
 
@@ -153,7 +153,7 @@ impl AgentClient {
         let run = Arc::clone(&self.run);
         let index = self.index;
         let token = self.token.clone();
-        let watches = self.chats.values().filter(|chat| chat.part.may_send).count();
+        let watches = self.chats.values().filter(|chat| chat.progress.may_send).count();
         Box::pin(async move {
             let base = run.url(&run.options.staff_urls, index, attempt);
             let path = format!("/v1/agents/me/ws?watches={watches}");
@@ -164,35 +164,35 @@ impl AgentClient {
     /// Works on one connection until it ends.
     async fn serve_connection(&mut self, mut link: SocketLink, attempt: usize) -> DisconnectReason {
         let run = Arc::clone(&self.run);
-        let calls = run.rebalances();
+        let rebalances = run.rebalances();
         self.ready_at = Some(run.now());
         self.is_node_stopping = false;
         self.unwatched_sessions.clear();
         self.chats.values_mut().for_each(Chat::prepare_resend);
-        let joined = self.chats.iter().filter(|(_, chat)| chat.part.may_send);
+        let joined = self.chats.iter().filter(|(_, chat)| chat.progress.may_send);
         let mut open: Vec<(Micros, SessionId)> =
-            joined.map(|(id, chat)| (chat.part.progressed_at, *id)).collect();
+            joined.map(|(id, chat)| (chat.progress.progressed_at, *id)).collect();
         // Resume the most recently active sessions first.
         open.sort_unstable_by(|one, other| other.cmp(one));
         for (_, session) in open {
             self.watch(&mut link, session);
             self.wake(session, 0);
         }
-        let mut over = pin!(run.stop_agents.cancelled());
+        let mut stopped = pin!(run.stop_agents.cancelled());
         loop {
             self.run_due_timers(&mut link);
             let wait = self.frame_timeout();
             let turn = tokio::select! {
                 biased;
                 turn = self.monitor.next(&mut link, wait, PING_AFTER_IDLE) => turn,
-                () = &mut over => break,
+                () = &mut stopped => break,
             };
             match turn {
-                MonitorEvent::Got(ReadOutcome::Frame(text)) => self.handle_frame(&mut link, &text),
-                MonitorEvent::Got(ReadOutcome::Lost | ReadOutcome::SessionEnded) => {
+                MonitorEvent::Read(ReadOutcome::Frame(text)) => self.handle_frame(&mut link, &text),
+                MonitorEvent::Read(ReadOutcome::Lost | ReadOutcome::SessionEnded) => {
                     return DisconnectReason::Lost;
                 }
-                MonitorEvent::Got(ReadOutcome::TokenRejected) => return DisconnectReason::TokenRejected,
+                MonitorEvent::Read(ReadOutcome::TokenRejected) => return DisconnectReason::TokenRejected,
                 MonitorEvent::Timer if self.is_overdue() => return DisconnectReason::Lost,
                 MonitorEvent::Timer => {}
                 MonitorEvent::OpenSecond(offset) => {
@@ -204,7 +204,7 @@ impl AgentClient {
                 }
             }
             // Leave only when every request, including the acceptance of an offer, has its response.
-            let leaves = self.is_node_stopping || (attempt > 0 && run.rebalances() != calls);
+            let leaves = self.is_node_stopping || (attempt > 0 && run.rebalances() != rebalances);
             if leaves && !self.chats.values().any(Chat::awaits_response) {
                 return DisconnectReason::Left;
             }
@@ -216,8 +216,8 @@ impl AgentClient {
 
     fn watch(&mut self, link: &mut SocketLink, session: SessionId) {
         let Some(chat) = self.chats.get_mut(&session) else { return };
-        chat.part.log_stream_start(&mut self.log, link.connection_number, chat.part.last_seq);
-        link.notify(to_json(&Op::Watch { session: &chat.id, from: chat.part.last_seq }));
+        chat.progress.log_stream_start(&mut self.log, link.connection_number, chat.progress.last_seq);
+        link.notify(to_json(&Op::Watch { session: &chat.id, from: chat.progress.last_seq }));
     }
 
     fn wake(&mut self, session: SessionId, at: Micros) {
@@ -273,16 +273,16 @@ impl AgentClient {
             self.wake(session, next);
             return;
         }
-        let carrier = SendChannel { connection: link.connection_number, session: Some(&chat.id) };
+        let channel = SendChannel { connection: link.connection_number, session: Some(&chat.id) };
         let next = loop {
-            match chat.part.next_action(&mut self.log, carrier) {
+            match chat.progress.next_action(&mut self.log, channel) {
                 NextAction::Send(text) => link.write(text),
                 NextAction::WaitUntil(at) => break Some(at),
                 NextAction::WaitForFrame => break None,
             }
         };
         let now = self.run.now();
-        let next = if chat.part.is_finished() {
+        let next = if chat.progress.is_finished() {
             chat.conclude(&self.run, &mut self.log, link, agent_capacity)
         } else {
             next
@@ -306,11 +306,11 @@ impl AgentClient {
             self.on_offer_ended(ended);
         }
         let inner = frame.ack.as_ref().and_then(|ack| ack.session.as_ref());
-        let refused = frame.refused.as_ref().and_then(|refused| refused.session.as_ref());
-        let session = frame.session.as_ref().or(inner).or(refused).and_then(|id| SessionId::parse(&id.0));
+        let rejection = frame.refused.as_ref().and_then(|rejection| rejection.session.as_ref());
+        let session = frame.session.as_ref().or(inner).or(rejection).and_then(|id| SessionId::parse(&id.0));
         let Some(session) = session else {
-            if let Some(refused) = &frame.refused {
-                self.on_sessionless_rejection(refused, link.connection_number);
+            if let Some(rejection) = &frame.refused {
+                self.on_sessionless_rejection(rejection, link.connection_number);
             }
             return;
         };
@@ -318,13 +318,13 @@ impl AgentClient {
             if event.seq == 1 && !self.chats.contains_key(&session) {
                 return self.unwatch(link, session);
             }
-            self.event(session, event, link.connection_number);
+            self.on_event(session, event, link.connection_number);
         }
         if frame.ack.as_ref().is_some_and(|ack| self.on_ack(session, ack)) {
             return self.unwatch(link, session);
         }
-        if let Some(refused) = &frame.refused {
-            self.refused(session, refused);
+        if let Some(rejection) = &frame.refused {
+            self.on_rejection(session, rejection);
         }
         self.send_due(link, session);
     }
@@ -336,9 +336,9 @@ impl AgentClient {
         link.notify(to_json(&Op::Unwatch { session: &session.to_string() }));
     }
 
-    fn on_sessionless_rejection(&mut self, refused: &Refused<'_>, connection: u32) {
-        self.run.counts.record_rejection("an agent's request", refused.code());
-        if refused.id.as_ref().is_some_and(|id| id.0 == ready_request_id(&self.run, connection)) {
+    fn on_sessionless_rejection(&mut self, rejection: &Rejection<'_>, connection: u32) {
+        self.run.counts.record_rejection("an agent's request", rejection.code());
+        if rejection.id.as_ref().is_some_and(|id| id.0 == ready_request_id(&self.run, connection)) {
             self.ready_at = Some(self.run.now() + micros(LOAD_RETRY_DELAY));
         }
     }
@@ -360,7 +360,7 @@ impl AgentClient {
         // The server streams an accepted session automatically. A repeated offer is accepted again with the
         // same id.
         chat.record_offer(reservation, offer.queue.as_ref().map(|queue| &*queue.0), answer_at);
-        chat.part.log_stream_start(&mut self.log, chat.history_connection(link.connection_number), 0);
+        chat.progress.log_stream_start(&mut self.log, chat.history_connection(link.connection_number), 0);
         self.send_due(link, session);
     }
 
@@ -369,17 +369,17 @@ impl AgentClient {
         if ended.why.as_ref().is_some_and(|why| why.0 == "accepted") {
             return;
         }
-        self.chats.retain(|_, chat| chat.part.may_send || chat.reservation != ended.reservation.0);
+        self.chats.retain(|_, chat| chat.progress.may_send || chat.reservation != ended.reservation.0);
     }
 
-    fn event(&mut self, session: SessionId, event: &Event<'_>, connection: u32) {
+    fn on_event(&mut self, session: SessionId, event: &Event<'_>, connection: u32) {
         // Skip the rest of the old stream. If the conversation returns, its new stream starts at event 1.
         if event.seq > 1 && self.unwatched_sessions.contains(&session) {
             return;
         }
         self.unwatched_sessions.remove(&session);
         let Some(chat) = self.chats.get_mut(&session) else { return };
-        chat.part.record_event(&mut self.log, event, chat.history_connection(connection));
+        chat.progress.record_event(&mut self.log, event, chat.history_connection(connection));
         if event.kind.0 == "concluded" {
             chat.forget_assignment();
         }
@@ -403,7 +403,7 @@ impl AgentClient {
             TRANSFER_REQUEST_ID if chat.is_transferring() => {}
             TRANSFER_REQUEST_ID => return false,
             _ => {
-                if !chat.part.handle_ack(&mut self.log, ack) {
+                if !chat.progress.handle_ack(&mut self.log, ack) {
                     chat.staff_message.on_ack(&mut self.log, ack, self.run.now());
                 }
                 return false;
@@ -413,23 +413,23 @@ impl AgentClient {
         true
     }
 
-    fn refused(&mut self, session: SessionId, refused: &Refused<'_>) {
+    fn on_rejection(&mut self, session: SessionId, rejection: &Rejection<'_>) {
         let Some(chat) = self.chats.get_mut(&session) else { return };
-        if refused.id.as_ref().is_some_and(|id| id.0 == TRANSFER_REQUEST_ID) {
-            self.run.counts.record_rejection("a transfer", refused.code());
-            return chat.transfer_rejected(refused.is_retryable(), self.run.now());
+        if rejection.id.as_ref().is_some_and(|id| id.0 == TRANSFER_REQUEST_ID) {
+            self.run.counts.record_rejection("a transfer", rejection.code());
+            return chat.on_transfer_rejected(rejection.is_retryable(), self.run.now());
         }
-        if refused.id.as_ref().is_none_or(|id| id.0 != CONCLUDE_REQUEST_ID) {
+        if rejection.id.as_ref().is_none_or(|id| id.0 != CONCLUDE_REQUEST_ID) {
             let now = self.run.now();
-            if !chat.part.handle_rejection(&mut self.log, refused)
-                && !chat.staff_message.on_rejection(&mut self.log, refused, now)
+            if !chat.progress.handle_rejection(&mut self.log, rejection)
+                && !chat.staff_message.on_rejection(&mut self.log, rejection, now)
             {
-                self.run.counts.record_rejection("an agent's request", refused.code());
+                self.run.counts.record_rejection("an agent's request", rejection.code());
             }
             return;
         }
-        self.run.counts.record_rejection("a conclusion", refused.code());
-        if refused.is_retryable() {
+        self.run.counts.record_rejection("a conclusion", rejection.code());
+        if rejection.is_retryable() {
             chat.schedule_wrap_up_retry(self.run.now());
         } else {
             self.chats.remove(&session);
@@ -438,7 +438,7 @@ impl AgentClient {
 
     fn is_overdue(&self) -> bool {
         let now = self.run.now();
-        self.chats.values().any(|chat| chat.part.is_overdue(now))
+        self.chats.values().any(|chat| chat.progress.is_overdue(now))
     }
 }
 

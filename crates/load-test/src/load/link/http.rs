@@ -24,7 +24,7 @@ pub(in super::super) struct HttpLink {
     inbox: Receiver<ReadOutcome>,
     /// The number that identifies this connection in the history file.
     pub connection_number: u32,
-    writes: u32,
+    write_count: u32,
     /// Ends the tasks of this link when it is dropped.
     _stop: DropGuard,
 }
@@ -56,7 +56,13 @@ impl HttpLink {
             let end = if is_polled { listener.poll(from).await } else { listener.stream(from).await };
             let _ = listener.frames.send(end).await;
         });
-        Self { shared, inbox, connection_number: run.next_connection(), writes: 0, _stop: stop.drop_guard() }
+        Self {
+            shared,
+            inbox,
+            connection_number: run.next_connection(),
+            write_count: 0,
+            _stop: stop.drop_guard(),
+        }
     }
 
     /// Whether the node at `base` responds to a request that does not use its store.
@@ -90,11 +96,11 @@ impl HttpLink {
     }
 
     /// Sends a request in the background. Its response arrives as a frame.
-    pub fn post(&mut self, what: &'static str, body: String) {
-        self.writes += 1;
+    pub fn post(&mut self, route: &'static str, body: String) {
+        self.write_count += 1;
         let shared = Arc::clone(&self.shared);
         self.shared.spawn(async move {
-            let got = shared.request(what, body).await.unwrap_or(ReadOutcome::Lost);
+            let got = shared.request(route, body).await.unwrap_or(ReadOutcome::Lost);
             let _ = shared.frames.send(got).await;
         });
     }
@@ -118,7 +124,7 @@ impl Connection for HttpLink {
     }
 
     fn take_write_count(&mut self) -> u32 {
-        std::mem::take(&mut self.writes)
+        std::mem::take(&mut self.write_count)
     }
 }
 
@@ -131,16 +137,16 @@ impl Shared {
         });
     }
 
-    async fn request(&self, what: &str, body: String) -> Option<ReadOutcome> {
+    async fn request(&self, route: &str, body: String) -> Option<ReadOutcome> {
         let id = serde_json::from_str::<Id<'_>>(&body).map(|body| body.id.to_owned()).ok()?;
-        let request = self.run.http.post(format!("{}/{what}", self.session_url)).bearer_auth(&self.token);
-        let answer = request.header("content-type", "application/json").body(body).send().await.ok()?;
-        let good = answer.status().is_success();
-        let status = answer.status().as_u16();
-        let text = answer.text().await.ok()?;
+        let request = self.run.http.post(format!("{}/{route}", self.session_url)).bearer_auth(&self.token);
+        let response = request.header("content-type", "application/json").body(body).send().await.ok()?;
+        let is_success = response.status().is_success();
+        let status = response.status().as_u16();
+        let text = response.text().await.ok()?;
         let fields = text.trim().strip_prefix('{').unwrap_or("}");
         let comma = if fields.trim_start().starts_with('}') { "" } else { "," };
-        Some(ReadOutcome::Frame(match good {
+        Some(ReadOutcome::Frame(match is_success {
             true if fields.contains("\"id\":") => format!("{{\"ack\":{{{fields}}}").into(),
             true => format!("{{\"ack\":{{\"id\":\"{id}\"{comma}{fields}}}").into(),
             false if fields.contains("\"status\":") => {
@@ -155,14 +161,14 @@ impl Shared {
         loop {
             let url = format!("{}/events?from={from}&wait={POLL_HOLD_SECS}&limit=500", self.session_url);
             let request = self.run.http.get(url).bearer_auth(&self.token).timeout(POLL_TIMEOUT);
-            let Ok(answer) = request.send().await else { return ReadOutcome::Lost };
-            if let Some(end) = outcome_of_status(answer.status().as_u16()) {
+            let Ok(response) = request.send().await else { return ReadOutcome::Lost };
+            if let Some(end) = outcome_of_status(response.status().as_u16()) {
                 return end;
             }
-            let Ok(text) = answer.text().await else { return ReadOutcome::Lost };
+            let Ok(text) = response.text().await else { return ReadOutcome::Lost };
             let Ok(page) = serde_json::from_str::<Page<'_>>(&text) else { return ReadOutcome::Lost };
             for event in &page.events {
-                self.event(event.get()).await;
+                self.emit_event(event.get()).await;
             }
             from = page.next.max(from);
             if page.resume.is_some() {
@@ -176,13 +182,15 @@ impl Shared {
         let url = format!("{}/events?from={from}", self.session_url);
         let request = self.run.http.get(url).bearer_auth(&self.token).timeout(Duration::MAX);
         let asked = request.header("accept", "text/event-stream").send();
-        let Ok(Ok(mut answer)) = timeout(LOAD_CONNECT_TIMEOUT, asked).await else { return ReadOutcome::Lost };
-        if let Some(end) = outcome_of_status(answer.status().as_u16()) {
+        let Ok(Ok(mut response)) = timeout(LOAD_CONNECT_TIMEOUT, asked).await else {
+            return ReadOutcome::Lost;
+        };
+        if let Some(end) = outcome_of_status(response.status().as_u16()) {
             return end;
         }
         let mut buffer = Vec::new();
         let mut name = String::new();
-        while let Ok(Some(chunk)) = answer.chunk().await {
+        while let Ok(Some(chunk)) = response.chunk().await {
             buffer.extend_from_slice(&chunk);
             let whole = buffer.iter().rposition(|&byte| byte == b'\n').map_or(0, |at| at + 1);
             for line in String::from_utf8_lossy(&buffer[..whole]).lines() {
@@ -191,7 +199,7 @@ impl Shared {
                 } else if let Some(data) = line.strip_prefix("data:") {
                     match name.as_str() {
                         "resume" => self.report_shutdown().await,
-                        _ => self.event(data.trim_start()).await,
+                        _ => self.emit_event(data.trim_start()).await,
                     }
                 }
             }
@@ -205,7 +213,7 @@ impl Shared {
         let _ = self.frames.send(ReadOutcome::Frame("{\"resume\":{}}".into())).await;
     }
 
-    async fn event(&self, json: &str) {
+    async fn emit_event(&self, json: &str) {
         let _ = self.frames.send(ReadOutcome::Frame(format!("{{\"event\":{json}}}").into())).await;
     }
 }

@@ -20,7 +20,7 @@ pub(in super::super) type Connecting<C> = BoxFuture<'static, Result<C, ConnectFa
 
 /// Why [`Monitor::next`] returned.
 pub(in super::super) enum MonitorEvent<C> {
-    Got(ReadOutcome),
+    Read(ReadOutcome),
     /// The caller should check its timers.
     Timer,
     /// Connect to the address at this offset from the current one, and pass the attempt to [`Monitor::race`].
@@ -30,7 +30,7 @@ pub(in super::super) enum MonitorEvent<C> {
     Moved(C, usize),
 }
 
-struct Second<C> {
+struct SecondConnection<C> {
     connecting: Connecting<C>,
     offset: usize,
     began: Micros,
@@ -41,7 +41,7 @@ pub(in super::super) struct Monitor<C> {
     run: Arc<Run>,
     watchdog: Watchdog,
     address_count: usize,
-    second: Option<Second<C>>,
+    second: Option<SecondConnection<C>>,
     /// The number of attempts to open a second connection since the current connection opened.
     second_attempts: usize,
     /// A running timer is never postponed, only moved earlier. This avoids resetting it for every received
@@ -52,11 +52,11 @@ pub(in super::super) struct Monitor<C> {
 
 impl<C: Connection> Monitor<C> {
     /// Creates a monitor for a client that knows the given number of addresses.
-    pub fn new(run: &Arc<Run>, addresses: usize) -> Self {
+    pub fn new(run: &Arc<Run>, address_count: usize) -> Self {
         Self {
             run: Arc::clone(run),
             watchdog: Watchdog::new(run.random_up_to(Duration::from_secs(1)).as_secs_f64()),
-            address_count: addresses,
+            address_count,
             second: None,
             second_attempts: 0,
             timer: Box::pin(Clock::timer(Duration::ZERO)),
@@ -93,7 +93,7 @@ impl<C: Connection> Monitor<C> {
     /// Registers the connection attempt that [`MonitorEvent::OpenSecond`] requested.
     pub fn race(&mut self, connecting: Connecting<C>, offset: usize) {
         Counts::increment(&self.run.counts.second_opened);
-        self.second = Some(Second { connecting, offset, began: self.run.now() });
+        self.second = Some(SecondConnection { connecting, offset, began: self.run.now() });
     }
 
     /// Waits for a frame, for at most `wait`. A client without pending requests sends a ping after receiving
@@ -114,9 +114,9 @@ impl<C: Connection> Monitor<C> {
         // Check for frames first. After this process stalls, the timer and the response may both be ready.
         tokio::select! {
             biased;
-            got = link.next() => MonitorEvent::Got(got),
+            got = link.next() => MonitorEvent::Read(got),
             Some(opened) = second, if is_racing => self.on_second_opened(opened),
-            () = &mut self.timer => self.elapsed(link, idle),
+            () = &mut self.timer => self.on_timer(link, idle),
         }
     }
 
@@ -129,7 +129,7 @@ impl<C: Connection> Monitor<C> {
         MonitorEvent::Moved(link, second.offset)
     }
 
-    fn elapsed(&mut self, link: &mut C, idle: Micros) -> MonitorEvent<C> {
+    fn on_timer(&mut self, link: &mut C, idle: Micros) -> MonitorEvent<C> {
         self.timer_at = None;
         match self.watchdog.poll(idle, self.run.now()) {
             None => MonitorEvent::Timer,
@@ -143,7 +143,7 @@ impl<C: Connection> Monitor<C> {
                 self.second_attempts += 1;
                 MonitorEvent::OpenSecond(offset)
             }
-            Some(Action::GiveUp) => MonitorEvent::Got(ReadOutcome::Lost),
+            Some(Action::GiveUp) => MonitorEvent::Read(ReadOutcome::Lost),
         }
     }
 }

@@ -32,7 +32,7 @@ pub(in super::super) async fn record_owners(run: Arc<Run>) {
     loop {
         for url in &run.options.ops_urls {
             // Unreachable nodes are skipped. A stale map is harmless, because owners are compared per epoch.
-            for Shard { shard, owner, epoch } in ask(&run, url).await.unwrap_or_default() {
+            for Shard { shard, owner, epoch } in fetch_shards(&run, url).await.unwrap_or_default() {
                 let (Some(owner), Some(epoch)) = (owner, epoch_number(&epoch)) else { continue };
                 if known.insert((shard, epoch, owner.clone())) {
                     log.write(&Line::Owner(Owner { g: shard, e: epoch, n: owner.into(), t: run.now() }));
@@ -43,10 +43,10 @@ pub(in super::super) async fn record_owners(run: Arc<Run>) {
     }
 }
 
-async fn ask(run: &Run, url: &str) -> Option<Vec<Shard>> {
+async fn fetch_shards(run: &Run, url: &str) -> Option<Vec<Shard>> {
     let key = run.options.ops_key.as_deref().unwrap_or_default();
-    let answer = run.http.get(format!("{url}/cluster.json")).bearer_auth(key).send().await.ok()?;
-    serde_json::from_str::<Cluster>(&answer.text().await.ok()?).ok().map(|cluster| cluster.shards)
+    let response = run.http.get(format!("{url}/cluster.json")).bearer_auth(key).send().await.ok()?;
+    serde_json::from_str::<Cluster>(&response.text().await.ok()?).ok().map(|cluster| cluster.shards)
 }
 
 /// An epoch as one number: the generation in the upper 32 bits, and the counter in the lower.

@@ -11,7 +11,7 @@ use super::super::options::Credential;
 use super::super::run::Run;
 use super::super::strew::canary;
 use crate::clock::Clock;
-use holdfast_base::limits::{LOAD_CREATE_TIMEOUT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
+use holdfast_base::limits::{LOAD_CREATE_TIMEOUT, LOAD_RECONNECT_BACKOFF, LOAD_RECONNECT_BACKOFF_MAX};
 
 /// An account that was just added reaches the other nodes within a second or so.
 const NEW_ACCOUNT_DELAY: Duration = Duration::from_secs(3);
@@ -53,38 +53,38 @@ impl Run {
             body["data"]["customer.card"] = canary(number).into();
         }
         let key = format!("{}-{number}", self.secret);
-        let answer = self
+        let response = self
             .retry_until_final(&self.options.urls, number, |base| {
                 let request = self.http.post(format!("{base}/v1/sessions"));
                 request.header("idempotency-key", &key).json(&body).timeout(LOAD_CREATE_TIMEOUT)
             })
             .await?;
         ensure!(
-            answer.status == 201 || answer.status == 200,
+            response.status == 201 || response.status == 200,
             "session creation was rejected: {}",
-            answer.describe()
+            response.describe()
         );
-        Ok(serde_json::from_str(&answer.body)?)
+        Ok(serde_json::from_str(&response.body)?)
     }
 
     /// Signs an agent in, and returns the token.
-    pub async fn sign_in(&self, who: &Credential, index: usize) -> Result<String> {
-        let body = json!({ "agent": who.agent, "password": who.password, "device": self.name });
-        let ask = |base: &str| self.http.post(format!("{base}/v1/sign-in")).json(&body);
-        let mut answer = self.retry_until_final(&self.options.staff_urls, index, ask).await?;
-        if answer.status == 401 {
+    pub async fn sign_in(&self, credential: &Credential, index: usize) -> Result<String> {
+        let body = json!({ "agent": credential.agent, "password": credential.password, "device": self.name });
+        let build_request = |base: &str| self.http.post(format!("{base}/v1/sign-in")).json(&body);
+        let mut response = self.retry_until_final(&self.options.staff_urls, index, build_request).await?;
+        if response.status == 401 {
             Clock::sleep(NEW_ACCOUNT_DELAY).await;
-            answer = self.retry_until_final(&self.options.staff_urls, index, ask).await?;
+            response = self.retry_until_final(&self.options.staff_urls, index, build_request).await?;
         }
-        ensure!(answer.status == 200, "agent {} cannot sign in: {}", who.agent, answer.describe());
-        Ok(serde_json::from_str::<SignedIn>(&answer.body)?.token)
+        ensure!(response.status == 200, "agent {} cannot sign in: {}", credential.agent, response.describe());
+        Ok(serde_json::from_str::<SignedIn>(&response.body)?.token)
     }
 
     /// An agent's capacity, if the server reports it.
     pub async fn agent_capacity(&self, token: &str, index: usize) -> Option<u32> {
-        let ask = |base: &str| self.http.get(format!("{base}/v1/agents/me")).bearer_auth(token);
-        let answer = self.retry_until_final(&self.options.staff_urls, index, ask).await.ok()?;
-        serde_json::from_str::<AgentProfile>(&answer.body).ok()?.capacity
+        let build_request = |base: &str| self.http.get(format!("{base}/v1/agents/me")).bearer_auth(token);
+        let response = self.retry_until_final(&self.options.staff_urls, index, build_request).await.ok()?;
+        serde_json::from_str::<AgentProfile>(&response.body).ok()?.capacity
     }
 
     /// Sets an agent to `not_ready` at the end of the run, so that no real customer is routed to that agent.
@@ -93,8 +93,8 @@ impl Run {
         let set =
             |base: &str| self.http.post(format!("{base}/v1/agents/me/state")).bearer_auth(token).json(&body);
         match self.retry_until_final(&self.options.staff_urls, index, set).await {
-            Ok(answer) if answer.status < 300 => {}
-            Ok(answer) => self.counts.record_rejection("an agent's status", &answer.describe()),
+            Ok(response) if response.status < 300 => {}
+            Ok(response) => self.counts.record_rejection("an agent's status", &response.describe()),
             Err(error) => self.counts.record_rejection("an agent's status", &error.to_string()),
         }
     }
@@ -104,8 +104,8 @@ impl Run {
         for path in paths {
             let read = |base: &str| self.http.get(format!("{base}{path}")).bearer_auth(token);
             match self.retry_until_final(urls, 0, read).await {
-                Ok(answer) if answer.status == 200 => return Some(answer.body),
-                Ok(answer) => self.counts.record_rejection("a transcript", &answer.describe()),
+                Ok(response) if response.status == 200 => return Some(response.body),
+                Ok(response) => self.counts.record_rejection("a transcript", &response.describe()),
                 Err(_) => {}
             }
         }
@@ -117,15 +117,15 @@ impl Run {
         &self,
         urls: &[String],
         first: usize,
-        make: impl Fn(&str) -> reqwest::RequestBuilder,
+        build_request: impl Fn(&str) -> reqwest::RequestBuilder,
     ) -> Result<FinalResponse> {
         let deadline = self.now() + super::super::part::micros(self.options.stall_timeout);
-        let mut wait = LOAD_RECONNECT_WAIT;
+        let mut wait = LOAD_RECONNECT_BACKOFF;
         for attempt in 0.. {
-            let request = make(self.url(urls, first, attempt));
-            if let Ok(answer) = request.send().await {
-                let status = answer.status().as_u16();
-                let body = answer.text().await;
+            let request = build_request(self.url(urls, first, attempt));
+            if let Ok(response) = request.send().await {
+                let status = response.status().as_u16();
+                let body = response.text().await;
                 match body {
                     Ok(body) if !matches!(status, 429 | 500 | 502..=504) => {
                         return Ok(FinalResponse { status, body });
@@ -140,7 +140,7 @@ impl Run {
                 break;
             }
             self.sleep_with_jitter(wait).await;
-            wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
+            wait = (wait * 2).min(LOAD_RECONNECT_BACKOFF_MAX);
         }
         bail!("no response from {} within {:?}", urls.join(", "), self.options.stall_timeout)
     }

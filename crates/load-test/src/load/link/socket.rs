@@ -42,7 +42,7 @@ pub(in super::super) struct SocketLink {
     queue: VecDeque<String>,
     /// Frames read since the oldest unflushed frame was queued; `None` if all are flushed.
     unflushed_reads: Option<u32>,
-    writes: u32,
+    write_count: u32,
 }
 
 impl SocketLink {
@@ -56,7 +56,7 @@ impl SocketLink {
             connection_number: number,
             queue: VecDeque::new(),
             unflushed_reads: None,
-            writes: 0,
+            write_count: 0,
         })
     }
 
@@ -91,7 +91,7 @@ impl SocketLink {
 
     /// Queues a frame that the server acknowledges.
     pub fn write(&mut self, text: String) {
-        self.writes += 1;
+        self.write_count += 1;
         self.notify(text);
     }
 
@@ -117,7 +117,7 @@ impl SocketLink {
         loop {
             match ready!(self.stream.poll_next_unpin(context)) {
                 Some(Ok(Message::Text(text))) => return Poll::Ready(ReadOutcome::Frame(text)),
-                Some(Ok(Message::Close(frame))) => return Poll::Ready(closed(frame.as_ref())),
+                Some(Ok(Message::Close(frame))) => return Poll::Ready(outcome_of_close(frame.as_ref())),
                 Some(Ok(_)) => {}
                 Some(Err(_)) | None => return Poll::Ready(ReadOutcome::Lost),
             }
@@ -159,11 +159,11 @@ impl Connection for SocketLink {
     }
 
     fn take_write_count(&mut self) -> u32 {
-        std::mem::take(&mut self.writes)
+        std::mem::take(&mut self.write_count)
     }
 }
 
-fn closed(frame: Option<&CloseFrame>) -> ReadOutcome {
+fn outcome_of_close(frame: Option<&CloseFrame>) -> ReadOutcome {
     match frame.map(|frame| u16::from(frame.code)) {
         Some(4001) => ReadOutcome::TokenRejected,
         Some(4002) => ReadOutcome::SessionEnded,

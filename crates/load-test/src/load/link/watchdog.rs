@@ -60,7 +60,7 @@ pub(in super::super) struct Watchdog {
     /// The send time of the write whose response time is being measured. A write is measured only if no
     /// earlier write is pending.
     timed_write_at: Option<Micros>,
-    probe: Option<PendingPing>,
+    pending_ping: Option<PendingPing>,
 }
 
 impl Watchdog {
@@ -74,14 +74,15 @@ impl Watchdog {
             silent_since: 0,
             unanswered_writes: 0,
             timed_write_at: None,
-            probe: None,
+            pending_ping: None,
         }
     }
 
     /// Records that the client switched to a new connection, which it began to open at `began`.
     pub fn on_connected(&mut self, began: Micros, now: Micros) {
-        self.measure(began, now);
-        (self.silent_since, self.unanswered_writes, self.timed_write_at, self.probe) = (now, 0, None, None);
+        self.record_response_time(began, now);
+        (self.silent_since, self.unanswered_writes, self.timed_write_at, self.pending_ping) =
+            (now, 0, None, None);
     }
 
     /// The client sent a frame that the server acknowledges.
@@ -95,14 +96,14 @@ impl Watchdog {
     /// A frame arrived, so the connection is alive and the client closes any second one.
     pub fn on_received(&mut self, frame: FrameKind, now: Micros) {
         self.silent_since = now;
-        match (frame, self.probe.take()) {
+        match (frame, self.pending_ping.take()) {
             (FrameKind::Pong, Some(probe)) => {
-                self.measure(probe.sent_at, now);
+                self.record_response_time(probe.sent_at, now);
                 (self.doublings, self.unanswered_writes, self.timed_write_at) = (0, 0, None);
             }
             (FrameKind::Response, _) => {
                 if let Some(sent_at) = self.timed_write_at.take() {
-                    self.measure(sent_at, now);
+                    self.record_response_time(sent_at, now);
                 }
                 (self.doublings, self.unanswered_writes) = (0, self.unanswered_writes.saturating_sub(1));
             }
@@ -113,7 +114,7 @@ impl Watchdog {
     /// When [`Self::poll`] is due. A client without pending requests sends a ping after receiving nothing for
     /// `idle`.
     pub fn due_at(&self, idle: Micros) -> Micros {
-        match self.probe {
+        match self.pending_ping {
             Some(probe) => probe.next_at,
             None if self.unanswered_writes > 0 => self.silent_since + self.delay(),
             None => self.silent_since.saturating_add(idle),
@@ -126,8 +127,8 @@ impl Watchdog {
             return None;
         }
         let delay = self.delay();
-        let Some(probe) = &mut self.probe else {
-            self.probe = Some(PendingPing { sent_at: now, next_at: now + delay, tries: 0 });
+        let Some(probe) = &mut self.pending_ping else {
+            self.pending_ping = Some(PendingPing { sent_at: now, next_at: now + delay, tries: 0 });
             return Some(Action::Ping);
         };
         probe.next_at = now + delay;
@@ -154,7 +155,7 @@ impl Watchdog {
         ((base << self.doublings).min(DELAY_MAX) as f64 * self.jitter) as Micros
     }
 
-    fn measure(&mut self, began: Micros, now: Micros) {
+    fn record_response_time(&mut self, began: Micros, now: Micros) {
         self.response_time = (3 * self.response_time + now.saturating_sub(began).min(DELAY_MAX)) / 4;
     }
 }

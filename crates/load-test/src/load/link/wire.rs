@@ -17,7 +17,7 @@ pub(in super::super) struct Frame<'a> {
     #[serde(borrow)]
     pub ack: Option<Ack<'a>>,
     #[serde(borrow)]
-    pub refused: Option<Refused<'a>>,
+    pub refused: Option<Rejection<'a>>,
     #[serde(borrow)]
     pub event: Option<Event<'a>>,
     #[serde(borrow)]
@@ -42,7 +42,7 @@ pub(in super::super) struct Ack<'a> {
 }
 
 #[derive(Debug, Deserialize)]
-pub(in super::super) struct Refused<'a> {
+pub(in super::super) struct Rejection<'a> {
     #[serde(borrow)]
     pub id: Option<Text<'a>>,
     #[serde(borrow)]
@@ -56,7 +56,7 @@ pub(in super::super) struct Refused<'a> {
     pub retry_ms: u64,
 }
 
-impl Refused<'_> {
+impl Rejection<'_> {
     /// Whether the same request may succeed later: the outcome is unknown, or the server is busy.
     pub fn is_retryable(&self) -> bool {
         matches!(self.status, 429 | 502 | 503 | 504) || self.code() == "internal"

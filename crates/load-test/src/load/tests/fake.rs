@@ -102,7 +102,7 @@ impl FakeCluster {
 
     pub fn count_events(&self, kind: &str) -> usize {
         let sessions: Vec<String> = self.server.world.lock().sessions.keys().cloned().collect();
-        sessions.iter().map(|session| self.server.counts(session, kind)).sum()
+        sessions.iter().map(|session| self.server.count_of_kind(session, kind)).sum()
     }
 
     pub fn sockets_opened(&self) -> u64 {
@@ -167,8 +167,8 @@ impl Inner {
         seq
     }
 
-    fn counts(&self, session: &str, kind: &str) -> usize {
-        self.after(session, 0).iter().filter(|event| event["type"] == kind).count()
+    fn count_of_kind(&self, session: &str, kind: &str) -> usize {
+        self.events_after(session, 0).iter().filter(|event| event["type"] == kind).count()
     }
 
     fn sessions_of(&self, agent: &str) -> Vec<String> {
@@ -189,7 +189,7 @@ impl Inner {
         self.changed.send_replace(());
     }
 
-    fn after(&self, session: &str, from: u64) -> Vec<Value> {
+    fn events_after(&self, session: &str, from: u64) -> Vec<Value> {
         let world = self.world.lock();
         let events = world.sessions.get(session).map(|session| &session.events[..]).unwrap_or_default();
         events.get(from as usize..).unwrap_or_default().to_vec()
@@ -197,7 +197,7 @@ impl Inner {
 
     /// The events after `from` that a customer may see, and the seq to continue from.
     fn customer_events(&self, session: &str, from: u64) -> (Vec<Value>, u64) {
-        let events = self.after(session, from);
+        let events = self.events_after(session, from);
         let next = from + events.len() as u64;
         (events.into_iter().filter(|event| event["audience"] == "all").collect(), next)
     }
@@ -249,7 +249,8 @@ async fn transcript(
     headers: HeaderMap,
 ) -> Json<Value> {
     let is_customer = headers["authorization"] == "Bearer t";
-    let events = if is_customer { server.customer_events(&session, 0).0 } else { server.after(&session, 0) };
+    let events =
+        if is_customer { server.customer_events(&session, 0).0 } else { server.events_after(&session, 0) };
     Json(json!({"session": session, "events": events}))
 }
 
@@ -353,7 +354,7 @@ async fn serve(
             }
         }
         for (session, from) in watched.iter_mut() {
-            for event in server.after(session, *from) {
+            for event in server.events_after(session, *from) {
                 *from = event["seq"].as_u64().unwrap();
                 if agent.is_none() && event["audience"] != "all" {
                     continue;
@@ -454,7 +455,7 @@ fn handle_frame(
         "close" => ack(server.append_event(&session, json!({"type": "closed", "by": 1, "id": "close"}))),
         "transfer" => {
             watched.remove(&session);
-            let is_new = server.counts(&session, "transferred") == 0;
+            let is_new = server.count_of_kind(&session, "transferred") == 0;
             let seq = server.append_event(&session, json!({"type": "transferred", "id": "transfer"}));
             if is_new {
                 server.offer_again(&session);

@@ -11,7 +11,9 @@ use super::fake::{FakeCluster, Faults};
 use super::options;
 use crate::clock::Clock;
 use crate::load::run::Run;
-use crate::load::{Content, Options, Pace, Report, Transport, check_file, close_history, play, progress};
+use crate::load::{
+    Content, Options, Pace, Report, Transport, check_file, close_history, progress, run_with_helpers,
+};
 use holdfast_base::limits::LOAD_POLL_INTERVAL;
 
 const CUSTOMERS: u64 = 4;
@@ -54,13 +56,13 @@ async fn forward(mut client: TcpStream, node: String, number: u64, mut limit: wa
     }
 }
 
-async fn until(what: &str, holds: impl Fn() -> bool) {
+async fn wait_until(description: &str, condition: impl Fn() -> bool) {
     let wait = async {
-        while !holds() {
+        while !condition() {
             Clock::sleep(LOAD_POLL_INTERVAL).await;
         }
     };
-    tokio::time::timeout(Duration::from_secs(60), wait).await.expect(what);
+    tokio::time::timeout(Duration::from_secs(60), wait).await.expect(description);
 }
 
 /// Runs a load test whose customers have several sends pending, and applies `fault` once all are sending.
@@ -77,14 +79,16 @@ async fn run_with_fault(
     change(&mut options);
     let run = Arc::new(Run::new(options.clone()).unwrap());
     let script = async {
-        until("all are sending", || run.sessions.iter().all(|talk| talk.last_planned_at.load(Relaxed) > 0))
-            .await;
+        wait_until("all are sending", || {
+            run.sessions.iter().all(|talk| talk.last_planned_at.load(Relaxed) > 0)
+        })
+        .await;
         fault(&run).await;
         let acked = run.counts.acked.load(Relaxed);
-        until("sends continue", || run.counts.acked.load(Relaxed) > acked + 20).await;
+        wait_until("sends continue", || run.counts.acked.load(Relaxed) > acked + 20).await;
         run.stop_sending();
     };
-    let (played, ()) = futures_util::join!(play(&run), script);
+    let (played, ()) = futures_util::join!(run_with_helpers(&run), script);
     played.unwrap();
     close_history(run).await.unwrap();
     let report = check_file(&options.history_path, options.thresholds).unwrap();
@@ -96,7 +100,7 @@ async fn run_with_fault(
 /// reconnected. It then resumes them, so the node receives the old sends late.
 async fn hang_until_reconnected(run: &Run, proxy: &Proxy, below: u64, clients: u64) {
     proxy.hangs_below.send_replace(below);
-    until("the clients switch connections", || run.counts.second_used.load(Relaxed) >= clients).await;
+    wait_until("the clients switch connections", || run.counts.second_used.load(Relaxed) >= clients).await;
     proxy.hangs_below.send_replace(0);
 }
 
@@ -151,7 +155,7 @@ async fn a_hung_store_moves_no_client() {
         fake.set_store_hangs(true);
         // Wait for several pings per customer. Pings are one idle timeout apart, so a client that wrongly
         // suspects the node has enough time to open a second connection.
-        until("the customers ping", || fake.pings_behind_sends() >= 4 * CUSTOMERS).await;
+        wait_until("the customers ping", || fake.pings_behind_sends() >= 4 * CUSTOMERS).await;
         fake.set_store_hangs(false);
         assert!(progress::second_connections_line(&run.counts).ends_with(", used 0"));
     };
@@ -169,7 +173,7 @@ async fn a_hung_store_moves_no_polling_customer_behind_one_address() {
     };
     let fault = async |run: &Run| {
         fake.set_store_hangs(true);
-        until("each customer probes twice", || fake.pings_behind_sends() >= 2 * CUSTOMERS).await;
+        wait_until("each customer probes twice", || fake.pings_behind_sends() >= 2 * CUSTOMERS).await;
         assert_eq!(run.counts.second_used.load(Relaxed), 0);
         fake.set_store_hangs(false);
     };

@@ -11,14 +11,16 @@ use std::time::Duration;
 
 use super::part::{NextAction, SendChannel, SideProgress, micros};
 use super::run::Run;
-use super::{Content, Credential, Options, Pace, Transport, check_file, close_history, play, run};
+use super::{
+    Content, Credential, Options, Pace, Transport, check_file, close_history, run, run_with_helpers,
+};
 use crate::clock::Clock;
 use crate::corpus::{Conversation, Turn};
 use crate::history::Side;
 use fake::{FakeCluster, Faults};
 use holdfast_base::limits::{LOAD_PING_AFTER, LOAD_POLL_INTERVAL, LOAD_RESPONSE_TIMEOUT};
 
-const HERE: SendChannel<'_> = SendChannel { connection: 1, session: None };
+const FIRST_CONNECTION: SendChannel<'_> = SendChannel { connection: 1, session: None };
 
 /// The number of messages in ten conversations: six turns each, plus a staff-only message in every third
 /// conversation.
@@ -61,11 +63,11 @@ fn options(fake: &FakeCluster, history: &tempfile::TempDir) -> Options {
     }
 }
 
-async fn ok(faults: Faults, change: impl FnOnce(&mut Options)) -> super::Report {
-    ok_on(&FakeCluster::start(2, faults).await, change).await
+async fn run_ok(faults: Faults, change: impl FnOnce(&mut Options)) -> super::Report {
+    run_ok_on(&FakeCluster::start(2, faults).await, change).await
 }
 
-async fn ok_on(fake: &FakeCluster, change: impl FnOnce(&mut Options)) -> super::Report {
+async fn run_ok_on(fake: &FakeCluster, change: impl FnOnce(&mut Options)) -> super::Report {
     let folder = tempfile::tempdir().unwrap();
     let mut options = options(fake, &folder);
     change(&mut options);
@@ -76,7 +78,7 @@ async fn ok_on(fake: &FakeCluster, change: impl FnOnce(&mut Options)) -> super::
 
 #[tokio::test]
 async fn conversations_run_to_completion() {
-    let report = ok(Faults::NONE, |_| {}).await;
+    let report = run_ok(Faults::NONE, |_| {}).await;
     assert_eq!(
         (report.verdict.sent, report.verdict.retried, report.figures.sessions),
         (EXPECTED_MESSAGES, 0, 10)
@@ -86,7 +88,7 @@ async fn conversations_run_to_completion() {
 #[tokio::test]
 async fn transfers_duplicate_no_message() {
     let fake = FakeCluster::start(2, Faults { lose_response_every: 7, ..Faults::NONE }).await;
-    let report = ok_on(&fake, |options| {
+    let report = run_ok_on(&fake, |options| {
         options.transfer_every = 2;
         options.agent_delay_max = Duration::from_millis(10);
     })
@@ -97,25 +99,25 @@ async fn transfers_duplicate_no_message() {
 
 #[tokio::test]
 async fn customers_can_use_server_sent_events() {
-    ok(Faults::NONE, |options| options.transport = Transport::Sse).await;
+    run_ok(Faults::NONE, |options| options.transport = Transport::Sse).await;
 }
 
 #[tokio::test]
 async fn customers_can_use_long_polling() {
-    ok(Faults::NONE, |options| options.transport = Transport::Poll).await;
+    run_ok(Faults::NONE, |options| options.transport = Transport::Poll).await;
 }
 
 #[tokio::test]
 async fn transports_can_be_mixed() {
     let fake = FakeCluster::start(1, Faults::NONE).await;
-    ok_on(&fake, |options| options.transport = Transport::Mixed).await;
+    run_ok_on(&fake, |options| options.transport = Transport::Mixed).await;
     assert_eq!(fake.sockets_opened(), 4 + 2, "4 of the 10 customers and both agents use WebSockets");
 }
 
 #[tokio::test]
 async fn clients_leave_a_stopping_node_without_retries() {
     let fake = FakeCluster::start(2, Faults { shutdown_every: 4, ..Faults::NONE }).await;
-    let report = ok_on(&fake, |_| {}).await;
+    let report = run_ok_on(&fake, |_| {}).await;
     assert_eq!((report.verdict.sent, report.verdict.retried), (EXPECTED_MESSAGES, 0));
     // Not every announcement causes a reconnect: two may coincide, or the client may be finished.
     assert!(
@@ -128,26 +130,26 @@ async fn clients_leave_a_stopping_node_without_retries() {
 #[tokio::test]
 async fn an_agent_with_an_unaccepted_offer_leaves_a_stopping_node() {
     let faults = Faults { shutdown_every: 2, ..Faults::NONE };
-    let report = ok(faults, |options| options.agent_delay_max = Duration::from_millis(100)).await;
+    let report = run_ok(faults, |options| options.agent_delay_max = Duration::from_millis(100)).await;
     assert_eq!((report.verdict.sent, report.verdict.retried), (EXPECTED_MESSAGES, 0));
 }
 
 #[tokio::test]
 async fn lost_responses_and_connections_are_retried() {
     let faults = Faults { lose_response_every: 7, lose_send_every: 5, busy_every: 11, ..Faults::NONE };
-    let report = ok(faults, |_| {}).await;
+    let report = run_ok(faults, |_| {}).await;
     assert!(report.verdict.retried >= 10, "{}", report.verdict);
 }
 
 #[tokio::test]
 async fn lost_http_responses_are_retried() {
     let faults = Faults { lose_response_every: 7, lose_send_every: 5, busy_every: 11, ..Faults::NONE };
-    ok(faults, |options| options.transport = Transport::Poll).await;
+    run_ok(faults, |options| options.transport = Transport::Poll).await;
 }
 
 #[tokio::test]
 async fn a_dead_node_is_skipped() {
-    ok(Faults::NONE, |options| {
+    run_ok(Faults::NONE, |options| {
         options.urls.insert(0, "http://127.0.0.1:9".into());
         options.staff_urls.insert(1, "http://127.0.0.1:9".into());
     })
@@ -161,7 +163,7 @@ async fn a_frozen_node_is_skipped() {
     let url = format!("http://{}", silent.local_addr().unwrap());
     let play = |transport| {
         let url = url.clone();
-        ok(Faults::NONE, move |options| {
+        run_ok(Faults::NONE, move |options| {
             options.urls.insert(1, url);
             options.transport = transport;
             options.total_sessions = 4;
@@ -189,7 +191,7 @@ async fn a_run_that_is_ended_early_is_still_checked() {
         }
         run.stop_sending();
     };
-    let (played, ()) = futures_util::join!(play(&run), told);
+    let (played, ()) = futures_util::join!(run_with_helpers(&run), told);
     played.unwrap();
     close_history(run).await.unwrap();
     let report = check_file(&options.history_path, options.thresholds).unwrap();
@@ -215,7 +217,7 @@ async fn an_early_end_does_not_wait_for_recorded_pauses() {
         run.stop_sending();
     };
     let began = Clock::start();
-    let (played, ()) = futures_util::join!(play(&run), told);
+    let (played, ()) = futures_util::join!(run_with_helpers(&run), told);
     played.unwrap();
     close_history(run).await.unwrap();
     // The run must finish without waiting for an idle timeout.
@@ -235,23 +237,23 @@ async fn an_agent_who_has_not_joined_does_not_truncate_the_script() {
     colleague.resume_script((1, 1));
     run.stop_sending();
     let planned = run.sessions[0].total(Side::Agent);
-    assert!(matches!(colleague.next_action(&mut log, HERE), NextAction::WaitForFrame));
+    assert!(matches!(colleague.next_action(&mut log, FIRST_CONNECTION), NextAction::WaitForFrame));
     assert_eq!(run.sessions[0].total(Side::Agent), planned);
     colleague.allow_sending();
-    assert!(matches!(colleague.next_action(&mut log, HERE), NextAction::WaitForFrame));
+    assert!(matches!(colleague.next_action(&mut log, FIRST_CONNECTION), NextAction::WaitForFrame));
     assert_eq!(run.sessions[0].total(Side::Agent), Some(1));
 }
 
 #[tokio::test]
 async fn every_pace_completes_all_conversations() {
-    ok(Faults::NONE, |options| options.pace = Pace::Recorded(2.0)).await;
-    let report = ok(Faults::NONE, |options| options.pace = Pace::Rate(200.0)).await;
+    run_ok(Faults::NONE, |options| options.pace = Pace::Recorded(2.0)).await;
+    let report = run_ok(Faults::NONE, |options| options.pace = Pace::Rate(200.0)).await;
     assert!(report.figures.sends_per_second < 260.0, "{}", report.figures);
 }
 
 #[tokio::test]
 async fn a_recorded_pause_is_not_a_stall_and_ends_at_the_deadline() {
-    let report = ok(Faults::NONE, |options| {
+    let report = run_ok(Faults::NONE, |options| {
         let Content::Corpus(conversations) = &mut options.content else { return };
         for conversation in conversations {
             conversation.turns[3].at_ms = 3_600_000;
@@ -269,7 +271,7 @@ async fn a_recorded_pause_is_not_a_stall_and_ends_at_the_deadline() {
 
 #[tokio::test]
 async fn synthetic_senders_stop_after_the_duration() {
-    let report = ok(Faults { lose_response_every: 97, ..Faults::NONE }, |options| {
+    let report = run_ok(Faults { lose_response_every: 97, ..Faults::NONE }, |options| {
         options.content =
             Content::Synthetic { text_bytes: 100, sends_in_flight: 4, active_sessions: usize::MAX };
         options.duration = Some(Duration::from_millis(600));

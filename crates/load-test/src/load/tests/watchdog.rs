@@ -3,26 +3,26 @@
 use crate::load::link::watchdog::Action::{GiveUp, OpenSecond, Ping};
 use crate::load::link::watchdog::{Action, FrameKind, Watchdog};
 
-const MS: u64 = 1_000;
-const IDLE: u64 = 1_500 * MS;
+const MICROS_PER_MS: u64 = 1_000;
+const IDLE_US: u64 = 1_500 * MICROS_PER_MS;
 
 /// Runs the watchdog up to `until` without any incoming frame, and returns its actions with their times.
 /// Times are in milliseconds.
 fn actions_in_silence(watchdog: &mut Watchdog, until: u64) -> Vec<(u64, Action)> {
     let mut actions = Vec::new();
-    while watchdog.due_at(IDLE) < until * MS && !matches!(actions.last(), Some((_, GiveUp))) {
-        let now = watchdog.due_at(IDLE);
-        assert_eq!(watchdog.poll(IDLE, now - 1), None);
-        actions.extend(watchdog.poll(IDLE, now).map(|action| (now / MS, action)));
+    while watchdog.due_at(IDLE_US) < until * MICROS_PER_MS && !matches!(actions.last(), Some((_, GiveUp))) {
+        let now = watchdog.due_at(IDLE_US);
+        assert_eq!(watchdog.poll(IDLE_US, now - 1), None);
+        actions.extend(watchdog.poll(IDLE_US, now).map(|action| (now / MICROS_PER_MS, action)));
     }
     actions
 }
 
 /// The actions between a write at `at` and its acknowledgement.
-fn round_trip(watchdog: &mut Watchdog, at: u64, takes: u64) -> Vec<(u64, Action)> {
-    watchdog.on_written(at * MS);
-    let actions = actions_in_silence(watchdog, at + takes);
-    watchdog.on_received(FrameKind::Response, (at + takes) * MS);
+fn round_trip(watchdog: &mut Watchdog, at: u64, duration_ms: u64) -> Vec<(u64, Action)> {
+    watchdog.on_written(at * MICROS_PER_MS);
+    let actions = actions_in_silence(watchdog, at + duration_ms);
+    watchdog.on_received(FrameKind::Response, (at + duration_ms) * MICROS_PER_MS);
     actions
 }
 
@@ -61,9 +61,9 @@ fn a_slow_store_causes_only_pings_and_does_not_lengthen_the_delay() {
     watchdog.on_written(0);
     for at in (200..30_000).step_by(1_501) {
         assert_eq!(actions_in_silence(&mut watchdog, at + 1), [(at, Ping)]);
-        watchdog.on_received(FrameKind::Pong, (at + 1) * MS);
+        watchdog.on_received(FrameKind::Pong, (at + 1) * MICROS_PER_MS);
     }
-    watchdog.on_received(FrameKind::Response, 30_000 * MS);
+    watchdog.on_received(FrameKind::Response, 30_000 * MICROS_PER_MS);
     assert_eq!(round_trip(&mut watchdog, 31_000, 300), [(31_200, Ping)]);
 }
 
@@ -71,13 +71,13 @@ fn a_slow_store_causes_only_pings_and_does_not_lengthen_the_delay() {
 fn a_node_that_accepts_connections_but_never_responds_is_retried_with_backoff() {
     let (mut watchdog, mut moves) = (Watchdog::new(0.0), vec![0]);
     for _ in 0..7 {
-        let now = moves[moves.len() - 1] * MS;
+        let now = moves[moves.len() - 1] * MICROS_PER_MS;
         watchdog.on_connected(now, now);
         watchdog.on_written(now);
-        assert_eq!(watchdog.poll(IDLE, watchdog.due_at(IDLE)), Some(Ping));
-        let at = watchdog.due_at(IDLE);
-        assert_eq!(watchdog.poll(IDLE, at), Some(OpenSecond));
-        moves.push(at / MS);
+        assert_eq!(watchdog.poll(IDLE_US, watchdog.due_at(IDLE_US)), Some(Ping));
+        let at = watchdog.due_at(IDLE_US);
+        assert_eq!(watchdog.poll(IDLE_US, at), Some(OpenSecond));
+        moves.push(at / MICROS_PER_MS);
     }
     assert_eq!(moves, [0, 400, 1_200, 2_800, 6_000, 12_400, 20_400, 28_400]);
 }
@@ -98,7 +98,7 @@ fn the_delay_adapts_to_a_slow_network_and_back() {
 #[test]
 fn the_delay_has_a_ceiling() {
     let mut watchdog = Watchdog::new(0.0);
-    (0..10).for_each(|_| watchdog.on_connected(0, 60_000 * MS));
+    (0..10).for_each(|_| watchdog.on_connected(0, 60_000 * MICROS_PER_MS));
     assert_eq!(round_trip(&mut watchdog, 60_000, 9_000), [(64_000, Ping), (68_000, OpenSecond)]);
 }
 

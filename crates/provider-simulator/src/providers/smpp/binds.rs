@@ -24,13 +24,13 @@ type PendingDelivery = (DeliverSm, oneshot::Sender<CommandStatus>);
 pub(crate) struct SmsCenter {
     pub url: String,
     binds: VecDeque<mpsc::UnboundedSender<PendingDelivery>>,
-    unbinds: usize,
+    unbind_count: usize,
     /// The texts of incomplete messages, by phone, reference and total, and then by number.
     pub(super) segments: HashMap<(u32, u8, u8), BTreeMap<u8, String>>,
 }
 
 impl SmsCenter {
-    fn binds(&mut self) -> &mut VecDeque<mpsc::UnboundedSender<PendingDelivery>> {
+    fn open_binds(&mut self) -> &mut VecDeque<mpsc::UnboundedSender<PendingDelivery>> {
         self.binds.retain(|bind| !bind.is_closed());
         &mut self.binds
     }
@@ -40,7 +40,7 @@ impl Simulator {
     /// The number of SMPP binds that are open, and the number that ended with `unbind`.
     pub fn smpp_bind_counts(&self) -> (usize, usize) {
         let center = &mut self.world().sms_center;
-        (center.binds().len(), center.unbinds)
+        (center.open_binds().len(), center.unbind_count)
     }
 
     /// Closes every SMPP connection without `unbind`.
@@ -53,7 +53,7 @@ impl Simulator {
         let Ok(pdu) = deliver_sm(&webhook.body) else { return Some(400) };
         let bind = {
             let mut world = self.world();
-            let binds = world.sms_center.binds();
+            let binds = world.sms_center.open_binds();
             let bind = binds.pop_front()?;
             binds.push_back(bind.clone());
             bind
@@ -144,7 +144,7 @@ impl Connection {
             }
             (CommandId::EnquireLink, _) => self.send(ok, sequence, Pdu::EnquireLinkResp).await,
             (CommandId::Unbind, _) => {
-                self.simulator.world().sms_center.unbinds += 1;
+                self.simulator.world().sms_center.unbind_count += 1;
                 self.send(ok, sequence, Pdu::UnbindResp).await?;
                 bail!("unbound")
             }

@@ -21,7 +21,7 @@ const PASSWORD: &str = "simulate";
 const NUMBER: &str = "12025550100";
 /// The bits of `esm_class`.
 const RECEIPT_FLAG: u8 = 0x04;
-const HAS_HEADER: u8 = 0x40;
+const HEADER_FLAG: u8 = 0x40;
 
 pub(super) struct Smpp;
 
@@ -87,7 +87,7 @@ impl Provider for Smpp {
 /// The webhook body for each part of a text from a phone.
 pub(crate) fn part_webhooks(from: &str, text: &str, serial: u64) -> Vec<String> {
     let (data_coding, parts) = text::split(text, serial);
-    let esm_class = if parts.len() > 1 { HAS_HEADER } else { 0 };
+    let esm_class = if parts.len() > 1 { HEADER_FLAG } else { 0 };
     let body = |message| Delivery { from: from.to_owned(), esm_class, data_coding, message }.body();
     parts.into_iter().map(body).collect()
 }

@@ -6,7 +6,7 @@ use rusmpp::values::Ton;
 use serde_json::json;
 
 use super::text::{self, GSM, UCS2};
-use super::{Delivery, HAS_HEADER, NUMBER, RECEIPT_FLAG};
+use super::{Delivery, HEADER_FLAG, NUMBER, RECEIPT_FLAG};
 use crate::http::{Failure, require};
 use crate::server::injected_failure;
 use crate::world::{World, now_ms};
@@ -15,7 +15,7 @@ use crate::{Fault, Kind, Message, Status, Webhook};
 /// The text of a segment, and its reference, total and number.
 struct Segment {
     text: String,
-    place: [u8; 3],
+    concatenation: [u8; 3],
 }
 
 /// The message id and the receipt, or the status of the rejection.
@@ -25,18 +25,19 @@ pub(super) fn accept(
 ) -> Result<(String, Option<Webhook>), CommandStatus> {
     let (number, segment) = validate(world, submit).map_err(|failure| {
         world.note_rejection(Kind::Smpp.name(), &format!("submit_sm: {}", failure.detail()));
-        status(&failure)
+        command_status(&failure)
     })?;
     let is_delivered = match injected_failure(world, Kind::Smpp.into()) {
         None => true,
         Some(Failure::Unreachable) => false,
-        Some(failure) => return Err(status(&failure)),
+        Some(failure) => return Err(command_status(&failure)),
     };
     let id = world.next_message_id(Kind::Smpp, number);
     let text = if is_delivered { reassemble(world, number, &segment) } else { Some(segment.text) };
     if let Some(text) = text {
         let status = if is_delivered { Status::Delivered } else { Status::Failed };
-        let request = json!({"data_coding": u8::from(submit.data_coding), "segments": segment.place[1]});
+        let request =
+            json!({"data_coding": u8::from(submit.data_coding), "segments": segment.concatenation[1]});
         let message = Message { id: id.clone(), text, status, request, ..Message::default() };
         world.thread(Kind::Smpp, number).messages.push(Message {
             from_business: true,
@@ -60,9 +61,9 @@ fn validate(world: &mut World, submit: &SubmitSm) -> Result<(u32, Segment), Fail
     let data_coding = u8::from(submit.data_coding);
     let whole = &submit.short_message()[..];
     require(matches!(data_coding, GSM | UCS2), "the data coding is not supported")?;
-    let (place, bytes) = match (u8::from(submit.esm_class), whole) {
+    let (concatenation, bytes) = match (u8::from(submit.esm_class), whole) {
         (0, _) => ([0, 1, 1], whole),
-        (HAS_HEADER, [5, 0, 3, reference, total, number, rest @ ..]) if (1..=*total).contains(number) => {
+        (HEADER_FLAG, [5, 0, 3, reference, total, number, rest @ ..]) if (1..=*total).contains(number) => {
             ([*reference, *total, *number], rest)
         }
         _ => return Err(Failure::Invalid("esm_class or the user data header is invalid".to_owned())),
@@ -72,12 +73,12 @@ fn validate(world: &mut World, submit: &SubmitSm) -> Result<(u32, Segment), Fail
         "the segment is too long",
     )?;
     let broken = || Failure::Invalid("the segment has a broken character".to_owned());
-    Ok((thread.number, Segment { text: text::decode(data_coding, bytes).ok_or_else(broken)?, place }))
+    Ok((thread.number, Segment { text: text::decode(data_coding, bytes).ok_or_else(broken)?, concatenation }))
 }
 
 /// The whole text, if this segment completes it.
 fn reassemble(world: &mut World, phone: u32, segment: &Segment) -> Option<String> {
-    let [reference, total, number] = segment.place;
+    let [reference, total, number] = segment.concatenation;
     let key = (phone, reference, total);
     let segments = world.sms_center.segments.entry(key).or_default();
     segments.insert(number, segment.text.clone());
@@ -99,7 +100,7 @@ fn receipt(submit: &SubmitSm, id: &str, is_delivered: bool) -> Webhook {
     Webhook { message_id: id.to_owned(), body, kind: Kind::Smpp, url: String::new(), forged: false }
 }
 
-fn status(failure: &Failure) -> CommandStatus {
+fn command_status(failure: &Failure) -> CommandStatus {
     CommandStatus::from(match failure {
         Failure::Unauthorized => 0x0E_u32,
         Failure::Unreachable => 0x0B,

@@ -11,8 +11,8 @@ const GSM_EXTENSION_CHARS: &str = "\u{C}^{}\\[~]|€";
 const EXTENDED_CODES: [u8; 10] = [10, 20, 40, 41, 47, 60, 61, 62, 64, 101];
 
 /// The bytes that fit into one segment, after a header of this length.
-pub(super) const fn segment_capacity(data_coding: u8, header: usize) -> usize {
-    let free = 140_usize.saturating_sub(header);
+pub(super) const fn segment_capacity(data_coding: u8, header_bytes: usize) -> usize {
+    let free = 140_usize.saturating_sub(header_bytes);
     if data_coding == GSM { free * 8 / 7 } else { free / 2 * 2 }
 }
 

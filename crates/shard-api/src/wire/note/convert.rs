@@ -26,8 +26,8 @@ impl PeerNote {
     /// # Errors
     /// Returns the message if it is not a note.
     #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
-    pub fn for_agent(agent: AgentId, what: ToAgent) -> Result<Self, ToAgent> {
-        let note = match what {
+    pub fn for_agent(agent: AgentId, message: ToAgent) -> Result<Self, ToAgent> {
+        let note = match message {
             ToAgent::Command(session, AgentInput::SessionCommand { reservation, command, missed }) => {
                 AgentNote::Command { session, reservation, command, missed }
             }
@@ -47,7 +47,7 @@ impl PeerNote {
             | ToAgent::Act(..)
             | ToAgent::Summary(_)
             | ToAgent::Attach(..)
-            | ToAgent::Detach(_) => return Err(what),
+            | ToAgent::Detach(_) => return Err(message),
         };
         Ok(Self::Agent(agent, note))
     }
@@ -56,27 +56,27 @@ impl PeerNote {
     ///
     /// # Errors
     /// Returns the message if it is not a note.
-    pub fn for_matchmaker(what: ToMatchmaker) -> Result<Self, ToMatchmaker> {
-        Ok(Self::Matchmaker(match what {
-            ToMatchmaker::RequestAgent(session, seek) => MatchmakerNote::RequestAgent(session, seek),
+    pub fn for_matchmaker(message: ToMatchmaker) -> Result<Self, ToMatchmaker> {
+        Ok(Self::Matchmaker(match message {
+            ToMatchmaker::RequestAgent(session, request) => MatchmakerNote::RequestAgent(session, request),
             ToMatchmaker::WithdrawRequest(id) => MatchmakerNote::WithdrawRequest(id.session, id.consult_seq),
             ToMatchmaker::Announce(
                 agent,
                 Availability {
                     queues,
-                    ready,
-                    free_capacity: free,
+                    is_ready: ready,
+                    free_capacity,
                     free_consults,
                     idle_since,
-                    load,
+                    used_capacity: load,
                     capacity,
                 },
             ) => {
-                let is_full = ready && free == 0;
+                let is_full = ready && free_capacity == 0;
                 MatchmakerNote::Announce {
                     agent,
                     queues,
-                    free,
+                    free_capacity,
                     idle_since,
                     is_full,
                     free_consults,
@@ -89,7 +89,7 @@ impl PeerNote {
                 MatchmakerNote::ProposalResult(reservation, result)
             }
             ToMatchmaker::OwnersChanged | ToMatchmaker::Position(..) | ToMatchmaker::WaitReport(..) => {
-                return Err(what);
+                return Err(message);
             }
         }))
     }
@@ -117,30 +117,30 @@ impl From<AgentNote> for ToAgent {
 impl From<MatchmakerNote> for ToMatchmaker {
     fn from(note: MatchmakerNote) -> Self {
         match note {
-            MatchmakerNote::RequestAgent(session, seek) => Self::RequestAgent(session, seek),
+            MatchmakerNote::RequestAgent(session, request) => Self::RequestAgent(session, request),
             MatchmakerNote::WithdrawRequest(session, consult) => {
                 Self::WithdrawRequest(RoutingRequestId { session, consult_seq: consult })
             }
             MatchmakerNote::Announce {
                 agent,
                 queues,
-                free,
+                free_capacity,
                 idle_since,
                 is_full,
                 free_consults,
                 load,
                 capacity,
             } => {
-                let ready = is_full || free > 0;
+                let ready = is_full || free_capacity > 0;
                 Self::Announce(
                     agent,
                     Availability {
                         queues,
-                        ready,
-                        free_capacity: free,
+                        is_ready: ready,
+                        free_capacity,
                         free_consults,
                         idle_since,
-                        load,
+                        used_capacity: load,
                         capacity,
                     },
                 )

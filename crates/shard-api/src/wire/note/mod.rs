@@ -6,7 +6,9 @@ mod convert;
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Keys, Kinds, Peer, Row};
 use holdfast_base::types::routing::{RoutingRequest, WaitEstimate};
-use holdfast_base::types::{AgentId, Invitation, ReservationId, ReservationTerms, Seq, SessionId, Time};
+use holdfast_base::types::{
+    AgentId, ConsultInvitation, ReservationId, ReservationTerms, Seq, SessionId, Time,
+};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::WorkbinAlert;
 use holdfast_domain::session::event::ReservationCommand;
@@ -56,7 +58,7 @@ pub enum AgentNote {
     Reply { #[peer(4)] reservation: ReservationId, #[peer(9)] answer: ReservationReply },
     /// A session invites the agent to a consult.
     #[peer(180)]
-    Invite { #[peer(2)] session: SessionId, #[peer(182)] invitation: Invitation },
+    Invite { #[peer(2)] session: SessionId, #[peer(182)] invitation: ConsultInvitation },
     #[peer(181)]
     Alert(#[peer(183)] WorkbinAlert),
 }
@@ -71,14 +73,14 @@ pub enum MatchmakerNote {
     /// A session no longer needs an agent, for itself or for one consult.
     #[peer(6)]
     WithdrawRequest(#[peer(2)] SessionId, #[peer(160)] Option<Seq>),
-    /// An agent is signed in, with `free` unreserved capacity.
+    /// An agent is signed in, with `free_capacity` unreserved capacity.
     #[peer(7)]
     Announce {
         #[peer(3)] agent: AgentId,
         #[peer(11)] queues: Vec<String>,
-        #[peer(12)] free: u32,
+        #[peer(12)] free_capacity: u32,
         #[peer(13)] idle_since: Time,
-        /// The agent is ready although `free` is 0.
+        /// The agent is ready although `free_capacity` is 0.
         #[peer(184)] is_full: bool,
         #[peer(185, default)] free_consults: u32,
         #[peer(135, default)] load: u32,

@@ -17,7 +17,7 @@ use proptest::sample::select;
 
 use super::leaves::*;
 use super::rejections::*;
-use super::{covers, kinds, round_trips};
+use super::{assert_covers, kinds, round_trips};
 use crate::overview::{AgentOverview, Overview, QueueTotals, SessionOverview, UnitTotals};
 use crate::queues::QueueStatus;
 use crate::request::Response;
@@ -47,7 +47,7 @@ fn page() -> impl Strategy<Value = EventPage> {
     let phase = select(vec![Phase::NotCreated, Phase::Online, Phase::Offline, Phase::Stopped]);
     let voice =
         (any::<u32>(), text(), any::<bool>(), any::<bool>()).prop_map(|(party, nick, is_here, types)| {
-            PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_here, is_typing: types }
+            PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_present: is_here, is_typing: types }
         });
     (vec(event().prop_map(Arc::new), 0..5), seq(), any::<bool>(), phase, vec(voice, 0..4)).prop_map(
         |(events, next, more, phase, voices)| EventPage {
@@ -97,7 +97,7 @@ fn summary() -> impl Strategy<Value = Summary> {
 }
 
 fn agent_summary() -> impl Strategy<Value = AgentSummary> {
-    let held = btree_map(reservation(), held(), 0..4);
+    let held = btree_map(reservation(), held_reservation(), 0..4);
     (seq(), vec(text(), 0..3), any::<bool>(), option::of(text()), any::<u32>(), held).prop_map(
         |(seq, devices, ready, reason, capacity, held)| AgentSummary {
             seq,
@@ -105,7 +105,7 @@ fn agent_summary() -> impl Strategy<Value = AgentSummary> {
             ready,
             reason,
             capacity,
-            held,
+            reservations: held,
             external_work: BTreeMap::from([(
                 "call".into(),
                 ExternalWork { weight: capacity, expires_at: Time(5) },
@@ -124,7 +124,7 @@ fn queues() -> impl Strategy<Value = BTreeMap<String, QueueStatus>> {
     btree_map(text(), queue, 0..4)
 }
 
-fn answer() -> impl Strategy<Value = PeerResponse> {
+fn peer_response() -> impl Strategy<Value = PeerResponse> {
     prop_oneof![
         receipt().prop_map(|it| PeerResponse(Ok(Response::Receipt(it)))),
         page().boxed().prop_map(|it| PeerResponse(Ok(Response::Page(it)))),
@@ -132,7 +132,7 @@ fn answer() -> impl Strategy<Value = PeerResponse> {
         agent_summary().boxed().prop_map(|it| PeerResponse(Ok(Response::Agent(it)))),
         option::of(any::<u32>()).prop_map(|it| PeerResponse(Ok(Response::Position(it, it)))),
         queues().boxed().prop_map(|it| PeerResponse(Ok(Response::Queues(it)))),
-        why().boxed().prop_map(|why| PeerResponse(Err(why))),
+        peer_error().boxed().prop_map(|why| PeerResponse(Err(why))),
         Just(PeerResponse(Ok(Response::Done))),
         (session(), text(), time(), option::of(time())).prop_map(|(id, unit, since, waits)| {
             let mut overview = an_overview();
@@ -160,11 +160,11 @@ fn a_head() -> Head {
         contact_attributes: BTreeMap::from([("email".into(), "a@b.c".into())]),
         signed_subject: Some("sub-1".into()),
         agents: vec![ann()],
-        started: Time(1_000),
+        started_at: Time(1_000),
         closed_at: Some(Time(2_000)),
         last_event_at: Time(2_500),
         disposition: Some("solved".into()),
-        messages: 6,
+        message_count: 6,
         queue: None,
         last_agent: None,
         contact_id: None,
@@ -200,11 +200,16 @@ fn a_page_with_parties() -> EventPage {
         party: PartyId(4),
         role: Role::Agent,
         nick: "Ann".into(),
-        is_here: true,
+        is_present: true,
         is_typing: true,
     };
-    let gone =
-        PartyInfo { party: PartyId(3), nick: "Bo".into(), is_here: false, is_typing: false, ..ann.clone() };
+    let gone = PartyInfo {
+        party: PartyId(3),
+        nick: "Bo".into(),
+        is_present: false,
+        is_typing: false,
+        ..ann.clone()
+    };
     EventPage { events: Vec::new(), parties: vec![ann, gone], ..a_page() }
 }
 
@@ -250,7 +255,7 @@ fn an_agent_summary() -> AgentSummary {
         ready: true,
         reason: Some("back".into()),
         capacity: 3,
-        held: BTreeMap::from([
+        reservations: BTreeMap::from([
             (ReservationId(1), one(Stage::Reserved)),
             (ReservationId(2), one(Stage::Offered)),
             (ReservationId(3), one(Stage::Engaged)),
@@ -264,7 +269,7 @@ fn a_wait_report() -> holdfast_routing::WaitReport {
         routing::Tier { opens_after_ms: 0, queue: "shop".into(), min_skills: [("law".into(), 3)].into() };
     holdfast_routing::WaitReport {
         queue: "shop".into(),
-        estimate: routing::WaitEstimate { position: 3, wait_s: Some(90) },
+        estimate: routing::WaitEstimate { position: 3, wait_secs: Some(90) },
         weight: 2,
         preference: Some(routing::AgentPreference { agent: AgentId("ann".into()), duration_ms: 9_000 }),
         open_tiers: vec![tier.clone()],
@@ -352,7 +357,7 @@ pub(super) fn samples() -> Vec<(String, PeerResponse)> {
         ("queues", Response::Queues(queue_statuses())),
         ("yes", Response::Done),
         ("health", Response::Health(crate::health::HealthReport { store_ms: 300, ..Default::default() })),
-        ("imported", Response::Imported(crate::background::import::RecordImported::Exists)),
+        ("imported", Response::Imported(crate::background::import::ImportOutcome::Exists)),
         ("erased", Response::Erased(holdfast_store::erasure::Marker { event_count: 9, file_count: 2 })),
         ("published", Response::PublishedRows(vec![(holdfast_store::journal::Epoch(806), Seq(9))])),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),
@@ -379,8 +384,8 @@ pub(super) fn samples() -> Vec<(String, PeerResponse)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    covers(KINDS, samples().iter().map(|(_, answer)| kind(answer)));
-    covers(WHYS, peer_errors().iter().map(why_kind));
+    assert_covers(KINDS, samples().iter().map(|(_, answer)| kind(answer)));
+    assert_covers(WHYS, peer_errors().iter().map(why_kind));
     assert_covers::<Peer, _>(&rejections());
     assert_covers::<Peer, _>(&agent_rejections());
 }
@@ -398,7 +403,7 @@ fn a_response_of_another_kind_leaves_the_outcome_unknown() {
 
 proptest! {
     #[test]
-    fn an_answer_round_trips(answer in answer()) {
+    fn an_answer_round_trips(answer in peer_response()) {
         round_trips(&answer)?;
     }
 }

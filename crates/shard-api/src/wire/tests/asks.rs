@@ -2,7 +2,7 @@
 
 use holdfast_base::types::*;
 use holdfast_domain::samples::content;
-use holdfast_domain::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, Target};
+use holdfast_domain::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, TransferTarget};
 use holdfast_domain::session::input::{Act, ActRequest, BotAct};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -24,7 +24,7 @@ fn notice() -> impl Strategy<Value = Notice> {
         text().prop_map(Notice::Url),
         (text(), text()).prop_map(|(name, data)| Notice::Custom { name, data }),
         (text(), text(), any::<u64>(), text()).prop_map(|(file, name, bytes, mime)| Notice::File {
-            file,
+            file_id: file,
             name,
             bytes,
             mime,
@@ -35,7 +35,7 @@ fn notice() -> impl Strategy<Value = Notice> {
     ]
 }
 
-fn talk() -> impl Strategy<Value = Act> {
+fn chat_act() -> impl Strategy<Value = Act> {
     let create = (session_init().boxed(), option::of(text()), option::of(text()));
     let join = (role(), text(), option::of(agent()), audience(), option::of(id()));
     prop_oneof![
@@ -53,15 +53,15 @@ fn talk() -> impl Strategy<Value = Act> {
         }),
         (text(), audience()).prop_map(|(text, audience)| Act::message(text, audience)),
         (notice().boxed(), audience()).prop_map(|(notice, audience)| Act::Notice { notice, audience }),
-        (any::<bool>(), option::of(text())).prop_map(|(on, preview)| Act::Typing { on, preview }),
+        (any::<bool>(), option::of(text())).prop_map(|(on, preview)| Act::Typing { is_typing: on, preview }),
         (btree_map(text(), text(), 0..4), vec(text(), 0..3))
             .prop_map(|(set, remove)| Act::ChangeUserdata { set, remove }),
     ]
 }
 
-fn work() -> impl Strategy<Value = Act> {
+fn routing_act() -> impl Strategy<Value = Act> {
     let then = select(vec![AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close]);
-    let target = prop_oneof![agent().prop_map(Target::Agent), text().prop_map(Target::Queue)];
+    let target = prop_oneof![agent().prop_map(TransferTarget::Agent), text().prop_map(TransferTarget::Queue)];
     prop_oneof![
         then.prop_map(|then| Act::Leave { then }),
         party_id().prop_map(|party| Act::RemoveParty { party }),
@@ -80,7 +80,7 @@ fn work() -> impl Strategy<Value = Act> {
         }),
         (party_id(), seq(), vec(bot_act(), 0..3), option::of(text()))
             .prop_map(|(party, seq, acts, done)| Act::BotTurn { party, seq, acts, step_result: done }),
-        seq().prop_map(|file| Act::RemoveFile { file }),
+        seq().prop_map(|file| Act::RemoveFile { file_seq: file }),
     ]
 }
 
@@ -94,10 +94,10 @@ fn bot_act() -> impl Strategy<Value = BotAct> {
     ]
 }
 
-pub(super) fn ask() -> impl Strategy<Value = ActRequest> {
+pub(super) fn act_request() -> impl Strategy<Value = ActRequest> {
     // Boxed, because the nested value trees would overflow the test's stack.
-    let act = prop_oneof![talk().boxed(), work().boxed()];
-    (by(), id(), option::of(seq()), act)
+    let act = prop_oneof![chat_act().boxed(), routing_act().boxed()];
+    (actor(), id(), option::of(seq()), act)
         .prop_map(|(by, id, after, act)| ActRequest { by, id, known_seq: after, act })
         .boxed()
 }
@@ -130,10 +130,10 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("send", Act::message("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
         ("notice-url", notice(Notice::Url("https://example.org/a".into()))),
         ("notice-custom", notice(Notice::Custom { name: "cart".into(), data: "{}".into() })),
-        ("notice-file", notice(Notice::File { file, name, bytes: 1_234_567, mime, meta: None })),
+        ("notice-file", notice(Notice::File { file_id: file, name, bytes: 1_234_567, mime, meta: None })),
         ("notice-nick", notice(Notice::NickChanged("Annie".into()))),
         ("notice-read", notice(Notice::Read(Seq(12)))),
-        ("typing", Act::Typing { on: true, preview: Some("he".into()) }),
+        ("typing", Act::Typing { is_typing: true, preview: Some("he".into()) }),
         (
             "data",
             Act::ChangeUserdata {
@@ -157,11 +157,11 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("accept", Act::Accept { reservation: RESERVATION }),
         ("decline", Act::Decline { reservation: RESERVATION }),
         ("conclude", Act::Conclude { disposition: Some("solved".into()), note: Some("called".into()) }),
-        ("transfer-agent", Act::Transfer { target: Target::Agent(ann()) }),
-        ("transfer-queue", Act::Transfer { target: Target::Queue("billing".into()) }),
+        ("transfer-agent", Act::Transfer { target: TransferTarget::Agent(ann()) }),
+        ("transfer-queue", Act::Transfer { target: TransferTarget::Queue("billing".into()) }),
         ("note", Act::Note { text: "called back".into() }),
         ("disposition", Act::Disposition { code: "solved".into() }),
-        ("remove-file", Act::RemoveFile { file: Seq(12) }),
+        ("remove-file", Act::RemoveFile { file_seq: Seq(12) }),
     ]
 }
 
@@ -182,7 +182,7 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
         ("create-reopened", Act::Create { init, customer_nick: None, first_message: None }),
         ("identified", Act::Identified(identified().into())),
         ("consult", Act::Consult(Consult { target, mode, note: note(), is_agent_available: true })),
-        ("end-consult", Act::EndConsult { consult: Seq(5) }),
+        ("end-consult", Act::EndConsult { consult_seq: Seq(5) }),
         (
             "pull",
             Act::Pull(Pull {
@@ -193,7 +193,7 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
         ),
         (
             "transfer-step",
-            Act::Transfer { target: Target::Step { step: "payment".into(), returns_to_agent: true } },
+            Act::Transfer { target: TransferTarget::Step { step: "payment".into(), returns_to_agent: true } },
         ),
         ("park", Act::Park(Park { workbin, due_at: Some(Time(99)), on_due: OnDue::Close, note: note() })),
         ("tags", Act::ChangeTags(tag_change())),
@@ -218,8 +218,8 @@ fn inbox_acts() -> [(&'static str, Act); 7] {
         ("mention", Act::Mention { text: text(), agents: vec![ann()] }),
         ("dismiss", Act::Dismiss { disposition: Some("solved".into()), note: Some(text()), is_spam: true }),
         ("seen", Act::MarkSeen),
-        ("assign", Act::Assign { agent: ann(), listed: Seq(9) }),
-        ("upload", Act::UploadStatus { message: MessageId("m".into()), is_running: true }),
+        ("assign", Act::Assign { agent: ann(), listed_seq: Seq(9) }),
+        ("upload", Act::UploadStatus { message_id: MessageId("m".into()), is_running: true }),
         ("guarded-notice", Act::GuardedNotice { notice: Notice::Url("https://example.org/a".into()) }),
     ]
 }
@@ -255,7 +255,7 @@ fn action_commands() -> [(&'static str, Act); 5] {
         ("action-resolve", ActionCommand::Resolve { proposal, happened: true }),
         (
             "action-report",
-            ActionCommand::Report { proposal, call: CallOutcome::MaybeSent, result: "a".into() },
+            ActionCommand::Report { proposal, outcome: CallOutcome::MaybeSent, result: "a".into() },
         ),
     ]
     .map(|(name, command)| (name, Act::Action(command)))
@@ -265,20 +265,25 @@ fn whole_email() -> (&'static str, Act) {
     use holdfast_domain::session::event::{AfterSending, Envelope, WholeEmail};
 
     let envelope = Envelope { bcc: "b@example.org".into(), quotes_history: true, ..Envelope::default() };
-    let file = Notice::File { file: "f".into(), name: "a".into(), bytes: 1, mime: "m".into(), meta: None };
+    let file = Notice::File { file_id: "f".into(), name: "a".into(), bytes: 1, mime: "m".into(), meta: None };
     let then = Some(AfterSending::Snooze { due: Some(Time(99)) });
-    let email = Some(Box::new(WholeEmail { envelope, files: vec![file], then, ..WholeEmail::default() }));
+    let email = Some(Box::new(WholeEmail {
+        envelope,
+        files: vec![file],
+        after_sending: then,
+        ..WholeEmail::default()
+    }));
     let text = "x".into();
     ("whole-email", Act::Reply { text, rich: None, reply_to: None, cc: None, ignores_collision: true, email })
 }
 
-pub(super) fn an_ask(act: Act) -> ActRequest {
+pub(super) fn an_act_request(act: Act) -> ActRequest {
     ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), known_seq: Some(Seq(8)), act }
 }
 
 /// Every act, every kind of actor, and the optional fields.
 pub(super) fn act_requests() -> Vec<(String, ActRequest)> {
-    let mut asks: Vec<_> = acts()
+    let mut requests: Vec<_> = acts()
         .into_iter()
         .chain(contact_center_acts())
         .chain(inbox_acts())
@@ -286,41 +291,41 @@ pub(super) fn act_requests() -> Vec<(String, ActRequest)> {
         .chain([whole_email()])
         .chain(action_commands())
         .chain(holdfast_domain::samples::messaging::acts())
-        .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
+        .map(|(name, act)| (format!("ask-{name}"), an_act_request(act)))
         .collect();
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];
-    asks.extend(others.map(|by| {
+    requests.extend(others.map(|by| {
         let name = format!("ask-by-{}", by_kind(&by));
-        (name, ActRequest { by, known_seq: None, ..an_ask(Act::Close) })
+        (name, ActRequest { by, known_seq: None, ..an_act_request(Act::Close) })
     }));
     let bare = Act::Conclude { disposition: None, note: None };
-    asks.push(("ask-conclude-bare".into(), an_ask(bare)));
-    asks.push(("ask-send-to-all".into(), an_ask(Act::message("x", Audience::All))));
+    requests.push(("ask-conclude-bare".into(), an_act_request(bare)));
+    requests.push(("ask-send-to-all".into(), an_act_request(Act::message("x", Audience::All))));
     let nobody = Act::message("x", Audience::Nobody);
-    asks.push(("ask-send-to-nobody".into(), an_ask(nobody)));
-    asks.extend(content::samples().into_iter().map(|(name, rich)| {
+    requests.push(("ask-send-to-nobody".into(), an_act_request(nobody)));
+    requests.extend(content::samples().into_iter().map(|(name, rich)| {
         let act = Act::Send {
             text: "x".into(),
             rich: Some(Box::new(rich)),
             audience: Audience::All,
             reply_to: None,
         };
-        (format!("ask-send-{name}"), an_ask(act))
+        (format!("ask-send-{name}"), an_act_request(act))
     }));
     let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();
     let answer =
         Act::StepResponse { step_seq: Seq(11), result: "ok".into(), userdata: map("system.tier", "gold") };
-    asks.push(("ask-answer".into(), an_ask(answer)));
+    requests.push(("ask-answer".into(), an_act_request(answer)));
     let acts = vec![BotAct::SendText("hi".into()), BotAct::SetUserdata(map("staff.a", "b"))];
     let turn = Act::BotTurn { party: PartyId(3), seq: Seq(11), acts, step_result: Some("agent".into()) };
-    asks.push(("ask-turn".into(), an_ask(turn)));
+    requests.push(("ask-turn".into(), an_act_request(turn)));
     let show = BotAct::SendContent("x".into(), Box::new(content::samples().remove(0).1));
     let turn = Act::BotTurn { party: PartyId(3), seq: Seq(11), acts: vec![show], step_result: None };
-    asks.push(("ask-turn-show".into(), an_ask(turn)));
+    requests.push(("ask-turn-show".into(), an_act_request(turn)));
     let role = Role::Customer;
     let audience = Audience::All;
     let holder = Some(MessageId("join-1".into()));
     let join = Act::Join { role, nick: "Kim".into(), agent: None, audience, invitation_holder: holder };
-    asks.push(("ask-join-invited".into(), an_ask(join)));
-    asks
+    requests.push(("ask-join-invited".into(), an_act_request(join)));
+    requests
 }

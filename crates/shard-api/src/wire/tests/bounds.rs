@@ -8,7 +8,7 @@ use proptest::prelude::*;
 use super::{Message, answers, calls, down, feeds, notes, streams};
 use crate::request::Request;
 use crate::wire::frame::{append_chunk, start_message};
-use crate::wire::{Feed, FromOwner, Open, PeerNote, PeerResponse, ToOwner, Writer};
+use crate::wire::{FeedMessage, FromOwner, PeerNote, PeerResponse, StreamRequest, ToOwner, Writer};
 
 /// A decoded message is hardly larger than its input; only the encodings of numbers and maps may grow.
 #[track_caller]
@@ -101,7 +101,7 @@ fn with_unknown_parts(bytes: &[u8]) -> Vec<u8> {
 }
 
 #[track_caller]
-fn ignores_additions<T: Message>(samples: Vec<(String, T)>) {
+fn assert_ignores_additions<T: Message>(samples: Vec<(String, T)>) {
     for (name, value) in samples {
         assert_eq!(T::read_all(&with_unknown_parts(&value.bytes())), Ok(value), "{name}");
     }
@@ -109,17 +109,17 @@ fn ignores_additions<T: Message>(samples: Vec<(String, T)>) {
 
 #[test]
 fn unknown_fields_and_bodies_are_ignored() {
-    ignores_additions(calls::samples());
-    ignores_additions(answers::samples());
-    ignores_additions(streams::open_samples());
-    ignores_additions(streams::to_owner_samples());
-    ignores_additions(down::samples());
-    ignores_additions(notes::samples());
-    ignores_additions(feeds::samples());
+    assert_ignores_additions(calls::samples());
+    assert_ignores_additions(answers::samples());
+    assert_ignores_additions(streams::open_samples());
+    assert_ignores_additions(streams::to_owner_samples());
+    assert_ignores_additions(down::samples());
+    assert_ignores_additions(notes::samples());
+    assert_ignores_additions(feeds::samples());
 }
 
 #[track_caller]
-fn names_the_cause<T: Message>() {
+fn assert_decode_errors<T: Message>() {
     assert_eq!(T::read(&[]), Err(DecodeError::Empty));
     assert_eq!(T::read(&[9, 0, 0, 0, 0]), Err(DecodeError::NewerVersion(9)));
     assert_eq!(T::read(&[1, 0, 0]), Err(DecodeError::NotARow));
@@ -134,13 +134,13 @@ fn names_the_cause<T: Message>() {
 
 #[test]
 fn errors_name_their_cause() {
-    names_the_cause::<Request>();
-    names_the_cause::<PeerResponse>();
-    names_the_cause::<Open>();
-    names_the_cause::<ToOwner>();
-    names_the_cause::<FromOwner>();
-    names_the_cause::<PeerNote>();
-    names_the_cause::<Feed>();
+    assert_decode_errors::<Request>();
+    assert_decode_errors::<PeerResponse>();
+    assert_decode_errors::<StreamRequest>();
+    assert_decode_errors::<ToOwner>();
+    assert_decode_errors::<FromOwner>();
+    assert_decode_errors::<PeerNote>();
+    assert_decode_errors::<FeedMessage>();
 }
 
 /// A missing actor or audience is an error, because a default could grant rights.
@@ -184,7 +184,7 @@ fn a_declared_length_allocates_nothing() {
     };
     assert_eq!(PeerResponse::decode(&endless(&[1, 6, 12], 0x9b)), Err(DecodeError::NotARow));
     assert_eq!(PeerNote::decode(&endless(&[1, 7, 3, 0x61, 0x61, 11], 0x9b)), Err(DecodeError::NotARow));
-    assert_eq!(Open::decode(&endless(&[1, 2, 5, 0x61, 0x61, 6], 0x7b)), Err(DecodeError::NotARow));
+    assert_eq!(StreamRequest::decode(&endless(&[1, 2, 5, 0x61, 0x61, 6], 0x7b)), Err(DecodeError::NotARow));
     assert_eq!(ToOwner::decode(&endless(&[1, 2, 9], 0xbb)), Err(DecodeError::NotARow));
     // A page that claims the largest possible number of events.
     let page = start_message(|head| {
@@ -197,26 +197,26 @@ fn a_declared_length_allocates_nothing() {
 }
 
 #[track_caller]
-fn reads_all(bytes: &[u8]) {
+fn assert_all_bounded(bytes: &[u8]) {
     assert_bounded::<Request>(bytes);
     assert_bounded::<PeerResponse>(bytes);
-    assert_bounded::<Open>(bytes);
+    assert_bounded::<StreamRequest>(bytes);
     assert_bounded::<ToOwner>(bytes);
     assert_bounded::<FromOwner>(bytes);
     assert_bounded::<PeerNote>(bytes);
-    assert_bounded::<Feed>(bytes);
+    assert_bounded::<FeedMessage>(bytes);
 }
 
 proptest! {
     /// Random bytes, alone and after a valid start of a message.
     #[test]
     fn random_bytes_never_panic(noise in vec(any::<u8>(), 0..200), kind in 1..10_u8) {
-        reads_all(&noise);
+        assert_all_bounded(&noise);
         let mut out = vec![1];
         append_chunk(&mut out, |out| {
             out.extend([1, 0xbf, 1, kind]);
             out.extend_from_slice(&noise);
         });
-        reads_all(&out);
+        assert_all_bounded(&out);
     }
 }

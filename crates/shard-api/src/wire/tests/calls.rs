@@ -12,14 +12,14 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 
-use super::asks::{BYS, act_requests, ask, by_kind};
+use super::asks::{BYS, act_request, act_requests, by_kind};
 use super::leaves::*;
-use super::{covers, round_trips};
+use super::{assert_covers, round_trips};
 use crate::background::erasure::ErasureRequest;
 use crate::background::import::{RecordEnd, RecordImport};
 use crate::request::Request;
 
-fn call() -> impl Strategy<Value = Request> {
+fn any_request() -> impl Strategy<Value = Request> {
     let act =
         prop_oneof![
             (text(), any::<u32>(), vec(text(), 0..3))
@@ -29,7 +29,7 @@ fn call() -> impl Strategy<Value = Request> {
                 .prop_map(|(ready, reason)| AgentAct::SetReady { ready, reason }),
         ];
     prop_oneof![
-        6 => (principal(), session(), ask())
+        6 => (principal(), session(), act_request())
             .prop_map(|(principal, session, request)| Request::Change { principal, session, request }),
         1 => (principal(), session(), seq(), any::<usize>())
             .prop_map(|(principal, session, from, limit)| Request::Page { principal, session, from, limit }),
@@ -38,7 +38,7 @@ fn call() -> impl Strategy<Value = Request> {
         2 => (agent(), id(), act.boxed()).prop_map(|(agent, id, act)| Request::ChangeAgent { agent, id, act }),
         1 => agent().prop_map(|agent| Request::AgentSummary { agent }),
         1 => session().prop_map(|session| Request::QueuePosition { session }),
-        1 => session().prop_map(|id| Request::PublishedRows { journal: JournalId::Session(id), load: false }),
+        1 => session().prop_map(|id| Request::PublishedRows { journal: JournalId::Session(id), may_load: false }),
         1 => Just(Request::QueueStats),
         1 => Just(Request::ProbeStore),
         1 => Just(Request::Overview),
@@ -62,14 +62,14 @@ fn agent_acts() -> Vec<(&'static str, AgentAct)> {
         ("agent-sign-out", AgentAct::SignOut { device: device() }),
         ("agent-state", AgentAct::SetReady { ready: true, reason: Some("back".into()) }),
         ("agent-force-state", AgentAct::ForceState { ready: false, reason: None, by: "key:pbx".into() }),
-        ("agent-set-busy", AgentAct::SetBusy { work: "call-1".into(), weight: Some(2), ttl: 60_000 }),
+        ("agent-set-busy", AgentAct::SetBusy { work: "call-1".into(), weight: Some(2), ttl_ms: 60_000 }),
         ("agent-end-busy", AgentAct::EndBusy { work: "call-1".into() }),
         ("agent-pull", AgentAct::Pull(pull)),
     ]
 }
 
 fn an_import() -> RecordImport {
-    let end = Some(RecordEnd { last: Seq(3), state: vec![4].into(), earlier_checksum: 5 });
+    let end = Some(RecordEnd { last_seq: Seq(3), state: vec![4].into(), earlier_checksum: 5 });
     let journal = JournalId::Agent(ann(), 4);
     RecordImport { journal, part: 1, value: vec![1].into(), head: Some(vec![2].into()), end }
 }
@@ -95,13 +95,13 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("purge-search", Request::PurgeSearch),
         ("overview", Request::Overview),
         ("import", Request::Import(Box::new(an_import()))),
-        ("published", Request::PublishedRows { journal: JournalId::Agent(ann(), 4), load: true }),
+        ("published", Request::PublishedRows { journal: JournalId::Agent(ann(), 4), may_load: true }),
         (
             "continue",
             Request::Continue {
                 session: SESSION,
                 party: holdfast_base::types::PartyId(1),
-                first: crate::request::FirstMessage { key: SESSION, text: "hello".into() },
+                first_message: crate::request::FirstMessage { key: SESSION, text: "hello".into() },
             },
         ),
         ("reopen", Request::Reopen { session: SESSION, party: holdfast_base::types::PartyId(1) }),
@@ -122,7 +122,7 @@ fn every_variant_has_a_sample() {
     assert_covers::<Peer, Notice>(notices);
     assert_covers::<Peer, AgentAct>(agent_acts().iter().map(|(_, act)| act));
     assert_covers::<Peer, Request>(samples().iter().map(|(_, call)| call));
-    covers(BYS, act_requests().iter().map(|(_, request)| by_kind(&request.by)));
+    assert_covers(BYS, act_requests().iter().map(|(_, request)| by_kind(&request.by)));
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn debug_output_contains_no_user_text() {
 
 proptest! {
     #[test]
-    fn a_request_round_trips(call in call()) {
+    fn a_request_round_trips(call in any_request()) {
         round_trips(&call)?;
     }
 }

@@ -61,18 +61,21 @@ fn changes() -> Vec<(&'static str, Change)> {
         ("contact-edit", Change::Edit { contact, version: 2, edit }),
         (
             "contact-add-note-through",
-            Change::AddNoteThrough { contact, unit: unit(), text: "hello".into(), through: SESSION },
+            Change::AddNoteViaSession { contact, unit: unit(), text: "hello".into(), via_session: SESSION },
         ),
         ("contact-add-note", Change::AddNote { contact, unit: unit(), text: "hello".into() }),
         ("contact-delete-note", Change::DeleteNote { contact, note: EntryId(5) }),
-        ("contact-merge", Change::Merge { contact, from: other, values: values() }),
+        ("contact-merge", Change::Merge { contact, from: other, chosen_attributes: values() }),
         ("contact-split", Change::Split { contact, member: other }),
         (
             "contact-relink",
             Change::Relink { conversation: conversation(), contact: Some(contact), identifiers: Vec::new() },
         ),
         ("contact-add-item", Change::AddItem { identifiers: identifiers(), item }),
-        ("contact-reply-address", Change::ReplyAddress { conversation: conversation(), address: "a".into() }),
+        (
+            "contact-reply-address",
+            Change::SetReplyAddress { conversation: conversation(), address: "a".into() },
+        ),
         ("contact-block", Change::Block { conversation: conversation(), until: Some(Time(9)) }),
         (
             "contact-import-row",
@@ -88,7 +91,7 @@ fn errors() -> Vec<(&'static str, ContactError)> {
         ("contact-not-merged", ContactError::NotMerged),
         ("contact-conflict", ContactError::VersionConflict { current: 3 }),
         ("contact-too-large", ContactError::TooLarge { field: "set", limit: 32 }),
-        ("contact-malformed", ContactError::Malformed { field: "text", wants: "must not be empty" }),
+        ("contact-malformed", ContactError::Malformed { field: "text", requirement: "must not be empty" }),
         ("contact-id-reused", ContactError::IdReused),
         ("contact-level", ContactError::LevelTooLow),
         ("contact-ambiguous", ContactError::Ambiguous),
@@ -152,7 +155,11 @@ pub(super) fn responses() -> Vec<(&'static str, Response)> {
         ("contact-written", DirectoryResponse::Written(written)),
         (
             "contact-erased",
-            DirectoryResponse::Erased(ErasureResult { emptied_profiles: vec![CONTACT], notes: 1, items: 2 }),
+            DirectoryResponse::Erased(ErasureResult {
+                emptied_profiles: vec![CONTACT],
+                erased_notes: 1,
+                erased_items: 2,
+            }),
         ),
     ];
     let all =

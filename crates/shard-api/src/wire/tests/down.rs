@@ -8,24 +8,24 @@ use proptest::option;
 use proptest::prelude::*;
 
 use super::leaves::*;
-use super::rejections::why;
-use super::{covers, kinds, round_trips};
+use super::rejections::peer_error;
+use super::{assert_covers, kinds, round_trips};
 use crate::wire::{FromOwner, PeerError};
 use crate::{Delivery, RequestError, UnmaskedText};
 
 kinds!(kind, KINDS, FromOwner, {
     FromOwner::Attached(_) => "attached",
-    FromOwner::Answer { result: Ok(_), .. } => "answer",
-    FromOwner::Answer { result: Err(_), .. } => "answer-refused",
+    FromOwner::ActResult { result: Ok(_), .. } => "answer",
+    FromOwner::ActResult { result: Err(_), .. } => "answer-refused",
     FromOwner::Event(_) => "event",
     FromOwner::Typing { .. } => "typing",
     FromOwner::Ended { .. } => "ended",
-    FromOwner::Agent(_) => "agent",
+    FromOwner::AgentEvent(_) => "agent",
     FromOwner::Opened => "opened",
     FromOwner::AgentEnded => "agent-ended",
     FromOwner::Rejected(_) => "refused",
-    FromOwner::Original(_) => "original",
-    FromOwner::Alert(_) => "alert",
+    FromOwner::Unmasked(_) => "original",
+    FromOwner::WorkbinAlert(_) => "alert",
 });
 
 kinds!(delivery_kind, DELIVERIES, Delivery, {
@@ -40,25 +40,25 @@ kinds!(delivery_kind, DELIVERIES, Delivery, {
     Delivery::WorkbinAlert(_) => "alert",
 });
 
-fn down() -> impl Strategy<Value = FromOwner> {
-    let result = prop_oneof![receipt().prop_map(Ok), why().boxed().prop_map(Err)];
+fn from_owner() -> impl Strategy<Value = FromOwner> {
+    let result = prop_oneof![receipt().prop_map(Ok), peer_error().boxed().prop_map(Err)];
     let preview = option::of(text().prop_map(Into::into));
     prop_oneof![
         seq().prop_map(FromOwner::Attached),
-        (any::<u64>(), result).prop_map(|(tag, result)| FromOwner::Answer { tag, result }),
+        (any::<u64>(), result).prop_map(|(tag, result)| FromOwner::ActResult { tag, result }),
         event().boxed().prop_map(|event| FromOwner::event(&event)),
         (party_id(), any::<bool>(), preview).prop_map(|(party, on, preview)| FromOwner::Typing {
             party,
             agent: None,
-            on,
+            is_typing: on,
             preview
         }),
         any::<bool>().prop_map(|resume| FromOwner::Ended { resume }),
-        agent_event().boxed().prop_map(FromOwner::Agent),
+        agent_event().boxed().prop_map(FromOwner::AgentEvent),
         Just(FromOwner::Opened),
         Just(FromOwner::AgentEnded),
-        why().boxed().prop_map(FromOwner::Rejected),
-        (seq(), time(), text()).prop_map(|(seq, until, text)| FromOwner::Original(UnmaskedText {
+        peer_error().boxed().prop_map(FromOwner::Rejected),
+        (seq(), time(), text()).prop_map(|(seq, until, text)| FromOwner::Unmasked(UnmaskedText {
             seq,
             expires_at: until,
             text: text.into()
@@ -66,7 +66,7 @@ fn down() -> impl Strategy<Value = FromOwner> {
     ]
 }
 
-fn an_original() -> UnmaskedText {
+fn an_unmasked_text() -> UnmaskedText {
     UnmaskedText { seq: Seq(3), expires_at: Time(1_700_000_000_123), text: "hel".into() }
 }
 
@@ -74,17 +74,17 @@ pub(super) fn samples() -> Vec<(String, FromOwner)> {
     let rejected = || PeerError::NotOwner { epoch: Epoch::new(2, 9) };
     let samples = [
         FromOwner::Attached(Seq(41)),
-        FromOwner::Answer { tag: 300, result: Ok(a_receipt()) },
-        FromOwner::Answer { tag: 301, result: Err(rejected()) },
+        FromOwner::ActResult { tag: 300, result: Ok(a_receipt()) },
+        FromOwner::ActResult { tag: 301, result: Err(rejected()) },
         FromOwner::event(&an_event()),
-        FromOwner::Typing { party: PartyId(2), agent: None, on: true, preview: Some("hel".into()) },
+        FromOwner::Typing { party: PartyId(2), agent: None, is_typing: true, preview: Some("hel".into()) },
         FromOwner::Ended { resume: true },
-        FromOwner::Agent(an_agent_event()),
+        FromOwner::AgentEvent(an_agent_event()),
         FromOwner::Opened,
         FromOwner::AgentEnded,
         FromOwner::Rejected(rejected()),
-        FromOwner::Original(an_original()),
-        FromOwner::Alert(an_alert().into()),
+        FromOwner::Unmasked(an_unmasked_text()),
+        FromOwner::WorkbinAlert(an_alert().into()),
     ];
     samples.map(|down| (kind(&down).to_owned(), down)).into()
 }
@@ -92,21 +92,27 @@ pub(super) fn samples() -> Vec<(String, FromOwner)> {
 fn deliveries() -> Vec<Delivery> {
     vec![
         Delivery::ActResult { tag: 300, result: Ok(a_receipt()) },
-        Delivery::ActResult { tag: 301, result: Err(RequestError::Behind) },
+        Delivery::ActResult { tag: 301, result: Err(RequestError::ReaderBehind) },
         Delivery::Event { session: SESSION, event: Arc::new(an_event()) },
-        Delivery::Typing { session: SESSION, party: PartyId(2), agent: None, on: false, preview: None },
+        Delivery::Typing {
+            session: SESSION,
+            party: PartyId(2),
+            agent: None,
+            is_typing: false,
+            preview: None,
+        },
         Delivery::Ended { session: SESSION, resume: false },
         Delivery::AgentEvent(Arc::new(an_agent_event())),
         Delivery::AgentEnded,
         Delivery::WorkbinAlert(an_alert().into()),
-        Delivery::Unmasked { session: SESSION, original: an_original() },
+        Delivery::Unmasked { session: SESSION, original: an_unmasked_text() },
     ]
 }
 
 #[test]
 fn every_variant_has_a_sample() {
-    covers(KINDS, samples().iter().map(|(_, down)| kind(down)));
-    covers(DELIVERIES, deliveries().iter().map(delivery_kind));
+    assert_covers(KINDS, samples().iter().map(|(_, down)| kind(down)));
+    assert_covers(DELIVERIES, deliveries().iter().map(delivery_kind));
 }
 
 #[test]
@@ -137,7 +143,7 @@ fn a_damaged_event_is_an_error_and_is_not_delivered() {
 
 proptest! {
     #[test]
-    fn a_message_down_round_trips(down in down()) {
+    fn a_message_down_round_trips(down in from_owner()) {
         round_trips(&down)?;
     }
 

@@ -10,17 +10,17 @@ use proptest::option;
 use proptest::prelude::*;
 
 use super::leaves::*;
-use super::{covers, kinds, round_trips};
-use crate::wire::{Feed, OwnerTable, PublicCenter, PublicService};
+use super::{assert_covers, kinds, round_trips};
+use crate::wire::{FeedMessage, OwnerTable, PublicCenter, PublicService};
 
-kinds!(kind, KINDS, Feed, {
-    Feed::Chart(_) => "chart",
-    Feed::Center(_) => "center",
-    Feed::TokenKey(_) => "key",
-    Feed::Heartbeat { .. } => "beat",
+kinds!(kind, KINDS, FeedMessage, {
+    FeedMessage::Owners(_) => "chart",
+    FeedMessage::Center(_) => "center",
+    FeedMessage::TokenKey(_) => "key",
+    FeedMessage::Heartbeat { .. } => "beat",
 });
 
-fn chart() -> impl Strategy<Value = OwnerTable> {
+fn owner_table() -> impl Strategy<Value = OwnerTable> {
     let shard = (option::of(0..u16::MAX), any::<u64>());
     (any::<u32>(), any::<u64>(), vec((text(), text()), 0..4), vec(shard, 0..9)).prop_map(
         |(generation, applied, nodes, shards)| OwnerTable {
@@ -32,7 +32,7 @@ fn chart() -> impl Strategy<Value = OwnerTable> {
     )
 }
 
-fn offered() -> impl Strategy<Value = PublicService> {
+fn public_service() -> impl Strategy<Value = PublicService> {
     (text(), any::<bool>(), option::of(text()), option::of(text())).prop_map(
         |(name, anonymous, identity_key, title)| PublicService {
             name,
@@ -44,17 +44,14 @@ fn offered() -> impl Strategy<Value = PublicService> {
     )
 }
 
-fn feed() -> impl Strategy<Value = Feed> {
+fn feed() -> impl Strategy<Value = FeedMessage> {
     prop_oneof![
-        chart().prop_map(Feed::Chart),
-        (any::<u64>(), vec(offered(), 0..4)).prop_map(|(version, services)| Feed::Center(PublicCenter {
-            version,
-            services,
-            gms: None,
-            push: None
-        })),
-        any::<[u8; 32]>().prop_map(Feed::TokenKey),
-        any::<bool>().prop_map(|isolated| Feed::Heartbeat { isolated }),
+        owner_table().prop_map(FeedMessage::Owners),
+        (any::<u64>(), vec(public_service(), 0..4)).prop_map(|(version, services)| FeedMessage::Center(
+            PublicCenter { version, services, gms: None, push: None }
+        )),
+        any::<[u8; 32]>().prop_map(FeedMessage::TokenKey),
+        any::<bool>().prop_map(|isolated| FeedMessage::Heartbeat { isolated }),
     ]
 }
 
@@ -63,11 +60,11 @@ fn a_greeting_keeps_its_languages() {
     let greeting =
         TranslatedText(BTreeMap::from([("de".into(), "Hallo".into()), ("en".into(), "Hello".into())]));
     let services = vec![PublicService { greeting: Some(greeting), ..PublicService::default() }];
-    let feed = Feed::Center(PublicCenter { services, ..PublicCenter::default() });
-    assert!(Feed::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
+    let feed = FeedMessage::Center(PublicCenter { services, ..PublicCenter::default() });
+    assert!(FeedMessage::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
 }
 
-fn with_appearance() -> Feed {
+fn with_appearance() -> FeedMessage {
     let appearance = Some(Appearance {
         logo: Some("https://example.com/logo.png".into()),
         accent: Some("#7a1fa2".into()),
@@ -75,10 +72,10 @@ fn with_appearance() -> Feed {
         side: Side::Start,
     });
     let services = vec![PublicService { name: "support".into(), appearance, ..PublicService::default() }];
-    Feed::Center(PublicCenter { version: 6, services, ..PublicCenter::default() })
+    FeedMessage::Center(PublicCenter { version: 6, services, ..PublicCenter::default() })
 }
 
-fn with_features() -> Feed {
+fn with_features() -> FeedMessage {
     let service = PublicService {
         leave_message: true,
         reply_by_email: true,
@@ -87,10 +84,10 @@ fn with_features() -> Feed {
         track_page: true,
         ..PublicService::default()
     };
-    Feed::Center(PublicCenter { version: 7, services: vec![service], ..PublicCenter::default() })
+    FeedMessage::Center(PublicCenter { version: 7, services: vec![service], ..PublicCenter::default() })
 }
 
-pub(super) fn samples() -> Vec<(String, Feed)> {
+pub(super) fn samples() -> Vec<(String, FeedMessage)> {
     let nodes = vec![("n1".into(), "n1:7083".into()), ("n2".into(), "n2:7083".into())];
     let shards = vec![(Some(0), 1 << 32 | 4), (Some(1), 7), (None, 9)];
     let support =
@@ -120,17 +117,18 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
     let mut key = [7; 32];
     key[31] = 8;
     let feeds = [
-        Feed::Chart(OwnerTable { generation: 1, applied_index: 40, nodes, shards }),
-        Feed::Center(PublicCenter {
+        FeedMessage::Owners(OwnerTable { generation: 1, applied_index: 40, nodes, shards }),
+        FeedMessage::Center(PublicCenter {
             version: 3,
             services: vec![support.clone(), vip],
             gms: None,
             push: None,
         }),
-        Feed::TokenKey(key),
-        Feed::Heartbeat { isolated: true },
+        FeedMessage::TokenKey(key),
+        FeedMessage::Heartbeat { isolated: true },
     ];
-    let shown = Feed::Center(PublicCenter { version: 4, services: vec![shown], gms: None, push: None });
+    let shown =
+        FeedMessage::Center(PublicCenter { version: 4, services: vec![shown], gms: None, push: None });
     let old = Upstream { url: "https://old.example/genesys".into(), share: 10 };
     let gms = Gms {
         services: BTreeMap::from([("Help".into(), "support".into())]),
@@ -139,7 +137,8 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
         ..Gms::default()
     };
     let beside = PublicService { gms: Some(old), ..support };
-    let gms = Feed::Center(PublicCenter { version: 5, services: vec![beside], gms: Some(gms), push: None });
+    let gms =
+        FeedMessage::Center(PublicCenter { version: 5, services: vec![beside], gms: Some(gms), push: None });
     let feeds = feeds.map(|feed| (kind(&feed).to_owned(), feed));
     let centers = [
         ("center-shown", shown),
@@ -152,7 +151,7 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    covers(KINDS, samples().iter().map(|(_, feed)| kind(feed)));
+    assert_covers(KINDS, samples().iter().map(|(_, feed)| kind(feed)));
 }
 
 #[test]

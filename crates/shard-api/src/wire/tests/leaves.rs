@@ -52,7 +52,7 @@ pub(super) fn command() -> impl Strategy<Value = ReservationCommand> {
     select(vec![ReservationCommand::Engage, ReservationCommand::Release])
 }
 
-pub(super) fn by() -> impl Strategy<Value = Actor> {
+pub(super) fn actor() -> impl Strategy<Value = Actor> {
     prop_oneof![
         party_id().prop_map(Actor::Party),
         agent().prop_map(Actor::Staff),
@@ -77,7 +77,7 @@ pub(super) fn role() -> impl Strategy<Value = Role> {
 
 pub(super) fn principal() -> impl Strategy<Value = Principal> {
     let role = select(vec![StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin]);
-    (by(), vec(role, 0..4), vec(text(), 0..3)).prop_map(|(by, roles, units)| Principal {
+    (actor(), vec(role, 0..4), vec(text(), 0..3)).prop_map(|(by, roles, units)| Principal {
         by,
         roles,
         units,
@@ -87,7 +87,7 @@ pub(super) fn principal() -> impl Strategy<Value = Principal> {
 
 pub(super) fn session_init() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
-    (text(), text(), any::<u64>(), option::of(text()), by(), maps).prop_map(
+    (text(), text(), any::<u64>(), option::of(text()), actor(), maps).prop_map(
         |(service, unit, config, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
@@ -145,7 +145,7 @@ pub(super) fn an_alert() -> WorkbinAlert {
     }
 }
 
-pub(super) fn held() -> impl Strategy<Value = HeldReservation> {
+pub(super) fn held_reservation() -> impl Strategy<Value = HeldReservation> {
     let stage = select(vec![Stage::Reserved, Stage::Offered, Stage::Engaged]);
     (session(), text(), time(), stage, terms()).prop_map(|(session, queue, deadline, stage, terms)| {
         HeldReservation { terms, session, queue, offer_deadline: deadline, stage }
@@ -154,28 +154,29 @@ pub(super) fn held() -> impl Strategy<Value = HeldReservation> {
 
 /// A few kinds of event; the tests of `holdfast_domain::stored` cover all of them.
 pub(super) fn event() -> impl Strategy<Value = Event> {
-    let what = prop_oneof![
+    let kind = prop_oneof![
         session_init().prop_map(EventKind::Created).boxed(),
         party().prop_map(EventKind::Joined).boxed(),
         text().prop_map(EventKind::message),
-        agent().prop_map(|agent| EventKind::Transferred(Target::Agent(agent))),
-        reservation().prop_map(|reservation| EventKind::OfferEnded { reservation, why: OfferEnd::Withdrawn }),
+        agent().prop_map(|agent| EventKind::Transferred(TransferTarget::Agent(agent))),
+        reservation()
+            .prop_map(|reservation| EventKind::OfferEnded { reservation, reason: OfferEnd::Withdrawn }),
     ];
-    (seq(), time(), by(), audience(), option::of(id()), what.boxed()).prop_map(
-        |(seq, at, by, audience, id, what)| Event {
+    (seq(), time(), actor(), audience(), option::of(id()), kind.boxed()).prop_map(
+        |(seq, at, by, audience, id, kind)| Event {
             seq,
             at,
             by,
             audience,
             request_id: id,
             masked_count: 0,
-            what,
+            kind,
         },
     )
 }
 
 pub(super) fn agent_event() -> impl Strategy<Value = AgentEvent> {
-    let what = prop_oneof![
+    let kind = prop_oneof![
         (text(), any::<u32>(), vec(text(), 0..3))
             .prop_map(|(device, capacity, queues)| AgentEventKind::SignedIn { device, capacity, queues }),
         (any::<bool>(), option::of(text())).prop_map(|(ready, reason)| AgentEventKind::State {
@@ -185,11 +186,11 @@ pub(super) fn agent_event() -> impl Strategy<Value = AgentEvent> {
         }),
         reservation().prop_map(|reservation| AgentEventKind::released(reservation, ReleaseReason::Denied)),
     ];
-    (seq(), time(), option::of(id()), what).prop_map(|(seq, at, id, what)| AgentEvent {
+    (seq(), time(), option::of(id()), kind).prop_map(|(seq, at, id, kind)| AgentEvent {
         seq,
         at,
         request_id: id,
-        what,
+        kind,
     })
 }
 
@@ -244,11 +245,11 @@ pub(super) fn an_event() -> Event {
         audience: Audience::Staff,
         request_id: Some(MessageId("m-1".into())),
         masked_count: 0,
-        what: EventKind::message("Zo\u{eb}"),
+        kind: EventKind::message("Zo\u{eb}"),
     }
 }
 
 pub(super) fn an_agent_event() -> AgentEvent {
-    let what = AgentEventKind::State { ready: false, reason: Some("lunch".into()), changed_by: None };
-    AgentEvent { seq: Seq(4), at: Time(1_700_000_000_123), request_id: Some(MessageId("s-1".into())), what }
+    let kind = AgentEventKind::State { ready: false, reason: Some("lunch".into()), changed_by: None };
+    AgentEvent { seq: Seq(4), at: Time(1_700_000_000_123), request_id: Some(MessageId("s-1".into())), kind }
 }

@@ -21,7 +21,7 @@ use holdfast_base::codec::DecodeError;
 use proptest::test_runner::TestCaseError;
 
 use crate::request::Request;
-use crate::wire::{Feed, FromOwner, Open, PeerNote, PeerResponse, ToOwner};
+use crate::wire::{FeedMessage, FromOwner, PeerNote, PeerResponse, StreamRequest, ToOwner};
 
 /// The interface of all message types.
 trait Message: Sized + PartialEq + Debug {
@@ -45,7 +45,7 @@ macro_rules! message {
     })+ };
 }
 
-message!(Request, PeerResponse, Open, ToOwner, PeerNote, Feed);
+message!(Request, PeerResponse, StreamRequest, ToOwner, PeerNote, FeedMessage);
 
 impl Message for FromOwner {
     fn bytes(&self) -> Bytes {
@@ -64,7 +64,7 @@ impl Message for FromOwner {
 }
 
 /// Names each case of a type. A new case does not compile until it is named here, and then fails
-/// [`covers`] until it has a sample.
+/// [`assert_covers`] until it has a sample.
 macro_rules! kinds {
     ($name:ident, $all:ident, $of:ty, { $($pattern:pat => $kind:literal),+ $(,)? }) => {
         pub(super) fn $name(value: &$of) -> &'static str {
@@ -77,7 +77,7 @@ use kinds;
 
 /// Asserts that there is a sample of each case.
 #[track_caller]
-fn covers<'a>(all: &[&'static str], samples: impl IntoIterator<Item = &'a str>) {
+fn assert_covers<'a>(all: &[&'static str], samples: impl IntoIterator<Item = &'a str>) {
     let seen: BTreeSet<&str> = samples.into_iter().collect();
     let missing: Vec<_> = all.iter().filter(|kind| !seen.contains(*kind)).collect();
     assert!(missing.is_empty(), "no sample of {missing:?}");

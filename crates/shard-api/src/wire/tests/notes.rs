@@ -2,7 +2,7 @@
 
 use holdfast_base::types::routing::{AgentPreference, Requirements, RoutingRequest, Tier, WaitEstimate};
 use holdfast_base::types::{
-    AgentId, Invitation, ReservationId, ReservationPurpose, ReservationTerms, Seq, Time,
+    AgentId, ConsultInvitation, ReservationId, ReservationPurpose, ReservationTerms, Seq, Time,
 };
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentInput;
@@ -15,8 +15,8 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::leaves::*;
-use super::rejections::{agent_rejection, known};
-use super::{covers, kinds, round_trips};
+use super::rejections::{agent_rejection, interned_texts};
+use super::{assert_covers, kinds, round_trips};
 use crate::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 
@@ -66,7 +66,7 @@ fn from_agent() -> impl Strategy<Value = FromAgent> {
 }
 
 fn agent_note() -> impl Strategy<Value = AgentNote> {
-    let told = select(vec![
+    let reply = select(vec![
         ReservationReply::Held,
         ReservationReply::Denied,
         ReservationReply::NotHeld,
@@ -86,11 +86,11 @@ fn agent_note() -> impl Strategy<Value = AgentNote> {
                 AgentNote::Reserve { reservation, session, queue, deadline, terms }
             }
         ),
-        (reservation(), told).prop_map(|(reservation, answer)| AgentNote::Reply { reservation, answer }),
+        (reservation(), reply).prop_map(|(reservation, answer)| AgentNote::Reply { reservation, answer }),
     ]
 }
 
-fn seek() -> impl Strategy<Value = Box<RoutingRequest>> {
+fn routing_request() -> impl Strategy<Value = Box<RoutingRequest>> {
     (text(), any::<i32>(), time(), option::of(agent()), vec(agent(), 0..4), any::<u64>()).prop_map(
         |(queue, priority, since, prefer, avoid, offer_timeout)| {
             Box::new(RoutingRequest {
@@ -106,17 +106,18 @@ fn seek() -> impl Strategy<Value = Box<RoutingRequest>> {
     )
 }
 
-fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
+fn matchmaker_note() -> impl Strategy<Value = MatchmakerNote> {
     let result = prop_oneof![Just(Ok(())), agent_rejection().prop_map(Err)];
     prop_oneof![
-        (session(), seek()).prop_map(|(session, seek)| MatchmakerNote::RequestAgent(session, seek)),
+        (session(), routing_request())
+            .prop_map(|(session, seek)| MatchmakerNote::RequestAgent(session, seek)),
         (session(), option::of(seq()))
             .prop_map(|(session, consult)| MatchmakerNote::WithdrawRequest(session, consult)),
         (agent(), vec(text(), 0..3), any::<u32>(), time()).prop_map(|(agent, queues, free, idle_since)| {
             MatchmakerNote::Announce {
                 agent,
                 queues,
-                free,
+                free_capacity: free,
                 idle_since,
                 is_full: free == 0,
                 free_consults: free % 5,
@@ -135,7 +136,7 @@ fn note() -> impl Strategy<Value = PeerNote> {
         (session(), agent(), from_agent().boxed())
             .prop_map(|(session, agent, agent_message)| PeerNote::Session(session, agent, agent_message)),
         (agent(), agent_note().boxed()).prop_map(|(agent, note)| PeerNote::Agent(agent, note)),
-        desk_note().boxed().prop_map(PeerNote::Matchmaker),
+        matchmaker_note().boxed().prop_map(PeerNote::Matchmaker),
     ]
 }
 
@@ -161,7 +162,7 @@ fn for_sessions() -> [FromAgent; 7] {
             deadline: Time(99),
             terms: some_terms(),
         },
-        FromAgent::Absent { agent: ann(), alert: Seq(12) },
+        FromAgent::Absent { agent: ann(), alert_seq: Seq(12) },
         FromAgent::GaveUp { reservation, agent: ann() },
         FromAgent::CheckHeld { reservation, agent },
         FromAgent::SignedOut { reservation, agent: ann() },
@@ -172,9 +173,14 @@ fn for_sessions() -> [FromAgent; 7] {
 fn for_agents() -> [AgentNote; 11] {
     let session = SESSION;
     let reservation = RESERVATION;
-    let invitation =
-        Invitation { reservation, queue: "shop".into(), deadline: Time(99), weight: 0, consult_seq: Seq(7) };
-    let told = |answer| AgentNote::Reply { reservation, answer };
+    let invitation = ConsultInvitation {
+        reservation,
+        queue: "shop".into(),
+        deadline: Time(99),
+        weight: 0,
+        consult_seq: Seq(7),
+    };
+    let reply = |answer| AgentNote::Reply { reservation, answer };
     [
         AgentNote::Command { session, reservation, command: ReservationCommand::Engage, missed: false },
         AgentNote::Command { session, reservation, command: ReservationCommand::Release, missed: false },
@@ -195,14 +201,14 @@ fn for_agents() -> [AgentNote; 11] {
         },
         AgentNote::Invite { session, invitation },
         AgentNote::Alert(an_alert()),
-        told(ReservationReply::Held),
-        told(ReservationReply::Denied),
-        told(ReservationReply::NotHeld),
-        told(ReservationReply::Acknowledged),
+        reply(ReservationReply::Held),
+        reply(ReservationReply::Denied),
+        reply(ReservationReply::NotHeld),
+        reply(ReservationReply::Acknowledged),
     ]
 }
 
-fn for_the_desk() -> [MatchmakerNote; 8] {
+fn for_matchmaker() -> [MatchmakerNote; 8] {
     let seek = Box::new(RoutingRequest {
         queue: "shop".into(),
         priority: -3,
@@ -215,14 +221,15 @@ fn for_the_desk() -> [MatchmakerNote; 8] {
     let announce = |free, is_full, free_consults| MatchmakerNote::Announce {
         agent: ann(),
         queues: vec!["shop".into()],
-        free,
+        free_capacity: free,
         idle_since: Time(77),
         is_full,
         free_consults,
         load: 0,
         capacity: 0,
     };
-    let rejection = AgentRejection::Malformed { field: known()[1], wants: known()[3] };
+    let rejection =
+        AgentRejection::Malformed { field: interned_texts()[1], requirement: interned_texts()[3] };
     [
         MatchmakerNote::RequestAgent(SESSION, seek),
         MatchmakerNote::WithdrawRequest(SESSION, None),
@@ -242,7 +249,7 @@ fn a_full_request() -> RoutingRequest {
         queue: "shop".into(),
         consult_seq: Some(Seq(7)),
         unit: Some("demo".into()),
-        requirements: Requirements { weight: 2, prefer, tiers: vec![tier], tag_priority: None },
+        requirements: Requirements { weight: 2, preference: prefer, tiers: vec![tier], tag_priority: None },
         queued_at: Some(Time(43)),
         excluded_agents: vec![ann()],
         ..RoutingRequest::default()
@@ -253,8 +260,8 @@ pub(super) fn samples() -> Vec<(String, PeerNote)> {
     let sessions =
         for_sessions().map(|agent_message| PeerNote::Session(SESSION, ann(), agent_message)).into_iter();
     let agents = for_agents().map(|note| PeerNote::Agent(ann(), note));
-    let notes = sessions.chain(agents).chain(for_the_desk().map(PeerNote::Matchmaker));
-    let estimates = PeerNote::Estimates(vec![(SESSION, WaitEstimate { position: 3, wait_s: Some(90) })]);
+    let notes = sessions.chain(agents).chain(for_matchmaker().map(PeerNote::Matchmaker));
+    let estimates = PeerNote::Estimates(vec![(SESSION, WaitEstimate { position: 3, wait_secs: Some(90) })]);
     let full = PeerNote::Matchmaker(MatchmakerNote::RequestAgent(SESSION, Box::new(a_full_request())));
     let named = notes.chain([estimates]).map(|note| (kind(&note).to_owned(), note));
     named.chain([("desk-seek-requirements".to_owned(), full)]).collect()
@@ -262,7 +269,7 @@ pub(super) fn samples() -> Vec<(String, PeerNote)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    covers(KINDS, samples().iter().map(|(_, note)| kind(note)));
+    assert_covers(KINDS, samples().iter().map(|(_, note)| kind(note)));
 }
 
 #[test]
@@ -278,7 +285,7 @@ fn a_note_round_trips_through_its_message() {
         let again = PeerNote::for_agent(ann(), ToAgent::from(note.clone())).unwrap();
         assert_eq!(again, PeerNote::Agent(ann(), note));
     }
-    for note in for_the_desk() {
+    for note in for_matchmaker() {
         assert_eq!(
             PeerNote::for_matchmaker(ToMatchmaker::from(note.clone())).unwrap(),
             PeerNote::Matchmaker(note)

@@ -23,7 +23,7 @@ static INTERNED_TEXTS: LazyLock<Vec<&'static str>> = LazyLock::new(|| {
         .to_vec()
 });
 
-pub(super) fn known() -> &'static [&'static str] {
+pub(super) fn interned_texts() -> &'static [&'static str] {
     &INTERNED_TEXTS
 }
 
@@ -40,7 +40,7 @@ kinds!(why_kind, WHYS, PeerError, {
     PeerError::Rejected(RequestError::Unknown) => "unknown",
     PeerError::Rejected(RequestError::Busy { .. }) => "busy",
     PeerError::Rejected(RequestError::StoreFull) => "full",
-    PeerError::Rejected(RequestError::Behind) => "behind",
+    PeerError::Rejected(RequestError::ReaderBehind) => "behind",
     PeerError::Rejected(RequestError::Quarantined) => "quarantined",
     PeerError::Rejected(RequestError::Closing) => "closing",
     PeerError::NotOwner { .. } => "not-owner",
@@ -54,8 +54,8 @@ pub(super) fn rejections() -> Vec<Rejection> {
         weight: 2,
         overload_allowance: 1,
     };
-    let field = known()[0];
-    let wants = known()[3];
+    let field = interned_texts()[0];
+    let wants = interned_texts()[3];
     vec![
         Rejection::NoSession,
         Rejection::AlreadyCreated,
@@ -65,7 +65,7 @@ pub(super) fn rejections() -> Vec<Rejection> {
         Rejection::Stopped,
         Rejection::IdReused,
         Rejection::TooLarge { field, limit: 32_768 },
-        Rejection::Malformed { field, wants },
+        Rejection::Malformed { field, requirement: wants },
         Rejection::WrongNamespace,
         Rejection::NoParty,
         Rejection::NoOffer,
@@ -73,7 +73,7 @@ pub(super) fn rejections() -> Vec<Rejection> {
         Rejection::UnknownTarget,
         Rejection::NoDisposition,
         Rejection::TooFast { retry_ms: 250 },
-        Rejection::StaleOwner { known: Seq(12) },
+        Rejection::StaleOwner { known_seq: Seq(12) },
         Rejection::LostInRestore,
         Rejection::InvitationUsed,
         Rejection::File(FileRejection::Disabled),
@@ -119,8 +119,8 @@ pub(super) fn rejections() -> Vec<Rejection> {
 }
 
 pub(super) fn agent_rejections() -> Vec<AgentRejection> {
-    let field = known()[1];
-    let wants = known()[3];
+    let field = interned_texts()[1];
+    let wants = interned_texts()[3];
     vec![
         AgentRejection::NotOpen,
         AgentRejection::Ended,
@@ -131,7 +131,7 @@ pub(super) fn agent_rejections() -> Vec<AgentRejection> {
         AgentRejection::Over,
         AgentRejection::Conflict,
         AgentRejection::TooManyDevices { limit: 8 },
-        AgentRejection::Malformed { field, wants },
+        AgentRejection::Malformed { field, requirement: wants },
         AgentRejection::LevelTooLow { required: 3 },
         AgentRejection::TooMuchWork { limit: 16 },
     ]
@@ -144,7 +144,7 @@ pub(super) fn peer_errors() -> Vec<PeerError> {
         RequestError::Unknown,
         RequestError::Busy { retry_ms: 1_000 },
         RequestError::StoreFull,
-        RequestError::Behind,
+        RequestError::ReaderBehind,
         RequestError::Quarantined,
         RequestError::Closing,
     ];
@@ -153,27 +153,27 @@ pub(super) fn peer_errors() -> Vec<PeerError> {
 }
 
 pub(super) fn agent_rejection() -> impl Strategy<Value = AgentRejection> {
-    let texts = (select(known()), select(known()));
+    let texts = (select(interned_texts()), select(interned_texts()));
     prop_oneof![
         4 => select(agent_rejections()),
         1 => any::<usize>().prop_map(|limit| AgentRejection::TooManyDevices { limit }),
-        1 => texts.prop_map(|(field, wants)| AgentRejection::Malformed { field, wants }),
+        1 => texts.prop_map(|(field, wants)| AgentRejection::Malformed { field, requirement: wants }),
     ]
 }
 
 fn rejection() -> impl Strategy<Value = Rejection> {
-    let texts = (select(known()), select(known()));
-    let limit = (select(known()), any::<u64>());
+    let texts = (select(interned_texts()), select(interned_texts()));
+    let limit = (select(interned_texts()), any::<u64>());
     prop_oneof![
         4 => select(rejections()),
         1 => limit.prop_map(|(field, limit)| Rejection::TooLarge { field, limit }),
-        1 => texts.prop_map(|(field, wants)| Rejection::Malformed { field, wants }),
+        1 => texts.prop_map(|(field, wants)| Rejection::Malformed { field, requirement: wants }),
         1 => any::<u64>().prop_map(|retry_ms| Rejection::TooFast { retry_ms }),
-        1 => any::<u64>().prop_map(|known| Rejection::StaleOwner { known: Seq(known) }),
+        1 => any::<u64>().prop_map(|known| Rejection::StaleOwner { known_seq: Seq(known) }),
     ]
 }
 
-pub(super) fn why() -> impl Strategy<Value = PeerError> {
+pub(super) fn peer_error() -> impl Strategy<Value = PeerError> {
     prop_oneof![
         3 => select(peer_errors()),
         3 => rejection().prop_map(|rejection| PeerError::Rejected(RequestError::Rejected(rejection))),
@@ -190,7 +190,7 @@ fn peer_errors_convert_to_safe_client_errors() {
     assert_eq!(error, RequestError::Unknown, "the request may have been stored");
     assert_eq!(
         RequestError::from(PeerError::Stale { seq: Seq(4) }),
-        RequestError::Rejected(Rejection::StaleOwner { known: Seq(4) })
+        RequestError::Rejected(Rejection::StaleOwner { known_seq: Seq(4) })
     );
     assert_eq!(RequestError::from(PeerError::Rejected(RequestError::StoreFull)), RequestError::StoreFull);
 }

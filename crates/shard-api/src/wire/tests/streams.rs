@@ -3,14 +3,14 @@
 use holdfast_base::types::Seq;
 use proptest::prelude::*;
 
-use super::asks::{act_requests, ask};
+use super::asks::{act_request, act_requests};
 use super::leaves::*;
-use super::{covers, kinds, round_trips};
-use crate::wire::{Open, ToOwner};
+use super::{assert_covers, kinds, round_trips};
+use crate::wire::{StreamRequest, ToOwner};
 
-kinds!(open_kind, OPENS, Open, {
-    Open::Session { .. } => "open-session",
-    Open::Agent { .. } => "open-agent",
+kinds!(open_kind, OPENS, StreamRequest, {
+    StreamRequest::Session { .. } => "open-session",
+    StreamRequest::Agent { .. } => "open-agent",
 });
 
 kinds!(up_kind, UPS, ToOwner, {
@@ -19,25 +19,26 @@ kinds!(up_kind, UPS, ToOwner, {
     ToOwner::Attach { .. } => "attach",
 });
 
-fn open() -> impl Strategy<Value = Open> {
+fn open() -> impl Strategy<Value = StreamRequest> {
     prop_oneof![
-        (principal(), session()).prop_map(|(principal, session)| Open::Session { principal, session }),
-        (agent(), text()).prop_map(|(agent, device)| Open::Agent { agent, device }),
+        (principal(), session())
+            .prop_map(|(principal, session)| StreamRequest::Session { principal, session }),
+        (agent(), text()).prop_map(|(agent, device)| StreamRequest::Agent { agent, device }),
     ]
 }
 
-fn up() -> impl Strategy<Value = ToOwner> {
+fn to_owner() -> impl Strategy<Value = ToOwner> {
     prop_oneof![
-        4 => (any::<u64>(), ask()).prop_map(|(tag, request)| ToOwner::Submit { tag, request }),
+        4 => (any::<u64>(), act_request()).prop_map(|(tag, request)| ToOwner::Submit { tag, request }),
         1 => Just(ToOwner::Detach),
         1 => seq().prop_map(|from| ToOwner::Attach { from }),
     ]
 }
 
-pub(super) fn open_samples() -> Vec<(String, Open)> {
+pub(super) fn open_samples() -> Vec<(String, StreamRequest)> {
     let opens = [
-        Open::Session { principal: a_supervisor(), session: SESSION },
-        Open::Agent { agent: ann(), device: "desk".into() },
+        StreamRequest::Session { principal: a_supervisor(), session: SESSION },
+        StreamRequest::Agent { agent: ann(), device: "desk".into() },
     ];
     opens.map(|open| (open_kind(&open).to_owned(), open)).into()
 }
@@ -52,8 +53,8 @@ pub(super) fn to_owner_samples() -> Vec<(String, ToOwner)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    covers(OPENS, open_samples().iter().map(|(_, open)| open_kind(open)));
-    covers(UPS, to_owner_samples().iter().map(|(_, up)| up_kind(up)));
+    assert_covers(OPENS, open_samples().iter().map(|(_, open)| open_kind(open)));
+    assert_covers(UPS, to_owner_samples().iter().map(|(_, up)| up_kind(up)));
 }
 
 proptest! {
@@ -63,7 +64,7 @@ proptest! {
     }
 
     #[test]
-    fn a_message_up_round_trips(up in up()) {
+    fn a_message_up_round_trips(up in to_owner()) {
         round_trips(&up)?;
     }
 }

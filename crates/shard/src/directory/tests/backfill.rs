@@ -15,17 +15,17 @@ use holdfast_store::rows::doubles::Fault;
 use holdfast_store::rows::{Batch, Rows, Table};
 
 use super::{
-    Arc, Embedded, FaultyRows, Node, SHARDS, TestNode, UNIT, email, empty_store, eventually, is_of_directory,
-    start,
+    Arc, Embedded, FaultyRows, Node, SHARDS, TestNode, UNIT, email, empty_store, eventually,
+    is_directory_write, start,
 };
 use crate::tests::harness::{Clock, auditor, center_with_agents, create_act, customer, run_process, session};
 
 const RECORDS: u64 = 150;
-const PEOPLE: u64 = 3;
-const DAY: i64 = 86_400_000;
+const CUSTOMERS: u64 = 3;
+const DAY_MS: i64 = 86_400_000;
 
 fn address(number: u64) -> String {
-    format!("P{}@example.com", number % PEOPLE)
+    format!("P{}@example.com", number % CUSTOMERS)
 }
 
 async fn create(owner: &TestNode, number: u64) {
@@ -66,7 +66,7 @@ async fn migrated_store(now: Time) -> Arc<Embedded> {
     }
     for number in 0..RECORDS {
         let head = Head {
-            started: now.shifted(if number < 9 { -400 * DAY } else { -1_000 }).plus(number),
+            started_at: now.shifted(if number < 9 { -400 * DAY_MS } else { -1_000 }).plus(number),
             state: RecordState::Closed,
             config_version: 1,
             unit: UNIT.into(),
@@ -78,17 +78,17 @@ async fn migrated_store(now: Time) -> Arc<Embedded> {
         let lists = ["all".to_owned(), clear_text_index_name("email", &address(number))];
         let entries = lists
             .iter()
-            .map(|list| record::put_index_row(list, &month_key(head.started), head.started, &id, 1));
+            .map(|list| record::put_index_row(list, &month_key(head.started_at), head.started_at, &id, 1));
         let mutations = entries.chain([record::put_head(&id, encode_head(&head), 1)]).collect();
         store.write(Batch { mutations }).await.unwrap();
     }
     store
 }
 
-async fn clear_rows(owner: &TestNode, number: u64) -> usize {
+async fn clear_text_row_count(owner: &TestNode, number: u64) -> usize {
     let head = owner.node.router.contacts().head(session(number)).await.unwrap().unwrap();
     let partition =
-        index_partition(&clear_text_index_name("email", &address(number)), &month_key(head.started));
+        index_partition(&clear_text_index_name("email", &address(number)), &month_key(head.started_at));
     reading::partition(&*owner.node.store, Table::RecordIndex, partition, Bytes::new()).await.unwrap().len()
 }
 
@@ -97,13 +97,13 @@ fn earlier_records_are_linked_and_stay_findable_throughout() {
     run_process(async {
         let clock = Clock::new();
         let store = migrated_store(clock.runtime().now()).await;
-        let gate = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_of_directory));
+        let gate = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_directory_write));
         gate.fault_after_writes(120, Fault::Hold);
         let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
-        let old = TestNode { node: Node { router, store }, gate, clock };
-        old.gate.wait_until_held().await;
+        let old = TestNode { node: Node { router, store }, faulty_rows: gate, clock };
+        old.faulty_rows.wait_until_held().await;
         create(&old, RECORDS).await;
-        assert_eq!(count_filter_matches(&old).await, RECORDS / PEOPLE + 1, "both lists are read");
+        assert_eq!(count_filter_matches(&old).await, RECORDS / CUSTOMERS + 1, "both lists are read");
 
         let new = old.successor().await;
         let reader = new.node.router.contacts();
@@ -112,12 +112,12 @@ fn earlier_records_are_linked_and_stay_findable_throughout() {
             reader.backfill().await.unwrap().filter(|progress| progress.is_finished)
         });
         assert!(progress.await.records_done >= RECORDS);
-        assert_eq!(count_filter_matches(&new).await, RECORDS / PEOPLE + 1);
-        assert_eq!((clear_rows(&new, 0).await, clear_rows(&new, RECORDS).await), (0, 0));
-        for person in 1..PEOPLE {
+        assert_eq!(count_filter_matches(&new).await, RECORDS / CUSTOMERS + 1);
+        assert_eq!((clear_text_row_count(&new, 0).await, clear_text_row_count(&new, RECORDS).await), (0, 0));
+        for person in 1..CUSTOMERS {
             let found = new.search(&[email(&format!("p{person}"))], None).await;
             assert_eq!(found.len(), 1);
-            assert_eq!(new.history(found[0].id()).await.len() as u64, RECORDS / PEOPLE);
+            assert_eq!(new.history(found[0].id()).await.len() as u64, RECORDS / CUSTOMERS);
         }
     });
 }

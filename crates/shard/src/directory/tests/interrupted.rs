@@ -12,7 +12,7 @@ use holdfast_domain::contact::{
 use holdfast_shard_api::request::Request;
 use holdfast_store::rows::doubles::Fault;
 
-use super::{TestNode, UNIT, email, phone, plain};
+use super::{TestNode, UNIT, email, identify_request, phone};
 use crate::tests::harness::{run_process, session};
 
 /// Contacts `a` (session 1) and `b` (session 2), `c` (session 3) merged into `b`, and the unlinked session 4.
@@ -31,13 +31,16 @@ impl Setup {
     async fn new() -> Self {
         let owner = TestNode::new().await;
         let first = owner.create_session(1, &[email("a"), phone(1)]).await;
-        let a = owner.identify(plain(first.clone())).await.contact;
+        let a = owner.identify(identify_request(first.clone())).await.contact;
         let b = owner.create_and_identify(2, &[email("b")]).await.contact;
         let c = owner.create_and_identify(3, &[email("c")]).await.contact;
-        owner.change("setup", Change::Merge { contact: b, from: c, values: BTreeMap::new() }).await.unwrap();
+        owner
+            .change("setup", Change::Merge { contact: b, from: c, chosen_attributes: BTreeMap::new() })
+            .await
+            .unwrap();
         let unlinked = owner.create_session(4, &[]).await;
         let mistyped = owner.create_session(5, &[email("b")]).await;
-        owner.identify(plain(mistyped.clone())).await;
+        owner.identify(identify_request(mistyped.clone())).await;
         Self { owner, a, b, c, first, unlinked, mistyped }
     }
 }
@@ -107,15 +110,16 @@ fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
             let setup = Setup::new().await;
             let old = &setup.owner;
             let request = request(&setup);
-            old.gate.fault_after_writes(writes, Fault::Hold);
+            old.faulty_rows.fault_after_writes(writes, Fault::Hold);
             let first = pin!(perform(old, &request));
-            let Either::Right(((), first)) = select(first, pin!(old.gate.wait_until_held())).await else {
+            let Either::Right(((), first)) = select(first, pin!(old.faulty_rows.wait_until_held())).await
+            else {
                 return assert!(writes > 0);
             };
             let new = old.successor().await;
             assert_succeeded(perform(&new, &request).await);
             assert_eq!(visible_state(&new).await, expected, "stopped after {writes} writes");
-            old.gate.release().await;
+            old.faulty_rows.release().await;
             assert_eq!(first.await, None, "an evicted directory acknowledges nothing");
             assert_eq!(visible_state(&new).await, expected, "late writes after {writes}");
             assert_succeeded(perform(&new, &request).await);
@@ -128,7 +132,7 @@ fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
 fn an_interrupted_identification_is_completed() {
     for identifiers in [[email("d"), phone(1)], [email("c"), phone(2)]] {
         assert_retry_completes(|setup| {
-            ContactRequest::Identify(plain(SessionFacts {
+            ContactRequest::Identify(identify_request(SessionFacts {
                 identifiers: identifiers.to_vec(),
                 ..setup.unlinked.clone()
             }))
@@ -140,7 +144,7 @@ fn an_interrupted_identification_is_completed() {
 fn an_interrupted_correction_is_completed() {
     let correct = |conversation: &SessionFacts, name| {
         let identifiers = vec![email(name)];
-        ContactRequest::Identify(plain(SessionFacts { identifiers, ..conversation.clone() }))
+        ContactRequest::Identify(identify_request(SessionFacts { identifiers, ..conversation.clone() }))
     };
     assert_retry_completes(|setup| correct(&setup.first, "d"));
     for name in ["a", "d"] {
@@ -166,7 +170,7 @@ fn an_interrupted_edit_is_completed() {
 
 #[test]
 fn an_interrupted_merge_or_split_is_completed() {
-    let merge = |contact, from| by_staff(Change::Merge { contact, from, values: BTreeMap::new() });
+    let merge = |contact, from| by_staff(Change::Merge { contact, from, chosen_attributes: BTreeMap::new() });
     assert_retry_completes(|setup| merge(setup.a, setup.c));
     assert_retry_completes(|setup| merge(setup.a, session(4).into()));
     assert_retry_completes(|setup| by_staff(Change::Split { contact: setup.b, member: setup.c }));
@@ -215,7 +219,7 @@ fn late_writes_do_not_replace_what_the_successor_acknowledged() {
             contact: Some(setup.b),
             identifiers: Vec::new(),
         },
-        &|setup| Change::Merge { contact: setup.b, from: setup.a, values: BTreeMap::new() },
+        &|setup| Change::Merge { contact: setup.b, from: setup.a, chosen_attributes: BTreeMap::new() },
     ];
     for request in requests {
         run_process(async {
@@ -223,14 +227,15 @@ fn late_writes_do_not_replace_what_the_successor_acknowledged() {
             let old = &setup.owner;
             let request = by_staff(request(&setup));
             let expected = visible_state(old).await;
-            old.gate.fault_after_writes(0, Fault::Hold);
+            old.faulty_rows.fault_after_writes(0, Fault::Hold);
             let first = pin!(perform(old, &request));
-            let Either::Right(((), first)) = select(first, pin!(old.gate.wait_until_held())).await else {
+            let Either::Right(((), first)) = select(first, pin!(old.faulty_rows.wait_until_held())).await
+            else {
                 panic!("the request writes nothing");
             };
             let new = old.successor().await;
-            assert_eq!(new.identify(plain(setup.first.clone())).await.contact, setup.a);
-            old.gate.release().await;
+            assert_eq!(new.identify(identify_request(setup.first.clone())).await.contact, setup.a);
+            old.faulty_rows.release().await;
             assert_eq!(first.await, None);
             assert_eq!(visible_state(&new).await, expected);
         });

@@ -42,7 +42,7 @@ pub(crate) async fn identify(
     into_identification(router.send(request).await?.into_contact()?)
 }
 
-fn plain(conversation: SessionFacts) -> IdentifyRequest {
+fn identify_request(conversation: SessionFacts) -> IdentifyRequest {
     IdentifyRequest { conversation, reopened_session: None, author: None, tags: None }
 }
 
@@ -71,14 +71,14 @@ fn empty_store() -> Arc<Embedded> {
 /// A single node. Starting another on its store evicts it.
 struct TestNode {
     node: Node,
-    gate: Arc<FaultyRows<Embedded>>,
+    faulty_rows: Arc<FaultyRows<Embedded>>,
     clock: Arc<Clock>,
 }
 
 impl TestNode {
     /// A new installation.
     async fn new() -> Self {
-        let owner = Self::on(empty_store(), Clock::new()).await;
+        let owner = Self::on_store(empty_store(), Clock::new()).await;
         owner.node.router.apply_center(0, harness::center_with_agents()).await.unwrap();
         eventually(async || owner.node.router.contacts().backfill().await.unwrap()).await;
         let reader = owner.node.router.contacts();
@@ -86,14 +86,14 @@ impl TestNode {
         owner
     }
 
-    async fn on(store: Arc<Embedded>, clock: Arc<Clock>) -> Self {
-        let gate = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_of_directory));
+    async fn on_store(store: Arc<Embedded>, clock: Arc<Clock>) -> Self {
+        let gate = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_directory_write));
         let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
-        Self { node: Node { router, store }, gate, clock }
+        Self { node: Node { router, store }, faulty_rows: gate, clock }
     }
 
     async fn successor(&self) -> Self {
-        Self::on(self.node.store.clone(), self.clock.clone()).await
+        Self::on_store(self.node.store.clone(), self.clock.clone()).await
     }
 
     /// Creates a session, later than any before it, and describes it with these identifiers.
@@ -110,7 +110,7 @@ impl TestNode {
     }
 
     async fn create_and_identify(&self, number: u64, identifiers: &[Identifier]) -> Identification {
-        self.identify(plain(self.create_session(number, identifiers).await)).await
+        self.identify(identify_request(self.create_session(number, identifiers).await)).await
     }
 
     async fn change(&self, id: &str, change: Change) -> Result<ChangeResult, DirectoryError> {
@@ -146,7 +146,7 @@ impl TestNode {
     }
 }
 
-fn is_of_directory(mutation: &holdfast_store::rows::Mutation) -> bool {
+fn is_directory_write(mutation: &holdfast_store::rows::Mutation) -> bool {
     use holdfast_store::rows::{Mutation, Table};
     match mutation {
         Mutation::Put { table: Table::RecordHeads, clustering, .. } => {

@@ -11,11 +11,11 @@ use holdfast_domain::contact::{
 use holdfast_store::changes::{FeedScan, ListWalk, MonthlyList, Subject};
 use holdfast_store::contacts::HistoryQuery;
 
-use super::{TestNode, UNIT, email, eventually, phone, plain};
+use super::{TestNode, UNIT, email, eventually, identify_request, phone};
 use crate::tests::harness::{run_process, session};
 
 fn merge(contact: ContactId, from: ContactId) -> Change {
-    Change::Merge { contact, from, values: BTreeMap::new() }
+    Change::Merge { contact, from, chosen_attributes: BTreeMap::new() }
 }
 
 fn rename(contact: ContactId, version: u64, name: &str) -> Change {
@@ -34,7 +34,8 @@ fn concurrent_conversations_of_one_customer_share_one_contact() {
         for number in 1..=20 {
             conversations.push(owner.create_session(number, &[email("a"), phone(number)]).await);
         }
-        let results = join_all(conversations.into_iter().map(|one| owner.identify(plain(one)))).await;
+        let results =
+            join_all(conversations.into_iter().map(|one| owner.identify(identify_request(one)))).await;
         assert!(results.iter().all(|result| result.contact == results[0].contact));
         assert_eq!(owner.contact(results[0].contact).await.identifiers().len(), 21);
         let expected: Vec<String> = (1..=20).rev().map(|number: u8| number.to_string()).collect();
@@ -120,7 +121,7 @@ fn previous_is_the_latest_served_conversation_of_the_unit() {
                 unit: "other".into(),
                 ..owner.create_session(100 + number, &[email("a")]).await
             };
-            assert_eq!(owner.identify(plain(elsewhere)).await.previous, None);
+            assert_eq!(owner.identify(identify_request(elsewhere)).await.previous, None);
         }
         assert_eq!(
             owner.create_and_identify(10, &[email("a")]).await.previous,
@@ -152,7 +153,7 @@ fn a_flow_changes_tags_once_and_only_through_a_verified_link() {
         let owner = TestNode::new().await;
         let tagging = |conversation: &SessionFacts, tag: &str| IdentifyRequest {
             tags: Some(ContactTagChange { seq: Seq(5), add: vec![tag.into()], remove: Vec::new() }),
-            ..plain(conversation.clone())
+            ..identify_request(conversation.clone())
         };
         let signed = owner.create_session(1, &[Identifier::identity("shop", "7"), email("a")]).await;
         let result = owner.identify(tagging(&signed, "vip")).await;
@@ -173,7 +174,7 @@ fn a_link_that_staff_set_is_verified_and_inherited() {
         let contact = owner.create_and_identify(1, &[email("a")]).await.contact;
         let identity = [Identifier::identity("shop", "7"), email("a")];
         let conversation = owner.create_session(2, &identity).await;
-        let before = owner.identify(plain(conversation.clone())).await;
+        let before = owner.identify(identify_request(conversation.clone())).await;
         assert_eq!((before.contact, before.verified), (contact, false));
         let relink = Change::Relink { conversation, contact: Some(contact), identifiers: Vec::new() };
         let after = owner.change("confirm", relink).await.unwrap().link.unwrap();
@@ -182,7 +183,7 @@ fn a_link_that_staff_set_is_verified_and_inherited() {
 
         let reopened = IdentifyRequest {
             reopened_session: Some(session(2)),
-            ..plain(owner.create_session(4, &[]).await)
+            ..identify_request(owner.create_session(4, &[]).await)
         };
         let inherited = owner.identify(reopened).await;
         assert_eq!((inherited.contact, inherited.verified), (contact, true));
@@ -258,7 +259,7 @@ fn a_name_is_found_in_all_of_its_partitions() {
         for number in 0..12 {
             let conversation = owner.create_session(number, &[phone(number)]).await;
             let named = SessionFacts { name: Some("Kim Lee".into()), ..conversation };
-            ids.push(owner.identify(plain(named)).await.contact);
+            ids.push(owner.identify(identify_request(named)).await.contact);
         }
         ids.sort();
         assert!(owner.search(&[], Some("lee")).await.iter().map(|contact| contact.id()).eq(ids));

@@ -75,10 +75,10 @@ impl LocalLog {
             .unwrap_or_default()
     }
 
-    pub async fn wait_until(&self, what: &str, is_so: impl Fn(&Self) -> bool) {
+    pub async fn wait_until(&self, what: &str, condition: impl Fn(&Self) -> bool) {
         let mut changed = self.changed.subscribe();
         let waiting = async {
-            while !is_so(self) {
+            while !condition(self) {
                 changed.changed().await.expect("the map's channel should be open");
             }
         };
@@ -116,7 +116,7 @@ impl Peers for NoPeers {
         Box::pin(std::future::ready(Err(NoResponse)))
     }
 
-    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+    fn open_stream(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         Err(NoResponse)
     }
 }
@@ -159,7 +159,7 @@ impl Peers for SlowPeers {
         })
     }
 
-    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+    fn open_stream(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         Err(NoResponse)
     }
 }
@@ -183,7 +183,7 @@ pub struct Node {
 
 /// Starts a node; it joins in the background.
 pub async fn start_node(name: &str, ownership_log: &Arc<LocalLog>, store: &Arc<Embedded>) -> Node {
-    node_by(name, ownership_log, store, Arc::new(NoPeers)).await
+    start_node_with(name, ownership_log, store, Arc::new(NoPeers)).await
 }
 
 /// Starts a node whose handovers wait for `slow`.
@@ -193,10 +193,10 @@ pub async fn start_slow_node(
     store: &Arc<Embedded>,
     slow: &Arc<SlowRecovery>,
 ) -> Node {
-    node_by(name, ownership_log, store, Arc::new(SlowPeers(slow.clone()))).await
+    start_node_with(name, ownership_log, store, Arc::new(SlowPeers(slow.clone()))).await
 }
 
-async fn node_by(
+async fn start_node_with(
     name: &str,
     ownership_log: &Arc<LocalLog>,
     store: &Arc<Embedded>,

@@ -9,7 +9,7 @@ use holdfast_ownership::{Command, Reason, State};
 use holdfast_shard_api::place;
 
 use super::fixtures::{LocalLog, Node, SlowRecovery, shared_store, start_node, start_slow_node};
-use crate::takeovers::{SeenTakeover, TakeoverKind};
+use crate::takeovers::{TakeoverEntry, TakeoverKind};
 use crate::tests::harness::{self, SHARDS, expect_accepted, run_process, session};
 
 async fn two_balanced_nodes(ownership_log: &Arc<LocalLog>) -> (Node, Node) {
@@ -41,11 +41,15 @@ async fn create_in_each_shard(node: &Node, ownership_log: &LocalLog, name: &str)
     }
 }
 
-async fn wait_for_takeover(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -> SeenTakeover {
+async fn wait_for_takeover(
+    node: &Node,
+    what: &str,
+    condition: impl Fn(&TakeoverEntry) -> bool,
+) -> TakeoverEntry {
     let runtime = holdfast_runtime::SystemRuntime::start();
     let polling = async {
         loop {
-            if let Some(entry) = node.takeover_log.entries().into_iter().find(&is_so) {
+            if let Some(entry) = node.takeover_log.entries().into_iter().find(&condition) {
                 return entry;
             }
             runtime.sleep(Duration::from_millis(5)).await;
@@ -136,13 +140,13 @@ fn a_takeover_is_logged_from_detection_to_acknowledgement() {
         two.takeover_log.record_suspicion(lost);
         ownership_log.apply_command(&Command::Evict { incarnation: lost, reason: Reason::Silent });
         let of =
-            move |entry: &SeenTakeover| entry.kind == TakeoverKind::Takeover && entry.incarnation == lost;
+            move |entry: &TakeoverEntry| entry.kind == TakeoverKind::Takeover && entry.incarnation == lost;
         wait_for_takeover(&two, "all journals are read", |entry| {
             of(entry) && entry.phases.lists_read.is_some()
         })
         .await;
         create_in_each_shard(&two, &ownership_log, "two").await;
-        let done = |entry: &SeenTakeover| of(entry) && entry.phases.first_ack.is_some();
+        let done = |entry: &TakeoverEntry| of(entry) && entry.phases.first_ack.is_some();
         let entry = wait_for_takeover(&two, "the new owner acknowledges an event", done).await;
         assert_eq!((entry.former_owner.0.as_str(), entry.reason), ("one", Some(Reason::Silent)));
         assert!(entry.is_detected_here);

@@ -43,8 +43,8 @@ impl MaintenanceJob for AssignmentJob {
         Box::pin(async move {
             loop {
                 let center = job.services.centers.current();
-                if is_on(&center) {
-                    job.assign_while_on().await;
+                if is_enabled(&center) {
+                    job.assign_while_enabled().await;
                 } else {
                     job.services.centers.wait_for_change(&center).await;
                 }
@@ -53,7 +53,7 @@ impl MaintenanceJob for AssignmentJob {
     }
 }
 
-fn is_on(center: &Center) -> bool {
+fn is_enabled(center: &Center) -> bool {
     center.queues.values().any(|queue| queue.assign_up_to > 0)
 }
 
@@ -64,23 +64,23 @@ struct JobState {
 }
 
 impl AssignmentJob {
-    async fn assign_while_on(&self) {
+    async fn assign_while_enabled(&self) {
         let runtime = &self.services.runtime;
-        let memory =
+        let state =
             Arc::new(Mutex::new(JobState { shift: Shift::new(runtime.now()), units: BTreeMap::new() }));
-        while is_on(&self.services.centers.current()) {
+        while is_enabled(&self.services.centers.current()) {
             self.services.overload.yield_to_sessions().await;
-            if let Err(error) = self.pass(&memory).await {
+            if let Err(error) = self.run_pass(&state).await {
                 tracing::debug!(%error, "cannot read the open conversations for assignment; retrying");
             }
-            let rows = memory.lock().units.values().map(UnitWork::len).sum::<usize>();
+            let rows = state.lock().units.values().map(UnitWork::len).sum::<usize>();
             runtime.sleep(PASS_PAUSE_MIN.max(PAUSE_PER_ROW * u32::try_from(rows).unwrap_or(u32::MAX))).await;
         }
     }
 
-    async fn pass(&self, memory: &Arc<Mutex<JobState>>) -> Result<(), ReadError> {
+    async fn run_pass(&self, state: &Arc<Mutex<JobState>>) -> Result<(), ReadError> {
         let overview = all_overviews(&self.services, self.owner_search.as_ref()).await;
-        let staffed = self.run_blocking(memory, move |JobState { shift, units }, center, now| {
+        let staffed = self.run_blocking(state, move |JobState { shift, units }, center, now| {
             shift.update(overview, center, now);
             let staffed = shift.staffed_units(center);
             units.retain(|unit, _| staffed.contains(unit));
@@ -89,22 +89,22 @@ impl AssignmentJob {
         let reader = self.services.list_reader();
         for unit in staffed.await {
             let (rows, name) = (reader.open_rows(&unit).await?, unit.clone());
-            let unchecked = self.run_blocking(memory, move |JobState { shift, units }, center, now| {
+            let unchecked = self.run_blocking(state, move |JobState { shift, units }, center, now| {
                 let work = units.entry(name.clone()).or_default();
                 work.update(rows.latest_per_session(), now);
                 work.take_unchecked(&name, shift, center, now)
             });
             let keys = unchecked.await;
             let checked = reader.check_open(&unit, keys.clone()).await?;
-            memory.lock().units.entry(unit).or_default().set_checked(&keys, checked);
+            state.lock().units.entry(unit).or_default().set_checked(&keys, checked);
         }
         let assignments =
-            self.run_blocking(memory, |it, center, now| it.shift.plan(&it.units, center, now)).await;
+            self.run_blocking(state, |it, center, now| it.shift.plan(&it.units, center, now)).await;
         let requests: Vec<_> = assignments.iter().map(|assignment| self.assign(assignment)).collect();
         let results: Vec<_> = stream::iter(requests).buffered(CONCURRENT_ASSIGNMENTS).collect().await;
-        let (mut memory, now) = (memory.lock(), self.services.runtime.now());
+        let (mut state, now) = (state.lock(), self.services.runtime.now());
         for (Assignment { unit, key, agent }, is_rejected) in assignments.into_iter().zip(results) {
-            memory.units.entry(unit).or_default().record_attempt(
+            state.units.entry(unit).or_default().record_attempt(
                 key.session,
                 (!is_rejected).then_some(agent),
                 now,
@@ -116,13 +116,13 @@ impl AssignmentJob {
     /// Runs a step on another thread, because with long lists it would delay the node's requests.
     fn run_blocking<T: Send + 'static>(
         &self,
-        memory: &Arc<Mutex<JobState>>,
+        state: &Arc<Mutex<JobState>>,
         step: impl FnOnce(&mut JobState, &Arc<Center>, Time) -> T + Send + 'static,
     ) -> BoxFuture<T> {
-        let (memory, center, now) =
-            (memory.clone(), self.services.centers.current(), self.services.runtime.now());
+        let (state, center, now) =
+            (state.clone(), self.services.centers.current(), self.services.runtime.now());
         let (sender, result) = oneshot::channel();
-        let run = move || drop(sender.send(step(&mut memory.lock(), &center, now)));
+        let run = move || drop(sender.send(step(&mut state.lock(), &center, now)));
         self.services.runtime.spawn_blocking(Box::new(run));
         Box::pin(async move { result.await.expect("a step ends without a result only if it has panicked") })
     }
@@ -130,11 +130,11 @@ impl AssignmentJob {
     /// Returns whether the assignment was rejected. An unknown outcome counts as assigned.
     fn assign(&self, assignment: &Assignment) -> BoxFuture<bool> {
         let (shards, key) = (self.services.local_shards.clone(), assignment.key);
-        let act = Act::Assign { agent: assignment.agent.clone(), listed: key.seq };
+        let act = Act::Assign { agent: assignment.agent.clone(), listed_seq: key.seq };
         let id = MessageId(format!("assign-{}", key.seq.0));
         let request = ActRequest { by: Actor::System, id, known_seq: None, act };
         Box::pin(async move {
-            matches!(shards.ask_session(key.session, request).await, Err(RequestError::Rejected(_)))
+            matches!(shards.act_on_session(key.session, request).await, Err(RequestError::Rejected(_)))
         })
     }
 }

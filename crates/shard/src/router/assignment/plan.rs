@@ -80,8 +80,8 @@ impl Shift {
 
     pub(super) fn update(&mut self, overview: Overview, center: &Center, now: Time) {
         self.attendance.retain(|agent, _| center.agents.contains_key(agent));
-        for line in overview.agents.iter().filter(|line| line.is_signed_in) {
-            self.attendance.entry(line.agent.clone()).or_default().last_seen_at = now;
+        for entry in overview.agents.iter().filter(|entry| entry.is_signed_in) {
+            self.attendance.entry(entry.agent.clone()).or_default().last_seen_at = now;
         }
         self.available_by_queue = overview.available_by_queue(center, now);
         self.overview = overview;
@@ -155,10 +155,10 @@ impl Shift {
         }
         let mut assignments = Vec::<Assignment>::new();
         for (limit, backlogs) in by_limit {
-            let matched = self.matches(backlogs, limit, &loads, center, now);
+            let matched = self.match_backlogs(backlogs, limit, &loads, center, now);
             for assignment in matched.into_iter().take(PROPOSALS_PER_ROUND - assignments.len()) {
-                if let Some(line) = self.overview.agent(&assignment.agent) {
-                    *loads.entry(&line.agent).or_default() += 1;
+                if let Some(entry) = self.overview.agent(&assignment.agent) {
+                    *loads.entry(&entry.agent).or_default() += 1;
                 }
                 assignments.push(assignment);
             }
@@ -189,7 +189,7 @@ impl Shift {
         agents
     }
 
-    fn matches(
+    fn match_backlogs(
         &self,
         backlogs: Backlogs<'_>,
         limit: u32,
@@ -203,30 +203,30 @@ impl Shift {
         for (name, items) in backlogs {
             let (queue, tiers) = (&center.queues[name], queue_tiers(center, name));
             // Without skills, a pass cannot reach more agents than it makes assignments.
-            let most = if tiers.iter().all(|tier| tier.min_skills.is_empty()) {
+            let max_agents = if tiers.iter().all(|tier| tier.min_skills.is_empty()) {
                 PROPOSALS_PER_ROUND
             } else {
                 usize::MAX
             };
-            let mut room = 0;
+            let mut free_slots = 0;
             for served in with_overflow(name, queue) {
                 let team = self.agents_below_limit(served, &queue.unit, limit, loads, center);
-                for (load, idle_since, agent) in team.into_iter().take(most) {
+                for (load, idle_since, agent) in team.into_iter().take(max_agents) {
                     let (free, none) = (limit - load, Availability::default());
                     let new = Availability {
-                        ready: true,
+                        is_ready: true,
                         free_capacity: free,
                         idle_since,
-                        load,
+                        used_capacity: load,
                         capacity: limit,
                         ..none
                     };
                     agents.entry(agent).or_insert(new).queues.push(served.to_owned());
-                    room += free as usize;
+                    free_slots += free as usize;
                 }
             }
-            for item in shortlist(items, room.min(PROPOSALS_PER_ROUND)) {
-                matchmaker.register(item.row.key.session, request(item, name, queue, &tiers), now);
+            for item in shortlist(items, free_slots.min(PROPOSALS_PER_ROUND)) {
+                matchmaker.register(item.row.key.session, routing_request(item, name, queue, &tiers), now);
                 requests.insert(item.row.key.session, (item.row.key, &queue.unit));
             }
         }
@@ -248,25 +248,25 @@ impl Shift {
     }
 }
 
-/// The conversations of a queue that can get one of `room` places: the most urgent, and the oldest, which have
+/// The conversations of a queue that can get one of `free_slots` places: the most urgent, and the oldest, which have
 /// the most agents. One that excludes an agent does not keep the others off the list.
-fn shortlist(items: Vec<&OpenSession>, room: usize) -> Vec<&OpenSession> {
-    if room == 0 {
+fn shortlist(items: Vec<&OpenSession>, free_slots: usize) -> Vec<&OpenSession> {
+    if free_slots == 0 {
         return Vec::new();
     }
     let (mut listed, mut others): (Vec<_>, Vec<_>) =
         items.into_iter().partition(|it| it.returned_by.is_some());
     listed.truncate(PROPOSALS_PER_ROUND);
-    if others.len() > room {
-        others.select_nth_unstable_by_key(room, |item| item.row.key);
-        listed.extend_from_slice(&others[..room]);
-        others.select_nth_unstable_by_key(room, |item| (Reverse(item.priority()), item.row.key));
+    if others.len() > free_slots {
+        others.select_nth_unstable_by_key(free_slots, |item| item.row.key);
+        listed.extend_from_slice(&others[..free_slots]);
+        others.select_nth_unstable_by_key(free_slots, |item| (Reverse(item.priority()), item.row.key));
     }
-    listed.extend(others.into_iter().take(room));
+    listed.extend(others.into_iter().take(free_slots));
     listed
 }
 
-fn request(item: &OpenSession, name: &str, queue: &Queue, tiers: &[Tier]) -> RoutingRequest {
+fn routing_request(item: &OpenSession, name: &str, queue: &Queue, tiers: &[Tier]) -> RoutingRequest {
     let placement = &item.row.placement;
     RoutingRequest {
         queue: name.to_owned(),

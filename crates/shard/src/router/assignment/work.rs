@@ -22,7 +22,7 @@ pub(super) struct OpenSession {
     pub(super) row: OpenRow,
     /// The agent who had it before it was returned to the same queue, and who does not get it back.
     pub(super) returned_by: Option<AgentId>,
-    attempt: Option<Attempt>,
+    attempt: Option<PendingAssignment>,
     was_rejected: bool,
     /// When its row was first seen, or its head was last read.
     checked_at: Time,
@@ -33,7 +33,7 @@ pub(super) struct OpenSession {
 }
 
 /// An assignment that the list does not show yet.
-struct Attempt {
+struct PendingAssignment {
     at: Time,
     /// `None` if it was rejected.
     agent: Option<AgentId>,
@@ -173,21 +173,23 @@ impl UnitWork {
 
     pub(super) fn set_checked(&mut self, keys: &[RowKey], checked: Vec<CheckedRow>) {
         for key in keys {
-            self.change(key.session, |item| item.is_waiting = Some(false));
+            self.update_item(key.session, |item| item.is_waiting = Some(false));
         }
         for CheckedRow { session, service, waits_for_staff: is_waiting } in checked {
-            self.change(session, |item| (item.is_waiting, item.service) = (Some(is_waiting), Some(service)));
+            self.update_item(session, |item| {
+                (item.is_waiting, item.service) = (Some(is_waiting), Some(service))
+            });
         }
     }
 
     pub(super) fn record_attempt(&mut self, session: SessionId, agent: Option<AgentId>, at: Time) {
-        self.change(session, |item| {
+        self.update_item(session, |item| {
             item.was_rejected = agent.is_none();
-            item.attempt = Some(Attempt { at, agent });
+            item.attempt = Some(PendingAssignment { at, agent });
         });
     }
 
-    fn change(&mut self, session: SessionId, change: impl FnOnce(&mut OpenSession)) {
+    fn update_item(&mut self, session: SessionId, change: impl FnOnce(&mut OpenSession)) {
         if let Ok(index) = self.0.binary_search_by_key(&session, |item| item.row.key.session) {
             change(&mut self.0[index]);
         }

@@ -39,8 +39,8 @@ pub struct NodeEraser {
 
 impl NodeEraser {
     async fn stop_and_archive(self, session: SessionId) -> Result<StopOutcome, RequestError> {
-        if let Some(over) = self.ending(session).await? {
-            return Ok(over);
+        if let Some(outcome) = self.read_stop_outcome(session).await? {
+            return Ok(outcome);
         }
         let principal = Principal::from_actor(Actor::System);
         let request = ActRequest {
@@ -64,14 +64,14 @@ impl NodeEraser {
         }
         for pause in OWNER_BACKOFF_MS {
             self.services.runtime.sleep(Duration::from_millis(pause)).await;
-            if let Some(over) = self.ending(session).await? {
-                return Ok(over);
+            if let Some(outcome) = self.read_stop_outcome(session).await? {
+                return Ok(outcome);
             }
         }
         Err(RequestError::Unknown)
     }
 
-    async fn ending(&self, session: SessionId) -> Result<Option<StopOutcome>, RequestError> {
+    async fn read_stop_outcome(&self, session: SessionId) -> Result<Option<StopOutcome>, RequestError> {
         let proof = reading::end_proof(&*self.services.rows, &JournalId::Session(session)).await;
         Ok(proof.map_err(|_| RequestError::Unknown)?.map(|proof| match proof {
             EndProof::Record(_) => StopOutcome::Archived,
@@ -90,7 +90,7 @@ impl NodeEraser {
             }
         };
         if let JournalId::Session(session) = request.journal {
-            match self.ask_directory(ContactRequest::Unlink(session)).await {
+            match self.call_directory(ContactRequest::Unlink(session)).await {
                 Ok(_) => {}
                 Err(DirectoryError::Request(error)) => return Err(error),
                 Err(DirectoryError::Rejected(_)) => return Err(RequestError::Unknown),
@@ -99,8 +99,8 @@ impl NodeEraser {
         Ok(marker)
     }
 
-    async fn ask_directory(&self, request: ContactRequest) -> Result<ErasureResult, DirectoryError> {
-        contacts::into_erased((self.send)(Request::Contact(Box::new(request))).await?.into_contact()?)
+    async fn call_directory(&self, request: ContactRequest) -> Result<ErasureResult, DirectoryError> {
+        contacts::into_erasure_result((self.send)(Request::Contact(Box::new(request))).await?.into_contact()?)
     }
 
     async fn purge_everywhere(self) -> SearchPurged {
@@ -127,8 +127,8 @@ impl NodeEraser {
 }
 
 async fn purge_node(cluster: OwnerSearch, node: Arc<str>) -> (String, bool) {
-    let answer = cluster.peers.call(&node, Method::Call, Request::PurgeSearch.encode(), PURGE_TIMEOUT).await;
-    let response = answer.ok().and_then(|answer| PeerResponse::decode(&answer).ok()?.0.ok());
+    let body = cluster.peers.call(&node, Method::Call, Request::PurgeSearch.encode(), PURGE_TIMEOUT).await;
+    let response = body.ok().and_then(|body| PeerResponse::decode(&body).ok()?.0.ok());
     (node.to_string(), response == Some(Response::Done))
 }
 
@@ -139,7 +139,7 @@ impl Eraser for NodeEraser {
 
     fn withdraw_values(&self, conversation: SessionFacts) -> BoxFuture<Result<(), DirectoryError>> {
         let eraser = self.clone();
-        Box::pin(async move { eraser.ask_directory(ContactRequest::Withdraw(conversation)).await.map(drop) })
+        Box::pin(async move { eraser.call_directory(ContactRequest::Withdraw(conversation)).await.map(drop) })
     }
 
     fn erase_as_of(
@@ -164,7 +164,7 @@ impl Eraser for NodeEraser {
 
     fn erase_contact(&self, request: ContactErasure) -> BoxFuture<Result<ErasureResult, DirectoryError>> {
         let eraser = self.clone();
-        Box::pin(async move { eraser.ask_directory(ContactRequest::Erase(request)).await })
+        Box::pin(async move { eraser.call_directory(ContactRequest::Erase(request)).await })
     }
 
     fn remnants(&self, journal: JournalId) -> BoxFuture<Result<Vec<Table>, ReadError>> {

@@ -53,21 +53,21 @@ impl NodeSource {
     async fn read_into<S: Sink>(
         self,
         id: JournalId,
-        sink: impl Fn() -> S,
+        new_sink: impl Fn() -> S,
     ) -> Result<Option<(S, Location)>, SourceError> {
         let rows = &*self.services.rows;
         // Archiving may overlap either read, so a failure or an absence counts only if the record confirms it.
-        let first = match journals::read_archived(rows, &id, sink()).await {
-            Ok(ArchivedState::Events(sink, location)) => return Ok(Some((sink, location))),
+        let first = match journals::read_archived(rows, &id, new_sink()).await {
+            Ok(ArchivedState::Events(new_sink, location)) => return Ok(Some((new_sink, location))),
             Ok(ArchivedState::Erased) => return Ok(None),
-            Ok(ArchivedState::Missing) => self.read_open(&id, sink()).await,
+            Ok(ArchivedState::Missing) => self.read_open(&id, new_sink()).await,
             Err(error) => Err(error),
         };
         if matches!(first, Ok(Some(_))) {
             return first;
         }
-        match journals::read_archived(rows, &id, sink()).await? {
-            ArchivedState::Events(sink, location) => Ok(Some((sink, location))),
+        match journals::read_archived(rows, &id, new_sink()).await? {
+            ArchivedState::Events(new_sink, location) => Ok(Some((new_sink, location))),
             ArchivedState::Erased => Ok(None),
             ArchivedState::Missing => first,
         }
@@ -86,9 +86,9 @@ impl NodeSource {
     /// The chain of the published events; `None` if the journal has no rows.
     async fn published_chain(&self, id: &JournalId) -> Result<Option<Chain>, SourceError> {
         let mut pauses = OWNER_BACKOFF_MS.into_iter();
-        let mut load = false;
+        let mut may_load = false;
         loop {
-            let sent = (self.send)(Request::PublishedRows { journal: id.clone(), load }).await;
+            let sent = (self.send)(Request::PublishedRows { journal: id.clone(), may_load }).await;
             match sent.and_then(Response::into_published) {
                 Ok(chain) if chain.is_empty() => {}
                 Ok(chain) => return Ok(Some(chain)),
@@ -100,7 +100,7 @@ impl NodeSource {
             match journals::read_unarchived(&*self.services.rows, id).await? {
                 UnarchivedState::Empty => return Ok(None),
                 UnarchivedState::Final(chain) => return Ok(Some(chain)),
-                UnarchivedState::Undecided => load = true,
+                UnarchivedState::Undecided => may_load = true,
             }
             let late = || SourceError::Unavailable("the owner has not loaded the journal yet".to_owned());
             self.services.runtime.sleep(Duration::from_millis(pauses.next().ok_or_else(late)?)).await;
@@ -140,7 +140,7 @@ impl JournalSource for NodeSource {
     fn invalidate_lists(&self) -> BoxFuture<()> {
         let services = self.services.clone();
         Box::pin(async move {
-            services.shared_lists.invalidate_pages();
+            services.list_cache.invalidate_pages();
             services.overviews.expire();
             let has_peers = services.revisions.is_some();
             if has_peers {
@@ -188,7 +188,8 @@ impl JournalSource for NodeSource {
         Box::pin(async move {
             let journal = JournalId::Session(id);
             let rows = source.rows();
-            let sent = (source.send)(Request::PublishedRows { journal: journal.clone(), load: false }).await;
+            let sent =
+                (source.send)(Request::PublishedRows { journal: journal.clone(), may_load: false }).await;
             let chain = match sent.and_then(Response::into_published) {
                 Ok(chain) => chain,
                 Err(RequestError::Quarantined) => Chain::new(),

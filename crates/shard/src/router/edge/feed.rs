@@ -15,10 +15,10 @@ use holdfast_config_store::centers::Centers;
 use holdfast_ownership::{Map, State};
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::ownership::OwnershipLog;
-use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
+use holdfast_shard_api::wire::{FeedMessage, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
 use holdfast_store::status::{RestorePhase, StatusCell};
 
-use crate::membership::Isolated;
+use crate::membership::IsolationReceiver;
 
 /// The source of the feeds to edges.
 #[derive(Clone)]
@@ -26,34 +26,35 @@ pub struct EdgeFeed {
     pub(crate) runtime: Arc<dyn Runtime>,
     pub(crate) ownership_log: Arc<dyn OwnershipLog>,
     pub(crate) centers: Arc<Centers>,
-    pub(crate) customers: [u8; 32],
+    pub(crate) customer_token_key: [u8; 32],
     pub(crate) status: StatusCell,
-    pub(crate) isolated: Isolated,
-    pub(crate) vapid_key: DeriveVapidKey,
+    pub(crate) isolated: IsolationReceiver,
+    pub(crate) derive_vapid_key: DeriveVapidKey,
 }
 
 impl EdgeFeed {
     /// Lets edges offer Web Push.
     #[must_use]
     pub fn with_vapid_key(self, vapid_key: DeriveVapidKey) -> Self {
-        Self { vapid_key, ..self }
+        Self { derive_vapid_key: vapid_key, ..self }
     }
 
     /// Streams to one edge until it disconnects.
-    pub async fn serve(&self, to: mpsc::Sender<Bytes>) {
+    pub async fn serve(&self, sender: mpsc::Sender<Bytes>) {
         let mut changed = self.ownership_log.changed();
         let mut isolated = self.isolated.clone();
         let mut seen = None::<Arc<Center>>;
         let mut sent = None;
         let mut applied = None;
-        let (mut updates, mut keys_sent) = (vec![Feed::TokenKey(self.customers).encode()], Time(0));
+        let (mut updates, mut keys_sent) =
+            (vec![FeedMessage::TokenKey(self.customer_token_key).encode()], Time(0));
         loop {
             changed.mark_unchanged();
             let status = self.status.get();
             // Until a restore is replayed, erased text is readable, so edges must turn clients away.
             let cannot_serve = *isolated.borrow_and_update() || status.phase == RestorePhase::Replaying;
             // The heartbeat goes first, because the edge weighs an update by which nodes it is hearing from.
-            updates.insert(0, Feed::Heartbeat { isolated: cannot_serve }.encode());
+            updates.insert(0, FeedMessage::Heartbeat { isolated: cannot_serve }.encode());
             if std::mem::replace(&mut keys_sent, status.changed_at) != status.changed_at {
                 updates.push(encode_rotated_keys(&status));
             }
@@ -61,16 +62,17 @@ impl EdgeFeed {
             let view = self.ownership_log.view();
             // A reloaded secret changes the configuration without a new version.
             if !seen.replace(center.clone()).is_some_and(|seen| Arc::ptr_eq(&seen, &center)) {
-                let public = public_center(&center, self.vapid_key);
-                updates
-                    .extend((sent.as_ref() != Some(&public)).then(|| Feed::Center(public.clone()).encode()));
+                let public = public_center(&center, self.derive_vapid_key);
+                updates.extend(
+                    (sent.as_ref() != Some(&public)).then(|| FeedMessage::Center(public.clone()).encode()),
+                );
                 sent = Some(public);
             }
             if applied.replace(view.applied_index) != Some(view.applied_index) {
-                updates.push(Feed::Chart(owner_table(&view.map, view.applied_index)).encode());
+                updates.push(FeedMessage::Owners(owner_table(&view.map, view.applied_index)).encode());
             }
             for feed in updates.drain(..) {
-                if to.send(feed).await.is_err() {
+                if sender.send(feed).await.is_err() {
                     return;
                 }
             }
@@ -105,7 +107,7 @@ fn owner_table(map: &Map, applied: u64) -> OwnerTable {
         nodes: up.iter().map(|(name, node)| (name.0.clone(), node.addresses.peer.clone())).collect(),
         shards: map
             .shards()
-            .map(|(_, holding)| (holding.owner.and_then(index_of), holding.epoch.0))
+            .map(|(_, ownership)| (ownership.owner.and_then(index_of), ownership.epoch.0))
             .collect(),
     }
 }
@@ -123,7 +125,7 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         gms: service.gms.clone(),
         reopen_within_ms: service.asynchronous.enabled.then_some(service.asynchronous.reopen_within),
         leave_message: center.features(service).leave_message,
-        has_inbox: center.features(service).inbox,
+        has_inbox: center.features(service).has_inbox,
         reply_by_email: center.features(service).leave_message && center.can_email(name),
         trusts_identity_claims: service.identity_claims == Some(true),
         ask_rating: center.features(service).ask_rating,

@@ -12,7 +12,7 @@ use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, Party, Ta
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::staffing::Staffing;
-use holdfast_shard_api::wire::Open;
+use holdfast_shard_api::wire::StreamRequest;
 use holdfast_shard_api::{Delivery, Principal, Summary};
 
 /// The kind of peer that sent a request.
@@ -41,7 +41,9 @@ impl PeerRights {
                 init.unit.clone_from(&service.ok_or(Denied("service"))?.unit);
                 Ok(())
             }
-            Request::Page { principal, .. } | Request::Summary { principal, .. } => customer(principal),
+            Request::Page { principal, .. } | Request::Summary { principal, .. } => {
+                require_customer(principal)
+            }
             Request::QueuePosition { .. } | Request::Reopen { .. } | Request::Continue { .. } => Ok(()),
             Request::ChangeAgent { .. } | Request::AgentSummary { .. } => Err(Denied("agent")),
             Request::QueueStats | Request::WaitReport { .. } => Err(Denied("queues")),
@@ -59,11 +61,11 @@ impl PeerRights {
         if self == Self::Node { Ok(()) } else { Err(Denied("note")) }
     }
 
-    pub(crate) fn authorize_stream(self, open: &Open) -> Result<(), Denied> {
+    pub(crate) fn authorize_stream(self, open: &StreamRequest) -> Result<(), Denied> {
         match (self, open) {
             (Self::Node, _) => Ok(()),
-            (Self::Edge, Open::Session { principal, .. }) => customer(principal),
-            (Self::Edge, Open::Agent { .. }) => Err(Denied("agent")),
+            (Self::Edge, StreamRequest::Session { principal, .. }) => require_customer(principal),
+            (Self::Edge, StreamRequest::Agent { .. }) => Err(Denied("agent")),
         }
     }
 
@@ -104,8 +106,8 @@ impl PeerRights {
     /// Customers see `Queued`, but its requirements name the contact's previous agent, skills and queues.
     fn redact(self, event: &mut Arc<Event>) {
         if self == Self::Edge
-            && matches!(event.what, EventKind::Queued { requirements: Some(_), .. })
-            && let EventKind::Queued { requirements, .. } = &mut Arc::make_mut(event).what
+            && matches!(event.kind, EventKind::Queued { requirements: Some(_), .. })
+            && let EventKind::Queued { requirements, .. } = &mut Arc::make_mut(event).kind
         {
             *requirements = None;
         }
@@ -122,9 +124,9 @@ impl PeerRights {
             parties,
             seq,
             position,
-            files_sent: files,
-            awaits_answer: asks,
-            reply_outlook: reply,
+            files_sent,
+            awaits_answer,
+            reply_outlook,
             address_hash,
             ..
         } = summary;
@@ -158,9 +160,9 @@ impl PeerRights {
             position,
             wait_s: None,
             data: BTreeMap::new(),
-            files_sent: files,
-            awaits_answer: asks,
-            reply_outlook: reply,
+            files_sent,
+            awaits_answer,
+            reply_outlook,
             recipient: None,
             address_hash,
             subject_hash,
@@ -173,10 +175,14 @@ impl PeerRights {
         if self == Self::Node {
             return Ok(());
         }
-        if request.by == principal.by { Self::act_of_edge(principal, request) } else { Err(Denied("who")) }
+        if request.by == principal.by {
+            Self::authorize_edge_act(principal, request)
+        } else {
+            Err(Denied("who"))
+        }
     }
 
-    fn act_of_edge(principal: &Principal, request: &ActRequest) -> Result<(), Denied> {
+    fn authorize_edge_act(principal: &Principal, request: &ActRequest) -> Result<(), Denied> {
         match &request.act {
             // An invited customer has no party yet, and acts with the inviter's authority.
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
@@ -186,10 +192,12 @@ impl PeerRights {
             Act::Create { init, customer_nick: Some(_), .. }
                 if init.creator == request.by && init.reopened.is_none() && init.channel.is_none() =>
             {
-                customer(principal)
+                require_customer(principal)
             }
             // Only the node that received an upload may announce it.
-            Act::Notice { notice: Notice::File { file, .. }, .. } if FileId::has_upload_prefix(file) => {
+            Act::Notice { notice: Notice::File { file_id: file, .. }, .. }
+                if FileId::has_upload_prefix(file) =>
+            {
                 Err(Denied("file"))
             }
             Act::Send { .. }
@@ -206,9 +214,9 @@ impl PeerRights {
             | Act::Typing { .. }
             | Act::ChangeUserdata { .. }
             | Act::Leave { .. }
-            | Act::Close => customer(principal),
-            Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => customer(principal),
-            Act::RemoveDeliveryTarget(it) if is_notification(it.kind) => customer(principal),
+            | Act::Close => require_customer(principal),
+            Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => require_customer(principal),
+            Act::RemoveDeliveryTarget(it) if is_notification(it.kind) => require_customer(principal),
             Act::Create { .. }
             | Act::Join { .. }
             | Act::RemoveParty { .. }
@@ -251,7 +259,7 @@ impl PeerRights {
     }
 }
 
-fn customer(principal: &Principal) -> Result<(), Denied> {
+fn require_customer(principal: &Principal) -> Result<(), Denied> {
     if matches!(principal.by, Actor::Party(_)) && is_unprivileged(principal) {
         Ok(())
     } else {

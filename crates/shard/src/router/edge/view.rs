@@ -16,11 +16,11 @@ use holdfast_config::center::{Asynchronous, Center, FeatureKeys, Service};
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::nodes::{Owner, SharedOwners};
-use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
+use holdfast_shard_api::wire::{FeedMessage, OwnerTable, PublicCenter, decode_rotated_keys};
 use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
-use crate::membership::Isolated;
+use crate::membership::IsolationReceiver;
 use crate::router::CenterSource;
 
 /// A node and the number of one connection to it.
@@ -37,7 +37,7 @@ pub struct EdgeView {
     centers: Mutex<Vec<(NodeConnection, PublicCenter)>>,
     /// Incremented for each new owner table.
     owner_changes: watch::Sender<u64>,
-    key: watch::Sender<Option<[u8; 32]>>,
+    token_key: watch::Sender<Option<[u8; 32]>>,
     status: StatusCell,
     /// Whether a node that can serve clients is sending heartbeats.
     is_reachable: watch::Sender<bool>,
@@ -55,7 +55,7 @@ impl EdgeView {
             heartbeats: Mutex::default(),
             centers: Mutex::default(),
             owner_changes: watch::channel(0).0,
-            key: watch::channel(None).0,
+            token_key: watch::channel(None).0,
             status: StatusCell::default(),
             is_reachable: watch::channel(false).0,
             isolated: watch::channel(false).0,
@@ -79,11 +79,13 @@ impl EdgeView {
                     continue;
                 }
             };
-            match Feed::decode(&bytes) {
-                Ok(Feed::Chart(table)) => self.on_owner_table(table, source.is_alone()),
-                Ok(Feed::Center(public)) => self.on_center(source.id.clone(), public, source.is_alone()),
-                Ok(Feed::TokenKey(key)) => self.on_key(key),
-                Ok(Feed::Heartbeat { isolated }) => source.on_heartbeat(isolated),
+            match FeedMessage::decode(&bytes) {
+                Ok(FeedMessage::Owners(table)) => self.on_owner_table(table, source.is_only_source()),
+                Ok(FeedMessage::Center(public)) => {
+                    self.on_center(source.id.clone(), public, source.is_only_source())
+                }
+                Ok(FeedMessage::TokenKey(key)) => self.on_token_key(key),
+                Ok(FeedMessage::Heartbeat { isolated }) => source.on_heartbeat(isolated),
                 // A later release may send messages that this one does not know.
                 Err(_) => {
                     decode_rotated_keys(&bytes).into_iter().for_each(|keys| self.status.set_if_newer(keys))
@@ -95,7 +97,7 @@ impl EdgeView {
     /// Waits until the edge can serve clients, and returns the number of shards.
     pub async fn wait_until_ready(&self) -> u16 {
         let mut changes = self.owner_changes.subscribe();
-        let mut key = self.key.subscribe();
+        let mut key = self.token_key.subscribe();
         let mut reachable = self.is_reachable.subscribe();
         // The senders live as long as the view.
         let _ = changes.wait_for(|count| *count > 0 && !self.owners.load().shards.is_empty()).await;
@@ -119,7 +121,7 @@ impl EdgeView {
     /// The customer token key, once it is known.
     #[must_use]
     pub fn token_key(&self) -> watch::Receiver<Option<[u8; 32]>> {
-        self.key.subscribe()
+        self.token_key.subscribe()
     }
 
     /// The rotated keys of customers' tokens.
@@ -130,7 +132,7 @@ impl EdgeView {
 
     /// Whether no node that can serve clients is reachable.
     #[must_use]
-    pub fn isolated(&self) -> Isolated {
+    pub fn isolated(&self) -> IsolationReceiver {
         self.isolated.subscribe()
     }
 
@@ -151,11 +153,11 @@ impl EdgeView {
 
     /// The only reachable node is trusted even with an older table: the cluster may have been bootstrapped
     /// again.
-    fn on_owner_table(&self, new: OwnerTable, alone: bool) {
+    fn on_owner_table(&self, new: OwnerTable, is_only_source: bool) {
         let mut taken = false;
         self.owners.rcu(|old| {
             let is_newer = (new.generation, new.applied_index) > (old.generation, old.applied_index);
-            taken = is_newer || alone;
+            taken = is_newer || is_only_source;
             if taken { Arc::new(new.clone()) } else { old.clone() }
         });
         if taken {
@@ -163,20 +165,22 @@ impl EdgeView {
         }
     }
 
-    fn on_center(&self, source: NodeConnection, public: PublicCenter, alone: bool) {
+    fn on_center(&self, source: NodeConnection, public: PublicCenter, is_only_source: bool) {
         let mut centers = self.centers.lock();
         centers.retain(|(known, _)| *known != source);
         centers.push((source, public));
-        self.merge_centers(&centers, alone);
+        self.merge_centers(&centers, is_only_source);
     }
 
     /// Nodes resolve secret files on their own, so one version can arrive with different identity keys. For
     /// each service the most recently received key counts; a node that cannot read its file does not erase
     /// it.
-    fn merge_centers(&self, centers: &[(NodeConnection, PublicCenter)], alone: bool) {
+    fn merge_centers(&self, centers: &[(NodeConnection, PublicCenter)], is_only_source: bool) {
         let active = self.center.load().version;
         let mut newest_first = centers.iter().rev().map(|(_, public)| public);
-        let Some(latest) = newest_first.find(|public| alone || public.version >= active) else { return };
+        let Some(latest) = newest_first.find(|public| is_only_source || public.version >= active) else {
+            return;
+        };
         let mut new = center_from_public(latest);
         for other in
             newest_first.filter(|other| other.version == latest.version).flat_map(|other| &other.services)
@@ -196,8 +200,8 @@ impl EdgeView {
         self.merge_centers(&centers, false);
     }
 
-    fn on_key(&self, key: [u8; 32]) {
-        self.key.send_if_modified(|known| {
+    fn on_token_key(&self, key: [u8; 32]) {
+        self.token_key.send_if_modified(|known| {
             let is_other_store = known.replace(key) != Some(key);
             if is_other_store {
                 self.status.clear();
@@ -249,7 +253,7 @@ impl FeedSource<'_> {
     }
 
     /// Whether no other connection has recent heartbeats.
-    fn is_alone(&self) -> bool {
+    fn is_only_source(&self) -> bool {
         self.view.heartbeats.lock().keys().all(|source| *source == self.id)
     }
 
@@ -293,7 +297,7 @@ impl SharedOwners for EdgeView {
         })
     }
 
-    fn others(&self) -> Vec<Arc<str>> {
+    fn other_nodes(&self) -> Vec<Arc<str>> {
         self.owners.load().nodes.iter().map(|(name, _)| name.as_str().into()).collect()
     }
 }

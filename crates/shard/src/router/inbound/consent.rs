@@ -8,8 +8,9 @@ use holdfast_store::addresses::{AddressRows, StoredFlags};
 
 use super::Inbox;
 
-const STOP: [&str; 8] = ["STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "OPTOUT", "REVOKE"];
-const START: [&str; 2] = ["START", "UNSTOP"];
+const STOP_KEYWORDS: [&str; 8] =
+    ["STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "OPTOUT", "REVOKE"];
+const START_KEYWORDS: [&str; 2] = ["START", "UNSTOP"];
 /// Twilio resumes on this word too. Like the others, it is a keyword only after an opt-out.
 const TWILIO_START_KEYWORDS: [&str; 1] = ["YES"];
 const REMEMBERED_SIGNALS_MAX: usize = 8;
@@ -28,8 +29,9 @@ pub(super) fn parse_opt_out(text: &str, kind: ChannelKind) -> Option<bool> {
     let text = text.trim().trim_end_matches(['.', '!']);
     let letters = || text.chars().filter(|c| !matches!(c, ' ' | '-')).map(|c| c.to_ascii_uppercase());
     let is_among = |words: &[&str]| words.iter().any(|word| letters().eq(word.chars()));
-    let is_start = is_among(&START) || kind == ChannelKind::Twilio && is_among(&TWILIO_START_KEYWORDS);
-    if is_among(&STOP) { Some(true) } else { is_start.then_some(false) }
+    let is_start =
+        is_among(&START_KEYWORDS) || kind == ChannelKind::Twilio && is_among(&TWILIO_START_KEYWORDS);
+    if is_among(&STOP_KEYWORDS) { Some(true) } else { is_start.then_some(false) }
 }
 
 pub(super) fn may_follow_last_signal(at: Time, flags: &StoredFlags) -> bool {

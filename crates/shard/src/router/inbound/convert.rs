@@ -20,15 +20,16 @@ use super::thread::Submission;
 /// Milliseconds after which a message's id may have left the owner's memory.
 const SEARCH_ALL_AFTER_MS: u64 = 60_000;
 /// Characters of a provider's name for a kind of message, and of its error code.
-const CODE_CHARS: usize = 64;
-const ENTRY_POINT_VALUE_BYTES: usize = 2_048;
+const CODE_CHARS_MAX: usize = 64;
+const DATA_VALUE_BYTES_MAX: usize = 2_048;
 
 impl Inbox {
     /// The act for an event whose addresses are valid. It has no birth, and says that the customer has not
     /// opted out.
     pub(super) fn submission(&self, event: InboundEvent) -> Submission {
         let id = self.id_of(&event);
-        let is_phone = |address: &&String| self.parse(address).is_some_and(|address| address.is_phone());
+        let is_phone =
+            |address: &&String| self.parse_address(address).is_some_and(|address| address.is_phone());
         let address = event.addresses.iter().find(is_phone).or(event.addresses.first());
         // A late profile must not restore an address that has changed since.
         let address = address.filter(|_| event.kind != InboundKind::Profile);
@@ -42,10 +43,10 @@ impl Inbox {
             provider_id: provider_id[..provider_id.floor_char_boundary(CHANNEL_OPAQUE_BYTES_MAX)].to_owned(),
             provider_sent_at: event.sent_at,
             nick: event.nick.map(|nick| clipped_line(&nick, limits::NICK_CHARS)),
-            facts: Some(event.reply_facts).filter(fits).unwrap_or_default(),
+            facts: Some(event.reply_facts).filter(fits_opaque_limit).unwrap_or_default(),
             data: event.data.into_iter().map(|(key, value)| (key, data_value(&value))).collect(),
             searches_stored_events: event.sent_at.is_some_and(|at| now.since(at) > SEARCH_ALL_AFTER_MS),
-            ..ChannelEvent::new(&self.channel, self.kind_of(event.kind))
+            ..ChannelEvent::new(&self.channel, self.convert_kind(event.kind))
         };
         Submission { id, event }
     }
@@ -95,7 +96,7 @@ impl Inbox {
         event_id(hasher, &[&self.channel, kind, own, target, &detail, &time, sender])
     }
 
-    fn kind_of(&self, kind: InboundKind) -> ChannelEventKind {
+    fn convert_kind(&self, kind: InboundKind) -> ChannelEventKind {
         let id = |provider_id: &str| message_id(&self.node.hasher, &self.channel, provider_id);
         let message = |message: InboundMessage| ChannelMessage {
             reply_to: message.reply_to.as_deref().map(id),
@@ -105,7 +106,7 @@ impl Inbox {
             }),
             ..clipped_message(message.text, message.files)
         };
-        let within = |id: CorrelationId| Correlation { seq: id.seq, part: id.part };
+        let to_correlation = |id: CorrelationId| Correlation { seq: id.seq, part: id.part };
         match kind {
             InboundKind::Message(inbound) => ChannelEventKind::Message(message(inbound)),
             InboundKind::Choice { text, answer } if RichPart::Answer(answer.clone()).check().is_ok() => {
@@ -113,29 +114,30 @@ impl Inbox {
             }
             InboundKind::Choice { text, .. } => ChannelEventKind::Message(clipped_message(text, Vec::new())),
             InboundKind::Unsupported(kind) => {
-                ChannelEventKind::Message(clipped_message(unsupported(&kind), Vec::new()))
+                ChannelEventKind::Message(clipped_message(unsupported_text(&kind), Vec::new()))
             }
-            InboundKind::Echo { message: inbound, correlation } => {
-                ChannelEventKind::Echo { message: message(inbound), correlation: correlation.map(within) }
-            }
+            InboundKind::Echo { message: inbound, correlation } => ChannelEventKind::Echo {
+                message: message(inbound),
+                correlation: correlation.map(to_correlation),
+            },
             InboundKind::Reaction { target, emoji } => ChannelEventKind::Reaction {
-                of: id(&target),
+                message_id: id(&target),
                 emoji: emoji.map(|emoji| clipped_line(&emoji, CHANNEL_EMOJI_CHARS_MAX)),
             },
             InboundKind::Edit { target, text, .. } => {
-                ChannelEventKind::Edit { of: id(&target), text: clipped(text) }
+                ChannelEventKind::Edit { message_id: id(&target), text: clipped(text) }
             }
-            InboundKind::Unsend { target } => ChannelEventKind::Unsend { of: id(&target) },
+            InboundKind::Unsend { target } => ChannelEventKind::Unsend { message_id: id(&target) },
             InboundKind::Receipt(receipt) => ChannelEventKind::Receipt(ChannelReceipt {
                 status: receipt.status,
-                of: receipt.target.as_deref().map(id),
-                correlation: receipt.correlation.map(within),
+                message_id: receipt.target.as_deref().map(id),
+                correlation: receipt.correlation.map(to_correlation),
                 watermark: receipt.covers_until,
                 reason: receipt.reason,
-                error_code: receipt.error_code.map(|code| clipped_line(&code, CODE_CHARS)),
+                error_code: receipt.error_code.map(|code| clipped_line(&code, CODE_CHARS_MAX)),
                 retries_max: receipt.retries_max,
             }),
-            InboundKind::Typing(on) => ChannelEventKind::Typing { on },
+            InboundKind::Typing(on) => ChannelEventKind::Typing { is_typing: on },
             InboundKind::OptOut
             | InboundKind::OptIn
             | InboundKind::Profile
@@ -151,22 +153,22 @@ fn clipped_message(text: String, files: Vec<MediaRef>) -> ChannelMessage {
     let short = |text: Option<String>| text.map(|text| clipped_line(&text, limits::NAME_CHARS));
     let files: Vec<MediaRef> = files
         .into_iter()
-        .filter(|file| file.location.len() <= CHANNEL_OPAQUE_BYTES_MAX && fits(&file.details))
+        .filter(|file| file.location.len() <= CHANNEL_OPAQUE_BYTES_MAX && fits_opaque_limit(&file.details))
         .take(CHANNEL_FILES_MAX)
         .map(|file| MediaRef { name: short(file.name), mime: short(file.mime), ..file })
         .collect();
     if files.len() < count {
-        text = clipped(format!("{text}\n{}", unsupported("file")).trim_start().to_owned());
+        text = clipped(format!("{text}\n{}", unsupported_text("file")).trim_start().to_owned());
     }
     ChannelMessage { text, files, ..ChannelMessage::default() }
 }
 
-fn unsupported(kind: &str) -> String {
-    format!("Unsupported message ({})", clipped_line(kind, CODE_CHARS))
+fn unsupported_text(kind: &str) -> String {
+    format!("Unsupported message ({})", clipped_line(kind, CODE_CHARS_MAX))
 }
 
 fn data_value(value: &str) -> String {
-    clipped_to(single_line(value).into_owned(), ENTRY_POINT_VALUE_BYTES)
+    clipped_to(single_line(value).into_owned(), DATA_VALUE_BYTES_MAX)
 }
 
 pub(super) fn clipped(text: String) -> String {
@@ -174,10 +176,10 @@ pub(super) fn clipped(text: String) -> String {
 }
 
 /// Text within the limit. The cut is marked, and leaves no part of a number that masking would then miss.
-fn clipped_to(mut text: String, bytes: usize) -> String {
+fn clipped_to(mut text: String, bytes_max: usize) -> String {
     const MARK: &str = " …";
-    if text.len() > bytes {
-        let kept = &text[..text.floor_char_boundary(bytes - MARK.len())];
+    if text.len() > bytes_max {
+        let kept = &text[..text.floor_char_boundary(bytes_max - MARK.len())];
         let end = kept.trim_end_matches(|c: char| c.is_numeric() || matches!(c, ' ' | '-' | '.')).len();
         text.truncate(end);
         text.push_str(MARK);
@@ -185,11 +187,11 @@ fn clipped_to(mut text: String, bytes: usize) -> String {
     text
 }
 
-fn clipped_line(text: &str, chars: usize) -> String {
-    let start: String = text.chars().take(chars * 2).collect();
-    single_line(&start).chars().take(chars).collect()
+fn clipped_line(text: &str, chars_max: usize) -> String {
+    let start: String = text.chars().take(chars_max * 2).collect();
+    single_line(&start).chars().take(chars_max).collect()
 }
 
-fn fits(details: &BTreeMap<String, String>) -> bool {
+fn fits_opaque_limit(details: &BTreeMap<String, String>) -> bool {
     details.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>() <= CHANNEL_OPAQUE_BYTES_MAX
 }

@@ -6,7 +6,7 @@ use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::email::{self, AUTOMATIC_EMAIL_RATE_MAX};
 use holdfast_domain::session::event::Actor;
-use holdfast_shard_api::messaging::inbound::{Acknowledged, DropReason};
+use holdfast_shard_api::messaging::inbound::{DropReason, InboundAck};
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, RequestError, Summary};
 use holdfast_store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
@@ -15,7 +15,7 @@ use super::Inbox;
 use super::parent::Parent;
 use super::thread::Submission;
 
-pub(super) const UNMATCHED: Acknowledged = Acknowledged::Dropped(DropReason::Unmatched);
+pub(super) const UNMATCHED: InboundAck = InboundAck::Dropped(DropReason::Unmatched);
 
 impl Inbox {
     /// Offers a reply to its web conversation (rule I7), and an automatic reply to the open one. `None` if the
@@ -25,7 +25,7 @@ impl Inbox {
         rows: &[AddressRows],
         message: &mut Submission,
         parents: &[Parent],
-    ) -> Result<Option<Acknowledged>, RequestError> {
+    ) -> Result<Option<InboundAck>, RequestError> {
         if let Some(acknowledged) = self.join_parent(message, parents).await? {
             return Ok(Some(acknowledged));
         }
@@ -41,7 +41,7 @@ impl Inbox {
             }
             let center = self.node.centers.current();
             let service = self.service_and_unit(&message.event.reply_address).0;
-            if center.services.get(&service).is_some_and(|service| center.features(service).inbox) {
+            if center.services.get(&service).is_some_and(|service| center.features(service).has_inbox) {
                 let agent = self.summary_of(session).await?.and_then(|summary| summary.head.last_agent);
                 message
                     .event
@@ -57,7 +57,7 @@ impl Inbox {
             return Ok(Some(UNMATCHED));
         }
         message.event.is_thread_searched = true;
-        self.amend_one(cursor.at.session, message).await.map(Some)
+        self.amend_one(cursor.current.session, message).await.map(Some)
     }
 
     /// `None` if the conversation does not exist, or was erased.
@@ -113,7 +113,7 @@ impl Inbox {
         addresses.extend(shared);
         let known =
             addresses.iter().filter(|address| includes_verified || ChannelAddress::split_email(address).1);
-        let others = known.filter_map(|address| self.parse(address)?.other_thread());
+        let others = known.filter_map(|address| self.parse_address(address)?.other_thread());
         let others: Vec<String> = others.map(|other| other.key().to_owned()).collect();
         [addresses, others].concat()
     }

@@ -6,7 +6,7 @@ use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::{Actor, Correction};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_shard_api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::messaging::inbound::InboundAck;
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, RequestError};
 
@@ -21,21 +21,21 @@ impl Inbox {
         &self,
         source: &Head,
         message: &Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         let Some(session) = source.forwarded_from() else { return Ok(UNMATCHED) };
         let channel = self.summary_of(session).await?.and_then(|summary| summary.head.channel);
-        let Some(asker) =
+        let Some(parent) =
             self.read_parent(session).await?.filter(|_| channel.as_ref() == Some(&self.channel))
         else {
             return Ok(UNMATCHED);
         };
-        let acknowledged = if ChannelAddress::is_same_sender(&asker.address, &message.event.reply_address) {
-            self.append_to(&asker, message.clone()).await?
+        let acknowledged = if ChannelAddress::is_same_sender(&parent.address, &message.event.reply_address) {
+            self.append_to(&parent, message.clone()).await?
         } else {
             self.amend_open(session, &into_note(message.clone())).await?
         };
-        if let Acknowledged::Stored(Some(answered)) | Acknowledged::Duplicate(answered) = acknowledged
-            && let Some(origin) = asker.forward_source
+        if let InboundAck::Stored(Some(answered)) | InboundAck::Duplicate(answered) = acknowledged
+            && let Some(origin) = parent.forward_source
         {
             self.report_answer(origin, answered, &message.id).await?;
         }

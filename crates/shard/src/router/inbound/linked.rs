@@ -8,7 +8,7 @@ use holdfast_domain::session::event::{Actor, Correction, LinkKind, SessionLinked
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
 use holdfast_history::threads::successor_id;
-use holdfast_shard_api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::messaging::inbound::InboundAck;
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, RequestError, Summary};
 
@@ -28,7 +28,7 @@ impl Inbox {
         source: SessionId,
         target: SessionId,
         message: Submission,
-    ) -> BoxFuture<'_, Result<Acknowledged, RequestError>> {
+    ) -> BoxFuture<'_, Result<InboundAck, RequestError>> {
         Box::pin(async move {
             match self.read_parent(target).await?.filter(|_| self.merge_hops < MERGE_HOPS_MAX) {
                 Some(target) => {
@@ -75,7 +75,7 @@ impl Inbox {
         &self,
         forward: &Parent,
         message: &Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         if self.book.topic() == forward.topic.as_deref()
             && forward.address.eq_ignore_ascii_case(&message.event.reply_address)
         {
@@ -98,7 +98,7 @@ impl Inbox {
         parent: &Parent,
         meant_for: SessionId,
         mut message: Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         message.event.init = None;
         if ChannelAddress::is_same_sender(&parent.address, &message.event.reply_address)
             && !message.event.is_automatic_reply()

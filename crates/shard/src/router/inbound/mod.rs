@@ -32,7 +32,7 @@ use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::messaging::inbound::{
-    Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextSession,
+    AddressFlags, Block, ChannelInbox, DropReason, InboundAck, InboundEvent, InboundKind, NextSession,
     SpamStatus, ThreadState,
 };
 use holdfast_shard_api::{BoxFuture, RequestError};
@@ -44,7 +44,7 @@ use crate::services::NodeServices;
 /// Addresses of one customer that are read; further ones are ignored.
 const CUSTOMER_ADDRESSES_MAX: usize = 8;
 const BAD_ADDRESS: Rejection =
-    Rejection::Malformed { field: "to", wants: "must have 1 to 320 bytes without control characters" };
+    Rejection::Malformed { field: "to", requirement: "must have 1 to 320 bytes without control characters" };
 
 /// One channel, for the duration of one call.
 #[derive(Clone)]
@@ -66,7 +66,7 @@ for_node_routers!(impl ChannelInbox for Router {
         &self,
         channel: &str,
         mut event: InboundEvent,
-    ) -> BoxFuture<Result<Acknowledged, RequestError>> {
+    ) -> BoxFuture<Result<InboundAck, RequestError>> {
         with_inbox(self, channel, |mut inbox| async move {
             inbox.book.set_topic(event.reply_facts.remove(holdfast_domain::session::email::TOPIC_FACT));
             let result = inbox.receive(event).await;
@@ -124,7 +124,7 @@ for_node_routers!(impl ChannelInbox for Router {
         let addresses = addresses.to_vec();
         with_inbox(self, channel, |inbox| async move {
             let Some(mut cursor) = inbox.start_cursor(&inbox.read_address_rows(&addresses).await?) else { return Ok(None) };
-            Ok(inbox.seek_open(&mut cursor, false).await?.then_some(cursor.at.session))
+            Ok(inbox.seek_open(&mut cursor, false).await?.then_some(cursor.current.session))
         })
     }
 
@@ -149,11 +149,11 @@ for_node_routers!(impl ChannelInbox for Router {
             inbox.book.set_topic(topic);
             let mut cursor = inbox.start_cursor(&inbox.read_address_rows(&addresses).await?).ok_or(BAD_ADDRESS)?;
             if inbox.seek_open(&mut cursor, true).await? {
-                return Ok(ThreadState::Open(cursor.at.session));
+                return Ok(ThreadState::Open(cursor.current.session));
             }
             let init = inbox.session_init(&cursor, &addresses[0], &addresses).await?;
             let init = init.ok_or(RequestError::Unknown)?;
-            Ok(ThreadState::Next(NextSession { session: cursor.at.session, init }))
+            Ok(ThreadState::Next(NextSession { session: cursor.current.session, init }))
         })
     }
 
@@ -217,20 +217,23 @@ impl Inbox {
         })
     }
 
-    fn parse(&self, address: &str) -> Option<ChannelAddress> {
+    fn parse_address(&self, address: &str) -> Option<ChannelAddress> {
         ChannelAddress::new(self.kind, address)
     }
 
     /// The rows of the valid addresses and of their alternative forms, in one round of reads.
     async fn read_address_rows(&self, addresses: &[String]) -> Result<Vec<AddressRows>, RequestError> {
-        let valid: Vec<ChannelAddress> =
-            addresses.iter().filter_map(|address| self.parse(address)).take(CUSTOMER_ADDRESSES_MAX).collect();
+        let valid: Vec<ChannelAddress> = addresses
+            .iter()
+            .filter_map(|address| self.parse_address(address))
+            .take(CUSTOMER_ADDRESSES_MAX)
+            .collect();
         Ok(self.book.read(&self.channel, &valid).await?)
     }
 
     /// Whether these rows are those of one of the addresses, and not only of an alternative form.
     fn is_among(&self, rows: &AddressRows, addresses: &[String]) -> bool {
-        addresses.iter().any(|address| self.parse(address).as_ref() == Some(&rows.address))
+        addresses.iter().any(|address| self.parse_address(address).as_ref() == Some(&rows.address))
     }
 
     /// Stores `latest` for each address that has none, or an earlier one of the same thread.
@@ -249,13 +252,13 @@ impl Inbox {
     }
 }
 
-const fn outcome_label(result: &Result<Acknowledged, RequestError>) -> &'static str {
+const fn outcome_label(result: &Result<InboundAck, RequestError>) -> &'static str {
     match result {
-        Ok(Acknowledged::Stored(_)) => "stored",
-        Ok(Acknowledged::Duplicate(_)) => "duplicate",
-        Ok(Acknowledged::Dropped(DropReason::Blocked)) => "blocked",
-        Ok(Acknowledged::Dropped(DropReason::Unmatched | DropReason::Erased)) => "ignored",
-        Ok(Acknowledged::Dropped(DropReason::Rejected)) => "rejected",
+        Ok(InboundAck::Stored(_)) => "stored",
+        Ok(InboundAck::Duplicate(_)) => "duplicate",
+        Ok(InboundAck::Dropped(DropReason::Blocked)) => "blocked",
+        Ok(InboundAck::Dropped(DropReason::Unmatched | DropReason::Erased)) => "ignored",
+        Ok(InboundAck::Dropped(DropReason::Rejected)) => "rejected",
         Err(_) => "failed",
     }
 }

@@ -6,7 +6,7 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::event::ChannelEventKind;
 use holdfast_domain::session::{Head, Rejection, email};
-use holdfast_shard_api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::messaging::inbound::InboundAck;
 use holdfast_shard_api::{RequestError, Summary};
 
 use super::Inbox;
@@ -23,7 +23,7 @@ pub(super) struct Parent {
 }
 
 impl Parent {
-    fn of(Summary { head, staffing, .. }: Summary) -> Option<Self> {
+    fn from_summary(Summary { head, staffing, .. }: Summary) -> Option<Self> {
         let (topic, source) = (head.topic().map(str::to_owned), head.forwarded_from());
         Some(Self {
             session: head.id,
@@ -59,7 +59,7 @@ impl Inbox {
         &self,
         message: &mut Submission,
         parents: &[Parent],
-    ) -> Result<Option<Acknowledged>, RequestError> {
+    ) -> Result<Option<InboundAck>, RequestError> {
         if message.event.facts.remove(email::PARENT_SESSION_FACT).is_none() {
             return Ok(None);
         }
@@ -111,7 +111,8 @@ impl Inbox {
             match self.summary_or_rejection(session).await? {
                 Ok(summary) => {
                     quoted.threads.insert(summary.head.thread_id());
-                    parents.extend(Parent::of(summary).filter(|_| may_join || named == Some(session)));
+                    parents
+                        .extend(Parent::from_summary(summary).filter(|_| may_join || named == Some(session)));
                 }
                 Err(Rejection::Erased) => {
                     let stub =
@@ -138,10 +139,10 @@ impl Inbox {
 
     /// `None` if the conversation does not exist, was erased or is not on a channel.
     pub(super) async fn read_parent(&self, session: SessionId) -> Result<Option<Parent>, RequestError> {
-        Ok(self.summary_of(session).await?.and_then(Parent::of))
+        Ok(self.summary_of(session).await?.and_then(Parent::from_summary))
     }
 
-    async fn store_echo(&self, parent: &Parent, mut echo: Submission) -> Result<Acknowledged, RequestError> {
+    async fn store_echo(&self, parent: &Parent, mut echo: Submission) -> Result<InboundAck, RequestError> {
         if let ChannelEventKind::Message(message) = echo.event.kind {
             echo.event.kind = ChannelEventKind::Echo { message, correlation: None };
         }
@@ -155,7 +156,7 @@ impl Inbox {
         &self,
         parent: &Parent,
         mut message: Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         let mut inbox = self.clone();
         let addresses = [parent.address.clone()];
         inbox.book.set_topic(parent.topic.clone());
@@ -168,8 +169,8 @@ impl Inbox {
             rows.first().map(|it| (it.flags.opted_out, it.flags.consent_at)).unwrap_or_default();
         let mut cursor = inbox.start_cursor(&rows).ok_or(RequestError::Unknown)?;
         let acknowledged = inbox.append(&mut cursor, message, &addresses).await?;
-        if !matches!(acknowledged, Acknowledged::Dropped(_)) {
-            inbox.store_latest(&rows, &addresses, cursor.at).await?;
+        if !matches!(acknowledged, InboundAck::Dropped(_)) {
+            inbox.store_latest(&rows, &addresses, cursor.current).await?;
         }
         Ok(acknowledged)
     }

@@ -7,7 +7,7 @@ use holdfast_domain::session::email;
 use holdfast_domain::session::event::ChannelEventKind;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::inbound::{
-    Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
+    AddressFlags, DropReason, InboundAck, InboundEvent, InboundKind, InboundReceipt,
 };
 use holdfast_shard_api::request::Request;
 use holdfast_store::addresses::{AddressRows, LatestSession, event_id};
@@ -27,8 +27,8 @@ struct Customer {
 }
 
 impl Inbox {
-    pub(super) async fn receive(&self, mut event: InboundEvent) -> Result<Acknowledged, RequestError> {
-        event.addresses.retain(|address| self.parse(address).is_some());
+    pub(super) async fn receive(&self, mut event: InboundEvent) -> Result<InboundAck, RequestError> {
+        event.addresses.retain(|address| self.parse_address(address).is_some());
         event.addresses.truncate(CUSTOMER_ADDRESSES_MAX);
         if let InboundKind::Echo { correlation: Some(id), .. }
         | InboundKind::Receipt(InboundReceipt { correlation: Some(id), .. }) = event.kind
@@ -36,14 +36,14 @@ impl Inbox {
             return self.amend_one(id.session, &self.submission(event)).await;
         }
         if event.addresses.is_empty() {
-            return Ok(Acknowledged::Dropped(DropReason::Rejected));
+            return Ok(InboundAck::Dropped(DropReason::Rejected));
         }
         let previous =
             if let InboundKind::AddressChanged { previous } = &event.kind { &previous[..] } else { &[] };
         let rows = self.read_address_rows(&[&event.addresses[..], previous].concat()).await?;
         let flags = AddressFlags::from_rows(&rows, self.node.runtime.now());
         let customer = Customer { addresses: event.addresses.clone(), rows, flags };
-        let consent = self.opt_out_of(&event.kind);
+        let opt_out = self.opt_out_of(&event.kind);
         let is_blockable = is_blockable(&event.kind);
         let mut submission = self.submission(event);
         submission.event.opted_out = customer.flags.opted_out;
@@ -55,10 +55,10 @@ impl Inbox {
             let is_keyword = matches!(submission.event.kind, ChannelEventKind::Message(_));
             *opted_out || customer.flags.opted_out || is_known || !is_keyword
         };
-        if let Some(opted_out) = consent.filter(is_signal) {
+        if let Some(opted_out) = opt_out.filter(is_signal) {
             self.receive_signal(customer, submission, opted_out).await
         } else if is_blockable && customer.flags.block.is_some() {
-            Ok(Acknowledged::Dropped(DropReason::Blocked))
+            Ok(InboundAck::Dropped(DropReason::Blocked))
         } else if submission.event.kind.starts_session() {
             self.receive_message(customer, submission).await
         } else {
@@ -83,7 +83,7 @@ impl Inbox {
         mut customer: Customer,
         mut submission: Submission,
         opted_out: bool,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         let signal = ConsentSignal { id: &submission.id, opted_out, at: self.time_of(&submission) };
         self.store_signal(&mut customer.rows, &signal).await?;
         let event = &mut submission.event;
@@ -91,9 +91,9 @@ impl Inbox {
         event.consent_changed_at = consent::last_consent_at(&customer.rows);
         (event.kind, event.reply_address) = (ChannelEventKind::Consent, String::new());
         let start = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?;
-        Ok(match self.amend(start.at, &submission).await?.0 {
-            stored @ Acknowledged::Stored(_) => stored,
-            Acknowledged::Duplicate(_) | Acknowledged::Dropped(_) => Acknowledged::Stored(None),
+        Ok(match self.amend(start.current, &submission).await?.0 {
+            stored @ InboundAck::Stored(_) => stored,
+            InboundAck::Duplicate(_) | InboundAck::Dropped(_) => InboundAck::Stored(None),
         })
     }
 
@@ -101,14 +101,14 @@ impl Inbox {
         &self,
         customer: Customer,
         mut message: Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         if let Some(source) =
             message.event.facts.remove(email::SOURCE_SESSION_FACT).and_then(|id| SessionId::parse(&id))
         {
             return Box::pin(self.receive_internal(customer, message, source)).await;
         }
         let (parents, mut quoted) = self.find_parents(&mut message).await?;
-        quoted.threads.extend(self.start_cursor(&customer.rows).map(|cursor| cursor.at.thread));
+        quoted.threads.extend(self.start_cursor(&customer.rows).map(|cursor| cursor.current.thread));
         Box::pin(self.strip_removed(&mut message.event, quoted)).await?;
         if let Some(source) = parents.iter().find_map(|parent| parent.forward_source) {
             Box::pin(self.omit_source_customers(source, &mut message)).await?;
@@ -124,7 +124,7 @@ impl Inbox {
         if acknowledged == UNMATCHED {
             acknowledged = self.store_message(customer, message, &parents).await?;
         }
-        if let Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session) = acknowledged
+        if let InboundAck::Stored(Some(session)) | InboundAck::Duplicate(session) = acknowledged
             && !is_automatic
         {
             self.report_answer(source, session, &id).await?;
@@ -139,7 +139,7 @@ impl Inbox {
         customer: Customer,
         message: Submission,
         source: SessionId,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         let Some(head) = self.summary_of(source).await?.map(|summary| summary.head) else {
             return Ok(UNMATCHED);
         };
@@ -148,7 +148,7 @@ impl Inbox {
             return Ok(acknowledged);
         }
         let is_linked = head.unit == self.service_and_unit(&message.event.reply_address).1;
-        let copy = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?.at.thread;
+        let copy = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?.current.thread;
         if is_linked && !self.link_copy(&head, copy).await? {
             return Ok(UNMATCHED);
         }
@@ -161,7 +161,7 @@ impl Inbox {
         mut customer: Customer,
         mut message: Submission,
         parents: &[Parent],
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message, parents).await? {
             return Ok(acknowledged);
         }
@@ -182,16 +182,18 @@ impl Inbox {
         let mut cursor = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?;
         let acknowledged = self.append(&mut cursor, message, &customer.addresses).await?;
         let is_after_opt_out = match acknowledged {
-            Acknowledged::Stored(_) => true,
-            Acknowledged::Duplicate(_) => sent_at > Some(last_consent),
-            Acknowledged::Dropped(_) => return Ok(acknowledged),
+            InboundAck::Stored(_) => true,
+            InboundAck::Duplicate(_) => sent_at > Some(last_consent),
+            InboundAck::Dropped(_) => return Ok(acknowledged),
         };
         if opts_in && is_after_opt_out {
             self.store_signal(&mut customer.rows, &ConsentSignal { id: &id, opted_out: false, at }).await?;
         }
-        self.point_addresses_at(&mut customer, cursor.at).await?;
+        self.point_addresses_at(&mut customer, cursor.current).await?;
         if let Some(id) = email_id {
-            self.book.store_parent(&self.channel, &id, cursor.at.session, self.node.runtime.now()).await?;
+            self.book
+                .store_parent(&self.channel, &id, cursor.current.session, self.node.runtime.now())
+                .await?;
         }
         Ok(acknowledged)
     }
@@ -200,9 +202,9 @@ impl Inbox {
         &self,
         mut customer: Customer,
         change: &Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         let start = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?;
-        let (acknowledged, latest) = self.amend(start.at, change).await?;
+        let (acknowledged, latest) = self.amend(start.current, change).await?;
         if !matches!(change.event.kind, ChannelEventKind::Consent) {
             return Ok(acknowledged);
         }
@@ -210,7 +212,7 @@ impl Inbox {
         self.copy_flags(&mut customer).await?;
         let Some(latest) = latest else { return Ok(acknowledged) };
         self.point_addresses_at(&mut customer, latest).await?;
-        Ok(Acknowledged::Stored(Some(latest.session)))
+        Ok(InboundAck::Stored(Some(latest.session)))
     }
 
     /// Points the customer's addresses at a conversation. A new address beside known ones first gets their flags

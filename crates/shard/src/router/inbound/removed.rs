@@ -32,10 +32,10 @@ impl Inbox {
         if !event.facts.contains_key(KIND_FACT) {
             return Ok(());
         }
-        let prints = self.node.fingerprints();
+        let fingerprints = self.node.fingerprints();
         let (mut redacted, erased) = (BTreeSet::new(), quoted.erased_content);
         for thread in &quoted.threads {
-            redacted.extend(prints.read_redacted(*thread).await.map_err(|_| RequestError::Unknown)?);
+            redacted.extend(fingerprints.read_redacted(*thread).await.map_err(|_| RequestError::Unknown)?);
         }
         if redacted.is_empty() && erased.is_empty() {
             return Ok(());
@@ -43,14 +43,14 @@ impl Inbox {
         // An erased line may be known whole, or only in the parts around a redacted word.
         let hide = |text: &mut String, boundary| {
             let passes = [(&erased, boundary), (&redacted, Boundary::Word), (&erased, boundary)];
-            passes.map(|(known, boundary)| prints.mask_known(text, known, boundary)).contains(&true)
+            passes.map(|(known, boundary)| fingerprints.mask_known(text, known, boundary)).contains(&true)
         };
         let has_quote = hide(&mut message.text, Boundary::Line);
         let count = message.files.len();
         let is_removed = |file: &MediaRef| {
             has_quote && file.mime.as_deref() == Some("message/rfc822")
                 || QuotableContent::file_hashes(file).any(|key| {
-                    prints.compute(key).is_some_and(|it| erased.contains(&it) || redacted.contains(&it))
+                    fingerprints.compute(key).is_some_and(|it| erased.contains(&it) || redacted.contains(&it))
                 })
         };
         message.files.retain(|file| !is_removed(file));

@@ -31,7 +31,7 @@ impl Inbox {
         let Some(mut cursor) = self.start_cursor(&self.read_address_rows(addresses).await?) else {
             return Ok(SpamStatus::Diverted);
         };
-        let latest = cursor.at.session;
+        let latest = cursor.current.session;
         if self.seek_open(&mut cursor, false).await? {
             return Ok(SpamStatus::Admitted);
         }

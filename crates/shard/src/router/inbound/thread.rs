@@ -11,7 +11,7 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_history::threads::successor_id;
-use holdfast_shard_api::messaging::inbound::{Acknowledged, DropReason};
+use holdfast_shard_api::messaging::inbound::{DropReason, InboundAck};
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::addresses::{AddressRows, LatestSession};
@@ -37,13 +37,13 @@ pub(super) struct Submission {
 }
 
 pub(super) struct ThreadCursor {
-    pub(super) at: LatestSession,
+    pub(super) current: LatestSession,
     /// What the conversation inherits if it must be created; `None` if it was acknowledged before.
-    inherits: Option<(Option<Reopened>, SendHistory)>,
+    inherited: Option<(Option<Reopened>, SendHistory)>,
 }
 
 enum OwnerResponse {
-    Done(Acknowledged),
+    Done(InboundAck),
     Redirect(Redirect),
     Missing,
 }
@@ -56,11 +56,11 @@ impl Inbox {
         if let Some(first) = known().next() {
             let at =
                 known().filter(|other| other.thread == first.thread).max_by_key(|other| other.position)?;
-            return Some(ThreadCursor { at, inherits: None });
+            return Some(ThreadCursor { current: at, inherited: None });
         }
         let session = self.book.first_session(&self.channel, &rows.first()?.address);
         let at = LatestSession { thread: session, session, position: 0 };
-        Some(ThreadCursor { at, inherits: Some((None, SendHistory::default())) })
+        Some(ThreadCursor { current: at, inherited: Some((None, SendHistory::default())) })
     }
 
     /// The initial data of the conversation at the cursor, if it may be created. Replies go to `address`.
@@ -70,13 +70,13 @@ impl Inbox {
         address: &str,
         addresses: &[String],
     ) -> Result<Option<Box<SessionInit>>, RequestError> {
-        let Some((reopened, history)) = cursor.inherits.clone() else { return Ok(None) };
+        let Some((reopened, history)) = cursor.inherited.clone() else { return Ok(None) };
         let (service, unit) = self.service_and_unit(address);
         let origin = ChannelOrigin {
             name: self.channel.clone(),
             address: address.to_owned(),
             aliases: addresses.iter().filter(|other| *other != address).cloned().collect(),
-            thread_position: cursor.at.position,
+            thread_position: cursor.current.position,
             send_history: history,
             topic: self.book.topic().map(str::to_owned),
             forwarded_from: self.forwarded_from(reopened.as_ref()).await?.or(self.source),
@@ -112,14 +112,14 @@ impl Inbox {
         cursor: &mut ThreadCursor,
         mut message: Submission,
         addresses: &[String],
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         let agent = message.event.facts.remove(PREVIOUS_AGENT_KEY);
         for step in 0..WALK_STEPS_MAX {
             // An open conversation that takes a message with a time at once has ruled out its predecessors.
             let may_be_erased =
-                cursor.at.position > 0 && (step > 0 || message.event.provider_sent_at.is_none());
-            if may_be_erased && self.was_erased(cursor.at.thread, &message.id).await? {
-                return Ok(Acknowledged::Dropped(DropReason::Erased));
+                cursor.current.position > 0 && (step > 0 || message.event.provider_sent_at.is_none());
+            if may_be_erased && self.was_erased(cursor.current.thread, &message.id).await? {
+                return Ok(InboundAck::Dropped(DropReason::Erased));
             }
             message.event.init = self.session_init(cursor, &message.event.reply_address, addresses).await?;
             if let Some((init, agent)) = message.event.init.as_deref_mut().zip(agent.clone()) {
@@ -128,7 +128,7 @@ impl Inbox {
                     None => init.data.extend([(PREVIOUS_AGENT_KEY.to_owned(), agent)]),
                 }
             }
-            match self.submit(cursor.at.session, &message).await? {
+            match self.submit(cursor.current.session, &message).await? {
                 OwnerResponse::Done(acknowledged) => return Ok(acknowledged),
                 OwnerResponse::Redirect(Redirect::CheckPrevious(previous)) => {
                     if let Some(duplicate) = self.search_earlier(previous, &message).await? {
@@ -136,18 +136,19 @@ impl Inbox {
                     }
                 }
                 // The message is submitted again, because another node may have stored it in the meantime.
-                OwnerResponse::Redirect(Redirect::Closed) => self.supersede(cursor.at.session).await?,
+                OwnerResponse::Redirect(Redirect::Closed) => self.supersede(cursor.current.session).await?,
                 OwnerResponse::Redirect(Redirect::UseSuccessor { reopened, history }) => {
                     self.advance(cursor, reopened, history);
                 }
                 OwnerResponse::Redirect(Redirect::Merged { into, reopened, history }) => {
-                    let acknowledged = self.store_in_merged(cursor.at.session, into, message.clone()).await?;
+                    let acknowledged =
+                        self.store_in_merged(cursor.current.session, into, message.clone()).await?;
                     if acknowledged != UNMATCHED {
                         return Ok(acknowledged);
                     }
                     self.advance(cursor, reopened, history);
                 }
-                OwnerResponse::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
+                OwnerResponse::Missing if cursor.inherited.is_none() => self.skip_missing(cursor),
                 OwnerResponse::Missing
                 | OwnerResponse::Redirect(Redirect::NotFound { .. } | Redirect::SendInFlight) => break,
             }
@@ -171,15 +172,15 @@ impl Inbox {
     ) -> Result<bool, RequestError> {
         let probe = self.internal_submission(ChannelEventKind::CheckOpen);
         for _ in 0..WALK_STEPS_MAX {
-            match self.submit(cursor.at.session, &probe).await? {
-                OwnerResponse::Done(Acknowledged::Stored(_)) => return Ok(true),
+            match self.submit(cursor.current.session, &probe).await? {
+                OwnerResponse::Done(InboundAck::Stored(_)) => return Ok(true),
                 OwnerResponse::Redirect(Redirect::Closed) if may_supersede => {
-                    self.supersede(cursor.at.session).await?
+                    self.supersede(cursor.current.session).await?
                 }
                 OwnerResponse::Redirect(Redirect::UseSuccessor { reopened, history }) => {
                     self.advance(cursor, reopened, history);
                 }
-                OwnerResponse::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
+                OwnerResponse::Missing if cursor.inherited.is_none() => self.skip_missing(cursor),
                 OwnerResponse::Missing | OwnerResponse::Redirect(Redirect::Closed) => return Ok(false),
                 OwnerResponse::Done(_) | OwnerResponse::Redirect(_) => break,
             }
@@ -193,7 +194,7 @@ impl Inbox {
         &self,
         start: LatestSession,
         change: &Submission,
-    ) -> Result<(Acknowledged, Option<LatestSession>), RequestError> {
+    ) -> Result<(InboundAck, Option<LatestSession>), RequestError> {
         let mut at = start;
         let mut existing = None;
         let mut before_start = None;
@@ -210,7 +211,7 @@ impl Inbox {
             if is_last {
                 break;
             }
-            at = self.next(at);
+            at = self.successor_of(at);
         }
         for _ in 0..if change.event.kind.may_follow_stop() { EARLIER_SESSIONS_MAX } else { 1 } {
             let Some(session) = before_start.take() else { break };
@@ -220,7 +221,7 @@ impl Inbox {
                 OwnerResponse::Redirect(_) | OwnerResponse::Missing => {}
             }
         }
-        Ok((Acknowledged::Dropped(DropReason::Unmatched), existing))
+        Ok((InboundAck::Dropped(DropReason::Unmatched), existing))
     }
 
     /// Submits an event to the open conversation that is or follows this one, and creates none.
@@ -228,7 +229,7 @@ impl Inbox {
         &self,
         mut session: SessionId,
         change: &Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         for _ in 0..WALK_STEPS_MAX {
             match self.submit(session, change).await? {
                 OwnerResponse::Done(acknowledged) => return Ok(acknowledged),
@@ -239,19 +240,17 @@ impl Inbox {
                 OwnerResponse::Redirect(_) | OwnerResponse::Missing => break,
             }
         }
-        Ok(Acknowledged::Dropped(DropReason::Unmatched))
+        Ok(InboundAck::Dropped(DropReason::Unmatched))
     }
 
     pub(super) async fn amend_one(
         &self,
         session: SessionId,
         change: &Submission,
-    ) -> Result<Acknowledged, RequestError> {
+    ) -> Result<InboundAck, RequestError> {
         Ok(match self.submit(session, change).await? {
             OwnerResponse::Done(acknowledged) => acknowledged,
-            OwnerResponse::Redirect(_) | OwnerResponse::Missing => {
-                Acknowledged::Dropped(DropReason::Unmatched)
-            }
+            OwnerResponse::Redirect(_) | OwnerResponse::Missing => InboundAck::Dropped(DropReason::Unmatched),
         })
     }
 
@@ -261,7 +260,7 @@ impl Inbox {
         &self,
         mut session: SessionId,
         message: &Submission,
-    ) -> Result<Option<Acknowledged>, RequestError> {
+    ) -> Result<Option<InboundAck>, RequestError> {
         let mut lookup = Submission {
             id: message.id.clone(),
             ..self.internal_submission(ChannelEventKind::FindDuplicate)
@@ -275,7 +274,7 @@ impl Inbox {
         for _ in 0..WALK_STEPS_MAX {
             match self.submit(session, &lookup).await? {
                 OwnerResponse::Done(
-                    known @ (Acknowledged::Duplicate(_) | Acknowledged::Dropped(DropReason::Erased)),
+                    known @ (InboundAck::Duplicate(_) | InboundAck::Dropped(DropReason::Erased)),
                 ) => return Ok(Some(known)),
                 OwnerResponse::Done(own) if is_echo => return Ok(Some(own)),
                 OwnerResponse::Redirect(
@@ -297,7 +296,7 @@ impl Inbox {
         self.submit(session, &self.internal_submission(ChannelEventKind::Supersede)).await.map(drop)
     }
 
-    pub(super) fn next(&self, at: LatestSession) -> LatestSession {
+    pub(super) fn successor_of(&self, at: LatestSession) -> LatestSession {
         LatestSession {
             session: successor_id(&self.node.hasher, at.session),
             position: at.position + 1,
@@ -306,12 +305,15 @@ impl Inbox {
     }
 
     fn advance(&self, cursor: &mut ThreadCursor, reopened: Reopened, history: SendHistory) {
-        *cursor = ThreadCursor { at: self.next(cursor.at), inherits: Some((Some(reopened), history)) };
+        *cursor = ThreadCursor {
+            current: self.successor_of(cursor.current),
+            inherited: Some((Some(reopened), history)),
+        };
     }
 
     /// A conversation that existed is gone. Its id must not be used again (rule 14).
     fn skip_missing(&self, cursor: &mut ThreadCursor) {
-        let reopened = Reopened::new(cursor.at.thread, cursor.at.session);
+        let reopened = Reopened::new(cursor.current.thread, cursor.current.session);
         self.advance(cursor, reopened, SendHistory::default());
     }
 
@@ -336,14 +338,14 @@ impl Inbox {
             let request = ActRequest { by: Actor::System, id, known_seq: None, act };
             let step = match (self.send)(Request::Change { principal, session, request }).await {
                 Ok(response) if response.clone().into_receipt()?.is_duplicate => {
-                    OwnerResponse::Done(Acknowledged::Duplicate(session))
+                    OwnerResponse::Done(InboundAck::Duplicate(session))
                 }
-                Ok(_) => OwnerResponse::Done(Acknowledged::Stored(Some(session))),
+                Ok(_) => OwnerResponse::Done(InboundAck::Stored(Some(session))),
                 Err(RequestError::Rejected(rejection)) => classify_rejection(rejection)?,
                 Err(error) => return Err(error),
             };
-            if let ChannelEventKind::Unsend { of } = &submission.event.kind
-                && matches!(step, OwnerResponse::Done(Acknowledged::Stored(_) | Acknowledged::Duplicate(_)))
+            if let ChannelEventKind::Unsend { message_id: of } = &submission.event.kind
+                && matches!(step, OwnerResponse::Done(InboundAck::Stored(_) | InboundAck::Duplicate(_)))
             {
                 self.node.outbound.record_unsend(session, &self.channel, &submission.id, of).await;
             }
@@ -358,7 +360,7 @@ impl Inbox {
 
 /// Only a rejection of the content is permanent. After any other, the provider must redeliver the event.
 fn classify_rejection(rejection: Rejection) -> Result<OwnerResponse, RequestError> {
-    let dropped = |why| Ok(OwnerResponse::Done(Acknowledged::Dropped(why)));
+    let dropped = |reason| Ok(OwnerResponse::Done(InboundAck::Dropped(reason)));
     match rejection {
         Rejection::Redirect(redirect) => Ok(OwnerResponse::Redirect(*redirect)),
         Rejection::NoSession => Ok(OwnerResponse::Missing),
@@ -388,7 +390,7 @@ mod tests {
         assert!(matches!(step("files", 32), Err(RequestError::Unknown)));
         assert!(matches!(
             step("text", 524_288),
-            Ok(OwnerResponse::Done(Acknowledged::Dropped(DropReason::Rejected)))
+            Ok(OwnerResponse::Done(InboundAck::Dropped(DropReason::Rejected)))
         ));
     }
 }

@@ -37,30 +37,30 @@ pub(super) struct JournalStream {
     search: OwnerSearch,
     streams: Weak<Streams>,
     principal: Principal,
-    of: StreamTarget,
+    target: StreamTarget,
     shard: u16,
-    to: Mailbox,
+    mailbox: Mailbox,
     state: Mutex<State>,
 }
 
 #[derive(Default)]
 struct State {
-    unanswered: VecDeque<Unanswered>,
-    pending_attach: Option<Attaching>,
+    pending_requests: VecDeque<PendingRequest>,
+    pending_attach: Option<PendingAttach>,
     is_attached: bool,
     route: Route,
     /// Incremented for each new route, so that failures of earlier routes can be ignored.
     route_number: u64,
 }
 
-struct Unanswered {
+struct PendingRequest {
     tag: u64,
     request: ActRequest,
     /// The monotonic time at which the request fails with `RequestError::Unknown`.
     deadline: u64,
 }
 
-struct Attaching {
+struct PendingAttach {
     from: Seq,
     reply: oneshot::Sender<Result<Seq, RequestError>>,
     /// How many times an owner has reported fewer events than the connection has already seen.
@@ -79,8 +79,8 @@ enum Route {
 
 struct RemoteSender {
     node: Arc<str>,
-    token: u128,
-    next: u64,
+    stream_id: u128,
+    next_frame: u64,
     /// Notified when the route must be closed, because the route has failed or the stream is finished.
     close_signal: Arc<Notify>,
     /// Notified when a request is sent while no other request is pending.
@@ -93,8 +93,8 @@ struct StreamReplies {
 }
 
 impl ReplySink for StreamReplies {
-    fn answered(&self, tag: u64, result: Result<Receipt, RequestError>) {
-        self.stream.answered(tag, result);
+    fn on_result(&self, tag: u64, result: Result<Receipt, RequestError>) {
+        self.stream.on_result(tag, result);
     }
 
     fn on_lost(&self, _tag: u64) {
@@ -111,21 +111,21 @@ impl JournalStream {
         search: OwnerSearch,
         streams: Weak<Streams>,
         principal: Principal,
-        of: StreamTarget,
-        to: Mailbox,
+        target: StreamTarget,
+        mailbox: Mailbox,
     ) -> Arc<Self> {
         let count = search.local_shards.shard_count();
-        let shard = match &of {
+        let shard = match &target {
             StreamTarget::Session(session) => place::shard_of_session(*session, count),
             StreamTarget::Agent(agent, _) => place::shard_of_agent(agent, count),
         };
-        Arc::new(Self { search, streams, principal, of, shard, to, state: Mutex::default() })
+        Arc::new(Self { search, streams, principal, target, shard, mailbox, state: Mutex::default() })
     }
 
     /// Whether the stream has no pending request and no subscription.
     pub(super) fn is_idle(&self) -> bool {
         let state = self.state.lock();
-        state.unanswered.is_empty() && state.pending_attach.is_none() && !state.is_attached
+        state.pending_requests.is_empty() && state.pending_attach.is_none() && !state.is_attached
     }
 
     /// Sends an act. Its result is delivered to the mailbox.
@@ -133,7 +133,7 @@ impl JournalStream {
         let now = self.search.runtime.monotonic_nanos();
         let until = now.saturating_add(limits::ROUTER_TIMEOUT_MS * 1_000_000);
         let mut state = self.state.lock();
-        state.unanswered.push_back(Unanswered { tag, request, deadline: until });
+        state.pending_requests.push_back(PendingRequest { tag, request, deadline: until });
         self.send_or_find_route(&mut state, |stream, state| stream.send_last(state));
     }
 
@@ -142,7 +142,7 @@ impl JournalStream {
         let (reply, answer) = oneshot::channel();
         {
             let mut state = self.state.lock();
-            state.pending_attach = Some(Attaching { from, reply, stale_responses: 0 });
+            state.pending_attach = Some(PendingAttach { from, reply, stale_responses: 0 });
             self.send_or_find_route(&mut state, |stream, state| stream.send_attach(state));
         }
         let deadline = self.search.runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS));
@@ -164,9 +164,9 @@ impl JournalStream {
         state.pending_attach = None;
         state.is_attached = false;
         match &state.route {
-            Route::Local(_) => match &self.of {
-                StreamTarget::Session(session) => self.search.local_calls.detach(*session, &self.to),
-                StreamTarget::Agent(agent, _) => self.search.local_calls.detach_agent(agent, &self.to),
+            Route::Local(_) => match &self.target {
+                StreamTarget::Session(session) => self.search.local_calls.detach(*session, &self.mailbox),
+                StreamTarget::Agent(agent, _) => self.search.local_calls.detach_agent(agent, &self.mailbox),
             },
             Route::Remote(_) => self.send_frame(&mut state, &wire::ToOwner::Detach),
             Route::Idle | Route::FindingOwner => {}
@@ -218,35 +218,37 @@ impl JournalStream {
         }
         // Send the oldest request first. Each index is computed from the number of unsent requests, because
         // `send_one` may remove a rejected request, which shifts the later requests.
-        (1..=state.unanswered.len()).rev().all(|unsent| self.send_one(state, state.unanswered.len() - unsent))
+        (1..=state.pending_requests.len())
+            .rev()
+            .all(|unsent| self.send_one(state, state.pending_requests.len() - unsent))
     }
 
     fn send_last(self: &Arc<Self>, state: &mut State) -> bool {
-        let last = state.unanswered.len().saturating_sub(1);
+        let last = state.pending_requests.len().saturating_sub(1);
         self.send_one(state, last)
     }
 
-    /// Sends the pending request at index `at`. Returns false if the route has failed.
-    fn send_one(self: &Arc<Self>, state: &mut State, at: usize) -> bool {
-        let Some(next) = state.unanswered.get(at) else { return true };
+    /// Sends the pending request at index `index`. Returns false if the route has failed.
+    fn send_one(self: &Arc<Self>, state: &mut State, index: usize) -> bool {
+        let Some(next) = state.pending_requests.get(index) else { return true };
         let tag = next.tag;
         let request = next.request.clone();
-        match (&state.route, &self.of) {
+        match (&state.route, &self.target) {
             (Route::Local(replies), StreamTarget::Session(session)) => {
                 let to = replies.clone() as Arc<dyn ReplySink>;
                 match self.search.local_calls.submit(self.principal.clone(), *session, request, to, tag) {
                     Ok(()) => true,
                     Err(CallFailure::NotOwner) => false,
                     Err(CallFailure::Rejected(error)) => {
-                        state.unanswered.remove(at);
-                        self.to.put(Delivery::ActResult { tag, result: Err(error) });
+                        state.pending_requests.remove(index);
+                        self.mailbox.put(Delivery::ActResult { tag, result: Err(error) });
                         true
                     }
                 }
             }
-            (Route::Remote(way), StreamTarget::Session(_)) => {
-                if at == 0 {
-                    way.first_request_signal.notify_one();
+            (Route::Remote(remote), StreamTarget::Session(_)) => {
+                if index == 0 {
+                    remote.first_request_signal.notify_one();
                 }
                 self.send_frame(state, &wire::ToOwner::Submit { tag, request });
                 true
@@ -269,7 +271,7 @@ impl JournalStream {
                 let route_number = replies.route_number;
                 self.search
                     .runtime
-                    .spawn(Box::pin(async move { stream.attach_here(from, route_number).await }));
+                    .spawn(Box::pin(async move { stream.attach_local(from, route_number).await }));
                 true
             }
             Route::Remote(_) => {
@@ -280,45 +282,49 @@ impl JournalStream {
         }
     }
 
-    async fn attach_here(self: Arc<Self>, from: Seq, route_number: u64) {
+    async fn attach_local(self: Arc<Self>, from: Seq, route_number: u64) {
         let local = &self.search.local_calls;
-        let result = match &self.of {
+        let result = match &self.target {
             StreamTarget::Session(session) => {
-                local.attach(self.principal.clone(), *session, from, self.to.clone()).await
+                local.attach(self.principal.clone(), *session, from, self.mailbox.clone()).await
             }
             StreamTarget::Agent(agent, device) => {
-                let attached = local.attach_agent(agent, device.clone(), self.to.clone()).await;
+                let attached = local.attach_agent(agent, device.clone(), self.mailbox.clone()).await;
                 attached.map(|()| Seq(0))
             }
         };
         match result {
-            Ok(seq) => self.attached(Ok(seq)),
-            Err(CallFailure::Rejected(error)) => self.attached(Err(error)),
+            Ok(seq) => self.on_attached(Ok(seq)),
+            Err(CallFailure::Rejected(error)) => self.on_attached(Err(error)),
             Err(CallFailure::NotOwner) => self.on_worker_ended(route_number).await,
         }
     }
 
     /// Sends one numbered frame to the remote owner. If the frame is lost, the route is closed.
-    fn send_frame(self: &Arc<Self>, state: &mut State, up: &wire::ToOwner) {
-        let Route::Remote(way) = &mut state.route else { return };
-        let frame = StreamFrame { stream_id: way.token, number: way.next, to_owner: up.encode() };
-        way.next += 1;
-        let within = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
-        let sent = self.search.peers.call(&way.node, Method::StreamFrame, frame.encode(), within);
-        let over = way.close_signal.clone();
+    fn send_frame(self: &Arc<Self>, state: &mut State, message: &wire::ToOwner) {
+        let Route::Remote(remote) = &mut state.route else { return };
+        let frame = StreamFrame {
+            stream_id: remote.stream_id,
+            number: remote.next_frame,
+            to_owner: message.encode(),
+        };
+        remote.next_frame += 1;
+        let timeout = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
+        let sent = self.search.peers.call(&remote.node, Method::StreamFrame, frame.encode(), timeout);
+        let close_signal = remote.close_signal.clone();
         self.search.runtime.spawn(Box::pin(async move {
             if sent.await.is_err() {
-                over.notify_one();
+                close_signal.notify_one();
             }
         }));
     }
 
-    fn answered(self: &Arc<Self>, tag: u64, result: Result<Receipt, RequestError>) {
+    fn on_result(self: &Arc<Self>, tag: u64, result: Result<Receipt, RequestError>) {
         {
             let mut state = self.state.lock();
-            let Some(at) = state.unanswered.iter().position(|known| known.tag == tag) else { return };
-            state.unanswered.remove(at);
-            self.to.put(Delivery::ActResult { tag, result });
+            let Some(at) = state.pending_requests.iter().position(|known| known.tag == tag) else { return };
+            state.pending_requests.remove(at);
+            self.mailbox.put(Delivery::ActResult { tag, result });
         }
         self.close_if_idle();
     }
@@ -350,7 +356,7 @@ impl JournalStream {
         true
     }
 
-    fn attached(self: &Arc<Self>, result: Result<Seq, RequestError>) {
+    fn on_attached(self: &Arc<Self>, result: Result<Seq, RequestError>) {
         if self.retry_if_stale(&result) {
             return;
         }
@@ -372,7 +378,7 @@ impl JournalStream {
         {
             let mut state = self.state.lock();
             match &state.route {
-                Route::Remote(way) => way.close_signal.notify_one(),
+                Route::Remote(remote) => remote.close_signal.notify_one(),
                 // The stream and its `StreamReplies` hold each other. Break the cycle, so that both are
                 // freed.
                 Route::Local(_) => state.route = Route::Idle,
@@ -380,7 +386,7 @@ impl JournalStream {
             }
         }
         if let Some(streams) = self.streams.upgrade() {
-            streams.remove_if_idle(&self.of, &self.to);
+            streams.remove_if_idle(&self.target, &self.mailbox);
         }
     }
 }

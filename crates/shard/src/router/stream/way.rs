@@ -30,11 +30,11 @@ impl JournalStream {
         if state.route_number != route_number || matches!(state.route, Route::Idle | Route::FindingOwner) {
             return false;
         }
-        let there = matches!(std::mem::replace(&mut state.route, Route::FindingOwner), Route::Remote(_));
+        let was_remote = matches!(std::mem::replace(&mut state.route, Route::FindingOwner), Route::Remote(_));
         // Tell the subscriber that a remote stream has ended. On a local route, the worker sends that
         // notification.
-        if std::mem::take(&mut state.is_attached) && there {
-            self.to.put(match &self.of {
+        if std::mem::take(&mut state.is_attached) && was_remote {
+            self.mailbox.put(match &self.target {
                 StreamTarget::Session(session) => Delivery::Ended { session: *session, resume: true },
                 StreamTarget::Agent(..) => Delivery::AgentEnded,
             });
@@ -58,8 +58,8 @@ impl JournalStream {
                     state.route = Route::FindingOwner;
                 }
                 Owner::Remote(node, epoch) => {
-                    if let Some((down, token)) = self.open(node, *epoch)
-                        && self.use_remote(node.clone(), token, &owner, down).await
+                    if let Some((frames, stream_id)) = self.open(node, *epoch)
+                        && self.use_remote(node.clone(), stream_id, &owner, frames).await
                     {
                         continue;
                     }
@@ -72,43 +72,43 @@ impl JournalStream {
 
     fn expire_and_check_pending(&self) -> bool {
         self.fail_expired();
-        let wanted = {
+        let has_pending = {
             let mut state = self.state.lock();
-            let wanted = !state.unanswered.is_empty() || state.pending_attach.is_some();
-            if !wanted {
+            let has_pending = !state.pending_requests.is_empty() || state.pending_attach.is_some();
+            if !has_pending {
                 state.route = Route::Idle;
             }
-            wanted
+            has_pending
         };
-        if !wanted {
+        if !has_pending {
             self.close_if_idle();
         }
-        wanted
+        has_pending
     }
 
     fn fail_expired(&self) {
         let now = self.search.runtime.monotonic_nanos();
         let mut state = self.state.lock();
-        while state.unanswered.front().is_some_and(|first| first.deadline <= now) {
-            if let Some(late) = state.unanswered.pop_front() {
-                self.to.put(Delivery::ActResult { tag: late.tag, result: Err(RequestError::Unknown) });
+        while state.pending_requests.front().is_some_and(|first| first.deadline <= now) {
+            if let Some(late) = state.pending_requests.pop_front() {
+                self.mailbox.put(Delivery::ActResult { tag: late.tag, result: Err(RequestError::Unknown) });
             }
         }
     }
 
     fn open(&self, node: &str, epoch: u64) -> Option<(BoxStream<'static, Bytes>, u128)> {
-        let token = self.search.runtime.random();
-        let open = match &self.of {
+        let stream_id = self.search.runtime.random();
+        let open = match &self.target {
             StreamTarget::Session(session) => {
-                wire::Open::Session { principal: self.principal.clone(), session: *session }
+                wire::StreamRequest::Session { principal: self.principal.clone(), session: *session }
             }
             StreamTarget::Agent(agent, device) => {
-                wire::Open::Agent { agent: agent.clone(), device: device.clone() }
+                wire::StreamRequest::Agent { agent: agent.clone(), device: device.clone() }
             }
         };
-        let opening = StreamOpen { stream_id: token, epoch, open: open.encode() };
-        let down = self.search.peers.open(node, opening.encode()).ok()?;
-        Some((down, token))
+        let opening = StreamOpen { stream_id, epoch, open: open.encode() };
+        let frames = self.search.peers.open_stream(node, opening.encode()).ok()?;
+        Some((frames, stream_id))
     }
 
     /// Sends all pending requests to a remote owner, and receives frames until the route ends. Returns
@@ -116,18 +116,18 @@ impl JournalStream {
     async fn use_remote(
         self: &Arc<Self>,
         node: Arc<str>,
-        token: u128,
+        stream_id: u128,
         owner: &Owner,
-        mut down: BoxStream<'static, Bytes>,
+        mut frames: BoxStream<'static, Bytes>,
     ) -> bool {
-        let over = Arc::new(Notify::new());
-        let asked = Arc::new(Notify::new());
+        let close_signal = Arc::new(Notify::new());
+        let first_request_signal = Arc::new(Notify::new());
         let mut changed = self.search.owners.changed(self.shard, owner.clone());
         let mut route_number = 0;
         loop {
-            let timeout = Box::pin(self.wait_for_timeout(route_number != 0, &asked));
-            let ended = Box::pin(over.notified());
-            let frame = match select(select(down.next(), &mut changed), select(ended, timeout)).await {
+            let timeout = Box::pin(self.wait_for_timeout(route_number != 0, &first_request_signal));
+            let ended = Box::pin(close_signal.notified());
+            let frame = match select(select(frames.next(), &mut changed), select(ended, timeout)).await {
                 Either::Left((Either::Left((Some(frame), _)), _)) => frame,
                 Either::Left(_) | Either::Right((Either::Left(_), _)) => break,
                 Either::Right((Either::Right(_), _)) => {
@@ -143,16 +143,16 @@ impl JournalStream {
                     let mut state = self.state.lock();
                     state.route_number += 1;
                     route_number = state.route_number;
-                    let over = over.clone();
-                    let asked = asked.clone();
-                    let way = RemoteSender {
+                    let close_signal = close_signal.clone();
+                    let first_request_signal = first_request_signal.clone();
+                    let remote = RemoteSender {
                         node: node.clone(),
-                        token,
-                        next: 0,
-                        close_signal: over,
-                        first_request_signal: asked,
+                        stream_id,
+                        next_frame: 0,
+                        close_signal,
+                        first_request_signal,
                     };
-                    state.route = Route::Remote(way);
+                    state.route = Route::Remote(remote);
                     self.send_all(&mut state);
                 }
                 Ok(frame) => {
@@ -168,18 +168,18 @@ impl JournalStream {
 
     /// Completes when a timeout may have expired: the timeout for opening the route, or the oldest request's
     /// timeout. Most subscribers never send a request, so an idle stream sets no timer and waits for a
-    /// notification on `asked`.
-    async fn wait_for_timeout(&self, is_open: bool, asked: &Notify) {
+    /// notification on `first_request_signal`.
+    async fn wait_for_timeout(&self, is_open: bool, first_request_signal: &Notify) {
         let runtime = &self.search.runtime;
         if !is_open {
             return runtime.sleep(Timeout::StreamOpen.duration(&*self.search.peers)).await;
         }
-        let first = self.state.lock().unanswered.front().map(|first| first.deadline);
+        let first = self.state.lock().pending_requests.front().map(|first| first.deadline);
         match first {
             Some(until) => {
                 runtime.sleep(Duration::from_nanos(until.saturating_sub(runtime.monotonic_nanos()))).await;
             }
-            None => asked.notified().await,
+            None => first_request_signal.notified().await,
         }
     }
 
@@ -187,9 +187,11 @@ impl JournalStream {
     fn receive(self: &Arc<Self>, frame: wire::FromOwner) -> bool {
         match frame {
             wire::FromOwner::Opened => {}
-            wire::FromOwner::Attached(seq) => self.attached(Ok(seq)),
-            wire::FromOwner::Rejected(why) => self.attached(Err(why.into())),
-            wire::FromOwner::Answer { tag, result } => self.answered(tag, result.map_err(RequestError::from)),
+            wire::FromOwner::Attached(seq) => self.on_attached(Ok(seq)),
+            wire::FromOwner::Rejected(error) => self.on_attached(Err(error.into())),
+            wire::FromOwner::ActResult { tag, result } => {
+                self.on_result(tag, result.map_err(RequestError::from))
+            }
             frame => match frame.into_delivery(self.session()) {
                 Ok(Some(delivery)) => self.deliver(delivery),
                 Ok(None) => {}
@@ -204,7 +206,7 @@ impl JournalStream {
         if ends {
             self.state.lock().is_attached = false;
         }
-        self.to.put(delivery);
+        self.mailbox.put(delivery);
         if ends {
             self.close_if_idle();
         }
@@ -213,7 +215,7 @@ impl JournalStream {
     /// The session to which incoming events belong. For an agent's stream, which has no session, the result
     /// is a placeholder.
     fn session(&self) -> SessionId {
-        match &self.of {
+        match &self.target {
             StreamTarget::Session(session) => *session,
             StreamTarget::Agent(..) => SessionId([0; 16]),
         }

@@ -71,7 +71,7 @@ pub enum ServingState {
 pub struct Health {
     probes: VecDeque<Probe>,
     loss_percent: u32,
-    standing: ServingState,
+    state: ServingState,
     confirmations: u32,
     last_incident: Option<Duration>,
     flapped_at: Option<Duration>,
@@ -107,7 +107,7 @@ impl Health {
 
     /// Records the end of an incarnation. The next one starts with shards, unless the node withdraws again.
     pub fn record_incarnation_end(&mut self, was_planned: bool, now: Duration) {
-        match std::mem::take(&mut self.standing) {
+        match std::mem::take(&mut self.state) {
             ServingState::Returning => self.returned_at = Some(now),
             _ if was_planned => {}
             _ => self.record_incident(now),
@@ -137,7 +137,7 @@ impl Health {
             store_ms: self.median_ms(|probe| probe.store_latency),
             stall_ms: self.median_ms(|probe| probe.timer_delay),
             is_flapping: self.is_within_probation(self.flapped_at, now),
-            is_withdrawing: self.standing != ServingState::Serving,
+            is_withdrawing: self.state != ServingState::Serving,
             loss_percent: self.loss_percent,
         }
     }
@@ -156,40 +156,45 @@ impl Health {
 
     /// Whether the peers' reports could change the standing. A healthy node sends no request.
     #[must_use]
-    pub fn needs_peer_reports(&self, slow_from: Duration, now: Duration) -> bool {
+    pub fn needs_peer_reports(&self, slow_threshold: Duration, now: Duration) -> bool {
         let own = self.report(now);
         own.is_withdrawing
             || own.is_flapping
             || own.loss_percent >= OUTLIER_LOSS_PERCENT_MIN
-            || self.is_slow(&own, slow_from)
+            || self.is_slow(&own, slow_threshold)
     }
 
-    fn is_slow(&self, own: &HealthReport, slow_from: Duration) -> bool {
-        Duration::from_millis(own.delay_ms().into()) >= slow_from
-            && self.probes.back().is_some_and(|last| last.timer_delay + last.store_latency >= slow_from)
+    fn is_slow(&self, own: &HealthReport, slow_threshold: Duration) -> bool {
+        Duration::from_millis(own.delay_ms().into()) >= slow_threshold
+            && self.probes.back().is_some_and(|last| last.timer_delay + last.store_latency >= slow_threshold)
     }
 
     /// Compares this node with the reports that its peers gave after the previous call.
-    pub fn compare_with_peers(&mut self, peers: &[Peer], slow_from: Duration, now: Duration) -> ServingState {
+    pub fn compare_with_peers(
+        &mut self,
+        peers: &[Peer],
+        slow_threshold: Duration,
+        now: Duration,
+    ) -> ServingState {
         let own = self.report(now);
         let reports = || peers.iter().filter_map(|peer| peer.report);
-        let is_most = |count: usize| 2 * count > reports().count();
+        let is_majority = |count: usize| 2 * count > reports().count();
         let faster = reports().filter(|peer| peer.delay_ms().saturating_mul(OUTLIER_RATIO) <= own.delay_ms());
         let more_reliable =
             reports().filter(|peer| peer.loss_percent.saturating_mul(OUTLIER_RATIO) <= own.loss_percent);
-        let is_lossy = own.loss_percent >= OUTLIER_LOSS_PERCENT_MIN && is_most(more_reliable.count());
-        if is_lossy || (self.is_slow(&own, slow_from) && is_most(faster.count())) {
+        let is_lossy = own.loss_percent >= OUTLIER_LOSS_PERCENT_MIN && is_majority(more_reliable.count());
+        if is_lossy || (self.is_slow(&own, slow_threshold) && is_majority(faster.count())) {
             (self.confirmations, self.outlier_at) = (self.confirmations.saturating_add(1), Some(now));
         } else {
             self.confirmations = 0;
         }
-        let flaps_alone = own.is_flapping && is_most(reports().filter(|peer| !peer.is_flapping).count());
+        let flaps_alone = own.is_flapping && is_majority(reports().filter(|peer| !peer.is_flapping).count());
         let peers_up = peers.iter().filter(|peer| peer.is_up).count();
         let may_withdraw = (flaps_alone || self.confirmations >= OUTLIER_CONFIRMATIONS)
             && peers_up >= UP_PEERS_MIN
             && peers.iter().all(|peer| peer.report.is_some_and(|report| !report.is_withdrawing));
         let is_on_probation = flaps_alone || self.is_within_probation(self.outlier_at, now);
-        self.standing = match self.standing {
+        self.state = match self.state {
             ServingState::Serving if may_withdraw => ServingState::WithdrawalAnnounced,
             ServingState::WithdrawalAnnounced if may_withdraw => {
                 self.count_relapse(now);
@@ -199,7 +204,7 @@ impl Health {
             ServingState::Withdrawn if is_on_probation && peers_up > 0 => ServingState::Withdrawn,
             ServingState::Withdrawn | ServingState::Returning => ServingState::Returning,
         };
-        self.standing
+        self.state
     }
 
     fn count_relapse(&mut self, now: Duration) {
@@ -212,6 +217,6 @@ impl Health {
     /// Whether the node gives up its shards because it is slow.
     #[must_use]
     pub fn is_withdrawn(&self) -> bool {
-        matches!(self.standing, ServingState::Withdrawn | ServingState::Returning)
+        matches!(self.state, ServingState::Withdrawn | ServingState::Returning)
     }
 }

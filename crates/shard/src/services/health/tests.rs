@@ -28,10 +28,10 @@ impl Node {
     }
 
     /// The seconds until the node has this standing, unless that takes over two minutes.
-    fn seconds_until(&mut self, standing: ServingState, store: u64, peers: &[Peer]) -> Option<u64> {
+    fn seconds_until(&mut self, state: ServingState, store: u64, peers: &[Peer]) -> Option<u64> {
         let began = self.now;
         while self.now < began + ms(120_000) {
-            if self.probe(0, store, peers) == standing {
+            if self.probe(0, store, peers) == state {
                 return Some((self.now - began).as_secs());
             }
         }

@@ -55,7 +55,7 @@ pub enum RequestClass {
 struct Sample {
     began: Duration,
     count: u32,
-    waited: Duration,
+    total_wait: Duration,
 }
 
 /// What a probe found in the queue for the CPU.
@@ -77,13 +77,13 @@ pub struct LoadEstimator {
     cpu_known_until: Duration,
     /// Decaying sums of the completions and of the time that they took.
     completion_sum: u32,
-    elapsed: Duration,
+    elapsed_sum: Duration,
     /// The wait that is not caused by a queue.
     baseline_wait: Duration,
     slow_samples: u32,
     queued_samples: u32,
     /// The smallest backlog of the queued samples.
-    least_backlog: u32,
+    min_backlog: u32,
     /// For how long the backlog has been large enough for rejections.
     overloaded_for: Duration,
     crowded_until: Duration,
@@ -127,17 +127,17 @@ impl LoadEstimator {
     pub fn end_operation(&mut self, began: Duration, now: Duration) {
         self.backlog -= 1;
         self.sample.count += 1;
-        self.sample.waited += now.saturating_sub(began);
+        self.sample.total_wait += now.saturating_sub(began);
         if now >= self.sample.began + SAMPLE_PERIOD_MIN {
             let sample = std::mem::replace(&mut self.sample, Sample { began: now, ..Sample::default() });
             self.completion_sum = self.completion_sum * 3 / 4 + sample.count;
             let lasted = (now - sample.began).min(SAMPLE_PERIOD_MAX);
-            self.elapsed = self.elapsed * 3 / 4 + lasted;
+            self.elapsed_sum = self.elapsed_sum * 3 / 4 + lasted;
             let cpu = self.cpu_queue(now);
             let backlog = self.backlog + cpu.backlog;
             self.overloaded_for =
                 if backlog < BACKLOG_OVERLOADED { Duration::ZERO } else { self.overloaded_for + lasted };
-            self.assess(sample.waited / sample.count + cpu.wait, backlog, now);
+            self.assess(sample.total_wait / sample.count + cpu.wait, backlog, now);
         }
     }
 
@@ -158,8 +158,8 @@ impl LoadEstimator {
             self.queued_samples = 0;
             return;
         }
-        let least = if self.queued_samples == 0 { u32::MAX } else { self.least_backlog };
-        self.least_backlog = least.min(backlog);
+        let min_backlog = if self.queued_samples == 0 { u32::MAX } else { self.min_backlog };
+        self.min_backlog = min_backlog.min(backlog);
         self.queued_samples = self.queued_samples.saturating_add(1);
         if self.queued_samples < QUEUE_CONFIRMATIONS || backlog < BACKLOG_CROWDED {
             return;
@@ -167,7 +167,7 @@ impl LoadEstimator {
         self.crowded_until = now + STATE_HELD_FOR;
         let is_burst = backlog < BACKLOG_OVERLOADED
             || (self.overloaded_for < BURST_DURATION_MAX && wait <= BURST_WAIT_MAX);
-        if !is_overloaded && !is_burst && backlog >= self.least_backlog * 3 / 2 {
+        if !is_overloaded && !is_burst && backlog >= self.min_backlog * 3 / 2 {
             (self.overloaded_since, self.overloaded_until) = (now, now + STATE_HELD_FOR);
             self.draining_until = now + STATE_HELD_FOR;
         }
@@ -187,8 +187,8 @@ impl LoadEstimator {
     }
 
     /// Whether to accept a request. A rejection prolongs the overload.
-    pub fn admits(&mut self, demand: RequestClass, now: Duration) -> bool {
-        if demand == RequestClass::New && now < self.takeover_until {
+    pub fn admits(&mut self, class: RequestClass, now: Duration) -> bool {
+        if class == RequestClass::New && now < self.takeover_until {
             return false;
         }
         let mut cpu = self.cpu_queue(now);
@@ -199,13 +199,13 @@ impl LoadEstimator {
         if now >= self.overloaded_until || self.backlog + cpu.backlog <= BACKLOG_SMALL {
             return true;
         }
-        let limit = match demand {
+        let limit = match class {
             RequestClass::New if now < self.draining_until => Duration::ZERO,
             RequestClass::New => self.baseline_wait * 3 / 2,
             RequestClass::Running if now < self.overloaded_since + RUNNING_GRACE => return true,
             RequestClass::Running => self.baseline_wait * 3 / 2 + RUNNING_WAIT_MARGIN,
         };
-        let is_admitted = self.elapsed * self.backlog / self.completion_sum.max(1) + cpu.wait <= limit;
+        let is_admitted = self.elapsed_sum * self.backlog / self.completion_sum.max(1) + cpu.wait <= limit;
         if !is_admitted {
             self.overloaded_until = now + STATE_HELD_FOR;
         }

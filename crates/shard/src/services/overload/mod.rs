@@ -29,7 +29,7 @@ pub struct Overload(Arc<Shared>);
 
 struct Shared {
     runtime: Arc<dyn Runtime>,
-    judge: Mutex<LoadEstimator>,
+    estimator: Mutex<LoadEstimator>,
 }
 
 pub(crate) struct BacklogGuard {
@@ -40,29 +40,29 @@ pub(crate) struct BacklogGuard {
 impl Drop for BacklogGuard {
     fn drop(&mut self) {
         let now = self.overload.now();
-        self.overload.0.judge.lock().end_operation(self.began, now);
+        self.overload.0.estimator.lock().end_operation(self.began, now);
     }
 }
 
 impl Overload {
     pub(crate) fn new(runtime: Arc<dyn Runtime>) -> Self {
-        Self(Arc::new(Shared { runtime, judge: Mutex::default() }))
+        Self(Arc::new(Shared { runtime, estimator: Mutex::default() }))
     }
 
     fn now(&self) -> Duration {
         Duration::from_nanos(self.0.runtime.monotonic_nanos())
     }
 
-    pub(crate) fn begin(&self) -> BacklogGuard {
+    pub(crate) fn begin_operation(&self) -> BacklogGuard {
         let began = self.now();
-        self.0.judge.lock().begin_operation();
+        self.0.estimator.lock().begin_operation();
         self.probe_cpu(began);
         BacklogGuard { overload: self.clone(), began }
     }
 
     /// Measures the wait for a CPU. Only work starts a probe, so an idle node runs none.
     fn probe_cpu(&self, now: Duration) {
-        if !self.0.judge.lock().begin_probe(now) {
+        if !self.0.estimator.lock().begin_probe(now) {
             return;
         }
         let overload = self.clone();
@@ -74,29 +74,29 @@ impl Overload {
                 return Poll::Pending;
             }
             let now = overload.now();
-            overload.0.judge.lock().end_probe(now);
+            overload.0.estimator.lock().end_probe(now);
             Poll::Ready(())
         })));
     }
 
     pub(crate) fn begin_takeover(&self) {
         let now = self.now();
-        self.0.judge.lock().begin_takeover(now);
+        self.0.estimator.lock().begin_takeover(now);
     }
 
     pub(crate) fn is_crowded(&self) -> bool {
         let now = self.now();
-        self.0.judge.lock().is_crowded(now)
+        self.0.estimator.lock().is_crowded(now)
     }
 
     /// Accepts a request, or counts its rejection.
-    pub(crate) fn admit(&self, demand: RequestClass) -> Result<(), RequestError> {
+    pub(crate) fn admit(&self, class: RequestClass) -> Result<(), RequestError> {
         let now = self.now();
-        if self.0.judge.lock().admits(demand, now) {
+        if self.0.estimator.lock().admits(class, now) {
             return Ok(());
         }
         self.probe_cpu(now);
-        let (reason, retry_ms) = match demand {
+        let (reason, retry_ms) = match class {
             RequestClass::New => ("overload_new", NEW_SESSION_RETRY_MS),
             RequestClass::Running => ("overload_running", limits::RESEND_INTERVAL_MS),
         };

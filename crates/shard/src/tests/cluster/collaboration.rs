@@ -2,11 +2,11 @@
 
 use futures_util::future::join;
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
+use holdfast_base::types::{AgentId, AssignedVia, ConsultMode, MessageId, ReservationId, Seq, SessionId};
 use holdfast_domain::agent::PULL_TIMEOUT_MS;
 use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_domain::session::Rejection;
-use holdfast_domain::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
+use holdfast_domain::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, TransferTarget};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::{Principal, RequestError, capacity};
 use holdfast_store::rows::embedded::disk::Disk;
@@ -68,7 +68,7 @@ async fn with_failover(
 
 async fn wait_for_stages(node: &Node, agent: &str, stages: &[Stage]) -> Option<ReservationId> {
     loop {
-        let held = node.agent_summary(agent).await.held;
+        let held = node.agent_summary(agent).await.reservations;
         if held.values().map(|held| held.stage).eq(stages.iter().copied()) {
             return held.keys().next().copied();
         }
@@ -83,7 +83,7 @@ async fn wait_for_confirmations(node: &Node, id: SessionId, count: usize) {
         Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     loop {
         let events = node.router.page(system.clone(), id, Seq(0), 500).await.unwrap().events;
-        if events.iter().filter(|event| matches!(event.what, EventKind::CommandAcknowledged { .. })).count()
+        if events.iter().filter(|event| matches!(event.kind, EventKind::CommandAcknowledged { .. })).count()
             >= count
         {
             return;
@@ -92,9 +92,9 @@ async fn wait_for_confirmations(node: &Node, id: SessionId, count: usize) {
     }
 }
 
-async fn assignments(node: &Node, id: SessionId) -> Vec<(String, Via)> {
+async fn assignments(node: &Node, id: SessionId) -> Vec<(String, AssignedVia)> {
     let events = node.events(id).await.unwrap();
-    let assigned = events.iter().filter_map(|event| match &event.what {
+    let assigned = events.iter().filter_map(|event| match &event.kind {
         EventKind::Assigned { agent, via, .. } => Some((agent.0.clone(), *via)),
         _ => None,
     });
@@ -125,7 +125,7 @@ fn a_pull_whose_owner_dies_assigns_once() {
         let (fleet, members, here, id) = start_with_waiting_customer().await;
         expect_accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, pull())).await);
         wait_for_stages(&here, "ann", &[Stage::Engaged]).await;
-        assert_eq!(assignments(&here, id).await, [("ann".to_owned(), Via::Pull)]);
+        assert_eq!(assignments(&here, id).await, [("ann".to_owned(), AssignedVia::Pull)]);
     });
 }
 
@@ -153,13 +153,13 @@ fn a_warm_transfer_whose_owner_dies_moves_the_capacity() {
         expect_accepted(&perform(&here, "ann", id, consult_ben()).await);
         ben_accepts(&here, id).await;
         wait_for_confirmations(&here, id, 2).await;
-        let transfer = ("transfer", Act::Transfer { target: Target::Agent(AgentId("ben".into())) });
+        let transfer = ("transfer", Act::Transfer { target: TransferTarget::Agent(AgentId("ben".into())) });
         expect_accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, transfer)).await);
         wait_for_stages(&here, "ann", &[]).await;
         wait_for_stages(&here, "ben", &[Stage::Engaged]).await;
         assert_eq!(
             assignments(&here, id).await,
-            [("ann".to_owned(), Via::Pull), ("ben".to_owned(), Via::WarmTransfer)]
+            [("ann".to_owned(), AssignedVia::Pull), ("ben".to_owned(), AssignedVia::WarmTransfer)]
         );
     });
 }
@@ -191,7 +191,7 @@ fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
         let results = futures_util::future::join_all(checked).await;
         let lost = results.iter().position(Result::is_err).expect("one loses");
         assert_eq!(results[lost], Err(Rejection::AlreadyAssigned.into()));
-        assert_eq!(assignments(&here, id).await, [(["ben", "ann"][lost].to_owned(), Via::Pull)]);
+        assert_eq!(assignments(&here, id).await, [(["ben", "ann"][lost].to_owned(), AssignedVia::Pull)]);
         wait_for_stages(&here, ["ben", "ann"][lost], &[Stage::Engaged]).await;
         wait_for_stages(&here, ["ann", "ben"][lost], &[Stage::Reserved]).await;
         clock.advance(PULL_TIMEOUT_MS + limits::RESERVATION_GRACE_MS);

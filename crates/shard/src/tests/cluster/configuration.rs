@@ -32,9 +32,9 @@ async fn join_with_secret(fleet: &mut Fleet, name: &str, key: Option<&str>) -> (
     (member, directory)
 }
 
-async fn until(is_so: impl Fn() -> bool) {
+async fn wait_until(condition: impl Fn() -> bool) {
     let mut ticks = tokio::time::interval(Duration::from_millis(5));
-    while !is_so() {
+    while !condition() {
         ticks.tick().await;
     }
 }
@@ -93,13 +93,13 @@ fn an_edge_follows_a_rotated_key_although_one_node_lacks_the_file() {
         apply(&a, text).await.unwrap();
         let edge_key =
             || Some(edge.router.center().services.get("support")?.identity_key.as_ref()?.to_string());
-        until(|| b.router.center().version == 1 && edge_key().as_deref() == Some("one")).await;
+        wait_until(|| b.router.center().version == 1 && edge_key().as_deref() == Some("one")).await;
         assert_eq!(b.router.center().services["support"].identity_key, None);
 
         std::fs::write(directory.path().join("key"), "two\n").unwrap();
-        until(|| edge_key().as_deref() == Some("two")).await;
+        wait_until(|| edge_key().as_deref() == Some("two")).await;
         std::fs::remove_file(directory.path().join("key")).unwrap();
-        until(|| edge_key().is_none()).await;
+        wait_until(|| edge_key().is_none()).await;
     });
 }
 
@@ -112,7 +112,7 @@ fn an_edge_learns_the_keys_that_its_routes_read() {
         apply(&node, with_service_key("identity_claims = true\nask_rating = true\ntrack_page = true"))
             .await
             .unwrap();
-        until(|| edge.router.center().version == 1).await;
+        wait_until(|| edge.router.center().version == 1).await;
         let relayed = edge.router.center();
         assert_eq!(relayed.services["support"].identity_claims, Some(true));
         assert!(relayed.features(&relayed.services["support"]).ask_rating);

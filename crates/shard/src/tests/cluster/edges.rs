@@ -15,7 +15,7 @@ use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::nodes::{Method, Peers as _};
 use holdfast_shard_api::request::Request;
-use holdfast_shard_api::wire::{FromOwner, Open, PeerError, PeerNote, PeerResponse, ToOwner};
+use holdfast_shard_api::wire::{FromOwner, PeerError, PeerNote, PeerResponse, StreamRequest, ToOwner};
 use holdfast_shard_api::{Delivery, Mailbox, Principal, Receipt, RequestError, place};
 use holdfast_store::journal::Epoch;
 
@@ -24,16 +24,16 @@ use super::fleet::{Edge, Fleet};
 use super::{node_of, run_test, start_fleet};
 use crate::router::{StreamFrame, StreamOpen};
 
-const WITHIN: std::time::Duration = std::time::Duration::from_secs(20);
+const CALL_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(20);
 
-fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
+fn session_owned_by(fleet: &Fleet, name: &str) -> SessionId {
     let is = |id: &SessionId| {
         fleet.owner(place::shard_of_session(*id, super::fleet::SHARDS)).as_deref() == Some(name)
     };
     (0..).map(session).find(is).expect("the node must own a session")
 }
 
-fn asked(by: Actor, id: &str, act: Act) -> ActRequest {
+fn act_request(by: Actor, id: &str, act: Act) -> ActRequest {
     ActRequest { by, id: MessageId(id.into()), known_seq: None, act }
 }
 
@@ -41,14 +41,14 @@ fn text_message(text: &str) -> Act {
     Act::message(text, Audience::All)
 }
 
-async fn ask(
+async fn submit(
     edge: &Edge,
     principal: Principal,
     id: SessionId,
     name: &str,
     act: Act,
 ) -> Result<Receipt, RequestError> {
-    edge.router.act(principal.clone(), id, asked(principal.by, name, act)).await
+    edge.router.act(principal.clone(), id, act_request(principal.by, name, act)).await
 }
 
 /// Forwards a session's messages to the channel `shown`, and attaches again whenever the stream ends.
@@ -61,7 +61,7 @@ async fn forward_messages(edge: &Edge, id: SessionId, shown: mpsc::Sender<String
             Delivery::Event { event, .. } => {
                 assert!(event.seq > last, "events must be in order and unique");
                 last = event.seq;
-                if let (EventKind::Message { text, .. }, Some(_)) = (&event.what, &event.request_id)
+                if let (EventKind::Message { text, .. }, Some(_)) = (&event.kind, &event.request_id)
                     && shown.send(text.clone()).await.is_err()
                 {
                     return;
@@ -80,8 +80,8 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
     run_test(async {
         let (fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
         let edge = fleet.join_edge("dmz").await;
-        let id = owned_by(&fleet, "c");
-        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
+        let id = session_owned_by(&fleet, "c");
+        expect_accepted(&submit(&edge, customer(), id, "create", create_act()).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
             // Kill the session's owner, and later a second node. Every node streams the cluster's state to
@@ -96,7 +96,7 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
                     fleet.evict(&member.name);
                 }
                 let text = format!("m{number}");
-                expect_accepted(&ask(&edge, customer(), id, &text, text_message(&text)).await);
+                expect_accepted(&submit(&edge, customer(), id, &text, text_message(&text)).await);
                 assert_eq!(seen.recv().await, Some(text), "messages must arrive in order");
             }
         };
@@ -108,7 +108,7 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
         let all = node_of(&members[0], &store).events(id).await.expect("the read should succeed");
         let outcome = all
             .iter()
-            .filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.request_id.is_some());
+            .filter(|event| matches!(&event.kind, EventKind::Message { .. }) && event.request_id.is_some());
         assert_eq!(outcome.count(), 30, "each message must be stored once");
     });
 }
@@ -118,18 +118,18 @@ fn a_pending_request_completes_after_its_frozen_owner_is_evicted() {
     run_test(async {
         let (fleet, _store, members) = start_fleet(&["a", "b", "c"]).await;
         let edge = fleet.join_edge("dmz").await;
-        let id = owned_by(&fleet, "c");
-        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
+        let id = session_owned_by(&fleet, "c");
+        expect_accepted(&submit(&edge, customer(), id, "create", create_act()).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            expect_accepted(&ask(&edge, customer(), id, "m0", text_message("m0")).await);
+            expect_accepted(&submit(&edge, customer(), id, "m0", text_message("m0")).await);
             assert_eq!(seen.recv().await.as_deref(), Some("m0"));
             members[2].freeze();
-            let mut outcome = Box::pin(ask(&edge, customer(), id, "m1", text_message("m1")));
+            let mut outcome = Box::pin(submit(&edge, customer(), id, "m1", text_message("m1")));
             assert!(futures_util::poll!(&mut outcome).is_pending(), "the frozen owner must not respond");
             fleet.evict("c");
             // The response must arrive well before the request times out.
-            let answered = tokio::time::timeout(WITHIN / 4, outcome).await;
+            let answered = tokio::time::timeout(CALL_TIMEOUT / 4, outcome).await;
             expect_accepted(&answered.expect("the next owner must respond"));
             assert_eq!(seen.recv().await.as_deref(), Some("m1"), "the subscription must continue");
         };
@@ -161,15 +161,17 @@ fn an_edge_is_isolated_while_it_reaches_no_node() {
         let edge = fleet.join_edge("dmz").await;
         let mut isolated = edge.edge_view.isolated();
         members[0].set_partitioned(true);
-        expect_accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), "create", create_act()).await);
+        expect_accepted(
+            &submit(&edge, customer(), session_owned_by(&fleet, "b"), "create", create_act()).await,
+        );
         assert!(!*isolated.borrow(), "the edge must still reach one node");
         edge.set_partitioned(true);
-        tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| *isolated))
+        tokio::time::timeout(CALL_TIMEOUT, isolated.wait_for(|isolated| *isolated))
             .await
             .expect("the edge must become isolated in time")
             .expect("the edge must be running");
         edge.set_partitioned(false);
-        tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| !isolated))
+        tokio::time::timeout(CALL_TIMEOUT, isolated.wait_for(|isolated| !isolated))
             .await
             .expect("the edge must reconnect in time")
             .expect("the edge must be running");
@@ -232,31 +234,35 @@ fn an_edge_registers_devices_for_push_without_receiving_the_push_secrets() {
 
         let id = session(1);
         let device = Some("phone".to_owned());
-        let created = expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
+        let created = expect_accepted(&submit(&edge, customer(), id, "create", create_act()).await);
         let target =
             DeliveryTarget { device: device.clone(), ..DeliveryTarget::new(TargetKind::Push, "web", "a") };
         let add = Act::AddDeliveryTarget(Box::new(target));
-        let added = expect_accepted(&ask(&edge, customer(), id, "add", add).await);
+        let added = expect_accepted(&submit(&edge, customer(), id, "add", add).await);
         let removal = RemoveDeliveryTarget {
             kind: TargetKind::Push,
             id: None,
             device,
-            why: TargetRemoval::CustomerRequest,
+            reason: TargetRemoval::CustomerRequest,
         };
-        let removed =
-            expect_accepted(&ask(&edge, customer(), id, "remove", Act::RemoveDeliveryTarget(removal)).await);
+        let removed = expect_accepted(
+            &submit(&edge, customer(), id, "remove", Act::RemoveDeliveryTarget(removal)).await,
+        );
         assert!(created.0 < added.0 && added.0 < removed.0);
     });
 }
 
 /// Makes a raw call, as a compromised edge could.
 async fn raw_call(edge: &Edge, node: &str, call: &Request) -> PeerResponse {
-    let answer =
-        edge.network.call(node, Method::Call, call.encode(), WITHIN).await.expect("the node must respond");
+    let answer = edge
+        .network
+        .call(node, Method::Call, call.encode(), CALL_TIMEOUT)
+        .await
+        .expect("the node must respond");
     PeerResponse::decode(&answer).expect("the response must be valid")
 }
 
-fn rejected(answer: &PeerResponse, of: &str) {
+fn assert_rejected(answer: &PeerResponse, of: &str) {
     let rejection = PeerResponse(Err(PeerError::Rejected(Rejection::NotAllowed.into())));
     assert_eq!(*answer, rejection, "{of}");
 }
@@ -265,7 +271,7 @@ fn ann() -> AgentId {
     AgentId("ann".into())
 }
 
-fn program() -> Principal {
+fn integration() -> Principal {
     Principal { by: Actor::Integration("crm".into()), ..customer() }
 }
 
@@ -284,20 +290,20 @@ fn an_edge_cannot_make_staff_requests() {
             ("the store", Request::ProbeStore),
             ("a hand-over", Request::AwaitRecovery { shard: 0, epoch: Epoch(1) }),
         ] {
-            rejected(&raw_call(&edge, "a", &asks).await, of);
+            assert_rejected(&raw_call(&edge, "a", &asks).await, of);
         }
         let note =
             PeerNote::Session(id, ann(), FromAgent::GaveUp { reservation: ReservationId(1), agent: ann() });
         assert!(
-            edge.network.call("a", Method::Note, note.encode(), WITHIN).await.is_err(),
+            edge.network.call("a", Method::Note, note.encode(), CALL_TIMEOUT).await.is_err(),
             "a note from an edge must be rejected"
         );
-        let open = Open::Agent { agent: ann(), device: "desk".into() }.encode();
+        let open = StreamRequest::Agent { agent: ann(), device: "desk".into() }.encode();
         let opening = StreamOpen { stream_id: 7, epoch: 0, open }.encode();
-        let mut stream = edge.network.open("a", opening).expect("expected a link");
+        let mut stream = edge.network.open_stream("a", opening).expect("expected a link");
         assert!(stream.next().await.is_none(), "an edge must not get a stream to an agent's journal");
         let up = StreamFrame { stream_id: 7, number: 0, to_owner: ToOwner::Attach { from: Seq(0) }.encode() };
-        assert!(edge.network.call("a", Method::StreamFrame, up.encode(), WITHIN).await.is_err());
+        assert!(edge.network.call("a", Method::StreamFrame, up.encode(), CALL_TIMEOUT).await.is_err());
     });
 }
 
@@ -307,33 +313,38 @@ fn an_edge_can_act_only_as_a_customer() {
         let (fleet, store, members) = start_fleet(&["a"]).await;
         let edge = fleet.join_edge("dmz").await;
         let id = session(1);
-        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
+        expect_accepted(&submit(&edge, customer(), id, "create", create_act()).await);
         expect_accepted(&node_of(&members[0], &store).join("ann", id, "join").await);
         let supervisor = Principal { roles: vec![StaffRole::Supervisor], ..customer() };
         let of_unit = Principal { units: vec!["demo".into()], ..customer() };
         let system = Principal { by: Actor::System, ..customer() };
-        for principal in [staff("ann"), program(), system.clone(), supervisor, of_unit] {
+        for principal in [staff("ann"), integration(), system.clone(), supervisor, of_unit] {
             let of = format!("{principal:?}");
             let by = principal.by.clone();
             let asks = Request::Change {
                 principal: principal.clone(),
                 session: id,
-                request: asked(by, "x", text_message("x")),
+                request: act_request(by, "x", text_message("x")),
             };
-            rejected(&raw_call(&edge, "a", &asks).await, &of);
+            assert_rejected(&raw_call(&edge, "a", &asks).await, &of);
             let page = Request::Page { principal: principal.clone(), session: id, from: Seq(0), limit: 9 };
-            rejected(&raw_call(&edge, "a", &page).await, &of);
-            rejected(
+            assert_rejected(&raw_call(&edge, "a", &page).await, &of);
+            assert_rejected(
                 &raw_call(&edge, "a", &Request::Summary { principal: principal.clone(), session: id }).await,
                 &of,
             );
             let opening = StreamOpen {
                 stream_id: 8,
                 epoch: 0,
-                open: Open::Session { principal, session: id }.encode(),
+                open: StreamRequest::Session { principal, session: id }.encode(),
             };
             assert!(
-                edge.network.open("a", opening.encode()).expect("expected a link").next().await.is_none(),
+                edge.network
+                    .open_stream("a", opening.encode())
+                    .expect("expected a link")
+                    .next()
+                    .await
+                    .is_none(),
                 "{of}"
             );
         }
@@ -361,8 +372,8 @@ fn an_edge_can_act_only_as_a_customer() {
         ] {
             let principal = if by == Actor::System { system.clone() } else { customer() };
             let of = format!("{act:?}");
-            let asks = Request::Change { principal, session: id, request: asked(by, "x", act) };
-            rejected(&raw_call(&edge, "a", &asks).await, &of);
+            let asks = Request::Change { principal, session: id, request: act_request(by, "x", act) };
+            assert_rejected(&raw_call(&edge, "a", &asks).await, &of);
         }
         // Joining by invitation is the only act that an edge may send without a party.
         let join = Act::Join {
@@ -372,7 +383,7 @@ fn an_edge_can_act_only_as_a_customer() {
             audience: Audience::All,
             invitation_holder: None,
         };
-        expect_accepted(&ask(&edge, system, id, "invited", join).await);
+        expect_accepted(&submit(&edge, system, id, "invited", join).await);
     });
 }
 
@@ -382,14 +393,14 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let (fleet, store, members) = start_fleet(&["a"]).await;
         let edge = fleet.join_edge("dmz").await;
         let id = session(1);
-        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
+        expect_accepted(&submit(&edge, customer(), id, "create", create_act()).await);
         let here = node_of(&members[0], &store);
         let joined = here.join("ann", id, "join").await.expect("ann must be able to join");
         let party = joined.added_party.expect("ann must have a party");
         let whisper = Act::message("whisper", Audience::Staff);
         expect_accepted(&here.submit(&staff("ann"), id, ("whisper", None, whisper)).await);
         let as_ann = Principal { by: Actor::Party(party), ..customer() };
-        let outcome = ask(&edge, as_ann.clone(), id, "x", text_message("it is I")).await;
+        let outcome = submit(&edge, as_ann.clone(), id, "x", text_message("it is I")).await;
         assert_eq!(outcome, Err(Rejection::NoSession.into()));
         let paged = edge.router.page(as_ann.clone(), id, Seq(0), 100).await;
         assert_eq!(paged, Err(Rejection::NoSession.into()));
@@ -401,7 +412,7 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let whispered =
             |what: &EventKind| matches!(what, EventKind::Message { text, .. } if text == "whisper");
         assert!(
-            !own.events.iter().any(|event| whispered(&event.what)),
+            !own.events.iter().any(|event| whispered(&event.kind)),
             "a customer must not see a staff-only message"
         );
     });
@@ -420,7 +431,7 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
         init.signed_subject = Some("cleo".into());
         let act =
             Act::Create { init: init.clone(), customer_nick: nick.clone(), first_message: text.clone() };
-        expect_accepted(&ask(&edge, customer(), session(1), "create", act).await);
+        expect_accepted(&submit(&edge, customer(), session(1), "create", act).await);
         let summary = members[0]
             .router
             .summary(super::super::harness::auditor(), session(1))
@@ -439,14 +450,14 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
         let act =
             Act::Create { init: init.clone(), customer_nick: nick.clone(), first_message: text.clone() };
         assert_eq!(
-            ask(&edge, customer(), session(2), "create", act).await,
+            submit(&edge, customer(), session(2), "create", act).await,
             Err(Rejection::NotAllowed.into())
         );
         init.service = "support".into();
         init.creator = Actor::Staff(ann());
         let act = Act::Create { init, customer_nick: nick, first_message: text };
         assert_eq!(
-            ask(&edge, customer(), session(3), "create", act).await,
+            submit(&edge, customer(), session(3), "create", act).await,
             Err(Rejection::NotAllowed.into())
         );
         drop(store);
@@ -459,18 +470,18 @@ fn requests_on_an_edges_stream_are_checked_too() {
         let (fleet, _store, _ships) = start_fleet(&["a"]).await;
         let edge = fleet.join_edge("dmz").await;
         let id = session(1);
-        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
-        let open = Open::Session { principal: customer(), session: id }.encode();
+        expect_accepted(&submit(&edge, customer(), id, "create", create_act()).await);
+        let open = StreamRequest::Session { principal: customer(), session: id }.encode();
         let mut stream = edge
             .network
-            .open("a", StreamOpen { stream_id: 9, epoch: 0, open }.encode())
+            .open_stream("a", StreamOpen { stream_id: 9, epoch: 0, open }.encode())
             .expect("expected a link");
         let opened = stream.next().await.expect("the stream must open");
         assert_eq!(FromOwner::decode(&opened), Ok(FromOwner::Opened));
         let asks = [
-            asked(Actor::Staff(ann()), "1", text_message("as another")),
-            asked(Actor::System, "2", text_message("as nobody")),
-            asked(customer().by, "3", Act::Accept { reservation: ReservationId(1) }),
+            act_request(Actor::Staff(ann()), "1", text_message("as another")),
+            act_request(Actor::System, "2", text_message("as nobody")),
+            act_request(customer().by, "3", Act::Accept { reservation: ReservationId(1) }),
         ];
         for (tag, request) in (0..).zip(asks) {
             let up = StreamFrame {
@@ -479,12 +490,12 @@ fn requests_on_an_edges_stream_are_checked_too() {
                 to_owner: ToOwner::Submit { tag, request }.encode(),
             };
             edge.network
-                .call("a", Method::StreamFrame, up.encode(), WITHIN)
+                .call("a", Method::StreamFrame, up.encode(), CALL_TIMEOUT)
                 .await
                 .expect("the frame must be accepted");
             let answer: Bytes = stream.next().await.expect("the node must respond");
             let result = Err(PeerError::Rejected(Rejection::NotAllowed.into()));
-            assert_eq!(FromOwner::decode(&answer), Ok(FromOwner::Answer { tag, result }));
+            assert_eq!(FromOwner::decode(&answer), Ok(FromOwner::ActResult { tag, result }));
         }
     });
 }
@@ -500,14 +511,14 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         members[0].router.apply_center(1, text).await.expect("expected success");
         members[1].router.refresh_center().await;
         let edge = fleet.join_edge("dmz").await;
-        let first = owned_by(&fleet, "b");
+        let first = session_owned_by(&fleet, "b");
         assert!(edge.router.center().services["support"].asynchronous.allows_reopening());
-        expect_accepted(&ask(&edge, customer(), first, "create", create_act()).await);
+        expect_accepted(&submit(&edge, customer(), first, "create", create_act()).await);
         let reopen = || Request::Reopen { session: first, party: PartyId(1) };
         assert_eq!(edge.router.send(reopen()).await, Err(Rejection::SessionOpen.into()));
         let mut last = first;
         for _ in 0..3 {
-            expect_accepted(&ask(&edge, customer(), last, "bye", Act::Close).await);
+            expect_accepted(&submit(&edge, customer(), last, "bye", Act::Close).await);
             let sent = [
                 edge.router.send(reopen()),
                 members[0].router.send(reopen()),
@@ -525,10 +536,10 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         // An edge must not be able to create a session that continues a thread or inherits a contact.
         let created =
             members[0].router.page(super::harness::auditor(), last, Seq(0), 1).await.unwrap().events;
-        let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };
+        let EventKind::Created(init) = created[0].kind.clone() else { panic!("{created:?}") };
         let create =
             Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
-        let denied = ask(&edge, customer(), session(77_777), "create", create).await;
+        let denied = submit(&edge, customer(), session(77_777), "create", create).await;
         assert_eq!(denied, Err(Rejection::NotAllowed.into()));
     });
 }

@@ -29,7 +29,7 @@ use tokio::task::AbortHandle;
 use super::store_link::StoreLink;
 use crate::fence::CheckPace;
 use crate::generation;
-use crate::membership::Isolated;
+use crate::membership::IsolationReceiver;
 use crate::router::PeerServer;
 use crate::router::edge::{EdgeFeed, EdgeView};
 use crate::start::cluster::{ClusterNode, NodeIdentity, Ports, start_cluster_node};
@@ -43,7 +43,7 @@ struct KillableRuntime {
     tasks: Mutex<Vec<AbortHandle>>,
     spawned: AtomicUsize,
     dead: AtomicBool,
-    gave_up: AtomicBool,
+    is_terminated: AtomicBool,
 }
 
 impl KillableRuntime {
@@ -52,7 +52,7 @@ impl KillableRuntime {
         let spawned = AtomicUsize::new(0);
         let dead = AtomicBool::new(false);
         let gave_up = AtomicBool::new(false);
-        Arc::new(Self { real: SystemRuntime::start(), tasks, spawned, dead, gave_up })
+        Arc::new(Self { real: SystemRuntime::start(), tasks, spawned, dead, is_terminated: gave_up })
     }
 
     fn kill(&self) {
@@ -90,7 +90,7 @@ impl Runtime for KillableRuntime {
     }
 
     fn terminate(&self, _why: &str) {
-        self.gave_up.store(true, SeqCst);
+        self.is_terminated.store(true, SeqCst);
     }
 
     fn random(&self) -> u128 {
@@ -100,14 +100,14 @@ impl Runtime for KillableRuntime {
 
 /// A substitute for Raft. It holds one ownership map and applies proposals immediately.
 struct FakeRaft {
-    now: Mutex<Arc<View>>,
+    view: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
 }
 
 impl FakeRaft {
     fn propose(&self, command: &Command) -> Result<Outcome, ProposalUnknown> {
         let (answer, index) = {
-            let mut now = self.now.lock();
+            let mut now = self.view.lock();
             let mut map = Map::clone(&now.map);
             let index = now.applied_index + 1;
             let answer = apply(&mut map, command, index).map_err(|error| ProposalUnknown(error.to_string()));
@@ -123,28 +123,28 @@ impl FakeRaft {
 /// One node's view of the [`FakeRaft`]. While the node is cut off or frozen, its view is not updated and its
 /// proposals are blocked.
 struct MapView {
-    table: Arc<FakeRaft>,
-    cut: Arc<watch::Sender<bool>>,
-    held: Arc<watch::Sender<bool>>,
+    raft: Arc<FakeRaft>,
+    partitioned: Arc<watch::Sender<bool>>,
+    frozen: Arc<watch::Sender<bool>>,
     seen: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
 }
 
 impl MapView {
     fn new(table: Arc<FakeRaft>, cut: Arc<watch::Sender<bool>>, held: Arc<watch::Sender<bool>>) -> Arc<Self> {
-        let seen = Mutex::new(table.now.lock().clone());
-        Arc::new(Self { table, cut, held, seen, changed: watch::channel(0).0 })
+        let seen = Mutex::new(table.view.lock().clone());
+        Arc::new(Self { raft: table, partitioned: cut, frozen: held, seen, changed: watch::channel(0).0 })
     }
 
     async fn keep_current(self: Arc<Self>) {
-        let mut table = self.table.changed.subscribe();
-        let mut cut = self.cut.subscribe();
-        let mut held = self.held.subscribe();
+        let mut table = self.raft.changed.subscribe();
+        let mut cut = self.partitioned.subscribe();
+        let mut held = self.frozen.subscribe();
         loop {
             if cut.wait_for(|cut| !cut).await.is_err() || held.wait_for(|held| !held).await.is_err() {
                 return;
             }
-            let now = self.table.now.lock().clone();
+            let now = self.raft.view.lock().clone();
             *self.seen.lock() = now.clone();
             self.changed.send_replace(now.applied_index);
             if table.changed().await.is_err() {
@@ -164,15 +164,15 @@ impl OwnershipLog for MapView {
     }
 
     fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>> {
-        let table = self.table.clone();
-        let mut cut = self.cut.subscribe();
+        let table = self.raft.clone();
+        let mut cut = self.partitioned.subscribe();
         let mut seen = self.changed.subscribe();
-        let mut held = self.held.subscribe();
+        let mut held = self.frozen.subscribe();
         Box::pin(async move {
             let _ = cut.wait_for(|cut| !cut).await;
             let _ = held.wait_for(|held| !held).await;
             let answer = table.propose(&command)?;
-            let index = table.now.lock().applied_index;
+            let index = table.view.lock().applied_index;
             let _ = seen.wait_for(|seen| *seen >= index).await;
             Ok(answer)
         })
@@ -183,16 +183,16 @@ impl OwnershipLog for MapView {
 #[derive(Clone)]
 struct Endpoint {
     runtime: Arc<KillableRuntime>,
-    serve: PeerServer,
-    for_edges: PeerServer,
+    peer_server: PeerServer,
+    edge_server: PeerServer,
     edge_feed: EdgeFeed,
-    cut: Arc<watch::Sender<bool>>,
-    held: Arc<watch::Sender<bool>>,
+    partitioned: Arc<watch::Sender<bool>>,
+    frozen: Arc<watch::Sender<bool>>,
 }
 
 impl Endpoint {
     async fn until_unfrozen(&self) {
-        let _ = self.held.subscribe().wait_for(|held| !held).await;
+        let _ = self.frozen.subscribe().wait_for(|held| !held).await;
     }
 }
 
@@ -201,17 +201,19 @@ pub struct Network {
     name: String,
     is_edge: bool,
     nodes: Arc<Mutex<BTreeMap<String, Endpoint>>>,
-    own: Arc<watch::Sender<bool>>,
+    partitioned: Arc<watch::Sender<bool>>,
 }
 
 impl Network {
-    fn serve(&self, endpoint: &Endpoint) -> PeerServer {
-        if self.is_edge { endpoint.for_edges.clone() } else { endpoint.serve.clone() }
+    fn server(&self, endpoint: &Endpoint) -> PeerServer {
+        if self.is_edge { endpoint.edge_server.clone() } else { endpoint.peer_server.clone() }
     }
 
-    fn to(&self, node: &str) -> Result<Endpoint, NoResponse> {
+    fn endpoint(&self, node: &str) -> Result<Endpoint, NoResponse> {
         let endpoint = self.nodes.lock().get(node).cloned().ok_or(NoResponse)?;
-        let cut = *self.own.borrow() || *endpoint.cut.borrow() || endpoint.runtime.dead.load(SeqCst);
+        let cut = *self.partitioned.borrow()
+            || *endpoint.partitioned.borrow()
+            || endpoint.runtime.dead.load(SeqCst);
         if cut { Err(NoResponse) } else { Ok(endpoint) }
     }
 }
@@ -224,12 +226,12 @@ impl Peers for Network {
         body: Bytes,
         within: Duration,
     ) -> BoxFuture<Result<Bytes, NoResponse>> {
-        let endpoint = self.to(node);
+        let endpoint = self.endpoint(node);
         let from = self.name.clone();
-        let endpoint = endpoint.map(|endpoint| (self.serve(&endpoint), endpoint));
+        let endpoint = endpoint.map(|endpoint| (self.server(&endpoint), endpoint));
         Box::pin(async move {
             let (serve, endpoint) = endpoint?;
-            let mut cut = endpoint.cut.subscribe();
+            let mut cut = endpoint.partitioned.subscribe();
             tokio::select! {
                 answer = tokio::time::timeout(within, async {
                     endpoint.until_unfrozen().await;
@@ -240,11 +242,11 @@ impl Peers for Network {
         })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
-        let endpoint = self.to(node)?;
+    fn open_stream(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        let endpoint = self.endpoint(node)?;
         let (down, downs) = mpsc::channel(64);
-        let serve = self.serve(&endpoint);
-        let mut cut = endpoint.cut.subscribe();
+        let serve = self.server(&endpoint);
+        let mut cut = endpoint.partitioned.subscribe();
         let from = self.name.clone();
         let held = endpoint.clone();
         endpoint.runtime.spawn(Box::pin(async move {
@@ -265,10 +267,10 @@ pub struct Member {
     pub router: Arc<dyn StaffRouter>,
     cluster_node: Option<ClusterNode>,
     runtime: Arc<KillableRuntime>,
-    cut: Arc<watch::Sender<bool>>,
-    held: Arc<watch::Sender<bool>>,
+    partitioned: Arc<watch::Sender<bool>>,
+    frozen: Arc<watch::Sender<bool>>,
     store_link: Arc<StoreLink>,
-    isolated: Isolated,
+    isolated: IsolationReceiver,
 }
 
 pub struct Edge {
@@ -276,14 +278,14 @@ pub struct Edge {
     pub edge_view: Arc<EdgeView>,
     /// Raw access to the nodes, as a compromised edge would have.
     pub network: Arc<Network>,
-    cut: Arc<watch::Sender<bool>>,
+    partitioned: Arc<watch::Sender<bool>>,
     _runtime: Arc<KillableRuntime>,
 }
 
 /// A test cluster whose nodes share one store.
 pub struct Fleet {
     store: Arc<Embedded>,
-    table: Arc<FakeRaft>,
+    raft: Arc<FakeRaft>,
     nodes: Arc<Mutex<BTreeMap<String, Endpoint>>>,
     secret: [u8; 32],
     pub outbound: Arc<dyn OutboundPort>,
@@ -297,7 +299,7 @@ impl Fleet {
         let cluster_row =
             generation::start_generation(&*store, SHARDS, [7; 32]).await.expect("expected success");
         let view = Arc::new(View { map: Arc::default(), applied_index: 0 });
-        let table = Arc::new(FakeRaft { now: Mutex::new(view), changed: watch::channel(0).0 });
+        let table = Arc::new(FakeRaft { view: Mutex::new(view), changed: watch::channel(0).0 });
         let found = Command::Found { generation: cluster_row.generation, shards: SHARDS };
         table.propose(&found).expect("the bootstrap must succeed");
         let outside = Arc::new(NoOutbound);
@@ -305,7 +307,7 @@ impl Fleet {
         let secret = cluster_row.secret;
         Self {
             store,
-            table,
+            raft: table,
             nodes,
             secret,
             outbound: outside,
@@ -318,7 +320,7 @@ impl Fleet {
         let runtime = KillableRuntime::new();
         let cut = Arc::new(watch::channel(false).0);
         let held = Arc::new(watch::channel(false).0);
-        let map_view = MapView::new(self.table.clone(), cut.clone(), held.clone());
+        let map_view = MapView::new(self.raft.clone(), cut.clone(), held.clone());
         runtime.spawn(Box::pin(map_view.clone().keep_current()));
         let me = Join {
             node: NodeName::from(name),
@@ -331,7 +333,7 @@ impl Fleet {
             name: name.to_owned(),
             is_edge: false,
             nodes: self.nodes.clone(),
-            own: cut.clone(),
+            partitioned: cut.clone(),
         });
         let fence_checks = CheckPace { in_flight_max: 2, interval_min: Duration::ZERO };
         let identity = NodeIdentity {
@@ -351,16 +353,25 @@ impl Fleet {
         let cluster_node = cluster_node.expect("the node must start");
         let endpoint = Endpoint {
             runtime: runtime.clone(),
-            serve: cluster_node.peer_server.clone(),
-            for_edges: cluster_node.peer_server.for_edges(),
+            peer_server: cluster_node.peer_server.clone(),
+            edge_server: cluster_node.peer_server.for_edges(),
             edge_feed: cluster_node.edge_feed.clone().with_vapid_key(|_| Some("public".into())),
-            cut: cut.clone(),
-            held: held.clone(),
+            partitioned: cut.clone(),
+            frozen: held.clone(),
         };
         self.nodes.lock().insert(name.to_owned(), endpoint);
         let (name, router, isolated) =
             (name.to_owned(), cluster_node.router.clone(), cluster_node.isolated.clone());
-        Member { name, router, cluster_node: Some(cluster_node), runtime, cut, held, store_link, isolated }
+        Member {
+            name,
+            router,
+            cluster_node: Some(cluster_node),
+            runtime,
+            partitioned: cut,
+            frozen: held,
+            store_link,
+            isolated,
+        }
     }
 
     /// Starts an edge that follows all current nodes, and waits until the edge is ready.
@@ -372,7 +383,7 @@ impl Fleet {
             name: name.to_owned(),
             is_edge: true,
             nodes: self.nodes.clone(),
-            own: own.clone(),
+            partitioned: own.clone(),
         });
         for (node, endpoint) in &*self.nodes.lock() {
             let listening = follow_edge_feed(edge_view.clone(), node.clone(), endpoint.clone(), own.clone());
@@ -380,17 +391,17 @@ impl Fleet {
         }
         let shards = edge_view.wait_until_ready().await;
         let router = start_edge(runtime.clone(), shards, &edge_view, network.clone());
-        Edge { router, edge_view, network, cut: own, _runtime: runtime }
+        Edge { router, edge_view, network, partitioned: own, _runtime: runtime }
     }
 
     pub fn evict(&self, name: &str) {
         let incarnation = self.incarnation_of(name).expect("the node must have joined");
         let eviction = Command::Evict { incarnation, reason: Reason::Silent };
-        self.table.propose(&eviction).expect("the eviction must succeed");
+        self.raft.propose(&eviction).expect("the eviction must succeed");
     }
 
     fn incarnation_of(&self, name: &str) -> Option<Incarnation> {
-        let map = self.table.now.lock().map.clone();
+        let map = self.raft.view.lock().map.clone();
         map.nodes().get(&NodeName::from(name)).map(|node| node.incarnation)
     }
 
@@ -399,11 +410,11 @@ impl Fleet {
     }
 
     pub fn incarnation_count(&self) -> usize {
-        self.table.now.lock().map.incarnations().len()
+        self.raft.view.lock().map.incarnations().len()
     }
 
     pub fn shard_counts(&self) -> BTreeMap<String, usize> {
-        let map = self.table.now.lock().map.clone();
+        let map = self.raft.view.lock().map.clone();
         let up = map
             .nodes()
             .iter()
@@ -411,10 +422,12 @@ impl Fleet {
         up.map(|(name, node)| (name.0.clone(), map.owned_by(node.incarnation).count())).collect()
     }
 
-    pub async fn wait_for_counts(&self, so: impl Fn(&BTreeMap<String, usize>) -> bool) {
-        let mut changed = self.table.changed.subscribe();
-        let within =
-            tokio::time::timeout(Duration::from_secs(30), changed.wait_for(|_| so(&self.shard_counts())));
+    pub async fn wait_for_counts(&self, condition: impl Fn(&BTreeMap<String, usize>) -> bool) {
+        let mut changed = self.raft.changed.subscribe();
+        let within = tokio::time::timeout(
+            Duration::from_secs(30),
+            changed.wait_for(|_| condition(&self.shard_counts())),
+        );
         within
             .await
             .unwrap_or_else(|_| panic!("the shard counts are still {:?}", self.shard_counts()))
@@ -422,7 +435,7 @@ impl Fleet {
     }
 
     pub fn owner(&self, shard: u16) -> Option<String> {
-        let map = self.table.now.lock().map.clone();
+        let map = self.raft.view.lock().map.clone();
         let owner = map.ownership(holdfast_ownership::Shard(shard))?.owner?;
         map.incarnations().get(&owner).map(|info| info.node.0.clone())
     }
@@ -436,7 +449,7 @@ async fn follow_edge_feed(
     own: Arc<watch::Sender<bool>>,
 ) {
     loop {
-        let (mut off, mut own) = (endpoint.cut.subscribe(), own.subscribe());
+        let (mut off, mut own) = (endpoint.partitioned.subscribe(), own.subscribe());
         let _ = off.wait_for(|off| !off).await;
         let _ = own.wait_for(|off| !off).await;
         let (down, downs) = mpsc::channel(64);
@@ -454,7 +467,7 @@ async fn follow_edge_feed(
 
 impl Edge {
     pub fn set_partitioned(&self, off: bool) {
-        self.cut.send_replace(off);
+        self.partitioned.send_replace(off);
     }
 }
 
@@ -466,19 +479,19 @@ impl Member {
     /// If `off` is true, cuts the node off from the ownership map and its peers, but not from the store.
     /// Otherwise reconnects the node.
     pub fn set_partitioned(&self, off: bool) {
-        self.cut.send_replace(off);
+        self.partitioned.send_replace(off);
     }
 
     /// Makes the node appear frozen to its peers: their calls hang.
     pub fn freeze(&self) {
-        self.held.send_replace(true);
+        self.frozen.send_replace(true);
     }
 
     pub fn store_link(&self) -> Arc<StoreLink> {
         self.store_link.clone()
     }
 
-    pub fn isolated(&self) -> Isolated {
+    pub fn isolated(&self) -> IsolationReceiver {
         self.isolated.clone()
     }
 
@@ -498,6 +511,6 @@ impl Member {
     }
 
     pub fn has_fatal_error(&self) -> bool {
-        self.runtime.gave_up.load(SeqCst)
+        self.runtime.is_terminated.load(SeqCst)
     }
 }

@@ -35,16 +35,16 @@ struct Connection<'f> {
     id: SessionId,
     mailbox: Mailbox,
     inbox: mpsc::Receiver<Delivery>,
-    last: u64,
-    shown: Vec<String>,
-    answered: Vec<(u64, u64)>,
+    last_seq: u64,
+    messages: Vec<String>,
+    responses: Vec<(u64, u64)>,
 }
 
 impl<'f> Connection<'f> {
     async fn open(member: &'f Member, id: SessionId) -> Self {
         let (mailbox, inbox) = Mailbox::open(1024);
         let connection =
-            Self { member, id, mailbox, inbox, last: 0, shown: Vec::new(), answered: Vec::new() };
+            Self { member, id, mailbox, inbox, last_seq: 0, messages: Vec::new(), responses: Vec::new() };
         connection.attach().await;
         connection
     }
@@ -52,7 +52,7 @@ impl<'f> Connection<'f> {
     async fn attach(&self) {
         loop {
             let attached =
-                self.member.router.attach(customer(), self.id, Seq(self.last), self.mailbox.clone());
+                self.member.router.attach(customer(), self.id, Seq(self.last_seq), self.mailbox.clone());
             match attached.await {
                 Ok(_) => return,
                 Err(error) => eprintln!("retrying the attach request after: {error}"),
@@ -70,21 +70,21 @@ impl<'f> Connection<'f> {
     /// Receives deliveries until the connection has the given total numbers of responses (`answers`) and
     /// messages (`shown`).
     async fn receive_until(&mut self, answers: usize, shown: usize) {
-        while self.answered.len() < answers || self.shown.len() < shown {
+        while self.responses.len() < answers || self.messages.len() < shown {
             match self.inbox.recv().await.expect("the mailbox must be open") {
                 Delivery::Event { event, .. } => {
-                    assert!(event.seq.0 > self.last, "events must be in order and unique");
-                    self.last = event.seq.0;
+                    assert!(event.seq.0 > self.last_seq, "events must be in order and unique");
+                    self.last_seq = event.seq.0;
                     // Ignore the flow's messages.
-                    if let (Actor::Party(_), EventKind::Message { text, .. }) = (&event.by, &event.what)
+                    if let (Actor::Party(_), EventKind::Message { text, .. }) = (&event.by, &event.kind)
                         && event.request_id.is_some()
                     {
-                        self.shown.push(text.clone());
+                        self.messages.push(text.clone());
                     }
                 }
                 Delivery::ActResult { tag, result } => {
                     let receipt = result.unwrap_or_else(|error| panic!("{tag}: {error}"));
-                    self.answered.push((tag, receipt.seq.0));
+                    self.responses.push((tag, receipt.seq.0));
                 }
                 Delivery::Ended { resume, .. } => {
                     assert!(resume, "the subscription must be resumable");
@@ -127,8 +127,8 @@ fn pending_requests_reach_the_next_owner_in_order() {
             }
             connection.receive_until(60, 60).await;
             let expected: Vec<_> = (1..=60).map(|tag| format!("t{tag}")).collect();
-            assert_eq!(connection.shown, expected, "expected each message once, in order; kill: {kill}");
-            let mut answered = connection.answered.clone();
+            assert_eq!(connection.messages, expected, "expected each message once, in order; kill: {kill}");
+            let mut answered = connection.responses.clone();
             answered.sort_unstable();
             assert!(
                 answered.is_sorted_by_key(|(_, seq)| *seq),
@@ -188,7 +188,7 @@ fn subscriptions_on_any_node_continue_after_a_takeover() {
             expect_accepted(&result);
             for connection in &mut following {
                 connection.receive_until(0, number + 1).await;
-                assert_eq!(connection.shown.last(), Some(&text));
+                assert_eq!(connection.messages.last(), Some(&text));
             }
         }
     });
@@ -218,9 +218,9 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         // up to date. The next owner must therefore resume the subscription without claiming the session.
         let aside = Act::message("between us", Audience::Staff);
         expect_accepted(&here.submit(&staff("ann"), id, ("aside", None, aside)).await);
-        while connection.last < known {
+        while connection.last_seq < known {
             let Some(Delivery::Event { event, .. }) = connection.inbox.recv().await else { continue };
-            connection.last = event.seq.0;
+            connection.last_seq = event.seq.0;
         }
         members[1].kill();
         fleet.evict("b");
@@ -230,7 +230,7 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         expect_accepted(&here.send_text(&customer(), id, ("m2", None, "second")).await);
         connection.receive_until(0, 2).await;
         assert_eq!(
-            (connection.shown, claim_count(&store, id).await),
+            (connection.messages, claim_count(&store, id).await),
             (vec!["first".into(), "second".into()], 2)
         );
     });
@@ -354,7 +354,7 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
         for (member, name) in [(&members[1], "b"), (&members[2], "c")] {
             member.kill();
             fleet.evict(name);
-            let held = here.agent_summary("ann").await.held;
+            let held = here.agent_summary("ann").await.reservations;
             assert_eq!(
                 held.values().map(|held| held.session).collect::<Vec<_>>(),
                 vec![id],
@@ -364,12 +364,12 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
         let second = session(2);
         expect_accepted(&here.create(second).await);
         let offered = async {
-            while !here.agent_summary("ann").await.held.values().any(|held| held.session == second) {
+            while !here.agent_summary("ann").await.reservations.values().any(|held| held.session == second) {
                 tokio::task::yield_now().await;
             }
         };
         tokio::time::timeout(Duration::from_secs(20), offered).await.expect("ann must be offered the chat");
-        let agents: BTreeMap<_, _> = here.agent_summary("ann").await.held;
+        let agents: BTreeMap<_, _> = here.agent_summary("ann").await.reservations;
         assert_eq!(agents.len(), 2, "ann must hold both chats");
     });
 }

@@ -48,11 +48,11 @@ async fn start_fleet(names: &[&str]) -> (Fleet, Arc<Embedded>, Vec<Member>) {
 
 async fn start_fleet_with(
     names: &[&str],
-    outside: Arc<dyn OutboundPort>,
+    outbound: Arc<dyn OutboundPort>,
 ) -> (Fleet, Arc<Embedded>, Vec<Member>) {
     let store = memory_store();
     let mut fleet = Fleet::bootstrap(store.clone()).await;
-    fleet.outbound = outside;
+    fleet.outbound = outbound;
     let mut members = Vec::new();
     for name in names {
         members.push(fleet.join(name).await);
@@ -96,7 +96,7 @@ impl AckedMessages {
         }
     }
 
-    fn note(&self, session: SessionId, id: &str, seq: u64) {
+    fn record(&self, session: SessionId, id: &str, seq: u64) {
         self.0.lock().push((session, id.to_owned(), seq));
     }
 
@@ -155,7 +155,7 @@ async fn send_messages(
         loop {
             match node.send_text(&harness::customer(), session, (&id, None, &id)).await {
                 Ok(receipt) => {
-                    acked.note(session, &id, receipt.seq.0);
+                    acked.record(session, &id, receipt.seq.0);
                     break;
                 }
                 Err(RequestError::Unknown | RequestError::Busy { .. }) => {}

@@ -36,28 +36,28 @@ fn session_owned_by(fleet: &Fleet, matchmaker: &Member, from: u64) -> SessionId 
         .expect("the node must own a session")
 }
 
-async fn ready(node: &Node, agent: &str) {
+async fn sign_in_ready(node: &Node, agent: &str) {
     let act = |id: &str, act| node.router.act_as_agent(AgentId(agent.into()), MessageId(id.into()), act);
     let (device, queues) = ("d".into(), vec!["support".into()]);
     act("in", AgentAct::SignIn { device, capacity: 2, queues }).await.unwrap();
     act("ready", AgentAct::SetReady { ready: true, reason: None }).await.unwrap();
 }
 
-/// Waits until the agent is offered the session. `within` is the timeout in milliseconds.
-async fn wait_for_offer(node: &Node, agent: &str, session: SessionId, within: u64) {
+/// Waits until the agent is offered the session. `timeout_ms` is the timeout in milliseconds.
+async fn wait_for_offer(node: &Node, agent: &str, session: SessionId, timeout_ms: u64) {
     let offered = async {
         while !node
             .agent_summary(agent)
             .await
-            .held
+            .reservations
             .values()
             .any(|held| held.session == session && held.stage == Stage::Offered)
         {
             tokio::task::yield_now().await;
         }
     };
-    let in_time = tokio::time::timeout(Duration::from_millis(within), offered).await;
-    assert!(in_time.is_ok(), "{agent} was not offered {session} within {within} ms");
+    let in_time = tokio::time::timeout(Duration::from_millis(timeout_ms), offered).await;
+    assert!(in_time.is_ok(), "{agent} was not offered {session} within {timeout_ms} ms");
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
         // rounds to finish. Otherwise the second round could make up for the message that this test drops.
         other.sleep_ms(2 * limits::RESEND_AFTER_MOVE_MS).await;
         matchmaker.set_partitioned(true);
-        ready(&node_of(other, &store), &agent).await;
+        sign_in_ready(&node_of(other, &store), &agent).await;
         // An attached device keeps the idle journal in memory.
         let (mailbox, _inbox) = Mailbox::open(64);
         other.router.attach_agent(AgentId(agent.clone()), "d".into(), mailbox).await.unwrap();
@@ -91,7 +91,7 @@ fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
         let (fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
         let (matchmaker, other, agent) = agent_apart_from_matchmaker(&fleet, &members);
         let here = node_of(matchmaker, &store);
-        ready(&here, &agent).await;
+        sign_in_ready(&here, &agent).await;
         let first = session_owned_by(&fleet, matchmaker, 0);
         expect_accepted(&here.create(first).await);
         wait_for_offer(&here, &agent, first, limits::PROPOSAL_TIMEOUT_MS).await;
@@ -118,13 +118,13 @@ fn a_chat_that_is_declined_after_a_takeover_is_rerouted_immediately() {
         // The offer is stored, but the session's owner dies before withdrawing the routing request from the
         // matchmaker.
         other.store_link().hold_responses(Some(id));
-        ready(&here, &first).await;
+        sign_in_ready(&here, &first).await;
         other.store_link().until_responses_held(1).await;
         other.kill();
         fleet.evict(&other.name);
         wait_for_offer(&here, &first, id, limits::PROPOSAL_TIMEOUT_MS).await;
-        ready(&here, next).await;
-        let held = here.agent_summary(&first).await.held;
+        sign_in_ready(&here, next).await;
+        let held = here.agent_summary(&first).await.reservations;
         let reservation =
             held.iter().find(|(_, held)| held.session == id).map(|(reservation, _)| *reservation);
         let act = Act::Decline { reservation: reservation.expect("the chat must be offered") };

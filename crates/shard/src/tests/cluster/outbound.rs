@@ -79,7 +79,7 @@ impl Mock {
         );
     }
 
-    fn turn(&self, session: SessionId, turn: &TurnRequest) -> OutboundResult {
+    fn respond_to_turn(&self, session: SessionId, turn: &TurnRequest) -> OutboundResult {
         let Some(message) = turn.transcript.last().filter(|message| message.seq == turn.seq) else {
             return OutboundResult::BotTurn(Vec::new(), None);
         };
@@ -100,7 +100,7 @@ impl OutboundPort for MockPort {
             let slow =
                 u64::try_from(request.id.len() + request.id.bytes().map(usize::from).sum::<usize>()).unwrap();
             tokio::time::sleep(Duration::from_millis(slow % 40)).await;
-            let answer = match &request.what {
+            let answer = match &request.payload {
                 OutboundRequest::WebhookCall { data, .. } => {
                     let times = mock.record(&request.id, format!("{data:?}"));
                     let ticket = format!("{}-{times}", request.id);
@@ -108,7 +108,7 @@ impl OutboundPort for MockPort {
                 }
                 OutboundRequest::BotTurn(turn) => {
                     mock.record(&request.id, format!("{:?}", turn.transcript.last()));
-                    mock.turn(request.session, turn)
+                    mock.respond_to_turn(request.session, turn)
                 }
                 OutboundRequest::TranscriptEmail(_) => OutboundResult::Rejected,
             };
@@ -134,7 +134,7 @@ async fn kill_owners(fleet: &Fleet, members: &Mutex<Vec<Member>>, kills: usize) 
     }
 }
 
-async fn talk(node: &Node, id: SessionId, fails: bool) {
+async fn run_conversation(node: &Node, id: SessionId, fails: bool) {
     let init = holdfast_domain::session::event::SessionInit {
         service: "shop".into(),
         unit: "demo".into(),
@@ -149,7 +149,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
     };
     let create =
         Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
-    ask_until_accepted(node, id, "create", create).await;
+    submit_until_accepted(node, id, "create", create).await;
     // The bot joins after the `crm` webhook has responded to the flow's request.
     while !node.events(id).await.is_ok_and(|events| events.iter().any(|event| is_bot(event))) {
         tokio::time::sleep(Duration::from_millis(10)).await;
@@ -157,12 +157,12 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
     for number in 0..MESSAGES_PER_CUSTOMER {
         let text = if fails && number == 2 { "2 fail".to_owned() } else { number.to_string() };
         let act = Act::message(text, Audience::All);
-        ask_until_accepted(node, id, &format!("m{number}"), act).await;
+        submit_until_accepted(node, id, &format!("m{number}"), act).await;
         tokio::time::sleep(Duration::from_millis(60)).await;
     }
 }
 
-async fn ask_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
+async fn submit_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
     loop {
         match node.submit(&customer(), id, (name, None, act.clone())).await {
             Err(
@@ -177,18 +177,18 @@ async fn ask_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
 }
 
 fn is_bot(event: &Event) -> bool {
-    matches!(&event.what, EventKind::Joined(party) if party.role == holdfast_base::types::Role::Bot)
+    matches!(&event.kind, EventKind::Joined(party) if party.role == holdfast_base::types::Role::Bot)
 }
 
 fn is_handed_over(events: &[Arc<Event>]) -> bool {
-    events.iter().any(|event| matches!(event.what, EventKind::Queued { .. }))
+    events.iter().any(|event| matches!(event.kind, EventKind::Queued { .. }))
 }
 
 async fn wait_for_bot_or_queue(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
     loop {
         if let Ok(events) = node.events(id).await {
             let answers = events.iter().filter(
-                |event| matches!(&event.what, EventKind::Message { text, .. } if text.starts_with("re: ")),
+                |event| matches!(&event.kind, EventKind::Message { text, .. } if text.starts_with("re: ")),
             );
             if answers.count() >= MESSAGES_PER_CUSTOMER || is_handed_over(&events) {
                 return events;
@@ -202,7 +202,7 @@ async fn wait_for_bot_or_queue(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
 /// handover to an agent. Also asserts that exactly one webhook response was recorded.
 fn assert_bot_answers(events: &[Arc<Event>]) {
     let message = |is: fn(&str) -> bool| -> Vec<String> {
-        let text = events.iter().filter_map(|event| match &event.what {
+        let text = events.iter().filter_map(|event| match &event.kind {
             EventKind::Message { text, .. } if is(text) => Some(text.trim_start_matches("re: ").to_owned()),
             _ => None,
         });
@@ -216,7 +216,7 @@ fn assert_bot_answers(events: &[Arc<Event>]) {
         "expected all answers, or a handover to an agent"
     );
     let tickets = events.iter().filter(
-        |event| matches!(&event.what, EventKind::UserdataChanged { set, .. } if set.contains_key("system.ticket")),
+        |event| matches!(&event.kind, EventKind::UserdataChanged { set, .. } if set.contains_key("system.ticket")),
     );
     assert_eq!(tickets.count(), 1, "expected exactly one recorded webhook response");
 }
@@ -237,7 +237,8 @@ fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
         }
         let entry_node = node_of(&members[0], &store);
         let members = Mutex::new(members);
-        let talks = (0..CONVERSATIONS).map(|number| talk(&entry_node, session(number), number % 4 == 3));
+        let talks =
+            (0..CONVERSATIONS).map(|number| run_conversation(&entry_node, session(number), number % 4 == 3));
         let talking = futures_util::future::join_all(talks);
         futures_util::future::join(talking, kill_owners(&fleet, &members, OWNER_KILLS)).await;
         let mut steps = 0;
@@ -254,7 +255,7 @@ fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
 /// Asserts that the mock has received all of the flow's calls, and returns the number of calls.
 fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> usize {
     let begun = events.iter().filter(|event| {
-        matches!(&event.what, EventKind::Step { state: StepState::CustomEntered(step), .. } if !step.outbound_request.is_empty())
+        matches!(&event.kind, EventKind::Step { state: StepState::CustomEntered(step), .. } if !step.outbound_request.is_empty())
     });
     let received = mock.received.lock();
     begun

@@ -9,10 +9,10 @@ use super::super::harness::{expect_accepted, session};
 use super::fleet::Member;
 use super::{node_of, run_test, start_fleet};
 
-async fn wait_for_overview(member: &Member, what: &str, so: impl Fn(&Overview) -> bool) {
-    let mut seen = member.router.overview();
+async fn wait_for_overview(member: &Member, what: &str, condition: impl Fn(&Overview) -> bool) {
+    let mut seen = member.router.watch_overview();
     let shown = async {
-        while !so(&seen.borrow_and_update().overview) {
+        while !condition(&seen.borrow_and_update().overview) {
             seen.changed().await.expect("the node must be running");
         }
     };
@@ -38,7 +38,7 @@ fn every_node_lists_all_waiting_customers_before_and_after_a_takeover() {
         for member in &members {
             wait_for_overview(member, "all waiting customers", all).await;
         }
-        let all_lines = members[0].router.overview().borrow().overview.sessions.clone();
+        let all_lines = members[0].router.watch_overview().borrow().overview.sessions.clone();
         let (units, last) = (vec![all_lines[0].unit.clone()], &all_lines[3]);
         let after_time = last.waiting_since;
         let after_session = Some(last.id);
@@ -55,7 +55,7 @@ fn every_node_lists_all_waiting_customers_before_and_after_a_takeover() {
 fn no_node_shows_an_older_overview_once_the_lists_are_forgotten() {
     run_test(async {
         let (_fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
-        let seen = members[1].router.overview();
+        let seen = members[1].router.watch_overview();
         for id in (0..12).map(session) {
             expect_accepted(&node_of(&members[0], &store).create(id).await);
             members[0].router.journals().invalidate_lists().await;

@@ -19,8 +19,8 @@ const SESSIONS: u64 = 192;
 /// The number of recovery permits on a busy node with two processors.
 const BUSY_NODE_PERMITS: usize = 2 * limits::RECOVERY_READS_PER_CPU;
 
-/// Runs `what` while a client keeps sending, because a node with traffic has few recovery permits.
-async fn with_traffic(owner: &Node, id: SessionId, what: impl Future<Output = ()>) {
+/// Runs `work` while a client keeps sending, because a node with traffic has few recovery permits.
+async fn with_traffic(owner: &Node, id: SessionId, work: impl Future<Output = ()>) {
     // With `after`, the owner need not search earlier events for a duplicate.
     let say = async |after: Option<u64>| {
         let name = format!("t{after:?}");
@@ -32,7 +32,7 @@ async fn with_traffic(owner: &Node, id: SessionId, what: impl Future<Output = ()
             last = say(Some(last)).await;
         }
     };
-    select(pin!(what), pin!(talking)).await;
+    select(pin!(work), pin!(talking)).await;
 }
 
 /// One connection both subscribes and sends to sessions that another node owns.

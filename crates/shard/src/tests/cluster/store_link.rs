@@ -20,9 +20,9 @@ use parking_lot::Mutex;
 
 pub struct StoreLink {
     store: Arc<Embedded>,
-    cut: watch::Sender<bool>,
-    holding: watch::Sender<bool>,
-    holding_checks: watch::Sender<bool>,
+    partitioned: watch::Sender<bool>,
+    holds_openings: watch::Sender<bool>,
+    holds_checks: watch::Sender<bool>,
     open_latency_ms: AtomicU64,
     wakeup_reads: AtomicUsize,
     /// The journals whose opening is currently held back, and the highest number of openings that were held
@@ -41,9 +41,9 @@ impl StoreLink {
     pub fn new(store: Arc<Embedded>) -> Arc<Self> {
         Arc::new(Self {
             store,
-            cut: watch::channel(false).0,
-            holding: watch::channel(false).0,
-            holding_checks: watch::channel(false).0,
+            partitioned: watch::channel(false).0,
+            holds_openings: watch::channel(false).0,
+            holds_checks: watch::channel(false).0,
             open_latency_ms: AtomicU64::new(0),
             wakeup_reads: AtomicUsize::new(0),
             held_openings: Arc::default(),
@@ -56,11 +56,11 @@ impl StoreLink {
 
     /// Holds back all responses, or releases them.
     pub fn set_partitioned(&self, off: bool) {
-        self.cut.send_replace(off);
+        self.partitioned.send_replace(off);
     }
 
     pub fn hold_openings(&self, on: bool) {
-        self.holding.send_replace(on);
+        self.holds_openings.send_replace(on);
     }
 
     pub fn delay_openings(&self, ms: u64) {
@@ -73,7 +73,7 @@ impl StoreLink {
     }
 
     pub fn hold_fence_checks(&self, on: bool) {
-        self.holding_checks.send_replace(on);
+        self.holds_checks.send_replace(on);
     }
 
     /// Holds back the responses to this session's writes. The writes themselves are still stored. `None`
@@ -122,8 +122,8 @@ impl StoreLink {
         self.written_heads.lock().iter().any(|key| key.windows(16).any(|part| part == id.0))
     }
 
-    fn once_open<T: Send + 'static>(&self, answer: BoxFuture<T>) -> BoxFuture<T> {
-        let mut cut = self.cut.subscribe();
+    fn when_connected<T: Send + 'static>(&self, answer: BoxFuture<T>) -> BoxFuture<T> {
+        let mut cut = self.partitioned.subscribe();
         Box::pin(async move {
             let answer = answer.await;
             // This cannot fail, because the node owns the sender.
@@ -155,7 +155,7 @@ impl Rows for StoreLink {
             .borrow()
             .filter(|id| batch.mutations.iter().any(|mutation| writes_journal_of(mutation, *id)));
         self.held_responses.fetch_add(usize::from(of.is_some()), SeqCst);
-        let stored = self.once_open(self.store.write(batch));
+        let stored = self.when_connected(self.store.write(batch));
         Box::pin(async move {
             let stored = stored.await;
             written_heads.lock().extend(heads);
@@ -169,13 +169,15 @@ impl Rows for StoreLink {
     fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         self.wakeup_reads.fetch_add(usize::from(slice.table == Table::Wakeups), SeqCst);
         let opens = (slice.table == Table::Heads).then(|| slice.partition.clone());
-        let answer = self.once_open(self.store.read(slice));
+        let answer = self.when_connected(self.store.read(slice));
         let latency_ms = self.open_latency_ms.load(SeqCst);
-        let Some(journal) = opens.filter(|_| latency_ms > 0 || *self.holding.borrow()) else { return answer };
+        let Some(journal) = opens.filter(|_| latency_ms > 0 || *self.holds_openings.borrow()) else {
+            return answer;
+        };
         let delay = SystemRuntime::start().sleep(Duration::from_millis(latency_ms));
         let held = self.held_openings.clone();
         let capacity = self.opening_limit.clone();
-        let mut holding = self.holding.subscribe();
+        let mut holding = self.holds_openings.subscribe();
         Box::pin(async move {
             let before = {
                 let (now, most) = &mut *held.lock();
@@ -193,8 +195,8 @@ impl Rows for StoreLink {
     }
 
     fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        let check = self.once_open(self.store.check_fence(of));
-        let mut holding_checks = self.holding_checks.subscribe();
+        let check = self.when_connected(self.store.check_fence(of));
+        let mut holding_checks = self.holds_checks.subscribe();
         Box::pin(async move {
             let _ = holding_checks.wait_for(|holding_checks| !holding_checks).await;
             check.await
@@ -202,7 +204,7 @@ impl Rows for StoreLink {
     }
 
     fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.once_open(self.store.fence(of))
+        self.when_connected(self.store.fence(of))
     }
 
     fn compare_and_set(
@@ -212,6 +214,6 @@ impl Rows for StoreLink {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
-        self.once_open(self.store.compare_and_set(table, key, expected, value))
+        self.when_connected(self.store.compare_and_set(table, key, expected, value))
     }
 }

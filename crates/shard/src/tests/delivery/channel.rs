@@ -33,7 +33,7 @@ async fn receipt(node: &Node, session: SessionId, seq: u64, status: ReceiptStatu
 async fn report_failure(node: &Node, id: CorrelationId, is_correlated: bool) -> bool {
     let statuses = async || {
         let page = node.router.page(auditor(), id.session, Seq(0), 500).await.unwrap();
-        page.events.iter().filter(|event| matches!(event.what, EventKind::DeliveryStatus(_))).count()
+        page.events.iter().filter(|event| matches!(event.kind, EventKind::DeliveryStatus(_))).count()
     };
     let before = statuses().await;
     let provider_id = format!("p-{}.{}.{}", id.session, id.seq, id.part);
@@ -85,7 +85,7 @@ impl Fixture {
 fn parts_are_sent_in_order_with_stable_ids_and_a_permanent_error_lets_the_next_message_proceed() {
     let world = Fixture::new();
     let retry = || Outcome::retry(UndeliveredReason::Unavailable);
-    world.receiver.respond_first(vec![Outcome::failed(UndeliveredReason::Rejected), retry(), retry()]);
+    world.port.respond_first(vec![Outcome::failed(UndeliveredReason::Rejected), retry(), retry()]);
     run_process(async {
         let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
@@ -95,7 +95,7 @@ fn parts_are_sent_in_order_with_stable_ids_and_a_permanent_error_lets_the_next_m
         let expected = ["Failed Rejected", "Retrying Unavailable", "Sent+", "Sent", "Sent"];
         assert_eq!(world.wait_for_outcomes(&node, id, 5, 200).await, expected);
         let ids = [(bad, 0), (long, 0), (long, 0), (long, 0), (long, 1), (last, 0)];
-        let sent: Vec<_> = world.receiver.calls().into_iter().map(|call| call.id).collect();
+        let sent: Vec<_> = world.port.calls().into_iter().map(|call| call.id).collect();
         assert_eq!(sent, ids.map(|(seq, part)| format!("{id}.{seq}.{part}")));
     });
 }
@@ -110,7 +110,9 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
         node.accept_offer("ann", id).await;
         for (name, on) in [("t1", true), ("t2", true), ("t3", false)] {
             expect_accepted(
-                &node.submit(&staff("ann"), id, (name, None, Act::Typing { on, preview: None })).await,
+                &node
+                    .submit(&staff("ann"), id, (name, None, Act::Typing { is_typing: on, preview: None }))
+                    .await,
             );
         }
         let quote = Act::Send {
@@ -120,10 +122,8 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
             reply_to: Some(Seq(first)),
         };
         expect_accepted(&node.submit(&staff("ann"), id, ("quote", None, quote)).await);
-        world
-            .advance_until("the quote", 0, async || world.receiver.texts().contains(&"again".to_owned()))
-            .await;
-        let mut calls = world.receiver.calls();
+        world.advance_until("the quote", 0, async || world.port.texts().contains(&"again".to_owned())).await;
+        let mut calls = world.port.calls();
         calls.retain(|call| ["first", "again"].contains(&call.text.as_str()));
         let by_key = message(&calls[0]);
         let by_ann = message(&calls[1]);
@@ -134,7 +134,7 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
             (by_ann.address.as_str(), by_ann.last_inbound.provider_id.as_deref()),
             ("+15550100001", Some("in-1"))
         );
-        assert_eq!(*world.receiver.typing.lock(), [true, false]);
+        assert_eq!(*world.port.typing.lock(), [true, false]);
     });
 }
 
@@ -144,19 +144,19 @@ fn an_unknown_outcome_is_resolved_by_a_receipt_or_else_sent_again_and_marked() {
     run_process(async {
         let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
-        world.receiver.respond_first(vec![Outcome::Unknown]);
+        world.port.respond_first(vec![Outcome::Unknown]);
         let seq = reply(&node, id, "confirmed").await;
         world.wait_for_outcomes(&node, id, 1, 0).await;
         receipt(&node, id, seq, ReceiptStatus::Delivered).await;
         assert_eq!(world.wait_for_outcomes(&node, id, 3, 0).await, ["Unknown Timeout", "Sent+", "Sent"]);
 
-        world.receiver.respond_first(vec![Outcome::Unknown, Outcome::Unknown]);
+        world.port.respond_first(vec![Outcome::Unknown, Outcome::Unknown]);
         reply(&node, id, "repeated").await;
         assert_eq!(
             world.wait_for_outcomes(&node, id, 6, 500).await[3..],
             ["Unknown Timeout", "Retrying! Timeout", "Sent!"]
         );
-        let parts: Vec<_> = world.receiver.calls().iter().map(|call| message(call).part).collect();
+        let parts: Vec<_> = world.port.calls().iter().map(|call| message(call).part).collect();
         assert_eq!(parts, [0, 1, 0, 0, 0]);
     });
 }
@@ -167,47 +167,47 @@ fn a_receipt_that_overtakes_the_response_causes_no_second_request() {
     run_process(async {
         let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
-        world.receiver.hold(true);
+        world.port.hold(true);
         let seq = reply(&node, id, "quick").await;
-        world.calls(1, 0).await;
+        world.wait_for_calls(1, 0).await;
         receipt(&node, id, seq, ReceiptStatus::Sent).await;
-        world.receiver.hold(false);
+        world.port.hold(false);
         reply(&node, id, "next").await;
-        world.calls(2, 0).await;
-        assert_eq!(world.receiver.texts(), ["quick", "next"]);
+        world.wait_for_calls(2, 0).await;
+        assert_eq!(world.port.texts(), ["quick", "next"]);
     });
 }
 
 #[test]
 fn a_message_waits_for_the_receipt_of_one_that_it_could_overtake() {
     let world = Fixture::new();
-    world.receiver.respond_first(vec![Outcome::Sent(Sent { await_receipt: true, ..Sent::default() })]);
+    world.port.respond_first(vec![Outcome::Sent(Sent { await_receipt: true, ..Sent::default() })]);
     run_process(async {
         let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         let picture = reply(&node, id, "picture").await;
         world.wait_for_outcomes(&node, id, 1, 0).await;
         reply(&node, id, "caption").await;
-        assert_eq!(world.receiver.texts(), ["picture"]);
+        assert_eq!(world.port.texts(), ["picture"]);
         receipt(&node, id, picture, ReceiptStatus::Delivered).await;
-        assert_eq!(world.calls(2, 0).await[1].text, "caption");
+        assert_eq!(world.wait_for_calls(2, 0).await[1].text, "caption");
     });
 }
 
 #[test]
 fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_resend_it() {
     let world = Fixture::new();
-    world.receiver.hold(true);
+    world.port.hold(true);
     let (id, first) = run_process(async {
         let (node, _) = world.start_node(&[CHANNEL_CONFIG, "on_unknown = \"ask\""].concat()).await;
         let id = open_on_channel(&*node.router, 1).await;
         let first = reply(&node, id, "first").await;
         reply(&node, id, "second").await;
-        world.calls(1, 0).await;
+        world.wait_for_calls(1, 0).await;
         (id, first)
     });
     world.disk.kill();
-    world.receiver.hold(false);
+    world.port.hold(false);
     run_process(async {
         let (node, _) = world.start_node("").await;
         assert_eq!(
@@ -215,8 +215,8 @@ fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_
             ["Unknown Timeout", "Failed Timeout", "Sent"]
         );
         let position = resend(&node, id, first).await;
-        assert_eq!(world.calls(3, 0).await[2].id, format!("{id}.{position}.0"));
-        assert_eq!(world.receiver.texts(), ["first", "second", "first"]);
+        assert_eq!(world.wait_for_calls(3, 0).await[2].id, format!("{id}.{position}.0"));
+        assert_eq!(world.port.texts(), ["first", "second", "first"]);
     });
 }
 
@@ -246,7 +246,7 @@ fn a_part_that_was_not_resent_can_still_fail() {
     for is_correlated in [true, false] {
         let world = Fixture::new();
         let mut is_rejected = [false, true].into_iter();
-        world.receiver.respond(move |call| {
+        world.port.respond(move |call| {
             if is_rejected.next() == Some(true) {
                 Outcome::failed(UndeliveredReason::Rejected)
             } else {
@@ -273,18 +273,18 @@ fn a_part_that_was_not_resent_can_still_fail() {
 #[test]
 fn a_release_waits_for_the_running_request_so_that_it_is_not_repeated() {
     let world = Fixture::new();
-    world.receiver.hold(true);
+    world.port.hold(true);
     let id = run_process(async {
         let (node, shards) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "once").await;
-        world.calls(1, 0).await;
+        world.wait_for_calls(1, 0).await;
         let mut stop = Box::pin(shards.stop(Duration::from_secs(30)));
         assert!(
             tokio::time::timeout(Duration::from_millis(50), &mut stop).await.is_err(),
             "the stop must wait"
         );
-        world.receiver.hold(false);
+        world.port.hold(false);
         stop.await;
         id
     });
@@ -293,13 +293,13 @@ fn a_release_waits_for_the_running_request_so_that_it_is_not_repeated() {
         let (node, _) = world.start_node("").await;
         assert_eq!(world.wait_for_outcomes(&node, id, 1, 0).await, ["Sent"]);
     });
-    assert_eq!(world.receiver.texts(), ["once"]);
+    assert_eq!(world.port.texts(), ["once"]);
 }
 
 #[test]
 fn a_message_fails_after_retry_for_or_when_its_channel_is_removed() {
     let world = Fixture::new();
-    world.receiver.respond(|call| {
+    world.port.respond(|call| {
         if call.text == "fine" { accept(call) } else { Outcome::retry(UndeliveredReason::BadCredentials) }
     });
     run_process(async {
@@ -333,8 +333,8 @@ fn texts_that_a_flow_writes_at_once_share_a_request_on_a_channel_with_a_quota() 
         let id = open_on_channel(&*node.router, 1).await;
         assert_eq!(world.wait_for_outcomes(&node, id, 2, 0).await, ["Sent", "Sent"]);
         reply(&node, id, "Three").await;
-        let calls = world.calls(2, 0).await;
-        assert_eq!(world.receiver.texts(), ["One\n\nTwo", "Three"]);
+        let calls = world.wait_for_calls(2, 0).await;
+        assert_eq!(world.port.texts(), ["One\n\nTwo", "Three"]);
         assert_eq!(message(&calls[1]).session.send_history().sent_since_inbound, 2);
     });
 }

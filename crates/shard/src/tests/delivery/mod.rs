@@ -14,7 +14,7 @@ use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::event::{DeliveryRecorded, EventKind};
 use holdfast_runtime::watch;
 use holdfast_shard_api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
-use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::messaging::inbound::{InboundAck, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::outbound::{OutboundPort, OutboundResult, Request};
 use holdfast_shard_api::{StaffRouter, place};
 use holdfast_store::reading;
@@ -130,7 +130,7 @@ impl OutboundPort for ScriptedPort {
             Payload::Push(_) | Payload::Email(_) => panic!("no test has such a target"),
         };
         let text =
-            if let EventKind::Message { text, .. } = &event.what { text.clone() } else { String::new() };
+            if let EventKind::Message { text, .. } = &event.kind { text.clone() } else { String::new() };
         let call = Call { id, seq: event.seq.0, text, attempt };
         let outcome = (self.script.lock())(&call);
         self.calls.lock().push(call);
@@ -142,7 +142,7 @@ impl OutboundPort for ScriptedPort {
     }
 
     fn show_typing(&self, indicator: TypingIndicator) -> BoxFuture<()> {
-        self.typing.lock().push(indicator.on);
+        self.typing.lock().push(indicator.is_typing);
         Box::pin(std::future::ready(()))
     }
 }
@@ -151,12 +151,12 @@ impl OutboundPort for ScriptedPort {
 struct Fixture {
     clock: Arc<Clock>,
     disk: Disk,
-    receiver: Arc<ScriptedPort>,
+    port: Arc<ScriptedPort>,
 }
 
 impl Fixture {
     fn new() -> Self {
-        Self { clock: Clock::new(), disk: Disk::new(), receiver: ScriptedPort::new() }
+        Self { clock: Clock::new(), disk: Disk::new(), port: ScriptedPort::new() }
     }
 
     /// Starts a node. The first applies these tables.
@@ -173,7 +173,7 @@ impl Fixture {
             self.clock.runtime(),
             store.clone(),
             options,
-            self.receiver.clone(),
+            self.port.clone(),
             Default::default(),
         );
         let shards = shards.await.unwrap();
@@ -184,23 +184,23 @@ impl Fixture {
         (node, shards)
     }
 
-    /// Waits for a condition, and moves the clock forward by `step` milliseconds at each check.
-    async fn advance_until(&self, what: &str, step: u64, condition: impl AsyncFn() -> bool) {
-        until(what, async || {
+    /// Waits for a condition, and moves the clock forward by `step_ms` milliseconds at each check.
+    async fn advance_until(&self, what: &str, step_ms: u64, condition: impl AsyncFn() -> bool) {
+        wait_until(what, async || {
             let holds = condition().await;
-            self.clock.advance(if holds { 0 } else { step });
+            self.clock.advance(if holds { 0 } else { step_ms });
             holds
         })
         .await;
     }
 
-    async fn calls(&self, count: usize, step: u64) -> Vec<Call> {
-        self.advance_until("the attempts", step, async || self.receiver.calls().len() >= count).await;
-        self.receiver.calls()
+    async fn wait_for_calls(&self, count: usize, step_ms: u64) -> Vec<Call> {
+        self.advance_until("the attempts", step_ms, async || self.port.calls().len() >= count).await;
+        self.port.calls()
     }
 }
 
-pub(super) async fn until(what: &str, condition: impl AsyncFn() -> bool) {
+pub(super) async fn wait_until(what: &str, condition: impl AsyncFn() -> bool) {
     let polling = async {
         while !condition().await {
             tokio::time::sleep(Duration::from_millis(2)).await;
@@ -228,7 +228,7 @@ pub(super) async fn receive(
     customer: u64,
     id: &str,
     kind: InboundKind,
-) -> Acknowledged {
+) -> InboundAck {
     let event = InboundEvent {
         addresses: vec![format!("+1555010{customer:04}")],
         provider_id: id.to_owned(),
@@ -244,7 +244,7 @@ pub(super) async fn receive(
 pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> SessionId {
     let hello = InboundKind::Message(InboundMessage { text: "Hello".into(), ..InboundMessage::default() });
     match receive(router, customer, &format!("in-{customer}"), hello).await {
-        Acknowledged::Stored(Some(session)) => session,
+        InboundAck::Stored(Some(session)) => session,
         other => panic!("{other:?}"),
     }
 }
@@ -255,7 +255,7 @@ pub(super) async fn delivery_records(node: &Node, session: SessionId) -> Vec<Del
     let system =
         holdfast_shard_api::Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let page = node.router.page(system, session, holdfast_base::types::Seq(0), 500).await.unwrap();
-    let records = page.events.iter().filter_map(|event| match &event.what {
+    let records = page.events.iter().filter_map(|event| match &event.kind {
         EventKind::DeliveryRecorded(record) => Some(record.clone()),
         _ => None,
     });
@@ -264,7 +264,7 @@ pub(super) async fn delivery_records(node: &Node, session: SessionId) -> Vec<Del
 
 /// Whether the session is on its shard's active list. Unlike a request, this does not load it.
 async fn is_listed(node: &Node, session: SessionId) -> bool {
-    let active = reading::active(&*node.store, place::shard_of_session(session, SHARDS)).await.unwrap();
+    let active = reading::active_list(&*node.store, place::shard_of_session(session, SHARDS)).await.unwrap();
     active.rows.iter().any(|(_, listed)| *listed == JournalId::Session(session))
 }
 

@@ -17,7 +17,7 @@ use super::super::harness::{Node, auditor, customer, expect_accepted, run_proces
 use super::channel::reply;
 use super::{CHANNEL_CONFIG, Fixture, WEBHOOK_CONFIG, accept, is_archived, is_listed, open_on_channel};
 
-async fn say(node: &Node, id: SessionId, text: &str) -> (u64, bool) {
+async fn send_message(node: &Node, id: SessionId, text: &str) -> (u64, bool) {
     expect_accepted(&node.send_text(&customer(), id, (&format!("id-{}", text.len()), None, text)).await)
 }
 
@@ -39,7 +39,7 @@ async fn event_text(node: &Node, id: SessionId, seq: u64) -> String {
     let page = node.router.page(auditor(), id, Seq(seq - 1), 1).await.unwrap();
     let journal = node.router.journals().session_journal(id).await.unwrap().unwrap();
     assert_eq!(*page.events[0], journal.events[usize::try_from(seq).unwrap() - 1]);
-    page.events[0].what.redactable_text().unwrap().to_owned()
+    page.events[0].kind.redactable_text().unwrap().to_owned()
 }
 
 async fn record_contains(node: &Node, id: SessionId, text: &str) -> bool {
@@ -52,21 +52,21 @@ async fn record_contains(node: &Node, id: SessionId, text: &str) -> bool {
 fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
     let world = Fixture::new();
     let id = session(1);
-    world.receiver.respond(|_| Outcome::retry(UndeliveredReason::Unavailable));
+    world.port.respond(|_| Outcome::retry(UndeliveredReason::Unavailable));
     let (old, recent) = run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         expect_accepted(&node.create(id).await);
-        let (old, _) = say(&node, id, "old secret").await;
+        let (old, _) = send_message(&node, id, "old secret").await;
         // More than the owner keeps in memory.
         for number in 0..80 {
             expect_accepted(
                 &node.send_text(&customer(), id, (&format!("filler-{number}"), None, "filler")).await,
             );
         }
-        let (recent, _) = say(&node, id, "recent secret").await;
+        let (recent, _) = send_message(&node, id, "recent secret").await;
         expect_accepted(&redact(&node, &auditor(), id, old, 4, 10).await);
         assert_eq!(event_text(&node, id, old).await, "old ******");
-        assert_eq!(say(&node, id, "old secret").await, (old, true), "a retry is still recognized");
+        assert_eq!(send_message(&node, id, "old secret").await, (old, true), "a retry is still recognized");
         expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
         expect_accepted(&redact(&node, &auditor(), id, recent, 7, 13).await);
         assert_eq!(event_text(&node, id, recent).await, "recent ******");
@@ -74,18 +74,18 @@ fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
         (old, recent)
     });
     world.disk.kill();
-    world.receiver.respond(accept);
-    let before = world.receiver.calls().len();
+    world.port.respond(accept);
+    let before = world.port.calls().len();
     run_process(async {
         let (node, _) = world.start_node("").await;
         world.advance_until("the record", 500, async || is_archived(&node, id).await).await;
-        let texts = &world.receiver.texts()[before..];
+        let texts = &world.port.texts()[before..];
         assert_eq!((&texts[0][..], &texts[81][..]), ("old ******", "recent ******"));
         assert_eq!(event_text(&node, id, old).await, "old ******");
         assert!(
             record_contains(&node, id, "recent ******").await && !record_contains(&node, id, "secret").await
         );
-        assert_eq!(say(&node, id, "recent secret").await, (recent, true));
+        assert_eq!(send_message(&node, id, "recent secret").await, (recent, true));
     });
 }
 
@@ -93,19 +93,22 @@ fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
 fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
     let world = Fixture::new();
     let after = Some(Duration::from_secs(600));
-    world.receiver.respond(move |_| Outcome::Retry { cause: UndeliveredReason::Unavailable.into(), after });
+    world.port.respond(move |_| Outcome::Retry {
+        cause: UndeliveredReason::Unavailable.into(),
+        retry_after: after,
+    });
     run_process(async {
         let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         let seq = reply(&node, id, "PIN 1234").await;
-        world.calls(1, 0).await;
+        world.wait_for_calls(1, 0).await;
         expect_accepted(&node.submit(&auditor(), id, ("close", None, Act::Close)).await);
         world.advance_until("dormancy", 200, async || !is_listed(&node, id).await).await;
-        world.receiver.respond(accept);
+        world.port.respond(accept);
         assert_eq!(event_text(&node, id, seq).await, "PIN 1234");
         expect_accepted(&redact(&node, &auditor(), id, seq, 4, 8).await);
-        world.calls(2, 500).await;
-        assert_eq!(world.receiver.texts(), ["PIN 1234", "PIN ****"]);
+        world.wait_for_calls(2, 500).await;
+        assert_eq!(world.port.texts(), ["PIN 1234", "PIN ****"]);
     });
 }
 
@@ -116,7 +119,7 @@ fn concurrent_rewrites_of_one_record_all_take_effect() {
     let seq = run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         expect_accepted(&node.create(id).await);
-        let (seq, _) = say(&node, id, "0123456789").await;
+        let (seq, _) = send_message(&node, id, "0123456789").await;
         expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
         world.advance_until("the record", 500, async || is_archived(&node, id).await).await;
         let own = auditor();
@@ -136,6 +139,6 @@ fn concurrent_rewrites_of_one_record_all_take_effect() {
         assert!(
             record_contains(&node, id, "*1*3*5*7**").await && !record_contains(&node, id, "012345").await
         );
-        assert_eq!(say(&node, id, "0123456789").await, (seq, true));
+        assert_eq!(send_message(&node, id, "0123456789").await, (seq, true));
     });
 }

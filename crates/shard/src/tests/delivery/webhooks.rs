@@ -13,18 +13,18 @@ use super::super::harness::{Node, auditor, customer, expect_accepted, run_proces
 use super::{Fixture, WEBHOOK_CONFIG, accept, configure, delivery_records, is_archived, is_listed};
 use crate::services::recovery::WOKEN_JOURNALS_MAX;
 
-fn down() -> Outcome {
+fn unavailable() -> Outcome {
     Outcome::retry(UndeliveredReason::Unavailable)
 }
 
-async fn say(node: &Node, id: SessionId, text: &str) -> u64 {
+async fn send_message(node: &Node, id: SessionId, text: &str) -> u64 {
     expect_accepted(&node.send_text(&customer(), id, (text, None, text)).await).0
 }
 
 /// A conversation with one message, which has stopped.
 async fn run_short_chat(node: &Node, id: SessionId) {
     expect_accepted(&node.create(id).await);
-    say(node, id, "only").await;
+    send_message(node, id, "only").await;
     expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
 }
 
@@ -39,23 +39,23 @@ fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
     let id = session(1);
     run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
-        world.receiver.hold(true);
+        world.port.hold(true);
         expect_accepted(&node.create(id).await);
         let mut seqs = Vec::new();
         // More than the owner keeps in memory.
         for number in 0..80 {
-            seqs.push(say(&node, id, &number.to_string()).await);
+            seqs.push(send_message(&node, id, &number.to_string()).await);
         }
         expect_accepted(
             &node.submit(&auditor(), id, ("aside", None, Act::message("internal", Audience::Staff))).await,
         );
-        assert_eq!(world.calls(1, 0).await.len(), 1, "one request is in flight");
-        world.receiver.hold(false);
+        assert_eq!(world.wait_for_calls(1, 0).await.len(), 1, "one request is in flight");
+        world.port.hold(false);
         let recorded =
             async || delivery_records(&node, id).await.iter().map(|record| record.seq.0).collect::<Vec<_>>();
-        world.calls(80, 0).await;
+        world.wait_for_calls(80, 0).await;
         world.advance_until("the last record", 500, async || recorded().await.last() == seqs.last()).await;
-        assert_eq!(world.receiver.calls().iter().map(|call| call.seq).collect::<Vec<_>>(), seqs);
+        assert_eq!(world.port.calls().iter().map(|call| call.seq).collect::<Vec<_>>(), seqs);
         assert!(recorded().await.ends_with(&[seqs[31], seqs[63], seqs[79]]), "{:?}", recorded().await);
     });
 }
@@ -64,26 +64,23 @@ fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
 fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_restart() {
     let world = Fixture::new();
     let id = session(1);
-    world.receiver.respond(|_| down());
+    world.port.respond(|_| unavailable());
     run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         run_short_chat(&node, id).await;
         world.advance_until("dormancy", 100, async || !is_listed(&node, id).await).await;
-        let before = world.receiver.calls().len();
-        world.calls(before + 3, 500).await;
-        assert!(
-            world.receiver.texts().iter().all(|text| text == "only"),
-            "nothing overtakes the first event"
-        );
+        let before = world.port.calls().len();
+        world.wait_for_calls(before + 3, 500).await;
+        assert!(world.port.texts().iter().all(|text| text == "only"), "nothing overtakes the first event");
         assert!(!is_archived(&node, id).await);
     });
     world.disk.kill();
-    world.receiver.respond(accept);
-    let before = world.receiver.calls().len();
+    world.port.respond(accept);
+    let before = world.port.calls().len();
     run_process(async {
         let (node, _) = world.start_node("").await;
         world.advance_until("the record", 500, async || is_archived(&node, id).await).await;
-        assert_eq!(world.receiver.texts()[before..], ["only", ""]);
+        assert_eq!(world.port.texts()[before..], ["only", ""]);
         assert_eq!(undelivered(&node).await, []);
     });
 }
@@ -93,7 +90,10 @@ fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_
     let world = Fixture::new();
     let ids: Vec<_> = (0..WOKEN_JOURNALS_MAX as u64 + 40).map(session).collect();
     let after = Some(std::time::Duration::from_secs(600));
-    world.receiver.respond(move |_| Outcome::Retry { cause: UndeliveredReason::Unavailable.into(), after });
+    world.port.respond(move |_| Outcome::Retry {
+        cause: UndeliveredReason::Unavailable.into(),
+        retry_after: after,
+    });
     run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         for id in &ids {
@@ -105,23 +105,23 @@ fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_
     });
     world.disk.kill();
     world.clock.advance(3_600_000);
-    world.receiver.hold(true);
-    let before = world.receiver.calls().len();
+    world.port.hold(true);
+    let before = world.port.calls().len();
     run_process(async {
         let times = Arc::new(Mutex::new(Vec::new()));
         let runtime = world.clock.runtime();
         let noted = times.clone();
         let began = runtime.now();
-        world.receiver.respond(move |call| {
+        world.port.respond(move |call| {
             noted.lock().push(runtime.now().since(began));
             accept(call)
         });
         let (node, _) = world.start_node("").await;
-        world.calls(before + WOKEN_JOURNALS_MAX, 0).await;
-        world.calls(before + ids.len(), 100).await;
+        world.wait_for_calls(before + WOKEN_JOURNALS_MAX, 0).await;
+        world.wait_for_calls(before + ids.len(), 100).await;
         let first_beyond = times.lock()[WOKEN_JOURNALS_MAX];
         assert!(first_beyond >= 4_900, "loaded after {first_beyond} ms, before any permit had expired");
-        world.receiver.hold(false);
+        world.port.hold(false);
         for id in &ids {
             world.advance_until("the record", 100, async || is_archived(&node, *id).await).await;
         }
@@ -132,7 +132,7 @@ fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_
 fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
     let world = Fixture::new();
     let id = session(1);
-    world.receiver.respond(|_| down());
+    world.port.respond(|_| unavailable());
     run_process(async {
         let (node, _) = world.start_node(&[WEBHOOK_CONFIG, "retry_for = \"20s\""].concat()).await;
         run_short_chat(&node, id).await;
@@ -145,31 +145,31 @@ fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
         assert_eq!((last.outcome, last.reason), (DeliveryOutcome::Failed, Some(UndeliveredReason::Expired)));
 
         let head = node.router.summary(auditor(), id).await.unwrap().head;
-        let first = world.receiver.calls().remove(0);
+        let first = world.port.calls().remove(0);
         let failed = node.router.clone().replay_webhook("crm".into(), head.clone(), Seq(1)).await.unwrap();
         assert_eq!(
-            (failed.sent_count, failed.next, undelivered(&node).await),
+            (failed.sent_count, failed.next_seq, undelivered(&node).await),
             (0, Some(Seq(first.seq)), vec![id])
         );
-        world.receiver.respond(accept);
-        let before = world.receiver.calls().len();
+        world.port.respond(accept);
+        let before = world.port.calls().len();
         let replayed = node.router.clone().replay_webhook("crm".into(), head, Seq(first.seq)).await.unwrap();
-        assert_eq!((replayed.sent_count, replayed.next, undelivered(&node).await), (2, None, vec![]));
-        assert_eq!(world.receiver.calls()[before].id, first.id);
+        assert_eq!((replayed.sent_count, replayed.next_seq, undelivered(&node).await), (2, None, vec![]));
+        assert_eq!(world.port.calls()[before].id, first.id);
     });
 }
 
 #[test]
 fn a_webhook_that_is_gone_or_removed_does_not_delay_archiving() {
     let (world, [gone, removed]) = (Fixture::new(), [session(1), session(2)]);
-    world.receiver.respond(move |call| if call.attempt.session == gone { Outcome::Gone } else { down() });
+    world.port.respond(move |call| if call.attempt.session == gone { Outcome::Gone } else { unavailable() });
     run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         run_short_chat(&node, gone).await;
         world.advance_until("the first record", 0, async || is_archived(&node, gone).await).await;
-        assert_eq!(world.receiver.texts(), ["only"]);
+        assert_eq!(world.port.texts(), ["only"]);
         run_short_chat(&node, removed).await;
-        world.calls(2, 0).await;
+        world.wait_for_calls(2, 0).await;
         configure(&node, "").await;
         world
             .advance_until("the list", 500, async || {
@@ -196,14 +196,14 @@ fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
         node.accept_offer("ann", id).await;
         let (seq, _) =
             expect_accepted(&node.send_text(&staff("ann"), id, ("oops", None, "wrong chat")).await);
-        say(&node, id, "kept").await;
+        send_message(&node, id, "kept").await;
         expect_accepted(
             &node.submit(&staff("ann"), id, ("undo", None, Act::Retract { seq: Seq(seq) })).await,
         );
         configure(&node, WEBHOOK_CONFIG).await;
         let head = node.router.summary(auditor(), id).await.unwrap().head;
         node.router.clone().replay_webhook("crm".into(), head, Seq(1)).await.unwrap();
-        let calls = world.receiver.calls();
+        let calls = world.port.calls();
         let texts = calls.iter().filter(|call| call.seq >= seq).map(|call| call.text.as_str());
         assert_eq!(Vec::from_iter(texts), ["kept"]);
     });
@@ -212,7 +212,7 @@ fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
 #[test]
 fn an_erasure_abandons_pending_webhooks_before_and_after_the_stop() {
     let world = Fixture::new();
-    world.receiver.respond(|_| Outcome::retry(UndeliveredReason::Unavailable));
+    world.port.respond(|_| Outcome::retry(UndeliveredReason::Unavailable));
     run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         let open = session(1);
@@ -222,7 +222,7 @@ fn an_erasure_abandons_pending_webhooks_before_and_after_the_stop() {
             expect_accepted(&node.send_text(&customer(), id, ("m1", None, "secret")).await);
         }
         expect_accepted(&node.submit(&customer(), closed, ("bye", None, Act::Close)).await);
-        world.calls(2, 0).await;
+        world.wait_for_calls(2, 0).await;
         for id in [open, closed] {
             assert!(!is_archived(&node, id).await);
             node.router.eraser().stop(id).await.unwrap();

@@ -7,15 +7,15 @@ use futures_util::future::{Either, select};
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::session::input::Act;
-use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundKind};
+use holdfast_shard_api::messaging::inbound::{InboundAck, InboundKind};
 use holdfast_store::rows::doubles::Fault;
 use holdfast_store::rows::embedded::disk::SeededRng;
 
 use super::{CANARY, Owner};
-use crate::tests::delivery::{CHANNEL_CONFIG, configure, open_on_channel, receive, until};
+use crate::tests::delivery::{CHANNEL_CONFIG, configure, open_on_channel, receive, wait_until};
 use crate::tests::harness::{auditor, expect_accepted, run_process};
 
-async fn edit(owner: &Owner) -> Acknowledged {
+async fn edit(owner: &Owner) -> InboundAck {
     let edit = InboundKind::Edit { target: "in-1".into(), text: CANARY.into(), revision: Some(1) };
     receive(&*owner.node.router, 1, "edit", edit).await
 }
@@ -28,7 +28,7 @@ fn after_each_write(check: impl AsyncFn(&Owner, &Owner, SessionId)) {
             configure(&old.node, CHANNEL_CONFIG).await;
             let id = open_on_channel(&*old.node.router, 1).await;
             expect_accepted(&old.node.submit(&auditor(), id, ("close", None, Act::Close)).await);
-            until("the archiving", async || !old.is_listed(id).await).await;
+            wait_until("the archiving", async || !old.is_listed(id).await).await;
             old.connection.fault_after_writes(writes, Fault::Hold);
             if matches!(
                 select(pin!(edit(&old)), pin!(old.connection.wait_until_held())).await,
@@ -47,12 +47,12 @@ fn after_each_write(check: impl AsyncFn(&Owner, &Owner, SessionId)) {
 
 /// Waits until the listed head is that of the record, and returns the record's edits and unsends.
 async fn wait_for_amendments(owner: &Owner, id: SessionId) -> (usize, usize) {
-    until("the active list", async || !owner.is_listed(id).await).await;
+    wait_until("the active list", async || !owner.is_listed(id).await).await;
     let events = owner.node.router.journals().session_journal(id).await.unwrap().unwrap().events;
     assert_eq!(owner.node.events(id).await.unwrap().last().unwrap().seq, events.last().unwrap().seq);
     let head = owner.node.router.contacts().head(id).await.unwrap().unwrap();
     assert_eq!(head.seq, events.last().unwrap().seq);
-    let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
+    let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.kind)).count();
     (
         count(|what| matches!(what, EventKind::MessageEdited(_))),
         count(|what| matches!(what, EventKind::MessageDeleted(_))),
@@ -64,11 +64,11 @@ fn a_successor_completes_an_interrupted_amendment_and_stores_its_retry_once() {
     after_each_write(async |old, new, id| {
         assert!(wait_for_amendments(new, id).await.0 <= 1);
         let unsend = InboundKind::Unsend { target: "in-1".into() };
-        assert_eq!(receive(&*new.node.router, 1, "unsend", unsend).await, Acknowledged::Stored(Some(id)));
+        assert_eq!(receive(&*new.node.router, 1, "unsend", unsend).await, InboundAck::Stored(Some(id)));
         edit(new).await;
         assert_eq!(wait_for_amendments(new, id).await, (1, 1));
         old.connection.release().await;
-        assert_eq!(edit(new).await, Acknowledged::Duplicate(id));
+        assert_eq!(edit(new).await, InboundAck::Duplicate(id));
         // A late active-list row is found only by the next owner.
         assert_eq!(wait_for_amendments(&new.successor().await, id).await, (1, 1));
     });
@@ -79,13 +79,13 @@ fn an_evicted_owners_amendment_does_not_survive_an_erasure() {
     after_each_write(async |old, new, id| {
         new.eraser.erase(JournalId::Session(id)).await.unwrap();
         old.connection.release().await;
-        assert!(matches!(edit(new).await, Acknowledged::Dropped(_)));
+        assert!(matches!(edit(new).await, InboundAck::Dropped(_)));
         assert_eq!(new.store.tables_containing(CANARY).await, []);
         assert_eq!(new.eraser.remnants(JournalId::Session(id)).await, Ok(Vec::new()));
     });
 }
 
-async fn numbered_edit(owner: &Owner, number: usize) -> Acknowledged {
+async fn numbered_edit(owner: &Owner, number: usize) -> InboundAck {
     let edit =
         InboundKind::Edit { target: "in-1".into(), text: format!("{CANARY} {number}"), revision: None };
     receive(&*owner.node.router, 1, &format!("edit-{number}"), edit).await
@@ -128,7 +128,7 @@ async fn amend_through_takeovers(seed: u64) {
         old.connection.release().await;
     }
     for number in 0..EDITS {
-        assert_eq!(numbered_edit(&owner, number).await, Acknowledged::Duplicate(id));
+        assert_eq!(numbered_edit(&owner, number).await, InboundAck::Duplicate(id));
     }
     // An evicted owner can still write a claim, whose active-list row only a later owner would find.
     for old in evicted.iter().chain([&owner]) {

@@ -46,7 +46,7 @@ impl Setup {
         let changes = [
             Change::AddNote { contact: member, unit: unit(), text: CANARY.into() },
             Change::AddItem { identifiers: vec![email("b"), email(CANARY)], item },
-            Change::Merge { contact, from: member, values },
+            Change::Merge { contact, from: member, chosen_attributes: values },
         ];
         for (number, change) in changes.into_iter().enumerate() {
             owner.change(&number.to_string(), change).await.unwrap();
@@ -98,7 +98,10 @@ fn a_contact_is_erased_and_its_id_is_never_used_again() {
         let Setup { owner, contact, member, held, .. } = &setup;
         assert_eq!(owner.eraser.has_contact_remnants(*contact, vec![*held]).await, Ok(true));
         let erased = owner.eraser.erase_contact(setup.request()).await.unwrap();
-        assert_eq!((erased.emptied_profiles, erased.notes, erased.items), (vec![*contact, *member], 1, 1));
+        assert_eq!(
+            (erased.emptied_profiles, erased.erased_notes, erased.erased_items),
+            (vec![*contact, *member], 1, 1)
+        );
         setup.assert_erased(owner, "at once").await;
         let note = Change::AddNote { contact: *contact, unit: "demo".into(), text: CANARY.into() };
         assert_eq!(owner.change("late", note).await, Err(ContactError::NoContact.into()));

@@ -13,7 +13,7 @@ use holdfast_store::rows::doubles::Fault;
 
 use super::store::TombstoneStore;
 use super::{CANARY, ERASED, FILE_KEY, Owner};
-use crate::tests::delivery::until;
+use crate::tests::delivery::wait_until;
 use crate::tests::harness::{auditor, run_process};
 
 #[test]
@@ -37,7 +37,7 @@ fn an_erasure_that_is_interrupted_after_any_write_is_completed() {
             old.connection.release().await;
             new.assert_erased(id, &format!("late writes after {writes}")).await;
             assert_eq!(new.stop_and_erase(id).await, Ok(marker));
-            until("the list", async || !new.is_listed(id).await).await;
+            wait_until("the list", async || !new.is_listed(id).await).await;
             true
         });
         if !was_interrupted {
@@ -52,12 +52,12 @@ fn an_erasure_waits_for_a_delayed_write_on_a_store_without_tombstones() {
         let owner = Owner::install(TombstoneStore::new(false)).await;
         let id = owner.create_with_canary(1).await;
         owner.eraser.stop(id).await.unwrap();
-        until("the archiving", async || !owner.is_listed(id).await).await;
+        wait_until("the archiving", async || !owner.is_listed(id).await).await;
         // An owner that loads a record for no request stores part 0 again.
         owner.connection.fault_after_writes(0, Fault::Hold);
         let load = async {
             loop {
-                let request = Request::PublishedRows { journal: JournalId::Session(id), load: true };
+                let request = Request::PublishedRows { journal: JournalId::Session(id), may_load: true };
                 owner.node.router.send(request).await.unwrap();
                 tokio::task::yield_now().await;
             }

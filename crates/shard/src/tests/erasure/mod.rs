@@ -26,7 +26,7 @@ use holdfast_store::rows::doubles::FaultyRows;
 use parking_lot::Mutex;
 
 use self::store::TombstoneStore;
-use crate::tests::delivery::until;
+use crate::tests::delivery::wait_until;
 use crate::tests::harness::{
     Clock, Node, SHARDS, auditor, center_with_agents, create_act, customer, expect_accepted, session,
 };
@@ -77,7 +77,7 @@ impl Owner {
     }
 
     async fn install(store: Arc<TombstoneStore>) -> Self {
-        let owner = Self::on(store, Arc::default(), Clock::new()).await;
+        let owner = Self::on_store(store, Arc::default(), Clock::new()).await;
         let service = "[service.support]\nasync = true\nfiles = { keep = '30d' }\n";
         owner
             .node
@@ -85,12 +85,12 @@ impl Owner {
             .apply_center(0, center_with_agents().replace("[service.support]\n", service))
             .await
             .unwrap();
-        until("the backfill", async || owner.node.router.contacts().backfill().await.unwrap().is_some())
+        wait_until("the backfill", async || owner.node.router.contacts().backfill().await.unwrap().is_some())
             .await;
         owner
     }
 
-    async fn on(store: Arc<TombstoneStore>, files: Arc<RecordingFiles>, clock: Arc<Clock>) -> Self {
+    async fn on_store(store: Arc<TombstoneStore>, files: Arc<RecordingFiles>, clock: Arc<Clock>) -> Self {
         let connection = Arc::new(FaultyRows::new(store.clone()));
         let Shards { router, list_writer, .. } =
             start(clock.runtime(), connection.clone(), SHARDS).await.unwrap();
@@ -101,7 +101,7 @@ impl Owner {
     }
 
     async fn successor(&self) -> Self {
-        Self::on(self.store.clone(), self.files.clone(), self.clock.clone()).await
+        Self::on_store(self.store.clone(), self.files.clone(), self.clock.clone()).await
     }
 
     /// Creates a conversation with these contact attributes, and waits for its head and its link.
@@ -114,7 +114,7 @@ impl Owner {
         }
         expect_accepted(&self.node.submit(&customer(), id, ("create", None, act)).await);
         let head = async || self.node.router.contacts().head(id).await.unwrap();
-        until("the link", async || head().await.is_some_and(|head| head.contact_id.is_some())).await;
+        wait_until("the link", async || head().await.is_some_and(|head| head.contact_id.is_some())).await;
         (id, head().await.and_then(|head| head.contact_id).unwrap())
     }
 
@@ -124,8 +124,13 @@ impl Owner {
             self.create_with_contact(number, &[("email", "kim@example.com"), ("order", CANARY)]).await;
         expect_accepted(&self.node.send_text(&customer(), id, ("m1", None, CANARY)).await);
         let file = FileId { key: FILE_KEY, sha256: [0; 32], is_scanned: false }.to_string();
-        let notice =
-            Notice::File { file, name: CANARY.into(), bytes: 1, mime: "text/plain".into(), meta: None };
+        let notice = Notice::File {
+            file_id: file,
+            name: CANARY.into(),
+            bytes: 1,
+            mime: "text/plain".into(),
+            meta: None,
+        };
         let share = Act::Notice { notice, audience: Audience::All };
         expect_accepted(&self.node.submit(&customer(), id, ("file", None, share)).await);
         id
@@ -137,7 +142,8 @@ impl Owner {
     }
 
     async fn is_listed(&self, id: SessionId) -> bool {
-        let active = reading::active(&*self.store.rows, place::shard_of_session(id, SHARDS)).await.unwrap();
+        let active =
+            reading::active_list(&*self.store.rows, place::shard_of_session(id, SHARDS)).await.unwrap();
         active.rows.iter().any(|(_, listed)| *listed == JournalId::Session(id))
     }
 

@@ -12,7 +12,7 @@ use holdfast_store::monthly::{BUCKET_SPAN_MS, BUSY_WRITES_PER_DAY};
 use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Rows, Table};
 
-use super::{Arc, CANARY, Clock, Owner, TombstoneStore, until};
+use super::{Arc, CANARY, Clock, Owner, TombstoneStore, wait_until};
 use crate::tests::harness::{
     auditor, center_with_agents, create_act, customer, expect_accepted, run_process, session,
 };
@@ -26,7 +26,7 @@ impl Owner {
         let store = TombstoneStore::new(true);
         let clock = Clock::new();
         set_time(&clock, START_TIME);
-        let owner = Self::on(store, Arc::default(), clock).await;
+        let owner = Self::on_store(store, Arc::default(), clock).await;
         owner.node.router.apply_center(0, center_with_agents()).await.unwrap();
         owner
     }
@@ -42,7 +42,7 @@ impl Owner {
             }
             expect_accepted(&self.node.submit(&customer(), session(number), ("create", None, act)).await);
             let reader = self.node.router.contacts();
-            until("the head", async || reader.head(session(number)).await.unwrap().is_some()).await;
+            wait_until("the head", async || reader.head(session(number)).await.unwrap().is_some()).await;
         }
     }
 
@@ -105,7 +105,7 @@ fn busy_lists_move_to_buckets_and_stay_complete() {
         assert_eq!(owner.month_rows("all").await, (5, 0));
         // Release 0.2.0 ends a page with the month, and the key after the last entry.
         let third = owner.node.router.contacts().head(session(3)).await.unwrap().unwrap();
-        let key = index_key(third.started, &JournalId::Session(third.id));
+        let key = index_key(third.started_at, &JournalId::Session(third.id));
         let hex: String = key.iter().map(|byte| format!("{byte:02x}")).collect();
         let resumed = RecordQuery { cursor: Some(format!("2026-02.{hex}00")), ..RecordQuery::default() };
 

@@ -17,11 +17,11 @@ use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Rows as _, Table};
 
 use super::{CANARY, ERASED, FILE_KEY, Owner};
-use crate::tests::delivery::until;
+use crate::tests::delivery::wait_until;
 use crate::tests::harness::{auditor, customer, expect_accepted, run_process, session, staff};
 use crate::tests::poison::POISON_TEXT;
 
-const OPEN: Result<Marker, RequestError> = Err(RequestError::Rejected(Rejection::SessionOpen));
+const STILL_OPEN: Result<Marker, RequestError> = Err(RequestError::Rejected(Rejection::SessionOpen));
 
 #[test]
 fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full() {
@@ -31,7 +31,7 @@ fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full
         owner.node.accept_offer("ann", id).await;
         let (mailbox, mut deliveries) = Mailbox::open(256);
         owner.node.router.attach(customer(), id, Seq(0), mailbox).await.unwrap();
-        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
+        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, STILL_OPEN);
         let forged = owner.node.submit(&auditor(), id, ("stop", None, Act::StopForErasure)).await;
         assert_eq!(forged, Err(Rejection::NotAllowed.into()));
         assert!(owner.store.tables_containing(CANARY).await.contains(&Table::Journal));
@@ -44,7 +44,8 @@ fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full
             Ok(Marker { event_count: events, file_count: 1 })
         );
         while !matches!(deliveries.recv().await.unwrap(), Delivery::Ended { resume: false, .. }) {}
-        until("the release", async || owner.node.agent_summary("ann").await.held.is_empty()).await;
+        wait_until("the release", async || owner.node.agent_summary("ann").await.reservations.is_empty())
+            .await;
         owner.assert_erased(id, "open").await;
         assert_eq!(owner.eraser.stop(id).await, Ok(StopOutcome::Erased));
         assert_eq!(owner.node.router.summary(staff("ann"), id).await.err(), Some(ERASED));
@@ -63,21 +64,21 @@ fn a_parked_and_dormant_conversation_leaves_its_workbin_and_never_wakes() {
         expect_accepted(
             &owner.node.submit(&staff("ann"), id, ("park", None, Act::Park(Park::default()))).await,
         );
-        until("dormancy", async || {
+        wait_until("dormancy", async || {
             owner.clock.advance(5_000);
             !owner.is_listed(id).await
         })
         .await;
         // Its rows in the workbin and the unit's list, and that list's pointer, which names no conversation.
         assert_eq!(owner.store.count_live_rows(Table::Workbins, b"").await, 3);
-        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
+        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, STILL_OPEN);
 
         owner.stop_and_erase(id).await.unwrap();
         assert_eq!(owner.store.count_live_rows(Table::Workbins, b"").await, 1);
         assert!(
             !owner.store.tables_containing(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Workbins)
         );
-        until("the wake-up to be deleted", async || {
+        wait_until("the wake-up to be deleted", async || {
             owner.clock.advance(3_600_000);
             !owner.store.tables_containing(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Wakeups)
         })
@@ -97,7 +98,7 @@ fn a_quarantined_conversation_is_erased_without_a_record() {
         assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, Ok(Marker::default()));
         assert!(owner.files.deleted.lock().contains(&(id, FILE_KEY)));
         owner.assert_erased(id, "quarantined").await;
-        until("the list", async || !owner.is_listed(id).await).await;
+        wait_until("the list", async || !owner.is_listed(id).await).await;
     });
 }
 
@@ -107,7 +108,7 @@ fn head(id: SessionId, started: Time) -> Head {
         service: "support".into(),
         unit: "demo".into(),
         contact_attributes: contact,
-        started,
+        started_at: started,
         ..Session::new(id).head()
     }
 }
@@ -121,8 +122,8 @@ fn an_interrupted_import_is_erased_with_its_clear_text_index_row() {
         let head = head(id, owner.clock.runtime().now());
         let clear = record::put_index_row(
             &clear_text_index_name("order", CANARY),
-            &month_key(head.started),
-            head.started,
+            &month_key(head.started_at),
+            head.started_at,
             &journal,
             1,
         );
@@ -152,7 +153,7 @@ fn an_imported_marker_keeps_its_counts_and_only_a_stub() {
         owner.assert_erased(id, "imported").await;
         assert_eq!(owner.stop_and_erase(id).await, Ok(marker));
         let stub = owner.node.router.contacts().stub(id).await.unwrap().unwrap();
-        assert_eq!((stub.unit, stub.started), (head.unit, head.started));
+        assert_eq!((stub.unit, stub.started_at), (head.unit, head.started_at));
         assert_eq!(owner.store.count_live_rows(Table::RecordIndex, b"all").await, 1);
     });
 }
@@ -172,7 +173,7 @@ fn reopening_and_threads_skip_an_erased_conversation() {
         assert_eq!(reopen(second).await, Err(ERASED));
         let third = reopen(first).await.unwrap();
         assert!(third != second && reopen(first).await == Ok(third));
-        until("the thread", async || {
+        wait_until("the thread", async || {
             let page = owner.node.router.thread(first, Paging { limit: 10, cursor: None }).await.unwrap();
             page.heads.iter().map(|(id, _)| *id).eq([first, third])
         })
@@ -192,16 +193,19 @@ fn an_agents_days_are_erased_except_the_newest() {
             for (id, act) in [("in", sign_in), ("out", AgentAct::SignOut { device: device.into() })] {
                 owner.node.router.act_as_agent(ann(), MessageId(format!("{id}-{run}")), act).await.unwrap();
             }
-            until("the record", async || {
+            wait_until("the record", async || {
                 reading::end_proof(&*owner.store.rows, &day(run)).await.unwrap().is_some()
             })
             .await;
         };
         work(&owner, 1, CANARY).await;
-        assert_eq!(owner.eraser.erase(day(1)).await, OPEN);
+        assert_eq!(owner.eraser.erase(day(1)).await, STILL_OPEN);
         work(&owner, 2, "desk").await;
         assert!(owner.eraser.erase(day(1)).await.unwrap().event_count > 0);
-        assert_eq!((owner.eraser.erase(day(2)).await, owner.eraser.erase(day(3)).await), (OPEN, OPEN));
+        assert_eq!(
+            (owner.eraser.erase(day(2)).await, owner.eraser.erase(day(3)).await),
+            (STILL_OPEN, STILL_OPEN)
+        );
         assert_eq!(owner.store.tables_containing(CANARY).await, []);
         assert_eq!(owner.eraser.remnants(day(1)).await, Ok(Vec::new()));
         assert_eq!(owner.node.router.journals().agent_day(ann(), 1).await, Ok(None));

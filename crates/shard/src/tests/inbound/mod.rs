@@ -12,12 +12,12 @@ use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Phase, Rejection};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard_api::RequestError;
-use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::messaging::inbound::{InboundAck, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, auditor, center_with_agents, expect_accepted, run_process};
 
-const KIM: &str = "4915155501234";
+const KIM_PHONE: &str = "4915155501234";
 
 /// The channels `wa` and `sms`, and `menu`, whose service has a flow.
 pub(super) const CHANNELS_CONFIG: &str = r#"
@@ -82,8 +82,8 @@ pub(super) fn text(text: &str) -> InboundKind {
 }
 
 #[track_caller]
-fn stored(acknowledged: Acknowledged) -> SessionId {
-    let Acknowledged::Stored(Some(session)) = acknowledged else { panic!("not stored: {acknowledged:?}") };
+fn expect_stored(acknowledged: InboundAck) -> SessionId {
+    let InboundAck::Stored(Some(session)) = acknowledged else { panic!("not stored: {acknowledged:?}") };
     session
 }
 
@@ -103,7 +103,7 @@ impl ChannelNode {
     /// An event of Kim's that was sent just now.
     fn event(&self, id: &str, kind: InboundKind) -> InboundEvent {
         InboundEvent {
-            addresses: vec![KIM.into()],
+            addresses: vec![KIM_PHONE.into()],
             provider_id: id.into(),
             sent_at: Some(self.now()),
             nick: Some("Kim".into()),
@@ -113,11 +113,11 @@ impl ChannelNode {
         }
     }
 
-    async fn deliver(&self, channel: &str, event: &InboundEvent) -> Acknowledged {
+    async fn deliver(&self, channel: &str, event: &InboundEvent) -> InboundAck {
         self.node.router.receive(channel, event.clone()).await.unwrap()
     }
 
-    async fn send(&self, channel: &str, id: &str, kind: InboundKind) -> Acknowledged {
+    async fn send(&self, channel: &str, id: &str, kind: InboundKind) -> InboundAck {
         self.deliver(channel, &self.event(id, kind)).await
     }
 
@@ -125,16 +125,16 @@ impl ChannelNode {
         self.node.events(session).await.unwrap()
     }
 
-    async fn pick<T>(&self, session: SessionId, pick: impl Fn(&Event) -> Option<T>) -> Vec<T> {
+    async fn filter_map_events<T>(&self, session: SessionId, pick: impl Fn(&Event) -> Option<T>) -> Vec<T> {
         self.events(session).await.iter().filter_map(|event| pick(event)).collect()
     }
 
     async fn inbound_texts(&self, session: SessionId) -> Vec<String> {
-        let text = |event: &Event| match &event.what {
+        let text = |event: &Event| match &event.kind {
             EventKind::Message { text, meta: Some(meta), .. } if meta.is_from_channel() => Some(text.clone()),
             _ => None,
         };
-        self.pick(session, text).await
+        self.filter_map_events(session, text).await
     }
 
     async fn close(&self, session: SessionId) {
@@ -145,7 +145,7 @@ impl ChannelNode {
     async fn archive(&self, session: SessionId) {
         self.close(session).await;
         let (to, _from) = holdfast_shard_api::Mailbox::open(4_096);
-        until(async || {
+        wait_until(async || {
             let page = self.node.router.page(auditor(), session, Default::default(), 1).await.unwrap();
             let attached = || self.node.router.attach(auditor(), session, page.next, to.clone());
             page.phase == Phase::Stopped
@@ -155,7 +155,7 @@ impl ChannelNode {
     }
 }
 
-async fn until(is_done: impl AsyncFn() -> bool) {
+async fn wait_until(is_done: impl AsyncFn() -> bool) {
     let runtime = SystemRuntime::start();
     let deadline = runtime.now().plus(10_000);
     while !is_done().await {

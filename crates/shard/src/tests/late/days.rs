@@ -16,7 +16,7 @@ use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::{Mutation, Table};
 
 use super::slow::{Faults, start_next_owner};
-use super::{active_list_row, reads, reads_list, sessions_in_shard, write};
+use super::{active_list_row, first_list_read, nth_read, sessions_in_shard, write};
 use crate::tests::harness::{Clock, Node, SHARDS, customer, expect_accepted, run_process};
 use crate::tests::list::wait_for_list;
 
@@ -24,8 +24,8 @@ fn ann() -> AgentId {
     AgentId("ann".into())
 }
 
-fn day(run: u32) -> JournalId {
-    JournalId::Agent(ann(), run)
+fn day(day_number: u32) -> JournalId {
+    JournalId::Agent(ann(), day_number)
 }
 
 fn shard() -> u16 {
@@ -66,8 +66,8 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
         // Day 0 is not a real day: its record stores the number of the agent's current day. Delay the read of
         // the active list until the agent's request reads that record. The new owner then finds day 1 on the
         // list while day 2 is being opened.
-        (reads_list(shard()), reads(Table::RecordHeads, &day(0), 1)),
-        (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &live_session, 1)),
+        (first_list_read(shard()), nth_read(Table::RecordHeads, &day(0), 1)),
+        (nth_read(Table::Heads, &day(2), 1), nth_read(Table::Heads, &live_session, 1)),
     ];
     run_process(async {
         let (node, _) = start_next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
@@ -83,7 +83,7 @@ fn an_ended_day_is_unlisted_even_if_its_first_read_fails() {
     let [live_session] = sessions_in_shard(shard());
     leave_ended_day_listed(&clock, &disk, live_session);
     run_process(async {
-        let fails = vec![reads(Table::Heads, &day(1), 1)];
+        let fails = vec![nth_read(Table::Heads, &day(1), 1)];
         let (node, _) =
             start_next_owner(&clock, &disk, Faults { failing_steps: fails, ..Faults::default() }).await;
         until_listed(&node, &[JournalId::Session(live_session)]).await;
@@ -127,7 +127,7 @@ fn day_ended_in_chat() -> Mutation {
         AgentEventKind::Ended { held },
     ];
     for (seq, what) in (1..).zip(whats) {
-        ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), request_id: None, what });
+        ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), request_id: None, kind: what });
     }
     let mut state = Vec::new();
     stored::encode_agent(&ended, &mut state);
@@ -148,7 +148,7 @@ fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
     write_rows_and_kill(&clock, &disk, vec![day_ended_in_chat(), note]);
     run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        assert!(node.agent_summary("ann").await.held.contains_key(&RESERVATION));
+        assert!(node.agent_summary("ann").await.reservations.contains_key(&RESERVATION));
     });
 }
 
@@ -161,13 +161,17 @@ fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
     write_rows_and_kill(&clock, &disk, vec![day_ended_in_chat(), active_list_row(shard(), &day(2))]);
     // The new owner finds day 2 on the active list. The agent's request arrives while that day is being read.
     let order =
-        vec![(reads(Table::Records, &day(2), 1), reads(Table::Heads, &JournalId::Session(nobody), 1))];
+        vec![(nth_read(Table::Records, &day(2), 1), nth_read(Table::Heads, &JournalId::Session(nobody), 1))];
     run_process(async {
         let (node, done) = start_next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
-        done.until(&reads(Table::Heads, &day(2), 1)).await;
+        done.wait_for(&nth_read(Table::Heads, &day(2), 1)).await;
         let asks = async { node.send_text(&customer(), nobody, ("m", None, "hello?")).await };
         let (agent, rejected) = join(node.agent_summary("ann"), asks).await;
         assert!(matches!(rejected, Err(RequestError::Rejected(_))), "{rejected:?}");
-        assert!(agent.held.contains_key(&RESERVATION), "expected the reservation among {:?}", agent.held);
+        assert!(
+            agent.reservations.contains_key(&RESERVATION),
+            "expected the reservation among {:?}",
+            agent.reservations
+        );
     });
 }

@@ -27,7 +27,7 @@ use crate::tests::harness::{
 };
 use crate::tests::list::{read_active_list, wait_for_list};
 
-const QUARTER: u64 = 900_000;
+const QUARTER_HOUR_MS: u64 = 900_000;
 
 /// A session in a queue stays in memory, but one that waits in its flow becomes dormant.
 const WAITING_FLOW: &str =
@@ -37,8 +37,8 @@ const WAITING_FLOW: &str =
 fn aligned_clock() -> (Arc<Clock>, Bytes) {
     let clock = Clock::new();
     let now = clock.runtime().now().0;
-    clock.set_wall_offset((QUARTER - now % QUARTER).cast_signed());
-    (clock, Bytes::copy_from_slice(&(now / QUARTER + 1).to_be_bytes()))
+    clock.set_wall_offset((QUARTER_HOUR_MS - now % QUARTER_HOUR_MS).cast_signed());
+    (clock, Bytes::copy_from_slice(&(now / QUARTER_HOUR_MS + 1).to_be_bytes()))
 }
 
 /// A journal's rows, oldest first.
@@ -52,15 +52,15 @@ async fn changes_of(node: &Node, id: &JournalId) -> Vec<Change> {
 }
 
 /// Advances the clock in steps of 100 ms until the condition holds.
-async fn advance_until(clock: &Clock, most: u64, mut holds: impl AsyncFnMut() -> bool) {
-    for _ in 0..most / 100 {
+async fn advance_until(clock: &Clock, max_ms: u64, mut holds: impl AsyncFnMut() -> bool) {
+    for _ in 0..max_ms / 100 {
         if holds().await {
             return;
         }
         clock.advance(100);
         SystemRuntime::start().sleep(Duration::from_millis(1)).await;
     }
-    panic!("the condition does not hold after {most} ms");
+    panic!("the condition does not hold after {max_ms} ms");
 }
 
 async fn become_dormant(node: &Node, clock: &Clock, id: SessionId) {

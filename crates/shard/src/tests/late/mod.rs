@@ -40,24 +40,24 @@ async fn write(node: &Node, mutations: Vec<Mutation>) {
     assert_eq!(node.store.write(Batch { mutations }).await, Ok(()));
 }
 
-fn reads(table: Table, id: &JournalId, count: usize) -> NthStep {
+fn nth_read(table: Table, id: &JournalId, count: usize) -> NthStep {
     (StoreStep::ReadStarted(table, keys::journal(id).into()), count)
 }
 
-fn wrote(table: Table, id: &JournalId, count: usize) -> NthStep {
+fn nth_write(table: Table, id: &JournalId, count: usize) -> NthStep {
     (StoreStep::WriteDone(table, keys::journal(id).into()), count)
 }
 
-fn reads_list(shard: u16) -> NthStep {
+fn first_list_read(shard: u16) -> NthStep {
     (StoreStep::ReadStarted(Table::ActiveSessions, keys::shard(shard)), 1)
 }
 
 /// Creates two sessions in shard 0, one open and one ended. Then restores some of the ended session's rows,
-/// as if their deletes had been lost. The callback `again` builds those rows.
+/// as if their deletes had been lost. The callback `restored_rows` builds those rows.
 fn one_open_one_ended(
     clock: &Arc<Clock>,
     disk: &Disk,
-    again: impl Fn(&JournalId) -> Vec<Mutation>,
+    restored_rows: impl Fn(&JournalId) -> Vec<Mutation>,
 ) -> [SessionId; 2] {
     let [open, ended] = sessions_in_shard(0);
     run_process(async {
@@ -65,7 +65,7 @@ fn one_open_one_ended(
         expect_accepted(&node.create(open).await);
         create_and_close(&node, &[ended]).await;
         wait_for_list(&node, 0, |_, ids| ids.iter().eq([&open])).await;
-        write(&node, again(&JournalId::Session(ended))).await;
+        write(&node, restored_rows(&JournalId::Session(ended))).await;
         assert!(read_active_list(&node, 0).await.1.contains(&ended));
     });
     disk.kill();
@@ -97,8 +97,8 @@ fn an_ended_session_that_is_requested_during_recovery_is_unlisted() {
     let order = vec![
         // The request arrives before the list is read, and is answered after recovery has moved on to the
         // next session.
-        (reads_list(0), reads(Table::Heads, &ended, 1)),
-        (reads(Table::Records, &ended, 1), reads(Table::Heads, &open, 1)),
+        (first_list_read(0), nth_read(Table::Heads, &ended, 1)),
+        (nth_read(Table::Records, &ended, 1), nth_read(Table::Heads, &open, 1)),
     ];
     assert_forgotten(&clock, &disk, ids, order);
 }
@@ -115,9 +115,9 @@ fn a_journal_that_is_removed_during_recovery_is_unlisted() {
         // The node starts to remove the ended session's journal, and only then reads the active list.
         // Recovery finds the session on that list. The removal finishes while recovery is opening the
         // journal.
-        (reads_list(0), wrote(Table::Records, &ended, 1)),
-        (wrote(Table::Heads, &ended, 1), reads(Table::Heads, &ended, 2)),
-        (reads(Table::Records, &ended, 2), wrote(Table::Heads, &ended, 1)),
+        (first_list_read(0), nth_write(Table::Records, &ended, 1)),
+        (nth_write(Table::Heads, &ended, 1), nth_read(Table::Heads, &ended, 2)),
+        (nth_read(Table::Records, &ended, 2), nth_write(Table::Heads, &ended, 1)),
     ];
     assert_forgotten(&clock, &disk, ids, order);
 }
@@ -150,11 +150,11 @@ fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
     disk.kill();
     run_process(async {
         let [id, fifth] = [open, others[4]].map(JournalId::Session);
-        let claim = wrote(Table::Heads, &id, 1);
+        let claim = nth_write(Table::Heads, &id, 1);
         // In each pair, the first step waits for the second. The first pair is a deliberate deadlock, so the
         // claim is never stored. The second pair delays the read of the active list until the fifth session
         // in `others` is stored. By then, the claim has been sent.
-        let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
+        let order = vec![(claim.clone(), claim), (first_list_read(0), nth_write(Table::Heads, &fifth, 1))];
         let (node, _) = start_next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let principal = customer();
         let send = pin!(node.send_text(&principal, open, ("m", None, "still here")));

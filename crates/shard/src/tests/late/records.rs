@@ -10,7 +10,7 @@ use holdfast_store::rows::Table;
 use holdfast_store::rows::embedded::disk::Disk;
 
 use super::slow::{Faults, start_next_owner};
-use super::{reads, sessions_in_shard};
+use super::{nth_read, sessions_in_shard};
 use crate::tests::harness::{Clock, Node, auditor, run_process};
 use crate::tests::list::{create_and_close, wait_for_list};
 
@@ -27,7 +27,7 @@ fn a_list_reads_several_heads_at_once() {
     disk.kill();
     run_process(async {
         // Neither read ends before the other has begun.
-        let [a, b] = ids.map(|id| reads(Table::RecordHeads, &JournalId::Session(id), 1));
+        let [a, b] = ids.map(|id| nth_read(Table::RecordHeads, &JournalId::Session(id), 1));
         let order = vec![(a.clone(), b.clone()), (b, a)];
         let (node, _) = start_next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let list = node.router.records(auditor(), RecordQuery { limit: 10, ..RecordQuery::default() });

@@ -40,19 +40,19 @@ pub struct StepLog(Arc<watch::Sender<Vec<StoreStep>>>);
 
 impl StepLog {
     pub fn count(&self, step: &StoreStep) -> usize {
-        times(&self.0.borrow(), step)
+        count_steps(&self.0.borrow(), step)
     }
 
-    pub async fn until(&self, (step, count): &NthStep) {
-        self.0.subscribe().wait_for(|done| times(done, step) >= *count).await.unwrap();
+    pub async fn wait_for(&self, (step, count): &NthStep) {
+        self.0.subscribe().wait_for(|done| count_steps(done, step) >= *count).await.unwrap();
     }
 }
 
-fn times(done: &[StoreStep], step: &StoreStep) -> usize {
+fn count_steps(done: &[StoreStep], step: &StoreStep) -> usize {
     done.iter().filter(|known| *known == step).count()
 }
 
-struct Slow {
+struct ReorderingStore {
     inner: Arc<Embedded>,
     faults: Faults,
     done: StepLog,
@@ -67,18 +67,18 @@ pub async fn start_next_owner(clock: &Arc<Clock>, disk: &Disk, faults: Faults) -
     };
     let store = open_at(Box::new(disk.clone()), options).unwrap();
     let done = StepLog(Arc::new(watch::channel(Vec::new()).0));
-    let rows = Arc::new(Slow { inner: store.clone(), faults, done: done.clone() });
+    let rows = Arc::new(ReorderingStore { inner: store.clone(), faults, done: done.clone() });
     (Node { router: start(clock.runtime(), rows, SHARDS).await.unwrap().router, store }, done)
 }
 
-impl Slow {
+impl ReorderingStore {
     fn wait_for_turn(&self, steps: &[NthStep]) -> BoxFuture<()> {
         let waits = self.faults.order.iter().filter(|(first, _)| steps.contains(first));
         let waits: Vec<_> = waits.map(|(_, then)| then.clone()).collect();
         let done = self.done.clone();
         Box::pin(async move {
             for wait in &waits {
-                done.until(wait).await;
+                done.wait_for(wait).await;
             }
         })
     }
@@ -88,7 +88,7 @@ impl Slow {
     }
 }
 
-impl RowsLayer for Slow {
+impl RowsLayer for ReorderingStore {
     fn inner(&self) -> &dyn Rows {
         &*self.inner
     }

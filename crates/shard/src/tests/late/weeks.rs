@@ -24,10 +24,10 @@ use crate::tests::harness::{
 };
 use crate::tests::list::read_active_list;
 
-const HOUR: u64 = 3_600_000;
+const HOUR_MS: u64 = 3_600_000;
 const TIMEOUT: Duration = Duration::from_secs(20);
 /// Each conversation is touched every second day. So it is due while no node runs, while one runs, or never.
-const PARKED_FOR_MS: [u64; 3] = [30 * HOUR, 42 * HOUR, 240 * HOUR];
+const PARKED_FOR_MS: [u64; 3] = [30 * HOUR_MS, 42 * HOUR_MS, 240 * HOUR_MS];
 
 #[derive(Default)]
 struct ExpectedContent {
@@ -36,44 +36,44 @@ struct ExpectedContent {
     due: Time,
 }
 
-struct Story {
+struct Scenario {
     clock: Arc<Clock>,
     sessions: BTreeMap<SessionId, ExpectedContent>,
-    requests: u64,
+    request_count: u64,
 }
 
 fn ann() -> AgentId {
     AgentId("ann".into())
 }
 
-impl Story {
-    fn id(&mut self) -> String {
-        self.requests += 1;
-        format!("r{}", self.requests)
+impl Scenario {
+    fn next_request_id(&mut self) -> String {
+        self.request_count += 1;
+        format!("r{}", self.request_count)
     }
 
-    fn of(&mut self, session: SessionId) -> &mut ExpectedContent {
+    fn expected_for(&mut self, session: SessionId) -> &mut ExpectedContent {
         self.sessions.entry(session).or_default()
     }
 
-    async fn say(&mut self, node: &Node, principal: &Principal, session: SessionId) {
-        let id = self.id();
+    async fn send_message(&mut self, node: &Node, principal: &Principal, session: SessionId) {
+        let id = self.next_request_id();
         let (seq, _) = expect_accepted(&node.send_text(principal, session, (&id, None, &id)).await);
-        self.of(session).messages.push((seq, id));
+        self.expected_for(session).messages.push((seq, id));
     }
 
     async fn reply_and_park(&mut self, node: &Node, session: SessionId) {
-        self.say(node, &staff("ann"), session).await;
+        self.send_message(node, &staff("ann"), session).await;
         let due = self.clock.runtime().now().plus(PARKED_FOR_MS[usize::from(session.0[15]) % 3]);
         let park = Act::Park(Park { due_at: Some(due), ..Park::default() });
-        expect_accepted(&node.submit(&staff("ann"), session, (&self.id(), None, park)).await);
-        self.of(session).due = due;
+        expect_accepted(&node.submit(&staff("ann"), session, (&self.next_request_id(), None, park)).await);
+        self.expected_for(session).due = due;
     }
 
     async fn sign_in(&mut self, node: &Node) -> Result<(), RequestError> {
         let sign_in = AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] };
         for act in [sign_in, AgentAct::SetReady { ready: true, reason: None }] {
-            node.router.act_as_agent(ann(), MessageId(self.id()), act).await?;
+            node.router.act_as_agent(ann(), MessageId(self.next_request_id()), act).await?;
         }
         Ok(())
     }
@@ -82,14 +82,14 @@ impl Story {
     async fn serve(&mut self, node: &Node, mut waiting: BTreeSet<SessionId>) {
         self.sign_in(node).await.unwrap();
         loop {
-            let held = node.agent_summary("ann").await.held;
+            let held = node.agent_summary("ann").await.reservations;
             if held.is_empty() && waiting.is_empty() {
                 return;
             }
             let mut offers = held.into_iter().filter(|(_, held)| held.stage == Stage::Offered);
             if let Some((reservation, held)) = offers.find(|(_, held)| waiting.contains(&held.session)) {
                 waiting.remove(&held.session);
-                let accept = (self.id(), Act::Accept { reservation });
+                let accept = (self.next_request_id(), Act::Accept { reservation });
                 expect_accepted(&node.submit(&staff("ann"), held.session, (&accept.0, None, accept.1)).await);
                 self.reply_and_park(node, held.session).await;
             }
@@ -99,15 +99,15 @@ impl Story {
 
     async fn resume(&mut self, node: &Node, session: SessionId) {
         let principal = staff("ann");
-        let id = MessageId(self.id());
+        let id = MessageId(self.next_request_id());
         let request =
             ActRequest { by: principal.by.clone(), id, known_seq: None, act: Act::Pull(Pull::default()) };
         expect_accepted(&capacity::perform_act(&*node.router, principal, session, request).await);
-        self.of(session).wakes.push(UnparkReason::Pull);
+        self.expected_for(session).wakes.push(UnparkReason::Pull);
         self.reply_and_park(node, session).await;
     }
 
-    async fn day(&mut self, node: &Node, day: u64) {
+    async fn run_day(&mut self, node: &Node, day: u64) {
         let now = self.clock.runtime().now();
         let due = self.sessions.iter_mut().filter(|(_, expected)| expected.due <= now);
         let due = due.map(|(session, expected)| {
@@ -118,8 +118,8 @@ impl Story {
         self.serve(node, due).await;
         for (number, session) in (day..).zip(self.sessions.keys().copied().collect::<Vec<_>>()) {
             if number % 4 == 0 {
-                self.say(node, &customer(), session).await;
-                self.of(session).wakes.push(UnparkReason::CustomerMessage);
+                self.send_message(node, &customer(), session).await;
+                self.expected_for(session).wakes.push(UnparkReason::CustomerMessage);
                 self.serve(node, BTreeSet::from([session])).await;
             } else if number % 4 == 2 {
                 self.resume(node, session).await;
@@ -153,7 +153,7 @@ impl Story {
         for session in self.sessions.keys() {
             let events = node.events(*session).await.unwrap();
             let latest = events[events.len().saturating_sub(6)..].iter();
-            lines.extend(latest.map(|event| format!("{session} {:?} {:?}", event.at, event.what)));
+            lines.extend(latest.map(|event| format!("{session} {:?} {:?}", event.at, event.kind)));
         }
         lines.join("\n")
     }
@@ -163,20 +163,20 @@ impl Story {
             let mut messages = Vec::new();
             let mut wakes = Vec::new();
             for event in node.events(*session).await.unwrap() {
-                match &event.what {
+                match &event.kind {
                     EventKind::Message { text, .. } if event.request_id.is_some() => {
                         messages.push((event.seq.0, text.clone()))
                     }
-                    EventKind::Unparked(unparked) => wakes.push(unparked.why),
+                    EventKind::Unparked(unparked) => wakes.push(unparked.reason),
                     EventKind::Closed { .. } | EventKind::IdleAlert { .. } => panic!("{event:?}"),
                     _ => {}
                 }
             }
             assert_eq!((&messages, &wakes), (&expected.messages, &expected.wakes));
         }
-        for why in [UnparkReason::CustomerMessage, UnparkReason::Due, UnparkReason::Pull] {
+        for reason in [UnparkReason::CustomerMessage, UnparkReason::Due, UnparkReason::Pull] {
             let wakes = self.sessions.values().flat_map(|expected| &expected.wakes);
-            assert!(wakes.filter(|wake| **wake == why).count() >= 20, "{why:?} is exercised");
+            assert!(wakes.filter(|wake| **wake == reason).count() >= 20, "{reason:?} is exercised");
         }
     }
 }
@@ -221,53 +221,53 @@ async fn workbin_row_count(node: &Node) -> usize {
     node.store.read(slice).await.unwrap().rows.len()
 }
 
-async fn start_and_park(disk: &Disk, story: &mut Story, sessions: BTreeSet<SessionId>) -> Node {
-    let node = Node::start(disk, &story.clock).await.unwrap();
+async fn start_and_park(disk: &Disk, scenario: &mut Scenario, sessions: BTreeSet<SessionId>) -> Node {
+    let node = Node::start(disk, &scenario.clock).await.unwrap();
     let text = center_with_agents().replace("[service.support]\n", "[service.support]\nasync = true\n");
     node.router.apply_center(1, text).await.unwrap();
     for session in &sessions {
         expect_accepted(&node.create(*session).await);
     }
-    story.serve(&node, sessions).await;
-    story.assert_all_parked(&node).await;
+    scenario.serve(&node, sessions).await;
+    scenario.assert_all_parked(&node).await;
     node
 }
 
 #[test]
 fn conversations_survive_three_weeks_with_a_takeover_each_day() {
     let disk = Disk::new();
-    let mut story = Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 };
+    let mut scenario = Scenario { clock: Clock::new(), sessions: BTreeMap::new(), request_count: 0 };
     let sessions = (0..6).map(session).collect();
     run_process(async {
-        timeout(TIMEOUT, start_and_park(&disk, &mut story, sessions)).await.map(drop).unwrap()
+        timeout(TIMEOUT, start_and_park(&disk, &mut scenario, sessions)).await.map(drop).unwrap()
     });
     for day in 1..=21 {
         disk.kill();
-        story.clock.advance(12 * HOUR);
+        scenario.clock.advance(12 * HOUR_MS);
         run_process(async {
-            let node = Node::start(&disk, &story.clock).await.unwrap();
-            story.clock.advance(12 * HOUR);
+            let node = Node::start(&disk, &scenario.clock).await.unwrap();
+            scenario.clock.advance(12 * HOUR_MS);
             let task = async {
-                story.day(&node, day).await;
-                story.assert_all_parked(&node).await;
+                scenario.run_day(&node, day).await;
+                scenario.assert_all_parked(&node).await;
             };
             if timeout(TIMEOUT, task).await.is_err() {
-                panic!("day {day} does not end\n{}", story.describe(&node).await);
+                panic!("day {day} does not end\n{}", scenario.describe(&node).await);
             }
         });
     }
     disk.kill();
-    run_process(async { story.verify(&Node::start(&disk, &story.clock).await.unwrap()).await });
+    run_process(async { scenario.verify(&Node::start(&disk, &scenario.clock).await.unwrap()).await });
 }
 
 #[test]
 fn a_reader_hides_rows_that_disagree_with_the_head_and_deletes_outdated_ones() {
     let disk = Disk::new();
-    let mut story = Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 };
+    let mut scenario = Scenario { clock: Clock::new(), sessions: BTreeMap::new(), request_count: 0 };
     let test = async {
-        let node = start_and_park(&disk, &mut story, BTreeSet::from([session(1)])).await;
+        let node = start_and_park(&disk, &mut scenario, BTreeSet::from([session(1)])).await;
         let workbin_id = WorkbinId::Agent(ann());
-        let due = story.clock.runtime().now();
+        let due = scenario.clock.runtime().now();
         let stray = |seq| -> Vec<Mutation> {
             let entry = WorkbinEntry { workbin: workbin_id.clone(), due, seq: Seq(seq), is_unread: false };
             workbins::workbin_rows(session(1), None, Some(&entry), due)

@@ -14,14 +14,14 @@ use super::super::harness::{
 
 const APPLY_TIMEOUT: Duration = Duration::from_secs(1);
 
-async fn wait_until(mut is_so: impl AsyncFnMut() -> bool) {
-    let so = async {
-        while !is_so().await {
+async fn wait_until(mut condition: impl AsyncFnMut() -> bool) {
+    let waiting = async {
+        while !condition().await {
             tokio::task::yield_now().await;
         }
     };
     assert!(
-        tokio::time::timeout(APPLY_TIMEOUT, so).await.is_ok(),
+        tokio::time::timeout(APPLY_TIMEOUT, waiting).await.is_ok(),
         "the change did not apply within a second"
     );
 }
@@ -32,8 +32,8 @@ async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
     node.router.apply_center(version, text).await.expect("the configuration must be accepted");
 }
 
-async fn has(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) -> bool {
-    node.events(id).await.unwrap().iter().any(|event| what(event))
+async fn has_event(node: &Node, id: SessionId, predicate: impl Fn(&Event) -> bool) -> bool {
+    node.events(id).await.unwrap().iter().any(|event| predicate(event))
 }
 
 /// Adds the queue `billing`, and a service that uses that queue.
@@ -56,12 +56,12 @@ fn a_signed_in_agent_gets_the_new_capacity_and_queues() {
         })
         .await;
         wait_until(async || node.agent_summary("ann").await.capacity == 5).await;
-        assert_eq!(node.agent_summary("ann").await.held.len(), 1, "ann must keep her current chat");
+        assert_eq!(node.agent_summary("ann").await.reservations.len(), 1, "ann must keep her current chat");
         expect_accepted(&node.create(session(2)).await);
         apply(&node, |text| with_billing(text).replace("queue = \"support\"", "queue = \"billing\"")).await;
         let billing =
-            |event: &Event| matches!(&event.what, EventKind::Queued { queue, .. } if queue == "billing");
-        wait_until(async || has(&node, session(2), billing).await).await;
+            |event: &Event| matches!(&event.kind, EventKind::Queued { queue, .. } if queue == "billing");
+        wait_until(async || has_event(&node, session(2), billing).await).await;
     });
 }
 
@@ -83,7 +83,7 @@ fn a_chat_keeps_its_queue_position_when_its_agent_signs_out_or_is_removed() {
             .await
             .expect("the next agent must get the chat");
         let events = node.events(id).await.unwrap();
-        let since = events.iter().filter_map(|event| match &event.what {
+        let since = events.iter().filter_map(|event| match &event.kind {
             EventKind::Queued { since, .. } => Some(*since),
             _ => None,
         });
@@ -110,9 +110,9 @@ fn an_open_conversation_uses_the_new_timers_texts_and_codes() {
                 .replace("nick = \"ann\"", "nick = \"Anna\"")
         })
         .await;
-        let is_named = |event: &Event| matches!(&event.what, EventKind::Notice(Notice::NickChanged(nick)) if nick == "Anna");
-        wait_until(async || has(&node, id, is_named).await).await;
-        let says = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text == "Hello?");
+        let is_named = |event: &Event| matches!(&event.kind, EventKind::Notice(Notice::NickChanged(nick)) if nick == "Anna");
+        wait_until(async || has_event(&node, id, is_named).await).await;
+        let says = |event: &Event| matches!(&event.kind, EventKind::Message { text, .. } if text == "Hello?");
         tokio::time::timeout(APPLY_TIMEOUT * 3, async { until_event(&node, id, says).await })
             .await
             .expect("the new idle timer must fire");
@@ -123,8 +123,8 @@ fn an_open_conversation_uses_the_new_timers_texts_and_codes() {
     });
 }
 
-async fn until_event(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) {
-    while !has(node, id, &what).await {
+async fn until_event(node: &Node, id: SessionId, predicate: impl Fn(&Event) -> bool) {
+    while !has_event(node, id, &predicate).await {
         tokio::task::yield_now().await;
     }
 }

@@ -12,11 +12,11 @@ use super::super::harness::{
     Clock, Node, center_with_agents, customer, expect_accepted, run_process, session, staff,
 };
 
-const HOUR: i64 = 3_600_000;
+const HOUR_MS: i64 = 3_600_000;
 
 const OFFER_TIMEOUT: Duration = Duration::from_secs(1);
 
-async fn node(disk: &Disk, clock: &std::sync::Arc<Clock>) -> Node {
+async fn start_node(disk: &Disk, clock: &std::sync::Arc<Clock>) -> Node {
     let node = Node::start(disk, clock).await.unwrap();
     if node.router.center().version == 1 {
         let text =
@@ -26,13 +26,13 @@ async fn node(disk: &Disk, clock: &std::sync::Arc<Clock>) -> Node {
     node
 }
 
-async fn waits_for(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) {
-    let so = async {
-        while !node.events(id).await.unwrap().iter().any(|event| what(event)) {
+async fn wait_for_event(node: &Node, id: SessionId, predicate: impl Fn(&Event) -> bool) {
+    let waiting = async {
+        while !node.events(id).await.unwrap().iter().any(|event| predicate(event)) {
             tokio::task::yield_now().await;
         }
     };
-    assert!(tokio::time::timeout(OFFER_TIMEOUT * 5, so).await.is_ok(), "the event did not arrive");
+    assert!(tokio::time::timeout(OFFER_TIMEOUT * 5, waiting).await.is_ok(), "the event did not arrive");
 }
 
 /// Asserts that no absence or idle timer has fired, and that event times are in order.
@@ -41,7 +41,7 @@ async fn assert_undisturbed(node: &Node, id: SessionId) {
     assert!(events.is_sorted_by_key(|event| event.at), "time ran backward");
     let gone = |event: &&std::sync::Arc<Event>| {
         matches!(
-            event.what,
+            event.kind,
             EventKind::Left { .. }
                 | EventKind::Away { .. }
                 | EventKind::Closed { .. }
@@ -51,24 +51,24 @@ async fn assert_undisturbed(node: &Node, id: SessionId) {
     assert!(events.iter().find(gone).is_none(), "{events:?}");
 }
 
-async fn jump_clock(by: i64) {
+async fn jump_clock(offset_ms: i64) {
     let clock = Clock::new();
     let disk = Disk::new();
-    let node = node(&disk, &clock).await;
-    let talks = session(1);
-    let waits = session(2);
-    expect_accepted(&node.create(talks).await);
-    node.accept_offer("ann", talks).await;
+    let node = start_node(&disk, &clock).await;
+    let active = session(1);
+    let queued = session(2);
+    expect_accepted(&node.create(active).await);
+    node.accept_offer("ann", active).await;
     let busy = AgentAct::SetReady { ready: false, reason: None };
     node.router.act_as_agent(AgentId("ann".into()), MessageId("busy".into()), busy).await.unwrap();
-    expect_accepted(&node.create(waits).await);
-    clock.set_wall_offset(by);
+    expect_accepted(&node.create(queued).await);
+    clock.set_wall_offset(offset_ms);
     // Ten seconds is too short for a party to count as away.
     clock.advance(10_000);
-    expect_accepted(&node.send_text(&staff("ann"), talks, ("a", None, "here I am")).await);
-    expect_accepted(&node.send_text(&customer(), talks, ("c", None, "so am I")).await);
-    assert_undisturbed(&node, talks).await;
-    assert_undisturbed(&node, waits).await;
+    expect_accepted(&node.send_text(&staff("ann"), active, ("a", None, "here I am")).await);
+    expect_accepted(&node.send_text(&customer(), active, ("c", None, "so am I")).await);
+    assert_undisturbed(&node, active).await;
+    assert_undisturbed(&node, queued).await;
     // An offer after the jump has the normal duration.
     node.router
         .act_as_agent(
@@ -80,14 +80,14 @@ async fn jump_clock(by: i64) {
         .unwrap();
     let ready = AgentAct::SetReady { ready: true, reason: None };
     node.router.act_as_agent(AgentId("ben".into()), MessageId("ready".into()), ready).await.unwrap();
-    waits_for(&node, waits, |event| matches!(event.what, EventKind::Offered { .. })).await;
+    wait_for_event(&node, queued, |event| matches!(event.kind, EventKind::Offered { .. })).await;
     clock.set_wall_offset(0);
-    waits_for(&node, waits, |event| {
-        matches!(event.what, EventKind::OfferEnded { why: OfferEnd::TimedOut, .. })
+    wait_for_event(&node, queued, |event| {
+        matches!(event.kind, EventKind::OfferEnded { reason: OfferEnd::TimedOut, .. })
     })
     .await;
-    let events = node.events(waits).await.unwrap();
-    let at = |is: fn(&EventKind) -> bool| events.iter().find(|event| is(&event.what)).unwrap().at;
+    let events = node.events(queued).await.unwrap();
+    let at = |is: fn(&EventKind) -> bool| events.iter().find(|event| is(&event.kind)).unwrap().at;
     let lasted = at(|what| matches!(what, EventKind::OfferEnded { .. }))
         .since(at(|what| matches!(what, EventKind::Offered { .. })));
     assert!(
@@ -98,12 +98,12 @@ async fn jump_clock(by: i64) {
 
 #[test]
 fn a_forward_clock_jump_removes_no_party() {
-    run_process(jump_clock(HOUR));
+    run_process(jump_clock(HOUR_MS));
 }
 
 #[test]
 fn a_backward_clock_jump_delays_no_timer() {
-    run_process(jump_clock(-HOUR));
+    run_process(jump_clock(-HOUR_MS));
 }
 
 /// A node starts with a clock that is an hour ahead, and restarts after the clock has been corrected.
@@ -112,21 +112,21 @@ fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
     let clock = Clock::new();
     let disk = Disk::new();
     let id = session(1);
-    clock.set_wall_offset(HOUR);
+    clock.set_wall_offset(HOUR_MS);
     let before = run_process(async {
-        let node = node(&disk, &clock).await;
+        let node = start_node(&disk, &clock).await;
         expect_accepted(&node.create(id).await);
         node.events(id).await.unwrap().last().unwrap().at
     });
     disk.kill();
     clock.set_wall_offset(0);
     run_process(async {
-        let node = node(&disk, &clock).await;
+        let node = start_node(&disk, &clock).await;
         node.accept_offer("ann", id).await;
         expect_accepted(&node.send_text(&staff("ann"), id, ("a", None, "hello")).await);
         clock.advance(700_000);
-        waits_for(&node, id, |event| {
-            matches!(event.what, EventKind::IdleAlert { .. } | EventKind::Away { .. })
+        wait_for_event(&node, id, |event| {
+            matches!(event.kind, EventKind::IdleAlert { .. } | EventKind::Away { .. })
         })
         .await;
         let events = node.events(id).await.unwrap();
@@ -147,8 +147,8 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
         let clock = Clock::new();
         let disk = Disk::new();
         let id = session(1);
-        clock.set_wall_offset(-HOUR);
-        let node = node(&disk, &clock).await;
+        clock.set_wall_offset(-HOUR_MS);
+        let node = start_node(&disk, &clock).await;
         expect_accepted(&node.create(id).await);
         node.accept_offer("ann", id).await;
         expect_accepted(&node.send_text(&staff("ann"), id, ("a", None, "hello")).await);
@@ -172,8 +172,8 @@ fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
         let clock = Clock::new();
         let disk = Disk::new();
         let id = session(1);
-        clock.set_wall_offset(-HOUR);
-        let node = node(&disk, &clock).await;
+        clock.set_wall_offset(-HOUR_MS);
+        let node = start_node(&disk, &clock).await;
         expect_accepted(&node.create(id).await);
         node.accept_offer("ann", id).await;
         clock.set_wall_offset(0);

@@ -38,7 +38,7 @@ pub(in crate::worker) struct Amendment {
 }
 
 /// What the record's events say about a request.
-pub(in crate::worker) enum Finding {
+pub(in crate::worker) enum RecordFinding {
     /// With the events that its text may continue, oldest first.
     New(Vec<Arc<Event>>),
     Duplicate(Receipt),
@@ -47,7 +47,7 @@ pub(in crate::worker) enum Finding {
 }
 
 pub(in crate::worker) enum AmendmentStep {
-    Searched(Box<Amendment>, Result<Finding, RequestError>),
+    Searched(Box<Amendment>, Result<RecordFinding, RequestError>),
     Stored(SessionId),
 }
 
@@ -65,7 +65,7 @@ struct AmendmentWrites {
     parts: Vec<Mutation>,
     listing: Vec<Mutation>,
     change: Change,
-    unlists: Vec<Mutation>,
+    list_deletes: Vec<Mutation>,
 }
 
 impl Worker {
@@ -108,11 +108,11 @@ impl Worker {
 
     fn search_record(&mut self, mut amendment: Box<Amendment>) {
         let services = self.services.clone();
-        let writes = self.writes.clone();
+        let writes = self.background_writes.clone();
         let stamp = self.stamps.next_stamp();
         self.spawn_completion(async move {
             // An archiver stores part 0 again, and the embedded store would let that replace a newer one.
-            writes.until_idle(&JournalId::Session(amendment.session.id())).await;
+            writes.wait_until_idle(&JournalId::Session(amendment.session.id())).await;
             let finding = amendment.read_finding(&services, stamp).await;
             Completion::Amendment(AmendmentStep::Searched(amendment, finding))
         });
@@ -125,7 +125,7 @@ impl Worker {
                 let before = amendment.session.seq();
                 let result = match finding {
                     // An event after `Stopped` may be that of an interrupted amendment, which must be confirmed.
-                    Ok(Finding::Duplicate(receipt))
+                    Ok(RecordFinding::Duplicate(receipt))
                         if Some(receipt.seq) <= amendment.session.stopped_seq() =>
                     {
                         Ok(receipt)
@@ -155,27 +155,32 @@ impl Worker {
     fn plan_writes(
         &mut self,
         amendment: &mut Amendment,
-        finding: Finding,
+        finding: RecordFinding,
     ) -> Result<(AmendmentWrites, Receipt), RequestError> {
         let id = JournalId::Session(amendment.session.id());
         let before = amendment.session.head();
         let first_part = amendment.head.rewrite(&id, self.stamps.next_stamp());
         let stamp = self.stamps.next_stamp();
         let RecordRevision { parts, state, receipt } = match finding {
-            Finding::Duplicate(receipt) => {
+            RecordFinding::Duplicate(receipt) => {
                 RecordRevision { parts: Vec::new(), state: ChangeState::Archived, receipt }
             }
-            Finding::RedactedParts(parts) => self.check_space().map(|()| amendment.redact(parts, stamp))?,
-            Finding::New(earlier) => self
+            RecordFinding::RedactedParts(parts) => {
+                self.check_space().map(|()| amendment.redact(parts, stamp))?
+            }
+            RecordFinding::New(earlier) => self
                 .decide_late(amendment, &earlier)
-                .map(|(events, masked)| amendment.append(&events, masked, stamp))?,
+                .map(|(events, masked_count)| amendment.append(&events, masked_count, stamp))?,
         };
         let change = journal_change(&id, amendment.head.last_seq, state, amendment.session.unit());
         let listing = self.amended_rows(&before, amendment.session.head());
         let (_, listed) = self.new_list_row(&id);
-        let places = self.active_list.flag_ending(&id);
-        let unlists = self.list_deletes(&id, places);
-        Ok((AmendmentWrites { claim: vec![listed, first_part], parts, listing, change, unlists }, receipt))
+        let positions = self.active_list.flag_ending(&id);
+        let list_deletes = self.list_deletes(&id, positions);
+        Ok((
+            AmendmentWrites { claim: vec![listed, first_part], parts, listing, change, list_deletes },
+            receipt,
+        ))
     }
 
     /// The events that the request causes, and the number of its masked values.
@@ -186,15 +191,15 @@ impl Worker {
     ) -> Result<(Vec<Event>, u32), RequestError> {
         let Amendment { session, request, .. } = amendment;
         let now = self.wall_clock().max(session.last_event_at());
-        let place =
+        let config =
             self.services.centers.service_config(session.service(), false, now).ok_or(Rejection::Stopped)?;
-        let rules = self.decision_context(&place, self.clock_offset);
+        let context = self.decision_context(&config, self.clock_offset);
         let input = Input::Request(request.clone());
         let recent = earlier.iter().rev().map(|event| &**event);
-        let decide = || session.decide_with_recent(recent, &mut Presence::default(), &input, &rules, now);
+        let decide = || session.decide_with_recent(recent, &mut Presence::default(), &input, &context, now);
         let decision = catch_unwind(AssertUnwindSafe(decide)).map_err(|_| RequestError::Quarantined)??;
-        let levels = decision.drafts.iter().map(|draft| <EventKind as Row<Store>>::level(&draft.what));
-        if let Some(required) = levels.max().filter(|required| *required > rules.center.level) {
+        let levels = decision.drafts.iter().map(|draft| <EventKind as Row<Store>>::level(&draft.kind));
+        if let Some(required) = levels.max().filter(|required| *required > context.center.level) {
             return Err(Rejection::LevelTooLow { required }.into());
         }
         self.check_space()?;
@@ -218,7 +223,7 @@ impl Worker {
             services.fence_checks.confirm().await;
             write_until_stored(rows, runtime, writes.listing).await;
             changes::announce(rows, runtime, writes.change).await;
-            write_until_stored(rows, runtime, writes.unlists).await;
+            write_until_stored(rows, runtime, writes.list_deletes).await;
             reply.send(Ok(receipt));
             Completion::Amendment(AmendmentStep::Stored(session))
         });
@@ -227,7 +232,11 @@ impl Worker {
 
 impl Amendment {
     /// Reads what the decision needs. `stamp` is for a redacted part.
-    async fn read_finding(&mut self, services: &WorkerServices, stamp: i64) -> Result<Finding, RequestError> {
+    async fn read_finding(
+        &mut self,
+        services: &WorkerServices,
+        stamp: i64,
+    ) -> Result<RecordFinding, RequestError> {
         let Self { session, head, principal, request, .. } = self;
         let duplicate = if let Act::Redact { redaction, .. } = &request.act {
             redaction.check(&principal.by)?;
@@ -238,14 +247,14 @@ impl Amendment {
             recorded::original_result(services, session, head.part_count, principal, request).await?
         };
         if let Some(receipt) = duplicate {
-            return Ok(Finding::Duplicate(receipt));
+            return Ok(RecordFinding::Duplicate(receipt));
         }
         let service = FormerLookup::Service(session.service().to_owned(), session.config_version());
         if services.centers.unread_version_for(&service).is_some() {
             services.load_earlier_center(service).await.map_err(|_| RequestError::Unknown)?;
         }
         let events = earlier::read_from_record(&*services.rows, session, head.part_count, &request.act).await;
-        events.map(Finding::New).map_err(|_| RequestError::Unknown)
+        events.map(RecordFinding::New).map_err(|_| RequestError::Unknown)
     }
 
     /// Part 0 goes first, because a retry finds the copies in the state from the event's text.
@@ -259,7 +268,7 @@ impl Amendment {
     }
 
     /// The events become a new part, which counts once part 0 names it.
-    fn append(&mut self, events: &[Event], masked: u32, stamp: i64) -> RecordRevision {
+    fn append(&mut self, events: &[Event], masked_count: u32, stamp: i64) -> RecordRevision {
         let mut bodies = Vec::new();
         for event in events {
             record_metrics(&self.session, event);
@@ -274,7 +283,7 @@ impl Amendment {
             (self.head.part_count, self.head.last_seq) = (self.head.part_count + 1, self.session.seq());
             let id = JournalId::Session(self.session.id());
             parts = vec![rewrite_part(&id, self.head.part_count, &bodies, stamp), self.first_part(stamp)];
-            receipt = Receipt { seq: own.seq, masked_count: masked, ..receipt };
+            receipt = Receipt { seq: own.seq, masked_count, ..receipt };
         }
         RecordRevision { parts, state: ChangeState::Archived, receipt }
     }
@@ -303,7 +312,7 @@ async fn redacted_parts(
     head: &RecordHead,
     redaction: &MessageRedacted,
     stamp: i64,
-) -> Result<Finding, RequestError> {
+) -> Result<RecordFinding, RequestError> {
     let id = JournalId::Session(session);
     let redactions = Redactions::from(redaction.clone());
     let part = rewritten_part(&*services.rows, &id, head, &redactions, redaction.seq, stamp).await;
@@ -311,5 +320,5 @@ async fn redacted_parts(
     let others = parts_without_html(&*services.rows, &id, head, &redactions, redaction.seq, stamp).await;
     let mut parts = others.map_err(|_| RequestError::Unknown)?;
     parts.push(part);
-    Ok(Finding::RedactedParts(parts))
+    Ok(RecordFinding::RedactedParts(parts))
 }

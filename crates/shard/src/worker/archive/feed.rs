@@ -21,7 +21,7 @@ const RETRY_WITHIN_MS: u64 = 5_000;
 pub struct FeedStatus {
     /// A row up to this event was confirmed in time.
     announced_up_to: Seq,
-    next: NextRow,
+    next_row: NextRow,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -39,7 +39,7 @@ enum NextRow {
 impl FeedStatus {
     /// When the next row is written.
     pub const fn due_at(&self) -> Option<Time> {
-        match self.next {
+        match self.next_row {
             NextRow::Planned(at) | NextRow::Retry(at) => Some(at),
             NextRow::Unneeded | NextRow::Writing { .. } => None,
         }
@@ -57,7 +57,7 @@ impl Worker {
     pub(crate) fn adopted_feed_status(&self, journal: &OpenJournal) -> FeedStatus {
         let was_dormant = self.has_read_list && self.active_list.positions(&journal.id).is_empty();
         let covered = if was_dormant { journal.window.published() } else { Seq(0) };
-        FeedStatus { announced_up_to: covered, next: NextRow::Unneeded }
+        FeedStatus { announced_up_to: covered, next_row: NextRow::Unneeded }
     }
 
     /// Whether the journal has events that no row covers, or is an agent's open day, whose time passes.
@@ -70,8 +70,8 @@ impl Worker {
 
     /// Sets the time of the next row, if one is needed and has none.
     pub(crate) fn plan_change_row(&self, journal: &mut OpenJournal) {
-        if journal.feed.next == NextRow::Unneeded && self.is_unannounced(journal) {
-            journal.feed.next = NextRow::Planned(self.jittered_time(ANNOUNCE_WITHIN_MS));
+        if journal.feed.next_row == NextRow::Unneeded && self.is_unannounced(journal) {
+            journal.feed.next_row = NextRow::Planned(self.jittered_time(ANNOUNCE_WITHIN_MS));
         }
     }
 
@@ -81,7 +81,7 @@ impl Worker {
             return;
         }
         let soon = self.now().plus(DELAY_AFTER_HEAD_MS);
-        journal.feed.next = match journal.feed.next {
+        journal.feed.next_row = match journal.feed.next_row {
             NextRow::Unneeded => NextRow::Planned(soon),
             NextRow::Planned(at) => NextRow::Planned(at.min(soon)),
             NextRow::Writing { .. } => NextRow::Writing { is_outdated: true },
@@ -92,14 +92,14 @@ impl Worker {
 
     pub(crate) fn write_due_change_row(&mut self, journal: &mut OpenJournal) {
         if journal.feed.due_at().is_some_and(|at| at <= self.now()) {
-            journal.feed.next = NextRow::Unneeded;
+            journal.feed.next_row = NextRow::Unneeded;
             self.write_change_row(journal);
         }
     }
 
     /// Announces the published events, unless a row covers them.
     pub(crate) fn write_change_row(&mut self, journal: &mut OpenJournal) {
-        match &mut journal.feed.next {
+        match &mut journal.feed.next_row {
             NextRow::Writing { is_outdated } => return *is_outdated = true,
             NextRow::Retry(_) => return,
             NextRow::Unneeded | NextRow::Planned(_) => {}
@@ -111,7 +111,7 @@ impl Worker {
         if journal.window.is_behind() {
             // A former owner may have published more. The claim publishes it here too.
             self.ensure_claimed(journal);
-            journal.feed.next = NextRow::Retry(self.jittered_time(RETRY_WITHIN_MS));
+            journal.feed.next_row = NextRow::Retry(self.jittered_time(RETRY_WITHIN_MS));
             return;
         }
         let session = journal.session();
@@ -120,7 +120,7 @@ impl Worker {
         }
         let unit = session.map_or("", |session| session.unit());
         let change = journal_change(&journal.id, seq, ChangeState::Open, unit);
-        journal.feed.next = NextRow::Writing { is_outdated: false };
+        journal.feed.next_row = NextRow::Writing { is_outdated: false };
         let id = journal.id.clone();
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
@@ -135,15 +135,15 @@ impl Worker {
         let Some(journal) = journals.get_open(&JournalKey::of(id)).filter(|journal| journal.id == *id) else {
             return;
         };
-        let is_outdated = journal.feed.next == NextRow::Writing { is_outdated: true };
+        let is_outdated = journal.feed.next_row == NextRow::Writing { is_outdated: true };
         match confirmed {
             Some(seq) => {
                 journal.feed = FeedStatus {
                     announced_up_to: journal.feed.announced_up_to.max(seq),
-                    next: NextRow::Unneeded,
+                    next_row: NextRow::Unneeded,
                 };
             }
-            None => journal.feed.next = NextRow::Retry(self.jittered_time(RETRY_WITHIN_MS)),
+            None => journal.feed.next_row = NextRow::Retry(self.jittered_time(RETRY_WITHIN_MS)),
         }
         if is_outdated {
             self.announce_head(journal);
@@ -151,9 +151,9 @@ impl Worker {
         self.after_change(journal);
     }
 
-    /// A time in the last fifth of `within`, so that the journals of a takeover do not all write at once.
-    fn jittered_time(&self, within: u64) -> Time {
-        let jitter = self.services.runtime.random() % u128::from(within / 5);
-        self.now().plus(within - u64::try_from(jitter).unwrap_or(0))
+    /// A time in the last fifth of `within_ms`, so that the journals of a takeover do not all write at once.
+    fn jittered_time(&self, within_ms: u64) -> Time {
+        let jitter = self.services.runtime.random() % u128::from(within_ms / 5);
+        self.now().plus(within_ms - u64::try_from(jitter).unwrap_or(0))
     }
 }

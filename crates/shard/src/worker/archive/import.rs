@@ -12,7 +12,7 @@ use holdfast_history::{threads, workbins};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::background::import::{
-    RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum,
+    ImportOutcome, RecordEnd, RecordImport, ToImporter, add_to_checksum,
 };
 use holdfast_store::journal::keys;
 use holdfast_store::journal::record::{self, RecordHead, part_key};
@@ -41,7 +41,7 @@ impl Worker {
         let key = JournalKey::of(&request.journal);
         let importer = match self.reserve_for_import(journals, request) {
             Ok(Some(importer)) => importer,
-            Ok(None) => return reply.send(Ok(RecordImported::Open)).unwrap_or_default(),
+            Ok(None) => return reply.send(Ok(ImportOutcome::Open)).unwrap_or_default(),
             Err(error) => return reply.send(Err(error)).unwrap_or_default(),
         };
         let fence_checks = self.services.fence_checks.clone();
@@ -88,15 +88,15 @@ impl Worker {
             return Ok(Vec::new());
         };
         let head = decode_head(*session, value).map_err(|_| RequestError::Unknown)?;
-        let month = month_key(head.started);
+        let month = month_key(head.started_at);
         let lists = index_names(&head, &self.services.hasher);
-        let lists = lists.iter().map(|list| record::put_index_row(list, &month, head.started, id, 1));
+        let lists = lists.iter().map(|list| record::put_index_row(list, &month, head.started_at, id, 1));
         Ok(self
             .services
             .list_writer
             .route_to_buckets(lists)
             .into_iter()
-            .chain(self.services.first_month.required_write(head.started))
+            .chain(self.services.first_month.required_write(head.started_at))
             .chain(threads::imported_thread_row(&head))
             .chain(workbins::follow_up_rows(&head, self.wall_clock()))
             .chain(workbins::HintRow::writes(
@@ -111,18 +111,18 @@ impl Worker {
 }
 
 impl Importer {
-    async fn run(self) -> Result<RecordImported, RequestError> {
+    async fn run(self) -> Result<ImportOutcome, RequestError> {
         let RecordImport { journal: id, part, value, end, .. } = &self.request;
         let found = reading::open_journal(&*self.rows, id.clone(), Default::default()).await;
         match found.map_err(|_| RequestError::Unknown)? {
             OpenedJournal::Journal(_, read, _) if reading::never_began(&read) => {}
-            OpenedJournal::Journal(..) => return Ok(RecordImported::Open),
-            OpenedJournal::Erased(..) => return Ok(RecordImported::Erased),
+            OpenedJournal::Journal(..) => return Ok(ImportOutcome::Open),
+            OpenedJournal::Erased(..) => return Ok(ImportOutcome::Erased),
             OpenedJournal::Record(_, head, _) => {
                 // Rewrite the head, because its writer may have failed after reaching only one replica (rule
                 // 16).
                 self.store(vec![head.rewrite(id, self.stamp)]).await;
-                return Ok(RecordImported::Exists);
+                return Ok(ImportOutcome::Exists);
             }
         }
         self.store(self.listing_rows.clone()).await;
@@ -130,7 +130,7 @@ impl Importer {
         if let Some(end) = end {
             self.complete(end).await?;
         }
-        Ok(RecordImported::Stored)
+        Ok(ImportOutcome::Stored)
     }
 
     async fn complete(&self, end: &RecordEnd) -> Result<(), RequestError> {
@@ -146,7 +146,7 @@ impl Importer {
         if checksum != end.earlier_checksum {
             return Err(QUEUE_FULL_ERROR);
         }
-        let head = RecordHead { part_count: parts, last_seq: end.last, state: end.state.to_vec() };
+        let head = RecordHead { part_count: parts, last_seq: end.last_seq, state: end.state.to_vec() };
         self.store(vec![head.rewrite(id, self.stamp)]).await;
         if let JournalId::Agent(agent, run) = id {
             let latest = JournalId::Agent(agent.clone(), 0);

@@ -61,7 +61,7 @@ struct Archiver {
     shard: u16,
     id: JournalId,
     chain: Chain,
-    last: Seq,
+    last_seq: Seq,
     record: RecordSource,
     listing: Listing,
     /// The deletes of its active-list rows. They go last, because an owner that finds it listed completes the
@@ -79,14 +79,14 @@ impl Worker {
             return;
         }
         let record = RecordSource::New(journal.machine.encode(), journal.redactions());
-        let last = journal.window.last_seq();
+        let last_seq = journal.window.last_seq();
         let unit = journal.session().map_or("", |session| session.unit());
-        let change = Some(feed::journal_change(&journal.id, last, ChangeState::Archived, unit));
+        let change = Some(feed::journal_change(&journal.id, last_seq, ChangeState::Archived, unit));
         let listing = Listing { rows: self.head_rows(journal), change };
         journal.session().into_iter().for_each(|session| self.send_last_releases(session));
-        journal.session().into_iter().for_each(|session| self.resolve_earlier(session, Seq(0)));
+        journal.session().into_iter().for_each(|session| self.resolve_earlier_follow_ups(session, Seq(0)));
         journal.session().into_iter().for_each(|session| self.mark_spammer(session));
-        self.start_archiver(journal.id.clone(), journal.chain.clone(), last, record, listing);
+        self.start_archiver(journal.id.clone(), journal.chain.clone(), last_seq, record, listing);
     }
 
     /// Frees the agents of a conversation that stopped without waiting for their journals. If this is lost, each
@@ -108,19 +108,19 @@ impl Worker {
         journals: &mut Journals,
         id: JournalId,
         head: RecordHead,
-        remove: bool,
+        deletes_journal: bool,
         waiting: Vec<PendingInput>,
     ) {
         let key = JournalKey::of(&id);
         // During a backup, a journal outlives its archiving and already has a wake-up for its deletion.
         let is_paused = self.services.status.get().active_pause(self.wall_clock()).is_some();
-        let remove = remove && (!is_paused || self.fired_wakeups.contains_key(&key));
-        if !remove {
+        let deletes_journal = deletes_journal && (!is_paused || self.fired_wakeups.contains_key(&key));
+        if !deletes_journal {
             self.delete_wakeups(&id, None);
         }
         // An owner that finds a record for a listed journal unlists it in its own epoch, even if a request
         // opened it.
-        if remove || !self.active_list.unended_rows(&id).is_empty() {
+        if deletes_journal || !self.active_list.unended_rows(&id).is_empty() {
             self.finish_archiving(id.clone(), &head);
         } else if waiting.is_empty() {
             // Its journal is deleted, so its head and change row are stored.
@@ -157,12 +157,12 @@ impl Worker {
         &mut self,
         id: JournalId,
         chain: Chain,
-        last: Seq,
+        last_seq: Seq,
         record: RecordSource,
         listing: Listing,
     ) {
-        let places = self.active_list.flag_ending(&id);
-        let unlists = self.list_deletes(&id, places);
+        let positions = self.active_list.flag_ending(&id);
+        let list_deletes = self.list_deletes(&id, positions);
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
         let status = self.services.status.clone();
@@ -174,28 +174,28 @@ impl Worker {
             shard,
             id: id.clone(),
             chain,
-            last,
+            last_seq,
             record,
             listing,
-            list_deletes: unlists,
+            list_deletes,
         };
-        let writer = self.writes.begin(&id);
+        let writer = self.background_writes.begin(&id);
         self.spawn_completion(async move {
-            let deletion = archiver.run().await;
+            let delete_at = archiver.run().await;
             drop(writer);
-            Completion::Archived(id, deletion)
+            Completion::Archived(id, delete_at)
         });
     }
 
-    /// An archiver has finished. `deletion` is the wake-up that it stored instead of deleting the journal.
+    /// An archiver has finished. `delete_at` is the wake-up that it stored instead of deleting the journal.
     pub(super) fn on_archiver_done(
         &mut self,
         journals: &mut Journals,
         id: &JournalId,
-        deletion: Option<Time>,
+        delete_at: Option<Time>,
     ) {
-        self.delete_wakeups(id, deletion);
-        deletion.into_iter().for_each(|at| self.schedule_wakeup(at));
+        self.delete_wakeups(id, delete_at);
+        delete_at.into_iter().for_each(|at| self.schedule_wakeup(at));
         self.on_archived(journals, id);
     }
 
@@ -270,7 +270,7 @@ impl Worker {
             self.deliver(
                 journals,
                 key.clone(),
-                PendingInput::Agent(ToAgent::Attach(device, follower.to, reply)),
+                PendingInput::Agent(ToAgent::Attach(device, follower.mailbox, reply)),
             );
         }
         for event in events {
@@ -331,19 +331,19 @@ impl Archiver {
         }
         // All are postponed by the same time, so that they are not due at once.
         let now = self.runtime.now();
-        let deletion =
+        let delete_at =
             self.status.get().active_pause(now).map(|pause| now.plus(pause.until.since(pause.from)));
-        if let Some(at) = deletion {
+        if let Some(at) = delete_at {
             self.store(vec![lists::put_wakeup(self.shard, at, &self.id, 1)]).await;
         } else {
-            let (segments, heads) = delete_journal(&self.id, self.last);
+            let (segments, heads) = delete_journal(&self.id, self.last_seq);
             for segment in segments {
                 self.store(vec![segment]).await;
             }
             self.store(vec![heads]).await;
         }
         self.store(self.list_deletes.clone()).await;
-        deletion
+        delete_at
     }
 
     /// Writes the event parts and returns part 0. If a previous owner is concurrently deleting the journal,
@@ -351,7 +351,7 @@ impl Archiver {
     async fn build_record(&self, state: Vec<u8>, redactions: &Redactions) -> EndProof {
         let mut parts = PartBuilder::default();
         let mut at = Seq(0);
-        while at < self.last {
+        while at < self.last_seq {
             let page = match self.read_page(at).await {
                 Ok(page) => page,
                 Err(proof) => return proof,
@@ -366,7 +366,7 @@ impl Archiver {
         if let Some(part) = parts.close(&self.id) {
             self.store(vec![part]).await;
         }
-        EndProof::Record(RecordHead { part_count: parts.count(), last_seq: self.last, state })
+        EndProof::Record(RecordHead { part_count: parts.count(), last_seq: self.last_seq, state })
     }
 
     /// Reads the next events with retries, so that one failed read does not restart a long record. If a
@@ -374,7 +374,7 @@ impl Archiver {
     async fn read_page(&self, at: Seq) -> Result<Vec<(Seq, StoredEvent)>, EndProof> {
         let mut tries = 0;
         loop {
-            let range = (at, self.last);
+            let range = (at, self.last_seq);
             match reading::published_events(
                 &*self.rows,
                 &self.id,

@@ -45,9 +45,9 @@ impl HeadStatus {
     /// The projection of a replayed journal, from the flags that previous owners set in its rows. An owner
     /// that failed early set none. Flags of an earlier generation are ignored, because a restored backup may
     /// have kept them and lost the indexes.
-    pub fn adopted(journal: &OpenJournal, adopted: &Adopted, mine: Epoch) -> Self {
+    pub fn adopted(journal: &OpenJournal, adopted: &Adopted, own_epoch: Epoch) -> Self {
         let vouches = |(epoch, _, row): &&(Epoch, Seq, StoredEvent)| {
-            row.is_indexed && epoch.generation() == mine.generation()
+            row.is_indexed && epoch.generation() == own_epoch.generation()
         };
         let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.watermark);
         let entry = workbin_entry(journal).map(Box::new);
@@ -64,9 +64,9 @@ impl HeadStatus {
             follow_up_reason: follow_up,
             ..Self::default()
         };
-        match confirmed.filter(|upto| journal.recent_covers(*upto)) {
-            Some(upto) => {
-                Self { current_up_to: upto, is_forced: false, written_seq: upto, is_stored: true, ..known }
+        match confirmed.filter(|current_up_to| journal.recent_covers(*current_up_to)) {
+            Some(current_up_to) => {
+                Self { current_up_to, is_forced: false, written_seq: current_up_to, is_stored: true, ..known }
             }
             None => Self { current_up_to: journal.checkpoint_seq, is_forced: true, ..known },
         }
@@ -82,7 +82,7 @@ impl HeadStatus {
         self.is_stored && self.current_up_to == published
     }
 
-    fn write(&mut self, published: Seq, entry: Option<WorkbinEntry>) {
+    fn mark_sent(&mut self, published: Seq, entry: Option<WorkbinEntry>) {
         (self.current_up_to, self.written_seq, self.workbin_entry) =
             (published, published, entry.map(Box::new));
         (self.is_forced, self.is_stored) = (false, false);
@@ -127,7 +127,7 @@ impl Worker {
         let entry = workbin_entry(journal);
         let before = journal.head_status.workbin_entry.as_deref();
         rows.extend(workbins::workbin_rows(id, before, entry.as_ref(), self.wall_clock()));
-        journal.head_status.write(journal.window.published(), entry);
+        journal.head_status.mark_sent(journal.window.published(), entry);
         rows
     }
 
@@ -166,12 +166,12 @@ impl Worker {
     ) -> Vec<Mutation> {
         let id = JournalId::Session(head.id);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
-        let month = month_key(head.started);
-        rows.extend(lists.iter().map(|name| record::put_index_row(name, &month, head.started, &id, 1)));
+        let month = month_key(head.started_at);
+        rows.extend(lists.iter().map(|name| record::put_index_row(name, &month, head.started_at, &id, 1)));
         head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));
         let mut rows = self.services.list_writer.route_to_buckets(rows);
-        rows.extend(self.services.first_month.required_write(head.started));
+        rows.extend(self.services.first_month.required_write(head.started_at));
         rows.extend(workbins::follow_up_rows(&head, self.wall_clock()));
         rows
     }
@@ -186,27 +186,30 @@ impl Worker {
     /// Writes the head and index rows if their content has changed and all events are published.
     pub(crate) fn write_head(&mut self, journal: &mut OpenJournal) {
         let published = journal.window.published();
-        let HeadStatus { current_up_to: upto, is_forced: is_due, .. } = journal.head_status;
-        if published != journal.window.last_seq() || upto == published || journal.stage.is_unloading() {
+        let HeadStatus { current_up_to, is_forced, .. } = journal.head_status;
+        if published != journal.window.last_seq()
+            || current_up_to == published
+            || journal.stage.is_unloading()
+        {
             return;
         }
         if let Some(session) = journal.session() {
-            self.resolve_earlier(session, upto);
-            self.transfer_wait(session, upto);
+            self.resolve_earlier_follow_ups(session, current_up_to);
+            self.transfer_wait(session, current_up_to);
             self.mark_spammer(session);
         }
-        if !is_due && !has_changed(journal) {
+        if !is_forced && !has_head_changed(journal) {
             journal.head_status.current_up_to = published;
             return;
         }
-        let permit = OptionFuture::from(is_due.then(|| self.services.recovery.next()));
+        let permit = OptionFuture::from(is_forced.then(|| self.services.recovery.read_permit()));
         let mutations = self.head_rows(journal);
         if mutations.is_empty() {
             return;
         }
         let rows = self.services.rows.clone();
         let key = journal.key();
-        let writer = self.writes.begin(&journal.id);
+        let writer = self.background_writes.begin(&journal.id);
         let first_month = self.services.first_month.clone();
         self.spawn_completion(async move {
             let _held = (writer, permit.await);
@@ -215,7 +218,7 @@ impl Worker {
             if rows.write(Batch { mutations: mutations.clone() }).await.is_err() {
                 return Completion::Nothing;
             }
-            first_month.note_written(&mutations);
+            first_month.record_written(&mutations);
             Completion::HeadStored(key, published)
         });
     }
@@ -223,7 +226,7 @@ impl Worker {
 
 impl OpenJournal {
     /// Frees the recent events and the buffers of an email that waits in a queue. Thousands may wait for hours,
-    /// each with its quoted history, and nobody reads them until an agent does. [`has_changed`] needs the events
+    /// each with its quoted history, and nobody reads them until an agent does. [`has_head_changed`] needs the events
     /// that the head does not cover.
     pub(crate) fn shrink_if_queued_email(&mut self) {
         let is_queued = self.session().is_some_and(|session| session.is_in_queue() && session.is_on_email());
@@ -247,7 +250,7 @@ impl OpenJournal {
 }
 
 /// Whether more than the last activity has changed since the head was written.
-fn has_changed(journal: &OpenJournal) -> bool {
+fn has_head_changed(journal: &OpenJournal) -> bool {
     if workbin_entry(journal).as_ref() != journal.head_status.workbin_entry.as_deref() {
         return true;
     }
@@ -270,7 +273,7 @@ fn has_changed(journal: &OpenJournal) -> bool {
         return true;
     }
     journal.recent.iter().rev().take_while(|recent| recent.seq > since).any(|recent| match &recent.item {
-        JournalEvent::Session(event) => event.what.properties().changes_head,
+        JournalEvent::Session(event) => event.kind.properties().changes_head,
         JournalEvent::Agent(_) => false,
     })
 }

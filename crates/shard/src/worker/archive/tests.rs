@@ -34,7 +34,7 @@ async fn run_archiver(before: Vec<Mutation>, record: RecordSource) -> Vec<Mutati
         shard: 0,
         id: ID,
         chain: vec![(Epoch::new(1, 1), Seq(3))],
-        last: Seq(3),
+        last_seq: Seq(3),
         record,
         listing: Listing::default(),
         list_deletes: vec![lists::unlist(0, &ID, place, 2)],

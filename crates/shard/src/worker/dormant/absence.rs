@@ -24,10 +24,10 @@ impl Worker {
     pub(super) fn remember_absence(&mut self, journal: &OpenJournal) {
         if let Machine::Session(session, presence) = &journal.machine
             && self.absences.len() < ABSENCES_MAX
-            && let Some(place) =
+            && let Some(config) =
                 self.services.centers.service_config(session.service(), false, self.wall_clock())
             && let Some(deadline) =
-                session.absence_deadline(presence, &self.decision_context(&place, journal.clock_offset))
+                session.absence_deadline(presence, &self.decision_context(&config, journal.clock_offset))
         {
             self.absences.insert(journal.key(), DormantAbsence { last_seen: presence.last_seen(), deadline });
         }

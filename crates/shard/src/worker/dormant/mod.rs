@@ -141,8 +141,8 @@ impl Worker {
 
     fn unlist(&mut self, journal: &mut OpenJournal) {
         journal.window.mark_unlisted();
-        let places = self.active_list.remove_all(&journal.id);
-        let deletes = self.list_deletes(&journal.id, places);
+        let positions = self.active_list.remove_all(&journal.id);
+        let deletes = self.list_deletes(&journal.id, positions);
         let key = journal.key();
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();

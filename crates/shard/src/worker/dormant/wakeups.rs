@@ -4,7 +4,7 @@
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Time};
 use holdfast_store::journal::{keys, lists};
-use holdfast_store::reading::{self, Due};
+use holdfast_store::reading::{self, WakeupPage};
 use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 use crate::services::recovery::RecoveryQueue;
@@ -23,7 +23,7 @@ impl Worker {
                 None => read_from_mark(&*rows, &recovery, shard, now).await,
                 Some(from) => reading::due_wakeups(&*rows, shard, from, now)
                     .await
-                    .map(|found| WakeupPage { mark: None, found }),
+                    .map(|found| WakeupPage { mark: None, due: found }),
             })
         });
     }
@@ -31,7 +31,8 @@ impl Worker {
     /// Opens the journals that are due, one page at a time. Each wake-up stays until another row records its
     /// journal.
     pub(crate) fn on_wakeups(&mut self, journals: &mut Journals, result: Result<WakeupPage, ReadError>) {
-        let Ok(WakeupPage { mark, found: Due { due, next_due_at: next, next_key: from } }) = result else {
+        let Ok(WakeupPage { mark, due: WakeupPage { due, next_due_at: next, next_key: from } }) = result
+        else {
             self.next_wakeup_at = Some(self.wall_clock().plus(limits::RESEND_INTERVAL_MS));
             return;
         };
@@ -78,19 +79,19 @@ impl Worker {
     /// Deletes the wake-ups of a journal that the active list or a later wake-up (`kept`) now records.
     pub(crate) fn delete_wakeups(&mut self, id: &JournalId, kept: Option<Time>) {
         let Some(times) = self.fired_wakeups.remove(&JournalKey::of(id)) else { return };
-        let mut forget = Vec::new();
+        let mut deletes = Vec::new();
         for at in times.into_iter().filter(|at| Some(*at) != kept) {
-            forget.push(lists::delete_wakeup(self.shard, at, id, self.stamps.next_stamp()));
+            deletes.push(lists::delete_wakeup(self.shard, at, id, self.stamps.next_stamp()));
         }
-        if forget.is_empty() {
+        if deletes.is_empty() {
             return;
         }
-        self.wakeups_deleted += forget.len();
+        self.wakeups_deleted += deletes.len();
         if self.wakeups_deleted >= limits::WAKEUPS_MARK_STEP_MIN {
-            forget.extend(self.advance_wake_mark());
+            deletes.extend(self.advance_wake_mark());
         }
         // A lost delete only causes one needless wake-up.
-        self.write_best_effort(forget);
+        self.write_best_effort(deletes);
     }
 
     /// Advances the mark past the handled wake-ups, but not past one that has fired and is still stored.
@@ -120,7 +121,7 @@ impl Worker {
 /// One page of wake-ups. The first also has the mark.
 pub(crate) struct WakeupPage {
     mark: Option<Time>,
-    found: Due,
+    due: WakeupPage,
 }
 
 async fn read_from_mark(
@@ -132,10 +133,10 @@ async fn read_from_mark(
     let permit = recovery.mark_permit().await;
     let mark = reading::mark(rows, Table::Wakeups, shard).await?;
     drop(permit);
-    let _permit = recovery.next().await;
+    let _permit = recovery.read_permit().await;
     let due = mark.as_ref().map_or(Time(0), keys::wakeup_time);
     let found = reading::due_wakeups(rows, shard, mark.unwrap_or(reading::KEY_AFTER_MARK), now).await?;
-    Ok(WakeupPage { mark: Some(due), found })
+    Ok(WakeupPage { mark: Some(due), due: found })
 }
 
 #[cfg(test)]
@@ -177,8 +178,8 @@ mod tests {
         for next in [None, Some(late)] {
             worker.next_wakeup_at = None;
             worker.schedule_wakeup(soon);
-            let found = Due { due: Vec::new(), next_due_at: next, next_key: reading::KEY_AFTER_MARK };
-            worker.on_wakeups(&mut Journals::default(), Ok(WakeupPage { mark: None, found }));
+            let found = WakeupPage { due: Vec::new(), next_due_at: next, next_key: reading::KEY_AFTER_MARK };
+            worker.on_wakeups(&mut Journals::default(), Ok(WakeupPage { mark: None, due }));
             assert_eq!(worker.next_wakeup_at, Some(soon));
         }
     }

@@ -13,7 +13,7 @@ use holdfast_shard_api::RequestError;
 use holdfast_shard_api::outbound::ActionCall;
 use holdfast_store::rows::ReadError;
 
-use super::delivery::report;
+use super::delivery::system_input;
 use crate::services::NodeServices;
 use crate::worker::journal::{Journals, OpenJournal};
 use crate::worker::{Completion, JournalKey, Worker};
@@ -37,7 +37,7 @@ pub enum ActionRun {
 impl ActionRun {
     /// Call for each event that this owner appends, and never for an adopted one.
     pub fn observe(&mut self, event: &Event) {
-        let EventKind::Action(action) = &event.what else { return };
+        let EventKind::Action(action) = &event.kind else { return };
         match action.step {
             ActionStep::Started => *self = Self::Unsent,
             ActionStep::Ended { .. } => *self = Self::None,
@@ -49,8 +49,8 @@ impl ActionRun {
     }
 
     fn finished(proposal: Seq, call: CallOutcome, result: String) -> Self {
-        Self::Finished(report(
-            Act::Action(ActionCommand::Report { proposal, call, result }).normalized(),
+        Self::Finished(system_input(
+            Act::Action(ActionCommand::Report { proposal, outcome: call, result }).normalized(),
             None,
         ))
     }
@@ -59,10 +59,10 @@ impl ActionRun {
 impl Worker {
     /// Takes the next step for a started action whose event is published.
     pub(super) fn run_action(&mut self, journal: &mut OpenJournal, proposal: Seq) {
-        if matches!(journal.action, ActionRun::None | ActionRun::Unsent) {
+        if matches!(journal.action_run, ActionRun::None | ActionRun::Unsent) {
             self.send_action(journal, proposal);
         }
-        if let ActionRun::Finished(outcome) = &journal.action {
+        if let ActionRun::Finished(outcome) = &journal.action_run {
             let outcome = outcome.clone();
             // If it cannot be appended now, the pending effect brings the worker back here.
             self.append_report(journal, &outcome);
@@ -74,12 +74,12 @@ impl Worker {
         let is_forbidden = call.may_have_arrived && !call.request.action.effect.may_resend();
         if is_forbidden || self.services.status.get().is_held() {
             let outcome = if call.may_have_arrived { CallOutcome::MaybeSent } else { CallOutcome::NotSent };
-            journal.action = ActionRun::finished(proposal, outcome, String::new());
+            journal.action_run = ActionRun::finished(proposal, outcome, String::new());
             return;
         }
-        journal.action = ActionRun::InFlight(proposal);
+        journal.action_run = ActionRun::InFlight(proposal);
         let key = journal.key();
-        let (services, outside) = (self.services.node_services.clone(), self.services.outbound.clone());
+        let (services, outbound) = (self.services.node_services.clone(), self.services.outbound.clone());
         let is_new_write = call.request.action.effect.is_write() && !call.may_have_arrived;
         let head = journal.session().filter(|_| is_new_write).map(Session::head);
         self.spawn_completion(async move {
@@ -92,7 +92,7 @@ impl Worker {
             call.request.timeout_ms = call.request.timeout_ms.saturating_sub(spent);
             let (call, result) = match is_withheld {
                 Ok(true) => (CallOutcome::Withheld, String::new()),
-                Ok(false) if call.request.timeout_ms > 0 => outside.run_action(call).await,
+                Ok(false) if call.request.timeout_ms > 0 => outbound.run_action(call).await,
                 Ok(false) | Err(_) => (CallOutcome::NotSent, String::new()),
             };
             Completion::ActionEnded(key, proposal, call, result)
@@ -102,9 +102,9 @@ impl Worker {
     /// `None` if the session's clock is about to end the action.
     fn action_call(&self, journal: &OpenJournal) -> Option<ActionCall> {
         let session = journal.session()?;
-        let place = self.services.centers.service_config(session.service(), false, self.wall_clock())?;
+        let config = self.services.centers.service_config(session.service(), false, self.wall_clock())?;
         let request = session
-            .action_request(&self.decision_context(&place, journal.clock_offset), self.time_of(journal))?;
+            .action_request(&self.decision_context(&config, journal.clock_offset), self.time_of(journal))?;
         let id = format!("{}.action.{}", session.id(), request.proposal_seq.0);
         Some(ActionCall {
             id: self.services.status.get().unique_id(&id, request.started_at),
@@ -112,7 +112,7 @@ impl Worker {
             service: session.service().to_owned(),
             center: self.services.centers.current(),
             request,
-            may_have_arrived: !matches!(journal.action, ActionRun::Unsent),
+            may_have_arrived: !matches!(journal.action_run, ActionRun::Unsent),
         })
     }
 
@@ -125,8 +125,8 @@ impl Worker {
         result: String,
     ) {
         let Some(journal) = journals.get_open(key) else { return };
-        if matches!(journal.action, ActionRun::InFlight(running) if running == proposal) {
-            journal.action = ActionRun::finished(proposal, call, result);
+        if matches!(journal.action_run, ActionRun::InFlight(running) if running == proposal) {
+            journal.action_run = ActionRun::finished(proposal, call, result);
             self.run_action(journal, proposal);
             self.after_change(journal);
         }
@@ -177,8 +177,9 @@ async fn other_sessions(
 }
 
 /// Whether two links to one contact rest on more than typed identifiers.
-fn is_same_person(one: &Link, other: &Link) -> bool {
-    let supplied = one.supplied_values.as_ref().zip(other.supplied_values.as_ref());
-    one.verified && other.verified
-        || supplied.is_some_and(|(one, other)| one.proven_identifiers().any(|proof| other.has_proven(proof)))
+fn is_same_person(link: &Link, other: &Link) -> bool {
+    let supplied = link.supplied_values.as_ref().zip(other.supplied_values.as_ref());
+    link.verified && other.verified
+        || supplied
+            .is_some_and(|(link, other)| link.proven_identifiers().any(|proof| other.has_proven(proof)))
 }

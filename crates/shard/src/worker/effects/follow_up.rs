@@ -14,10 +14,10 @@ use crate::services::NodeServices;
 use crate::worker::Worker;
 
 const RESOLVED_SESSIONS_MAX: usize = 256;
-const ATTEMPTS: u32 = 5;
+const ATTEMPTS_MAX: u32 = 5;
 
 /// A person's reply. It counts once it is written, because its conversation has inherited the wait.
-struct Reply {
+struct HumanReply {
     services: NodeServices,
     session: SessionId,
     previous: SessionId,
@@ -29,7 +29,7 @@ struct Reply {
 impl Worker {
     /// Runs for the replies that follow `after` when they are published, and again at archiving in case that
     /// owner failed.
-    pub(in crate::worker) fn resolve_earlier(&self, session: &Session, after: Seq) {
+    pub(in crate::worker) fn resolve_earlier_follow_ups(&self, session: &Session, after: Seq) {
         let if_new = |(at, seq): (Time, Seq)| (seq > after).then_some(at);
         let Some((previous, at)) = session.predecessor().zip(session.first_human_reply().and_then(if_new))
         else {
@@ -37,9 +37,9 @@ impl Worker {
         };
         let services = self.services.node_services.clone();
         let is_recent = session.phase() == holdfast_domain::session::Phase::Online;
-        let reply = Reply { services, session: session.id(), previous, at, is_recent };
+        let reply = HumanReply { services, session: session.id(), previous, at, is_recent };
         self.services.runtime.spawn(Box::pin(async move {
-            for attempt in 1..=ATTEMPTS {
+            for attempt in 1..=ATTEMPTS_MAX {
                 if reply.resolve_thread().await.is_ok() {
                     return;
                 }
@@ -53,7 +53,7 @@ impl Worker {
     }
 }
 
-impl Reply {
+impl HumanReply {
     /// Whether a reply at `at` resolves this conversation. What was listed later needs a reply of its own. An
     /// undelivered reply is listed with the start of its wait, so it may have failed at any time since.
     fn resolves(&self, head: &Head, at: Time) -> bool {
@@ -90,6 +90,6 @@ impl Reply {
             Act::ResolveFollowUp(FollowUpResolved { replied_in: Some(self.session), is_other_thread: false });
         let id = MessageId(format!("replied-{}", self.session));
         let request = ActRequest { by: Actor::System, id, known_seq: None, act };
-        self.services.local_shards.ask_session(session, request).await.map(drop)
+        self.services.local_shards.act_on_session(session, request).await.map(drop)
     }
 }

@@ -12,7 +12,7 @@ pub(super) mod routing;
 mod spam;
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Alert, Invitation, JournalId, Role, Seq, Time};
+use holdfast_base::types::{AgentId, Alert, ConsultInvitation, JournalId, Role, Seq, Time};
 use holdfast_domain::agent::event::{AgentInput, WorkbinAlert};
 use holdfast_domain::agent::{AgentEffect, PendingAgentEffect};
 use holdfast_domain::session::Effect;
@@ -34,9 +34,9 @@ impl Worker {
             Machine::Session(..) => {
                 self.identify(journal);
                 self.run_deliveries(journal);
-                self.session_effects(journal);
+                self.run_session_effects(journal);
             }
-            Machine::Agent(..) => self.agent_effects(journal),
+            Machine::Agent(..) => self.run_agent_effects(journal),
         }
     }
 
@@ -69,36 +69,36 @@ impl Worker {
         }
     }
 
-    fn session_effects(&mut self, journal: &mut OpenJournal) {
+    fn run_session_effects(&mut self, journal: &mut OpenJournal) {
         let Some(session) = journal.session() else { return };
         let id = session.id();
         let effects = session.effects();
         let alerts = session.inbox_alerts(self.time_of(journal));
         for (agent, alert) in alerts {
             if self.is_published_or_claim(journal, alert.seq) {
-                self.alert(journal, &agent, alert);
+                self.send_alert(journal, &agent, alert);
             }
         }
         let mut requests = Vec::new();
         let mut has_outbound = false;
         for effect in effects {
-            if !self.is_published_or_claim(journal, effect.after) {
+            if !self.is_published_or_claim(journal, effect.after_seq) {
                 continue;
             }
-            match effect.what {
+            match effect.effect {
                 Effect::FindAgent(request) => {
                     requests.push(request.consult_seq);
-                    self.register(journal, id, request);
+                    self.register_request(journal, id, request);
                 }
-                Effect::Reservation { agent, reservation, command, missed } => {
+                Effect::ReservationCommand { agent, reservation, command, is_offer_missed: missed } => {
                     if self.should_send(journal, NoteTopic::Command(reservation, command), NoteContent::Once)
                     {
                         let input = AgentInput::SessionCommand { reservation, command, missed };
                         self.services.local_shards.notify_agent(&agent, ToAgent::Command(id, input));
                     }
                 }
-                Effect::Invite { agent, invitation } => self.invite(journal, &agent, invitation),
-                Effect::Alert { agent, alert } => self.alert(journal, &agent, alert),
+                Effect::Invite { agent, invitation } => self.send_invitation(journal, &agent, invitation),
+                Effect::Alert { agent, alert } => self.send_alert(journal, &agent, alert),
                 Effect::Outbound(outbound) => {
                     has_outbound = true;
                     self.send_outbound(journal, outbound);
@@ -117,17 +117,17 @@ impl Worker {
         &mut self,
         journal: &mut OpenJournal,
         content: NoteContent,
-        what: ToMatchmaker,
+        message: ToMatchmaker,
     ) {
         if self.should_send(journal, NoteTopic::Matchmaker, content) {
-            journal.is_announced = self.notify_matchmaker(what);
+            journal.is_announced = self.notify_matchmaker(message);
             if !journal.is_announced {
                 journal.last_notes.remove(&NoteTopic::Matchmaker);
             }
         }
     }
 
-    fn agent_effects(&mut self, journal: &mut OpenJournal) {
+    fn run_agent_effects(&mut self, journal: &mut OpenJournal) {
         let now = self.time_of(journal);
         let Machine::Agent(day, _) = &journal.machine else { return };
         let agent = day.agent().clone();
@@ -136,7 +136,7 @@ impl Worker {
             if !self.is_published_or_claim(journal, effect.after_seq) {
                 continue;
             }
-            match effect.want {
+            match effect.effect {
                 AgentEffect::AnnounceSignedIn(mut available) => {
                     available.idle_since =
                         available.idle_since.shifted(self.clock_offset - journal.clock_offset);
@@ -192,7 +192,7 @@ impl Worker {
     /// Whether to send an unanswered message now: it is new, or was last sent long enough ago.
     fn should_send(&mut self, journal: &mut OpenJournal, topic: NoteTopic, content: NoteContent) -> bool {
         let now = self.now();
-        let again = match topic {
+        let interval_ms = match topic {
             // The matchmaker never replies. It only loses its state with its node, and then its successor is
             // notified.
             NoteTopic::Matchmaker | NoteTopic::Consult(_) => limits::ANNOUNCE_INTERVAL_MS,
@@ -206,7 +206,7 @@ impl Worker {
         if journal
             .last_notes
             .get(&topic)
-            .is_some_and(|(at, before)| *before == content && now < at.plus(again))
+            .is_some_and(|(at, before)| *before == content && now < at.plus(interval_ms))
         {
             return false;
         }
@@ -272,7 +272,7 @@ pub(super) fn shift_deadline(mut message: FromAgent, millis: i64) -> FromAgent {
 /// When an effect of an agent's journal must be resent if it stays unanswered.
 fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Option<Time> {
     let soon = || now.plus(limits::RESEND_INTERVAL_MS);
-    match &effect.want {
+    match &effect.effect {
         AgentEffect::NotifySession { .. } | AgentEffect::ArchiveDay => Some(soon()),
         AgentEffect::CheckReservation { session, message } => {
             let last = journal.last_notes.get(&NoteTopic::LivenessCheck(*session, message.reservation()));
@@ -290,7 +290,12 @@ fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> O
 /// A session's invitations and alerts, which go straight to one agent's journal. Their times are converted
 /// to the wall clock.
 impl Worker {
-    fn invite(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut invitation: Invitation) {
+    fn send_invitation(
+        &mut self,
+        journal: &mut OpenJournal,
+        agent: &AgentId,
+        mut invitation: ConsultInvitation,
+    ) {
         let Some(session) = journal.session().map(|session| session.id()) else { return };
         if self.should_send(journal, NoteTopic::Invite(invitation.reservation), NoteContent::Once) {
             invitation.deadline = invitation.deadline.shifted(self.clock_offset - journal.clock_offset);
@@ -299,7 +304,7 @@ impl Worker {
         }
     }
 
-    fn alert(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut alert: Alert) {
+    fn send_alert(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut alert: Alert) {
         if !self.should_send(journal, NoteTopic::Alert(alert.seq, agent.clone()), NoteContent::Once) {
             return;
         }

@@ -37,7 +37,7 @@ impl Worker {
         }
         journal.outbound_in_flight = Some(outbound);
         let key = journal.key();
-        let Some((request, place)) = self.request(journal, outbound) else {
+        let Some((request, config)) = self.build_request(journal, outbound) else {
             // A bot that is no longer configured fails by the clock, at once.
             if let (OutboundId::Step(_), Some(session)) = (outbound, journal.session()) {
                 log_failure(session, "the destination is no longer configured");
@@ -60,30 +60,32 @@ impl Worker {
         let id = journal.id.clone();
         let chain = journal.chain.clone();
         let runtime = self.services.runtime.clone();
-        let outside = self.services.outbound.clone();
-        let builder = TranscriptBuilder::new(session, &request.what);
+        let outbound_port = self.services.outbound.clone();
+        let builder = TranscriptBuilder::new(session, &request.payload);
         let redactions = session.redactions();
         self.spawn_completion(async move {
             let mut request = request;
             let (OutboundId::Step(upto) | OutboundId::Turn(_, upto)) = outbound;
             let rows = &*rows;
             let stored = (&chain, &redactions);
-            while read_transcript(rows, &id, stored, upto, builder.clone(), &mut request.what).await.is_err()
+            while read_transcript(rows, &id, stored, upto, builder.clone(), &mut request.payload)
+                .await
+                .is_err()
             {
                 runtime.sleep(Duration::from_millis(limits::RESEND_INTERVAL_MS)).await;
             }
-            if let OutboundRequest::BotTurn(turn) = &mut request.what {
-                turn.mask_for_bot(place.bot_masks());
+            if let OutboundRequest::BotTurn(turn) = &mut request.payload {
+                turn.mask_for_bot(config.bot_masks());
             }
-            Completion::OutboundEnded(key, outbound, outside.send(request).await)
+            Completion::OutboundEnded(key, outbound, outbound_port.send(request).await)
         });
     }
 
-    fn request(&self, journal: &OpenJournal, outbound: OutboundId) -> Option<(Request, ServiceConfig)> {
+    fn build_request(&self, journal: &OpenJournal, outbound: OutboundId) -> Option<(Request, ServiceConfig)> {
         let Machine::Session(session, _) = &journal.machine else { return None };
-        let place = self.services.centers.service_config(session.service(), false, self.wall_clock())?;
-        let rules = self.decision_context(&place, journal.clock_offset);
-        let (what, within) = session.outbound_request(outbound, &rules, self.time_of(journal))?;
+        let config = self.services.centers.service_config(session.service(), false, self.wall_clock())?;
+        let context = self.decision_context(&config, journal.clock_offset);
+        let (what, timeout_ms) = session.outbound_request(outbound, &context, self.time_of(journal))?;
         let (party, seq) = match outbound {
             OutboundId::Step(seq) => (0, seq),
             OutboundId::Turn(party, seq) => (party.0, seq),
@@ -96,10 +98,10 @@ impl Worker {
                 .unique_id(&format!("{}.{party}.{seq}", session.id()), session.last_event_at()),
             session: session.id(),
             service: session.service().to_owned(),
-            timeout: Duration::from_millis(within),
-            what,
+            timeout: Duration::from_millis(timeout_ms),
+            payload: what,
         };
-        Some((request, place))
+        Some((request, config))
     }
 
     /// Logs why the next clock input will fail the session's bot, if it will.
@@ -108,13 +110,13 @@ impl Worker {
         else {
             return;
         };
-        let Some(place) = self.services.centers.service_config(session.service(), false, self.wall_clock())
+        let Some(config) = self.services.centers.service_config(session.service(), false, self.wall_clock())
         else {
             return;
         };
         if let Some(cause) = session.bot_failure_reason(
             journal.deferred_turn,
-            &self.decision_context(&place, journal.clock_offset),
+            &self.decision_context(&config, journal.clock_offset),
             now,
         ) {
             log_failure(session, cause);
@@ -127,38 +129,38 @@ impl Worker {
         journals: &mut Journals,
         key: JournalKey,
         outbound: OutboundId,
-        answer: OutboundResult,
+        response: OutboundResult,
     ) {
         let Some(journal) =
             journals.get_open(&key).filter(|journal| journal.outbound_in_flight == Some(outbound))
         else {
             return;
         };
-        let act = match (outbound, answer) {
+        let act = match (outbound, response) {
             (_, OutboundResult::BotDeferred) => {
                 journal.deferred_turn = Some(outbound);
                 return;
             }
-            (OutboundId::Step(seq), answer) => {
-                let (result, keep) = match answer {
-                    OutboundResult::Done(keep) => ("ok", keep),
+            (OutboundId::Step(seq), response) => {
+                let (result, userdata) = match response {
+                    OutboundResult::Done(userdata) => ("ok", userdata),
                     OutboundResult::Timeout => ("timeout", BTreeMap::new()),
                     OutboundResult::Rejected | OutboundResult::BotTurn(..) | OutboundResult::BotDeferred => {
                         ("refused", BTreeMap::new())
                     }
                 };
-                Act::StepResponse { step_seq: seq, result: result.to_owned(), userdata: keep }
+                Act::StepResponse { step_seq: seq, result: result.to_owned(), userdata }
             }
-            (OutboundId::Turn(party, seq), OutboundResult::BotTurn(acts, done)) => {
-                Act::BotTurn { party, seq, acts, step_result: done }
+            (OutboundId::Turn(party, seq), OutboundResult::BotTurn(acts, step_result)) => {
+                Act::BotTurn { party, seq, acts, step_result }
             }
             (OutboundId::Turn(party, seq), _) => {
                 Act::BotTurn { party, seq, acts: Vec::new(), step_result: Some("failed".to_owned()) }
             }
         };
         let act = act.normalized();
-        if let (Act::BotTurn { acts, step_result: done, .. }, Some(session)) = (&act, journal.session())
-            && let Err(rejection) = session.check_turn(acts, done.as_deref(), &self.center)
+        if let (Act::BotTurn { acts, step_result, .. }, Some(session)) = (&act, journal.session())
+            && let Err(rejection) = session.check_turn(acts, step_result.as_deref(), &self.center)
         {
             log_failure(session, &format!("invalid response: {rejection}"));
         }
@@ -202,22 +204,22 @@ impl TranscriptBuilder {
         {
             self.latest_proposal = Some((event.seq, proposal.clone()));
         }
-        let ActionStep::Ended { outcome, why, result, is_truncated: is_cut } = action.step.clone() else {
+        let ActionStep::Ended { outcome, reason: why, result, is_truncated } = action.step.clone() else {
             return None;
         };
-        let (proposal, Proposal { arguments, model_data: extra, needs_confirmation: was_asked, .. }) =
-            self.latest_proposal.take_if(|(seq, _)| *seq == action.proposal)?;
+        let (proposal, Proposal { arguments, model_data, needs_confirmation, .. }) =
+            self.latest_proposal.take_if(|(seq, _)| *seq == action.proposal_seq)?;
         let name = action.action.clone();
         let ended = EndedAction {
             proposal_seq: proposal,
             name,
             arguments,
-            model_data: extra,
-            needed_confirmation: was_asked,
+            model_data,
+            needed_confirmation: needs_confirmation,
             outcome,
-            why,
+            reason: why,
             result,
-            is_truncated: is_cut,
+            is_truncated,
         };
         let (nick, text, kind) = (String::new(), String::new(), EntryKind::Action(Box::new(ended)));
         Some(TranscriptEntry {
@@ -239,8 +241,8 @@ impl TranscriptBuilder {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no entry")]
     fn entry(&mut self, event: &Event) -> Option<TranscriptEntry> {
         let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
-        let (text, kind) = match &event.what {
-            EventKind::Message { rich, .. } => (self.text_of(&event.what)?, EntryKind::Message(rich.clone())),
+        let (text, kind) = match &event.kind {
+            EventKind::Message { rich, .. } => (self.text_of(&event.kind)?, EntryKind::Message(rich.clone())),
             EventKind::Notice(Notice::Url(url)) => (url.as_str(), EntryKind::Url),
             EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {
                 (name.as_str(), EntryKind::File { bytes: *bytes, mime: mime.clone() })
@@ -281,16 +283,16 @@ struct Transcript {
 
 impl Transcript {
     fn add(&mut self, event: &Event, entry: Option<TranscriptEntry>) {
-        if let Some(attachment) = event.what.meta().and_then(|meta| meta.attachment_seq) {
+        if let Some(attachment) = event.kind.meta().and_then(|meta| meta.attachment_seq) {
             if self.unsent_seqs.contains(&attachment) {
                 return;
             }
             self.file_notices.insert(attachment, event.seq);
-        } else if let EventKind::MessageDeleted(deleted) = &event.what {
+        } else if let EventKind::MessageDeleted(deleted) = &event.kind {
             self.unsent_seqs.insert(deleted.seq);
             let seq = self.file_notices.get(&deleted.seq).unwrap_or(&deleted.seq);
             self.entries.retain(|entry| entry.seq != *seq);
-        } else if let EventKind::MessageEdited(edit) = &event.what
+        } else if let EventKind::MessageEdited(edit) = &event.kind
             && let Some(edited) = self.entries.iter_mut().rfind(|it| it.seq == edit.seq && it.is_message())
         {
             edited.text.clone_from(&edit.text);
@@ -354,7 +356,7 @@ mod tests {
         let file = "file".to_owned();
         let name = format!("{attachment}.pdf");
         let mime = "text/plain".to_owned();
-        EventKind::Notice(Notice::File { file, name, bytes: 1, mime, meta })
+        EventKind::Notice(Notice::File { file_id: file, name, bytes: 1, mime, meta })
     }
 
     #[test]
@@ -365,7 +367,8 @@ mod tests {
         for (seq, what) in (4..).map(Seq).zip([notice(1), unsend(1), unsend(2), notice(2), notice(3)]) {
             let by = Actor::Party(PartyId(1));
             let audience = Audience::All;
-            let event = Event { seq, at: Time(0), by, audience, request_id: None, masked_count: 0, what };
+            let event =
+                Event { seq, at: Time(0), by, audience, request_id: None, masked_count: 0, kind: what };
             transcript.add(&event, builder.entry(&event));
         }
         let names: Vec<&str> = transcript.entries.iter().map(|entry| entry.text.as_str()).collect();

@@ -41,7 +41,7 @@ impl Worker {
             seq: entry.listed_seq,
         };
         self.services.runtime.spawn(Box::pin(async move {
-            if let Err(error) = wait.pass_on().await {
+            if let Err(error) = wait.transfer().await {
                 let session = wait.head.id;
                 tracing::debug!(%session, %error, "a wait stays in the follow-up list");
             }
@@ -50,20 +50,25 @@ impl Worker {
 }
 
 impl ReturnedWait {
-    async fn pass_on(&self) -> Result<(), RequestError> {
+    async fn transfer(&self) -> Result<(), RequestError> {
         let later = self.services.relations().find(vec![self.head.clone()], Relation::CONTINUATION).await?;
         let open = later.iter().find(|it| it.head.can_take_over_wait() && it.head.unit == self.head.unit);
         let Some(open) = open else { return Ok(()) };
-        self.ask(open.head.id, None, return_wait_act(self.since)).await?;
+        self.send_act(open.head.id, None, return_wait_act(self.since)).await?;
         let is_other_thread = open.relation == Relation::MergeTarget;
         let resolved = FollowUpResolved { replied_in: Some(open.head.id), is_other_thread };
-        self.ask(self.head.id, Some(self.seq), Act::ResolveFollowUp(resolved)).await
+        self.send_act(self.head.id, Some(self.seq), Act::ResolveFollowUp(resolved)).await
     }
 
-    async fn ask(&self, session: SessionId, after: Option<Seq>, act: Act) -> Result<(), RequestError> {
+    async fn send_act(
+        &self,
+        session: SessionId,
+        known_seq: Option<Seq>,
+        act: Act,
+    ) -> Result<(), RequestError> {
         let id = MessageId(format!("wait-{}-{}", self.head.id, self.seq.0));
-        let request = ActRequest { by: Actor::System, id, known_seq: after, act };
-        self.services.local_shards.ask_session(session, request).await.map(drop)
+        let request = ActRequest { by: Actor::System, id, known_seq, act };
+        self.services.local_shards.act_on_session(session, request).await.map(drop)
     }
 }
 
@@ -88,5 +93,5 @@ async fn report_lost_forward(
     let id = MessageId(format!("lost-{forward}-{}", seq.0));
     let request =
         ActRequest { by: Actor::System, id, known_seq: None, act: Act::Correct(Correction::Link(link)) };
-    services.local_shards.ask_session(open, request).await.map(drop)
+    services.local_shards.act_on_session(open, request).await.map(drop)
 }

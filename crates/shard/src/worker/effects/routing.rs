@@ -49,7 +49,7 @@ impl QueueLookup for SessionQueues<'_> {
 }
 
 impl Worker {
-    pub(super) fn register(
+    pub(super) fn register_request(
         &mut self,
         journal: &mut OpenJournal,
         id: SessionId,
@@ -60,7 +60,7 @@ impl Worker {
             && journal
                 .session()
                 .is_some_and(|it| wait_metrics::waits_as_message(it, &self.center, self.wall_clock()));
-        let content = NoteContent::Seek(request.clone());
+        let content = NoteContent::RequestAgent(request.clone());
         let Some(consult) = request.consult_seq else {
             if journal.last_notes.get(&NoteTopic::Matchmaker).is_none_or(|(_, sent)| *sent != content) {
                 journal.registrations.unchanged_since = self.now();
@@ -84,7 +84,7 @@ impl Worker {
         let session = journal.session().filter(|it| it.pending_identification().is_none())?;
         let effects = session.effects();
         let [only] = effects.as_slice() else { return None };
-        if !matches!(&only.what, Effect::FindAgent(request) if request.consult_seq.is_none()) {
+        if !matches!(&only.effect, Effect::FindAgent(request) if request.consult_seq.is_none()) {
             return None;
         }
         let Registrations { estimate, unchanged_since, .. } = &journal.registrations;

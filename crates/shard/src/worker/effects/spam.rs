@@ -8,7 +8,7 @@ use holdfast_store::addresses::{AddressBook, SpamMark};
 
 use crate::worker::Worker;
 
-const ATTEMPTS: u32 = 5;
+const ATTEMPTS_MAX: u32 = 5;
 
 impl Worker {
     /// Runs when the close is published, and again at archiving in case that owner failed. The mark has the time
@@ -23,7 +23,7 @@ impl Worker {
         self.services.runtime.spawn(Box::pin(async move {
             let book = AddressBook::new(services.rows.clone(), services.hasher.clone());
             let mark = SpamMark { at, is_cleared: false };
-            for attempt in 1..=ATTEMPTS {
+            for attempt in 1..=ATTEMPTS_MAX {
                 if book.set_spam_mark(&origin.name, &origin.address, mark).await.is_ok() {
                     return;
                 }

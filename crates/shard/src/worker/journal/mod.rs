@@ -91,7 +91,7 @@ pub enum AfterPublish {
 /// A connection that follows the journal.
 #[derive(Debug)]
 pub struct Follower {
-    pub to: Mailbox,
+    pub mailbox: Mailbox,
     /// Who follows the session. For an agent's journal, this is always the system principal.
     pub principal: Principal,
     pub attached_seq: Seq,
@@ -222,7 +222,7 @@ pub enum NoteTopic {
 pub enum NoteContent {
     /// The topic has only one possible message.
     Once,
-    Seek(Box<RoutingRequest>),
+    RequestAgent(Box<RoutingRequest>),
     Announce(Availability),
     ToSession(FromAgent),
 }
@@ -278,13 +278,13 @@ pub struct OpenJournal {
     /// The last turn that a bot accepted with status 202.
     pub deferred_turn: Option<OutboundId>,
     pub deliveries: Deliveries,
-    pub action: ActionRun,
+    pub action_run: ActionRun,
 }
 
 impl OpenJournal {
     /// A journal without events.
-    pub(super) fn new(id: JournalId, window: PublishWindow, used: Time, clock_offset: i64) -> Self {
-        let now = used.shifted(clock_offset);
+    pub(super) fn new(id: JournalId, window: PublishWindow, last_used_at: Time, clock_offset: i64) -> Self {
+        let now = last_used_at.shifted(clock_offset);
         let machine = match &id {
             JournalId::Session(id) => {
                 let session = Session::new(*id);
@@ -315,7 +315,7 @@ impl OpenJournal {
             staged_checkpoints: VecDeque::new(),
             checkpoint_seq: Seq(0),
             wake_at: None,
-            last_used_at: used,
+            last_used_at,
             clock_offset,
             head_status: HeadStatus::default(),
             feed: FeedStatus::default(),
@@ -330,7 +330,7 @@ impl OpenJournal {
             outbound_in_flight: None,
             deferred_turn: None,
             deliveries: Deliveries::default(),
-            action: ActionRun::None,
+            action_run: ActionRun::None,
         }
     }
 
@@ -354,7 +354,7 @@ impl OpenJournal {
     /// Adds an event that was just decided or adopted.
     pub fn push_recent(&mut self, seq: Seq, item: JournalEvent, bytes: usize) {
         if let JournalEvent::Session(event) = &item
-            && let EventKind::MessageRedacted(redaction) = &event.what
+            && let EventKind::MessageRedacted(redaction) = &event.kind
         {
             self.redact(redaction);
         }
@@ -400,8 +400,8 @@ impl OpenJournal {
     #[must_use]
     pub fn recent_at(&self, seq: Seq) -> Option<&RecentEvent> {
         let first = self.recent.front()?.seq;
-        let place = usize::try_from(seq.0.checked_sub(first.0)?).ok()?;
-        self.recent.get(place)
+        let index = usize::try_from(seq.0.checked_sub(first.0)?).ok()?;
+        self.recent.get(index)
     }
 
     /// Whether everything above `from` is in memory.
@@ -430,7 +430,7 @@ impl OpenJournal {
 
     /// Whether the outcome of a request would be unknown if this owner ended now.
     pub(super) fn has_unrecorded_request(&self) -> bool {
-        self.deliveries.has_unrecorded_request() || !matches!(self.action, ActionRun::None)
+        self.deliveries.has_unrecorded_request() || !matches!(self.action_run, ActionRun::None)
     }
 
     /// Whether it has no followers and no work in progress.

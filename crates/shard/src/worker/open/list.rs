@@ -38,7 +38,7 @@ impl Worker {
         let shard = self.shard;
         self.spawn_completion(async move {
             OptionFuture::from(delay).await;
-            Completion::Listed(read_active_list(&*rows, &recovery, shard).await)
+            Completion::ActiveListRead(read_active_list(&*rows, &recovery, shard).await)
         });
     }
 
@@ -50,10 +50,10 @@ impl Worker {
                 return self.begin_list_read(true);
             }
         };
-        let later = |(place, _): &(ListPosition, JournalId)| place.epoch > self.epoch;
+        let later = |(position, _): &(ListPosition, JournalId)| position.epoch > self.epoch;
         if active.mark.epoch > self.epoch || active.rows.iter().any(later) {
             tracing::error!(shard = self.shard, "a newer owner wrote the active list: this node was evicted");
-            self.deposed = true;
+            self.is_evicted = true;
             return;
         }
         if active.undecodable_rows > 0 {
@@ -91,7 +91,7 @@ impl Worker {
         let recovery = self.services.recovery.clone();
         async move {
             OptionFuture::from(recovered).await;
-            recovery.next().await
+            recovery.read_permit().await
         }
     }
 
@@ -100,13 +100,13 @@ impl Worker {
     pub(crate) fn open_next_listed(&mut self) {
         if !self.unopened_journals.is_empty() && !self.is_awaiting_permit {
             self.is_awaiting_permit = true;
-            let permit = self.services.recovery.next();
+            let permit = self.services.recovery.read_permit();
             self.spawn_completion(async move { Completion::ListedPermit(permit.await) });
         }
         self.notify_recovered();
     }
 
-    pub(crate) fn on_admitted(&mut self, journals: &mut Journals, permit: Option<RecoveryPermit>) {
+    pub(crate) fn on_listed_permit(&mut self, journals: &mut Journals, permit: Option<RecoveryPermit>) {
         self.is_awaiting_permit = false;
         while let Some((id, _)) = self.unopened_journals.pop() {
             let key = JournalKey::of(&id);
@@ -131,7 +131,7 @@ impl Worker {
         let rows = self.services.rows.clone();
         let recovery = self.services.recovery.clone();
         self.spawn_completion(async move {
-            let _again = if is_retry { recovery.retry_permit().await } else { None };
+            let _permit = if is_retry { recovery.retry_permit().await } else { None };
             let read = history::open_journal(&*rows, id.clone(), Default::default()).await;
             Completion::EarlierDayRead(id, read)
         });
@@ -153,10 +153,10 @@ impl Worker {
         (at.0, lists::list(self.shard, id, at))
     }
 
-    pub(crate) fn list_deletes(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {
-        places
+    pub(crate) fn list_deletes(&mut self, id: &JournalId, positions: Vec<ListPosition>) -> Vec<Mutation> {
+        positions
             .into_iter()
-            .map(|place| lists::unlist(self.shard, id, place, self.stamps.next_stamp()))
+            .map(|position| lists::unlist(self.shard, id, position, self.stamps.next_stamp()))
             .collect()
     }
 
@@ -168,15 +168,15 @@ impl Worker {
             journal.id == *id && journal.window.listing_progress() == WriteProgress::Stored
         }) {
             // The highest row may belong to an unfinished relisting.
-            let lowest = self.active_list.positions(id).iter().find(|place| place.epoch == self.epoch);
-            self.replacements.extend(lowest.map(|place| Replacement::ByRow(id.clone(), *place)));
+            let lowest = self.active_list.positions(id).iter().find(|position| position.epoch == self.epoch);
+            self.replacements.extend(lowest.map(|position| Replacement::ByRow(id.clone(), *position)));
         }
     }
 
-    /// The journal's row at `place` is stored and a later fence check was clean, so the rows that it replaces
+    /// The journal's row at `position` is stored and a later fence check was clean, so the rows that it replaces
     /// may be deleted.
-    pub(crate) fn on_listing_confirmed(&mut self, id: &JournalId, place: ListPosition) {
-        let old = self.active_list.remove_replaced(id, place);
+    pub(crate) fn on_listing_confirmed(&mut self, id: &JournalId, position: ListPosition) {
+        let old = self.active_list.remove_replaced(id, position);
         if !old.is_empty() {
             self.delete_list_rows(id, old);
             self.maintain_list();
@@ -186,11 +186,11 @@ impl Worker {
 
     /// Deletes obsolete rows, with retries. A leftover row would be read by every later owner, and name a
     /// session that may have ended long ago.
-    pub(crate) fn delete_list_rows(&mut self, id: &JournalId, places: Vec<ListPosition>) {
-        if places.is_empty() {
+    pub(crate) fn delete_list_rows(&mut self, id: &JournalId, positions: Vec<ListPosition>) {
+        if positions.is_empty() {
             return;
         }
-        let deletes = self.list_deletes(id, places);
+        let deletes = self.list_deletes(id, positions);
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
         self.spawn_completion(async move {
@@ -206,13 +206,13 @@ impl Worker {
             let mut rows = Vec::new();
             let mut mutations = Vec::new();
             for id in ids {
-                let (place, row) = self.new_list_row(&id);
-                rows.push((id, place));
+                let (position, row) = self.new_list_row(&id);
+                rows.push((id, position));
                 mutations.push(row);
             }
             self.relist(Relisting { rows, batch: Batch { mutations }, tries: 0 });
         }
-        if let Some(mark) = self.active_list.advance_mark(self.stamps.next()) {
+        if let Some(mark) = self.active_list.advance_mark(self.stamps.next_position()) {
             let timestamp = self.stamps.next_stamp();
             // A lost mark only makes the next read longer.
             self.write_best_effort(vec![lists::mark_active(self.shard, mark, timestamp)]);
@@ -232,8 +232,9 @@ impl Worker {
     pub(crate) fn on_relisted(&mut self, mut relisting: Relisting, result: Result<(), WriteError>) {
         match result {
             Ok(()) => {
-                self.replacements
-                    .extend(relisting.rows.into_iter().map(|(id, place)| Replacement::ByRow(id, place)));
+                self.replacements.extend(
+                    relisting.rows.into_iter().map(|(id, position)| Replacement::ByRow(id, position)),
+                );
             }
             // Retry the same rows at the same positions.
             Err(_) => {
@@ -252,5 +253,5 @@ async fn read_active_list(
     let permit = recovery.mark_permit().await;
     let mark = reading::mark(rows, Table::ActiveSessions, shard).await?;
     drop(permit);
-    recovery.read_list(recovery.next().await, reading::active_from(rows, shard, mark)).await
+    recovery.read_list(recovery.read_permit().await, reading::active_list_from(rows, shard, mark)).await
 }

@@ -81,36 +81,36 @@ impl Worker {
         }
     }
 
-    /// Reads a journal, unless it is already loading or open. `listed` is its id in the active list or a
+    /// Reads a journal, unless it is already loading or open. `listed_id` is its id in the active list or a
     /// wake-up, which includes the day of an agent.
     pub(super) fn load(
         &mut self,
         journals: &mut Journals,
         key: JournalKey,
-        listed: Option<JournalId>,
+        listed_id: Option<JournalId>,
         permit: Option<RecoveryPermit>,
     ) {
         let archived = self.likely_archived_id(journals, &key);
         if !journals.start_loading(&key) {
             return;
         }
-        self.opening += 1;
+        self.opening_count += 1;
         holdfast_metrics::shard().sessions_loaded.inc();
         let rows = self.services.rows.clone();
         let recovery = self.services.recovery.clone();
         // Reads with a permit are paced, and nobody waits for them.
-        let operation = permit.is_none().then(|| self.services.overload.begin());
+        let operation = permit.is_none().then(|| self.services.overload.begin_operation());
         self.spawn_completion(async move {
             let _operation = operation;
             let reading = match archived {
                 Some(id) => Either::Left(reading::open_record_or_journal(&*rows, id)),
-                None => Either::Right(read(&*rows, &key, listed.clone())),
+                None => Either::Right(read_journal(&*rows, &key, listed_id.clone())),
             };
             let read = match permit {
                 Some(permit) => recovery.open_journal(permit, reading).await,
                 None => reading.await,
             };
-            Completion::Opened(key, listed, read)
+            Completion::Opened(key, listed_id, read)
         });
     }
 
@@ -132,14 +132,14 @@ impl Worker {
         listed: Option<JournalId>,
         result: Result<OpenedJournal, ReadError>,
     ) {
-        self.opening -= 1;
+        self.opening_count -= 1;
         let Some(waiting) = journals.finish_loading(&key) else { return self.open_next_listed() };
         match result {
             Ok(OpenedJournal::Journal(id, read, held)) => {
                 self.adopt(journals, id, listed, &read, held, waiting)
             }
-            Ok(OpenedJournal::Record(id, proof, remove)) => {
-                self.on_record_found(journals, id, proof, remove, waiting)
+            Ok(OpenedJournal::Record(id, proof, deletes_journal)) => {
+                self.on_record_found(journals, id, proof, deletes_journal, waiting)
             }
             Ok(OpenedJournal::Erased(id, marker)) => self.on_marker_found(journals, id, marker, waiting),
             Err(error) => {
@@ -147,10 +147,10 @@ impl Worker {
                 journals.reload(key.clone(), waiting);
                 let rows = self.services.rows.clone();
                 let recovery = self.services.recovery.clone();
-                self.opening += 1;
+                self.opening_count += 1;
                 self.spawn_completion(async move {
-                    let _again = recovery.retry_permit().await;
-                    let read = read(&*rows, &key, listed.clone()).await;
+                    let _permit = recovery.retry_permit().await;
+                    let read = read_journal(&*rows, &key, listed.clone()).await;
                     Completion::Opened(key, listed, read)
                 });
             }
@@ -178,10 +178,10 @@ impl Worker {
     ) {
         let rows = self.services.rows.clone();
         let loading = self.services.load_earlier_center(wanted);
-        self.opening += 1;
+        self.opening_count += 1;
         self.spawn_completion(async move {
             let read = match loading.await {
-                Ok(()) => read(&*rows, &key, listed.clone()).await,
+                Ok(()) => read_journal(&*rows, &key, listed.clone()).await,
                 Err(error) => Err(error),
             };
             Completion::Opened(key, listed, read)
@@ -204,7 +204,7 @@ impl Worker {
                     shard = self.shard,
                     "a newer owner wrote to this journal: this node was evicted"
                 );
-                self.deposed = true;
+                self.is_evicted = true;
                 return;
             }
             AdoptOutcome::Empty => OpenJournal::new(
@@ -213,8 +213,8 @@ impl Worker {
                 self.now(),
                 self.clock_offset,
             ),
-            AdoptOutcome::Damaged { last_seq: last, watermark: promised } => {
-                tracing::error!(journal = %log_name(&id), last = last.0, promised = promised.0,
+            AdoptOutcome::Damaged { last_seq: last, watermark } => {
+                tracing::error!(journal = %log_name(&id), last = last.0, promised = watermark.0,
                     "published events are missing from the store; quarantining the session");
                 let mut journal = OpenJournal::new(
                     id,
@@ -235,9 +235,9 @@ impl Worker {
         self.resume_absence(&mut journal);
         match &read.damage {
             // The read may be incomplete, so it cannot support a claim. Only final events are shown.
-            Some(why) => {
+            Some(reason) => {
                 journal.adopted = None;
-                self.quarantine(&mut journal, why);
+                self.quarantine(&mut journal, reason);
             }
             // The journal is complete, so this owner claims it even though it cannot replay it.
             None if journal.gauge.is_quarantined() => self.ensure_claimed(&mut journal),
@@ -268,8 +268,8 @@ impl Worker {
         journals.insert(journal);
     }
 
-    pub(super) fn quarantine(&self, journal: &mut OpenJournal, why: &dyn std::fmt::Display) {
-        tracing::error!(journal = %log_name(&journal.id), why = %why, "a session is quarantined");
+    pub(super) fn quarantine(&self, journal: &mut OpenJournal, reason: &dyn std::fmt::Display) {
+        tracing::error!(journal = %log_name(&journal.id), why = %reason, "a session is quarantined");
         journal.gauge.quarantine();
     }
 
@@ -277,7 +277,7 @@ impl Worker {
     pub(super) fn ensure_claimed(&mut self, journal: &mut OpenJournal) {
         let Some(adopted) = journal.adopted.take() else { return };
         let mut mutations = claim::claim(&journal.id, self.epoch, &adopted);
-        let (place, row) = self.new_list_row(&journal.id);
+        let (position, row) = self.new_list_row(&journal.id);
         mutations.push(row);
         journal.window.mark_claim_sent();
         journal.window.mark_listing_sent();
@@ -289,7 +289,7 @@ impl Worker {
                 batch,
                 events,
                 has_claim: true,
-                list_position: Some(place),
+                list_position: Some(position),
                 first_sent_at: 0,
                 retries: 0,
             },
@@ -312,7 +312,7 @@ fn log_name(id: &JournalId) -> String {
     }
 }
 
-async fn read(
+async fn read_journal(
     rows: &dyn Rows,
     key: &JournalKey,
     listed: Option<JournalId>,

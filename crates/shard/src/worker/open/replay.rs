@@ -72,12 +72,12 @@ fn restore(
         (journal.checkpoint_seq, journal.lacks_earlier_events) = (point.seq, true);
     }
     for (_, seq, stored) in &adopted.rows {
-        replay_one(journal, *seq, stored)?;
+        replay_event(journal, *seq, stored)?;
     }
     Ok(())
 }
 
-fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &StoredEvent) -> Result<(), String> {
+fn replay_event(journal: &mut OpenJournal, seq: Seq, stored: &StoredEvent) -> Result<(), String> {
     let (item, id_hash) = match &mut journal.machine {
         Machine::Session(session, _) => {
             let event = stored::decode_event(seq, &stored.body).map_err(|e| e.to_string())?;
@@ -87,7 +87,7 @@ fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &StoredEvent) -> Resu
             session.apply(&event);
             holdfast_metrics::shard()
                 .newer_release_events
-                .inc_by(matches!(event.what, EventKind::Unknown(_)).into());
+                .inc_by(matches!(event.kind, EventKind::Unknown(_)).into());
             (JournalEvent::Session(Arc::new(event)), id_hash)
         }
         Machine::Agent(day, _) => {

@@ -19,12 +19,13 @@ use crate::worker::journal::{JournalEvent, Machine, OpenJournal};
 /// Adds the present parties and whether they are typing, and the past ones that events in memory name.
 pub(super) fn add_parties(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, now: Time) {
     let Machine::Session(session, presence) = &journal.machine else { return };
-    let types = |party: PartyId| {
+    let is_typing = |party: PartyId| {
         let shown = |audience| TypingSignal { party, agent: None, audience, is_typing: true, preview: None };
         presence.typing_audience(party, now).is_some_and(|audience| reader.may_see_typing(&shown(audience)))
     };
     let here = session.parties().map(|(party, _)| party).filter(|party| reader.admits(party.audience));
-    page.parties = here.map(|party| PartyInfo { is_typing: types(party.id), ..voice(party, true) }).collect();
+    page.parties =
+        here.map(|party| PartyInfo { is_typing: is_typing(party.id), ..party_info(party, true) }).collect();
     let published = journal.readable_seq();
     let recent = journal.recent.iter().take_while(|recent| recent.seq <= published);
     add_names(
@@ -33,19 +34,19 @@ pub(super) fn add_parties(page: &mut EventPage, journal: &OpenJournal, reader: &
             |recent| if let JournalEvent::Session(event) = &recent.item { Some(event) } else { None },
         ),
     );
-    page.parties.iter_mut().for_each(|voice| reader.hide_nick(&mut voice.nick));
+    page.parties.iter_mut().for_each(|info| reader.mask_nick(&mut info.nick));
 }
 
-fn voice(party: &Party, is_here: bool) -> PartyInfo {
-    PartyInfo { party: party.id, role: party.role, nick: party.nick.clone(), is_here, is_typing: false }
+fn party_info(party: &Party, is_present: bool) -> PartyInfo {
+    PartyInfo { party: party.id, role: party.role, nick: party.nick.clone(), is_present, is_typing: false }
 }
 
 fn unnamed_parties(page: &EventPage) -> BTreeSet<PartyId> {
-    let authors = page.events.iter().filter_map(|event| match (&event.what, &event.by) {
+    let authors = page.events.iter().filter_map(|event| match (&event.kind, &event.by) {
         (EventKind::Left { party, .. }, _) | (_, Actor::Party(party)) => Some(*party),
         _ => None,
     });
-    authors.filter(|party| !page.parties.iter().any(|voice| voice.party == *party)).collect()
+    authors.filter(|party| !page.parties.iter().any(|info| info.party == *party)).collect()
 }
 
 fn add_names<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Event>>) {
@@ -54,15 +55,15 @@ fn add_names<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Even
         return;
     }
     for event in events {
-        match (&event.what, &event.by) {
+        match (&event.kind, &event.by) {
             (EventKind::Joined(party), _) if missing.contains(&party.id) => {
-                page.parties.push(voice(party, false))
+                page.parties.push(party_info(party, false))
             }
             (EventKind::Notice(Notice::NickChanged(nick)), Actor::Party(party))
                 if missing.contains(party) =>
             {
-                let known = page.parties.iter_mut().find(|voice| voice.party == *party);
-                known.into_iter().for_each(|voice| voice.nick.clone_from(nick));
+                let known = page.parties.iter_mut().find(|info| info.party == *party);
+                known.into_iter().for_each(|info| info.nick.clone_from(nick));
             }
             _ => {}
         }
@@ -73,7 +74,7 @@ fn add_names<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Even
 pub(super) struct StoredEvents {
     pub rows: Arc<dyn Rows>,
     pub id: JournalId,
-    pub last: Seq,
+    pub last_seq: Seq,
     pub storage: StorageForm,
 }
 
@@ -86,7 +87,7 @@ pub(super) enum StorageForm {
 impl StoredEvents {
     /// Events above `from`, at most `limit`.
     pub(super) async fn events(&self, from: Seq, limit: usize) -> Result<Vec<Arc<Event>>, ReadError> {
-        let range = (from, self.last);
+        let range = (from, self.last_seq);
         match &self.storage {
             StorageForm::Journal(chain, redactions) => {
                 reading::read_events(&*self.rows, &self.id, (chain, redactions), range, limit).await
@@ -106,7 +107,10 @@ impl StoredEvents {
     ) -> Result<(), ReadError> {
         add_names(page, page.events.clone().iter());
         let mut from = Seq(0);
-        while reader.level() == ViewLevel::Customer && from < self.last && !unnamed_parties(page).is_empty() {
+        while reader.level() == ViewLevel::Customer
+            && from < self.last_seq
+            && !unnamed_parties(page).is_empty()
+        {
             let events = self.events(from, limits::EVENTS_PER_PAGE).await?;
             let Some(last) = events.last() else { break };
             from = last.seq;

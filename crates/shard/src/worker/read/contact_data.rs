@@ -15,7 +15,7 @@ pub(in crate::worker) fn needs_page(session: &Session, principal: &Principal, ev
 
 pub(super) fn needs_page_after(journal: &OpenJournal, principal: &Principal, from: Seq) -> bool {
     let Some(session) = journal.session() else { return false };
-    let mut news =
+    let mut new_events =
         journal.recent.iter().filter(|recent| recent.seq > from && recent.seq <= journal.readable_seq());
-    news.any(|recent| matches!(&recent.item, JournalEvent::Session(event) if needs_page(session, principal, event)))
+    new_events.any(|recent| matches!(&recent.item, JournalEvent::Session(event) if needs_page(session, principal, event)))
 }

@@ -31,7 +31,7 @@ use super::requests::channel::IncomingEvent;
 use super::{Completion, Worker, shed_request};
 
 impl Worker {
-    pub(super) fn query(&mut self, journal: &mut OpenJournal, principal: Principal, query: Query) {
+    pub(super) fn serve_query(&mut self, journal: &mut OpenJournal, principal: Principal, query: Query) {
         let center = self.services.centers.current();
         if !has_nothing_new_for(journal, &principal, &query, &center) {
             if journal.window.published() == Seq(0) {
@@ -41,7 +41,7 @@ impl Worker {
                 return Self::hold_query(journal, principal, query);
             }
         }
-        let reader = match reader(journal, &principal, &center) {
+        let reader = match journal_reader(journal, &principal, &center) {
             Ok(reader) => reader,
             Err(rejection) => return query.reject(rejection.into()),
         };
@@ -49,8 +49,8 @@ impl Worker {
             return self.reject_caller_ahead(journal, CallerAhead::Query(query));
         }
         match query {
-            Query::Attach { from, to, reply } => {
-                let result = self.attach(journal, principal, reader, from, to);
+            Query::Attach { from, mailbox, reply } => {
+                let result = self.attach(journal, principal, reader, from, mailbox);
                 let _ = reply.send(result);
             }
             Query::Page { from, limit, reply } => {
@@ -59,7 +59,7 @@ impl Worker {
                     &principal,
                     Seq(from.0.saturating_add(limit.clamp(1, limits::EVENTS_PER_PAGE) as u64)),
                 );
-                self.page(journal, reader, from, limit, reply);
+                self.serve_page(journal, reader, from, limit, reply);
             }
             Query::Summary(reply) => {
                 let summary = summary::of_journal(journal, &reader, &self.center);
@@ -112,15 +112,15 @@ impl Worker {
         principal: Principal,
         reader: Reader,
         from: Seq,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) -> Result<Seq, RequestError> {
         let published = journal.readable_seq();
         // The machine of a quarantined session has not applied everything that was published.
         if from > published && journal.gauge.is_quarantined() {
-            return Err(Rejection::StaleOwner { known: published }.into());
+            return Err(Rejection::StaleOwner { known_seq: published }.into());
         }
         if !journal.recent_covers(from) || needs_page_after(journal, &principal, from) {
-            return Err(RequestError::Behind);
+            return Err(RequestError::ReaderBehind);
         }
         if journal.followers.len() >= limits::SESSION_SUBSCRIBERS_MAX {
             return Err(shed_request("followers"));
@@ -131,12 +131,12 @@ impl Worker {
             if let JournalEvent::Session(event) = &recent.item
                 && reader.may_see(event)
             {
-                to.put(Delivery::Event { session: id, event: reader.filtered_event(event) });
+                mailbox.put(Delivery::Event { session: id, event: reader.filtered_event(event) });
             }
         }
-        let over = session.stopped_seq().is_some_and(|stopped| stopped <= published);
-        if over || reader.has_lost_access(published) {
-            to.put(Delivery::Ended { session: id, resume: false });
+        let has_stopped = session.stopped_seq().is_some_and(|stopped| stopped <= published);
+        if has_stopped || reader.has_lost_access(published) {
+            mailbox.put(Delivery::Ended { session: id, resume: false });
             return Ok(published);
         }
         // Send all originals, because a resuming client does not state which ones it has.
@@ -144,12 +144,12 @@ impl Worker {
             session,
             &principal,
             &reader,
-            &to,
+            &mailbox,
             (Seq(0), published),
             self.time_of(journal),
         );
         let known = from.max(published);
-        self.follow(journal, principal, reader, known, to);
+        self.follow(journal, principal, reader, known, mailbox);
         Ok(known)
     }
 
@@ -159,7 +159,7 @@ impl Worker {
         principal: Principal,
         reader: Reader,
         known: Seq,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) {
         let now = self.time_of(journal);
         let Machine::Session(session, presence) = &mut journal.machine else { return };
@@ -169,7 +169,7 @@ impl Worker {
             Actor::Integration(_) | Actor::System => None,
         };
         let follower =
-            Follower { to, principal, attached_seq: known, reader: Some(reader), party, device: None };
+            Follower { mailbox, principal, attached_seq: known, reader: Some(reader), party, device: None };
         follower.record_connected(presence, now);
         journal.followers.push(follower);
         self.fire_deadlines(journal);
@@ -181,7 +181,7 @@ impl Worker {
         let published = journal.window.published();
         let OpenJournal { followers, machine, .. } = journal;
         followers.retain(|follower| {
-            let is_gone = follower.to.is_same(mailbox) || follower.to.is_closed();
+            let is_gone = follower.mailbox.is_same(mailbox) || follower.mailbox.is_closed();
             match (is_gone, &mut *machine) {
                 (true, Machine::Session(_, presence)) => {
                     follower.record_disconnected(presence, published, now)
@@ -196,7 +196,7 @@ impl Worker {
         self.set_timer(journal);
     }
 
-    fn page(
+    fn serve_page(
         &mut self,
         journal: &mut OpenJournal,
         reader: Reader,
@@ -208,7 +208,7 @@ impl Worker {
         let published = journal.readable_seq();
         let phase = published_phase(journal);
         if from > published {
-            let _ = reply.send(Err(Rejection::StaleOwner { known: published }.into()));
+            let _ = reply.send(Err(Rejection::StaleOwner { known_seq: published }.into()));
             return;
         }
         let now = self.time_of(journal);
@@ -224,14 +224,14 @@ impl Worker {
                 let _ = reply.send(Ok(page));
                 return;
             }
-            let source = self.published(journal);
+            let source = self.stored_events(journal);
             let named = async move { source.add_past_names(&mut page, &reader).await.map(|()| page) };
             return self.send_stored_page(journal.id.clone(), named, reply);
         }
-        let mut voices = visible_page(&[], &reader, from, published, phase);
-        authors::add_parties(&mut voices, journal, &reader, now);
-        let source = self.published(journal);
-        let page = async move { source.page(&reader, (from, limit), phase, voices.parties).await };
+        let mut known_authors = visible_page(&[], &reader, from, published, phase);
+        authors::add_parties(&mut known_authors, journal, &reader, now);
+        let source = self.stored_events(journal);
+        let page = async move { source.page(&reader, (from, limit), phase, known_authors.parties).await };
         self.send_stored_page(journal.id.clone(), page, reply);
     }
 
@@ -253,11 +253,11 @@ impl Worker {
         ));
     }
 
-    fn published(&self, journal: &OpenJournal) -> StoredEvents {
+    fn stored_events(&self, journal: &OpenJournal) -> StoredEvents {
         StoredEvents {
             rows: self.services.rows.clone(),
             id: journal.id.clone(),
-            last: journal.readable_seq(),
+            last_seq: journal.readable_seq(),
             storage: StorageForm::Journal(journal.chain.clone(), journal.redactions()),
         }
     }
@@ -286,7 +286,7 @@ impl Worker {
         }
     }
 
-    pub(super) fn agent_summary(
+    pub(super) fn serve_agent_summary(
         &mut self,
         journal: &mut OpenJournal,
         reply: oneshot::Sender<Result<AgentSummary, RequestError>>,
@@ -299,7 +299,7 @@ impl Worker {
             ready,
             reason: reason.map(str::to_owned),
             capacity: day.capacity(),
-            held: day.reservations().iter().map(|(id, known)| (*id, known.held.clone())).collect(),
+            reservations: day.reservations().iter().map(|(id, known)| (*id, known.held.clone())).collect(),
             external_work: day.external_work().clone(),
         };
         if journal.window.published() < journal.window.last_seq() && !journal.gauge.is_quarantined() {
@@ -312,7 +312,7 @@ impl Worker {
         &mut self,
         journal: &mut OpenJournal,
         device: String,
-        to: Mailbox,
+        mailbox: Mailbox,
         reply: oneshot::Sender<Result<(), RequestError>>,
     ) {
         if journal.followers.len() >= limits::SESSION_SUBSCRIBERS_MAX {
@@ -326,7 +326,7 @@ impl Worker {
         let principal = Principal::from_actor(Actor::System);
         let known = journal.window.published();
         journal.followers.push(Follower {
-            to,
+            mailbox,
             principal,
             attached_seq: known,
             reader: None,
@@ -337,7 +337,7 @@ impl Worker {
     }
 
     /// Handles one input for an archived session.
-    pub(super) fn serve_from_record(&mut self, session: Session, parts: u32, input: ToSession) {
+    pub(super) fn serve_from_record(&mut self, session: Session, part_count: u32, input: ToSession) {
         let rows = self.services.rows.clone();
         let id = JournalId::Session(session.id());
         match input {
@@ -351,8 +351,8 @@ impl Worker {
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
                         let last = session.seq();
-                        let storage = StorageForm::Record(parts);
-                        let source = StoredEvents { rows, id: id.clone(), last, storage };
+                        let storage = StorageForm::Record(part_count);
+                        let source = StoredEvents { rows, id: id.clone(), last_seq: last, storage };
                         let range = (from, limit.clamp(1, limits::EVENTS_PER_PAGE));
                         let page =
                             async move { source.page(&reader, range, Phase::Stopped, Vec::new()).await };
@@ -365,10 +365,10 @@ impl Worker {
                 ActRequest { by, id, act: Act::ReceiveChannelEvent(event), known_seq: _ },
                 reply,
             ) => {
-                self.serve_channel_event(session, parts, IncomingEvent { by, id, event, reply });
+                self.serve_channel_event(session, part_count, IncomingEvent { by, id, event, reply });
             }
             ToSession::Act(principal, request, reply) => {
-                self.serve_retry(session, parts, (principal, request, reply))
+                self.serve_retry(session, part_count, (principal, request, reply))
             }
             ToSession::Agent(agent, message) => self.reject_archived(&agent, &message),
             ToSession::Detach(_) => {}
@@ -394,7 +394,11 @@ fn in_unit_reader(session: &Session, principal: &Principal, center: &Center) -> 
     session.reader_with_center(center, &principal.by, principal.is_supervisor())
 }
 
-fn reader(journal: &OpenJournal, principal: &Principal, center: &Center) -> Result<Reader, Rejection> {
+fn journal_reader(
+    journal: &OpenJournal,
+    principal: &Principal,
+    center: &Center,
+) -> Result<Reader, Rejection> {
     let session = journal.session().ok_or(Rejection::NoSession)?;
     Ok(in_unit_reader(session, principal, center)?.as_of(journal.readable_seq()))
 }
@@ -415,17 +419,19 @@ pub(super) fn has_nothing_new_for(
     if shown == last || *from > last || !is_open || journal.gauge.is_quarantined() {
         return false;
     }
-    let Ok(reader) = reader(journal, principal, center) else { return false };
-    let mut news = journal.recent.iter().rev().take_while(|recent| recent.seq > shown.max(*from));
+    let Ok(reader) = journal_reader(journal, principal, center) else { return false };
+    let mut new_events = journal.recent.iter().rev().take_while(|recent| recent.seq > shown.max(*from));
     let is_news = |item: &JournalEvent| matches!(item, JournalEvent::Session(event) if reader.may_see(event));
-    journal.recent_covers(*from) && !reader.has_lost_access(last) && !news.any(|recent| is_news(&recent.item))
+    journal.recent_covers(*from)
+        && !reader.has_lost_access(last)
+        && !new_events.any(|recent| is_news(&recent.item))
 }
 
 fn published_phase(journal: &OpenJournal) -> Phase {
     let published = journal.window.published();
     let hides = |is: fn(&EventKind) -> bool| {
         let mut hidden = journal.recent.iter().rev().take_while(|recent| recent.seq > published);
-        hidden.any(|recent| matches!(&recent.item, JournalEvent::Session(event) if is(&event.what)))
+        hidden.any(|recent| matches!(&recent.item, JournalEvent::Session(event) if is(&event.kind)))
     };
     if hides(|kind| matches!(kind, EventKind::Closed { .. })) {
         return Phase::Online;
@@ -454,16 +460,17 @@ fn visible_page(
 }
 
 impl StoredEvents {
-    /// Reads a page. `voices` are the authors that are already known.
+    /// Reads a page. `known_authors` are the authors that are already known.
     async fn page(
         &self,
         reader: &Reader,
         (from, limit): (Seq, usize),
         phase: Phase,
-        voices: Vec<PartyInfo>,
+        known_authors: Vec<PartyInfo>,
     ) -> Result<EventPage, ReadError> {
         let events = self.events(from, limit).await?;
-        let mut page = EventPage { parties: voices, ..visible_page(&events, reader, from, self.last, phase) };
+        let mut page =
+            EventPage { parties: known_authors, ..visible_page(&events, reader, from, self.last_seq, phase) };
         self.add_past_names(&mut page, reader).await?;
         Ok(page)
     }

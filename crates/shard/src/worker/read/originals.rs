@@ -39,19 +39,19 @@ impl UnmaskedTexts {
         session: &Session,
         principal: &Principal,
         reader: &Reader,
-        to: &Mailbox,
+        mailbox: &Mailbox,
         (from, upto): (Seq, Seq),
         now: Time,
     ) {
         let Actor::Staff(agent) = &principal.by else { return };
-        let is_here = session
+        let is_present = session
             .parties()
             .any(|(party, _)| party.agent.as_ref() == Some(agent) && party.role != Role::Bot);
         let shown = self.0.iter().filter(|(event, original)| {
             event.seq > from && event.seq <= upto && original.expires_at > now && reader.may_see(event)
         });
-        for (_, original) in shown.filter(|_| is_here) {
-            to.put(Delivery::Unmasked { session: session.id(), original: original.clone() });
+        for (_, original) in shown.filter(|_| is_present) {
+            mailbox.put(Delivery::Unmasked { session: session.id(), original: original.clone() });
         }
     }
 }

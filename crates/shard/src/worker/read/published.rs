@@ -12,7 +12,7 @@ use crate::worker::{JournalKey, Worker};
 impl Worker {
     pub(in crate::worker) fn report_published(&mut self, journals: &mut Journals, query: PublishedQuery) {
         let key = JournalKey::of(&query.journal);
-        if query.load {
+        if query.may_load {
             self.load(journals, key.clone(), None, None);
         }
         let result = match journals.get_open(&key).filter(|journal| journal.id == query.journal) {

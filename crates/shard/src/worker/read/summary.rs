@@ -21,16 +21,16 @@ pub(super) fn of_journal(
         seq: if journal.gauge.is_quarantined() { journal.window.published() } else { session.seq() },
         awaits_answer: session.is_asking(center),
         reply_outlook: session.reply_outlook(center),
-        ..base(session, reader, Staffing::for_reader_with_wait(session, reader, center))
+        ..base_summary(session, reader, Staffing::for_reader_with_wait(session, reader, center))
     };
     Ok(without_addresses_for_bot(summary, reader))
 }
 
 pub(super) fn of_record(session: &Session, reader: &Reader) -> Summary {
-    without_addresses_for_bot(base(session, reader, Staffing::for_reader(session, reader)), reader)
+    without_addresses_for_bot(base_summary(session, reader, Staffing::for_reader(session, reader)), reader)
 }
 
-fn base(session: &Session, reader: &Reader, staffing: Staffing) -> Summary {
+fn base_summary(session: &Session, reader: &Reader, staffing: Staffing) -> Summary {
     Summary {
         head: session.head(),
         parties: Vec::new(),
@@ -52,7 +52,7 @@ fn base(session: &Session, reader: &Reader, staffing: Staffing) -> Summary {
 fn without_addresses_for_bot(mut summary: Summary, reader: &Reader) -> Summary {
     if reader.is_bot() {
         reader.hide_state(&mut summary.head, &mut summary.data);
-        summary.parties.iter_mut().for_each(|party| reader.hide_nick(&mut party.nick));
+        summary.parties.iter_mut().for_each(|party| reader.mask_nick(&mut party.nick));
         summary.staffing.channel.iter_mut().for_each(|channel| channel.reply_address.clear());
         summary.recipient = None;
     }

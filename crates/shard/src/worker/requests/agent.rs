@@ -2,7 +2,7 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use holdfast_base::types::{Invitation, Seq, SessionId};
+use holdfast_base::types::{ConsultInvitation, Seq, SessionId};
 use holdfast_domain::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
 use holdfast_domain::agent::{AgentDraft, AgentReceipt, AgentRejection};
 use holdfast_history::reading::HeldBefore;
@@ -14,7 +14,7 @@ use crate::worker::Worker;
 use crate::worker::journal::{AfterPublish, Machine, OpenJournal};
 
 impl Worker {
-    pub(super) fn agent_input(&mut self, journal: &mut OpenJournal, input: ToAgent) {
+    pub(super) fn on_agent_input(&mut self, journal: &mut OpenJournal, input: ToAgent) {
         match input {
             ToAgent::Act(id, act, reply) => {
                 self.on_agent_request(journal, AgentInput::Request { id, act }, reply)
@@ -27,9 +27,9 @@ impl Worker {
                 }
             },
             ToAgent::Reply(reservation, answer) => {
-                let _ = self.decide_agent(journal, &AgentInput::SessionReply { reservation, answer });
+                let _ = self.decide_agent(journal, &AgentInput::SessionReply { reservation, reply: answer });
             }
-            ToAgent::Summary(reply) => self.agent_summary(journal, reply),
+            ToAgent::Summary(reply) => self.serve_agent_summary(journal, reply),
             ToAgent::Attach(device, to, reply) => self.attach_agent(journal, device, to, reply),
             ToAgent::Detach(mailbox) => self.detach(journal, &mailbox),
         }
@@ -43,7 +43,7 @@ impl Worker {
             }
             (Ok(_), Some(alert)) => {
                 for follower in &journal.followers {
-                    follower.to.put(Delivery::WorkbinAlert(alert.clone()));
+                    follower.mailbox.put(Delivery::WorkbinAlert(alert.clone()));
                 }
             }
             (Ok(_) | Err(_), _) => {}
@@ -123,7 +123,7 @@ impl Worker {
         let adds = |what: &&AgentEventKind| {
             !matches!(what, AgentEventKind::Ended { .. } | AgentEventKind::BusyEnded { .. })
         };
-        let events = decision.drafts.iter().map(|draft| &draft.what).filter(adds);
+        let events = decision.drafts.iter().map(|draft| &draft.kind).filter(adds);
         self.check_level(journal, events, matches!(input, AgentInput::Request { .. }))
             .map_err(|required| AgentRejection::LevelTooLow { required })?;
         self.append_agent(journal, decision.drafts, now);
@@ -137,7 +137,7 @@ impl Worker {
         mut input: AgentInput,
     ) -> Result<AgentReceipt, AgentRejection> {
         if let AgentInput::Reserve { deadline, .. }
-        | AgentInput::Invite { invitation: Invitation { deadline, .. }, .. } = &mut input
+        | AgentInput::Invite { invitation: ConsultInvitation { deadline, .. }, .. } = &mut input
         {
             *deadline = deadline.shifted(journal.clock_offset - self.clock_offset);
         }
@@ -149,7 +149,7 @@ impl Worker {
         let now = self.time_of(journal);
         let Machine::Agent(day, _) = &journal.machine else { return };
         let what = day.open_event(held);
-        self.append_agent(journal, vec![AgentDraft { request_id: None, what }], now);
+        self.append_agent(journal, vec![AgentDraft { request_id: None, kind: what }], now);
         self.store_current_day(journal);
     }
 }

@@ -95,7 +95,7 @@ impl Worker {
             Ok(ids) => self.decide_channel_event(journal, search.incoming, &ids),
             Err(_) => search.incoming.reply.send(Err(RequestError::Unknown)),
         }
-        self.release_held(journal);
+        self.dispatch_held_inputs(journal);
         self.after_change(journal);
     }
 
@@ -118,7 +118,7 @@ impl Worker {
     fn decide_channel_event(&mut self, journal: &mut OpenJournal, incoming: IncomingEvent, ids: &ChannelIds) {
         let IncomingEvent { by, id, mut event, reply } = incoming;
         let result = match ids.duplicate_of.as_deref() {
-            Some(own) => Some(Ok(duplicate(own))),
+            Some(own) => Some(Ok(duplicate_receipt(own))),
             None => resolve_in_journal(journal, self.epoch, &mut event, ids).err().map(Err),
         };
         if let Some(result) = result {
@@ -132,7 +132,7 @@ impl Worker {
     }
 }
 
-const fn duplicate(event: &Event) -> Receipt {
+const fn duplicate_receipt(event: &Event) -> Receipt {
     Receipt {
         seq: event.seq,
         at: event.at,
@@ -156,10 +156,10 @@ pub(in crate::worker) async fn search_record(
     let mut ids = ChannelIds::for_event(session, id, event);
     ids.search_record(rows, &record, parts).await.map_err(|_| RequestError::Unknown)?;
     if let Some(own) = ids.duplicate_of.as_deref() {
-        return Ok(Some(duplicate(own)));
+        return Ok(Some(duplicate_receipt(own)));
     }
-    let mut following = 0;
-    if let (ChannelEventKind::Unsend { of }, Some(first)) = (&event.kind, &ids.referenced_event) {
+    let mut extra_events = 0;
+    if let (ChannelEventKind::Unsend { message_id: of }, Some(first)) = (&event.kind, &ids.referenced_event) {
         let later =
             reading::read_record_page(rows, &record, parts, (first.seq, session.seq()), FOLLOWING_EVENTS_MAX)
                 .await;
@@ -167,9 +167,9 @@ pub(in crate::worker) async fn search_record(
         let parts = (1_u32..)
             .zip(later)
             .take_while(|(index, it)| it.request_id == Some(extra_event_id(of, *index as usize)));
-        following = parts.last().map_or(0, |(index, _)| index);
+        extra_events = parts.last().map_or(0, |(index, _)| index);
     }
-    resolve_references(session, event, &ids, following);
+    resolve_references(session, event, &ids, extra_events);
     session.check_channel_event(event, false, services.runtime.now())?;
     Ok(None)
 }
@@ -195,8 +195,9 @@ fn resolve_in_journal(
     {
         (*correlation, is_early) = (echoed_part(journal, epoch, message), true);
     }
-    let following = ids.referenced_event.as_deref().map_or(0, |found| count_following_events(journal, found));
-    resolve_references(session, event, ids, following);
+    let extra_events =
+        ids.referenced_event.as_deref().map_or(0, |found| count_following_events(journal, found));
+    resolve_references(session, event, ids, extra_events);
     if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
         is_early = receipt.correlation.is_none() && receipt.watermark.is_none();
         if receipt.retries_max > 0 && !is_safe_to_retry(journal, receipt, ids) {
@@ -216,19 +217,18 @@ fn is_safe_to_retry(journal: &OpenJournal, receipt: &ChannelReceipt, ids: &Chann
     if next.is_some_and(|next| receipt.correlation == Some(next.correlation())) {
         return !journal.is_sending();
     }
-    receipt.of.is_none() || ids.referenced_event.is_some()
+    receipt.message_id.is_none() || ids.referenced_event.is_some()
 }
 
-/// `following` is the number of further events of the referenced message.
-fn resolve_references(session: &Session, event: &mut ChannelEvent, ids: &ChannelIds, following: u32) {
+/// `extra_events` is the number of further events of the referenced message.
+fn resolve_references(session: &Session, event: &mut ChannelEvent, ids: &ChannelIds, extra_events: u32) {
     if !session.needs_channel_nick() {
         // Or its masked values would be counted in every message.
         event.nick = None;
     }
     let found = ids.referenced_event.as_deref();
-    event.referenced_message = found.and_then(|found| {
-        Some(ReferencedMessage { extra_events: following, ..referenced_message(session, found)? })
-    });
+    event.referenced_message = found
+        .and_then(|found| Some(ReferencedMessage { extra_events, ..referenced_message(session, found)? }));
     if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
         receipt.correlation = receipt.correlation.or_else(|| attempted_part(session, found?));
     } else if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
@@ -243,16 +243,12 @@ fn referenced_message(session: &Session, found: &Event) -> Option<ReferencedMess
     if let Some(sent) = sent_part(found) {
         return Some(ReferencedMessage { seq: sent.seq, extra_events: 0, is_from_customer: false });
     }
-    let is_customers = session.channel_party().is_some_and(|party| found.by == Actor::Party(party));
-    found.what.meta().map(|_| ReferencedMessage {
-        seq: found.seq,
-        extra_events: 0,
-        is_from_customer: is_customers,
-    })
+    let is_from_customer = session.channel_party().is_some_and(|party| found.by == Actor::Party(party));
+    found.kind.meta().map(|_| ReferencedMessage { seq: found.seq, extra_events: 0, is_from_customer })
 }
 
 const fn sent_part(found: &Event) -> Option<Correlation> {
-    let EventKind::DeliveryRecorded(record) = &found.what else { return None };
+    let EventKind::DeliveryRecorded(record) = &found.kind else { return None };
     Some(Correlation { seq: record.seq, part: record.part })
 }
 
@@ -288,19 +284,19 @@ fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Op
             || journal.may_be_sent_already(next, epoch)
     };
     let next = journal.session()?.next_send().filter(may_be_sent)?;
-    is_echo_of(echo, &*Worker::event_at(journal, next.message)?).then(|| next.correlation())
+    is_echo_of(echo, &*Worker::event_at(journal, next.message_seq)?).then(|| next.correlation())
 }
 
 /// The channel may have received only a part of our text, or a menu after it.
 fn is_echo_of(echo: &ChannelMessage, sent: &Event) -> bool {
     let echoed = echo.text.trim();
-    if let EventKind::Message { text, .. } = &sent.what {
+    if let EventKind::Message { text, .. } = &sent.kind {
         let text = without_markup(text);
         let echoed = without_markup(echoed);
         let ours = text.trim().lines().next();
         let theirs = echoed.lines().next();
         ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_BYTES_MIN && text.contains(&echoed)
-    } else if let EventKind::Notice(Notice::Url(url)) = &sent.what {
+    } else if let EventKind::Notice(Notice::Url(url)) = &sent.kind {
         echoed.contains(url.as_str())
     } else {
         !echo.files.is_empty()

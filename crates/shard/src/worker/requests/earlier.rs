@@ -23,7 +23,7 @@ const EARLIER_EVENTS_MAX: usize = 64;
 pub(in crate::worker) async fn read_from_record(
     rows: &dyn Rows,
     session: &Session,
-    parts: u32,
+    part_count: u32,
     act: &Act,
 ) -> Result<Vec<Arc<Event>>, ReadError> {
     let mut events: Vec<Arc<Event>> = Vec::new();
@@ -36,7 +36,8 @@ pub(in crate::worker) async fn read_from_record(
         after = after.max(Seq(last.0.saturating_sub(EARLIER_EVENTS_MAX as u64)));
         while after < last {
             let limit = (last.0 - after.0) as usize;
-            let page = reading::read_record_page(rows, &id, parts, (after, session.seq()), limit).await?;
+            let page =
+                reading::read_record_page(rows, &id, part_count, (after, session.seq()), limit).await?;
             after = page.last().ok_or_else(|| ReadError("an archived event is missing".into()))?.seq;
             events.extend(page);
         }
@@ -77,14 +78,16 @@ impl Worker {
                 .await
                 {
                     Ok(page) if page.last().is_some_and(|event| event.seq < last) => events.extend(page),
-                    page => return Completion::Earlier(key, page.map(|page| [events, page].concat())),
+                    page => {
+                        return Completion::EarlierEventsRead(key, page.map(|page| [events, page].concat()));
+                    }
                 }
             }
         });
         None
     }
 
-    pub(in crate::worker) fn on_earlier(
+    pub(in crate::worker) fn on_earlier_events(
         &mut self,
         journals: &mut Journals,
         key: JournalKey,
@@ -107,7 +110,7 @@ impl Worker {
                 });
             }
         }
-        self.release_held(journal);
+        self.dispatch_held_inputs(journal);
         self.after_change(journal);
     }
 }

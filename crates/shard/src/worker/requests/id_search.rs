@@ -49,11 +49,11 @@ impl Worker {
         )
     }
 
-    pub(super) fn search(
+    pub(super) fn start_id_search(
         &mut self,
         journal: &mut OpenJournal,
         (principal, request, reply): Request,
-        at: IdLocation,
+        location: IdLocation,
     ) {
         let Machine::Session(session, _) = &journal.machine else { return };
         let services = self.services.node_services.clone();
@@ -67,7 +67,7 @@ impl Worker {
         journal.is_searching_id = true;
         self.spawn_completion(async move {
             let wanted = reading::RetryLookup { request: &request, authors: &authors };
-            let mut found = search_id(&*services.rows, &id, &chain, at, &wanted, published).await;
+            let mut found = search_id(&*services.rows, &id, &chain, location, &wanted, published).await;
             if let Some(event) = found.as_ref().ok().and_then(|events| events.first().cloned()) {
                 found = masks_for_retry(&services, &service, version, &request, &event).await.and(found);
             }
@@ -87,7 +87,7 @@ impl Worker {
                 self.decide_with_found(journal, (principal, request, reply), found);
             }
         }
-        self.release_held(journal);
+        self.dispatch_held_inputs(journal);
         self.after_change(journal);
     }
 }
@@ -97,11 +97,11 @@ async fn search_id(
     rows: &dyn Rows,
     id: &JournalId,
     chain: &Chain,
-    at: IdLocation,
+    location: IdLocation,
     wanted: &reading::RetryLookup<'_>,
     published: Seq,
 ) -> Result<Vec<Arc<Event>>, RequestError> {
-    let range = match at {
+    let range = match location {
         IdLocation::Memory(event) => return Ok(vec![event]),
         IdLocation::Store(after, last) => (after, last),
     };

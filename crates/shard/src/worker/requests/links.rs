@@ -53,11 +53,15 @@ impl Worker {
                 check.strip_supplied_labels(&page);
             }
             check.strip_supplied_labels(&recent);
-            Completion::Links(Box::new(CheckedLinks(key, (principal, check.request, reply), after >= last)))
+            Completion::LinksChecked(Box::new(CheckedLinks(
+                key,
+                (principal, check.request, reply),
+                after >= last,
+            )))
         });
     }
 
-    pub(in crate::worker) fn on_links(&mut self, journals: &mut Journals, checked: CheckedLinks) {
+    pub(in crate::worker) fn on_links_checked(&mut self, journals: &mut Journals, checked: CheckedLinks) {
         let CheckedLinks(key, request, is_read) = checked;
         // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&key) else { return };
@@ -67,7 +71,7 @@ impl Worker {
         } else {
             request.2.send(Err(RequestError::Unknown));
         }
-        self.release_held(journal);
+        self.dispatch_held_inputs(journal);
         self.after_change(journal);
     }
 }

@@ -69,10 +69,10 @@ impl Worker {
         if !waits {
             return self.dispatch_input(journal, input);
         }
-        Self::hold(journal, input);
+        Self::hold_input(journal, input);
     }
 
-    fn hold(journal: &mut OpenJournal, input: PendingInput) {
+    fn hold_input(journal: &mut OpenJournal, input: PendingInput) {
         if journal.held_inputs.len() >= limits::SESSION_WAITING_INPUTS_MAX {
             return input.reject(shed_request("session_queue"));
         }
@@ -81,8 +81,8 @@ impl Worker {
 
     pub(super) fn dispatch_input(&mut self, journal: &mut OpenJournal, input: PendingInput) {
         match input {
-            PendingInput::Session(input) => self.session_input(journal, input),
-            PendingInput::Agent(input) => self.agent_input(journal, input),
+            PendingInput::Session(input) => self.on_session_input(journal, input),
+            PendingInput::Agent(input) => self.on_agent_input(journal, input),
         }
     }
 
@@ -132,14 +132,14 @@ impl Worker {
     pub(super) fn accepts_changes(journal: &OpenJournal) -> bool {
         let awaits_next_day = matches!(&journal.machine, Machine::Agent(day, _) if day.carried_reservations().is_some())
             && !journal.gauge.is_quarantined();
-        journal.window.has_room() && !journal.is_searching_id && !awaits_next_day
+        journal.window.has_capacity() && !journal.is_searching_id && !awaits_next_day
     }
 
-    fn session_input(&mut self, journal: &mut OpenJournal, input: ToSession) {
+    fn on_session_input(&mut self, journal: &mut OpenJournal, input: ToSession) {
         let Some(input) = self.await_earlier_events(journal, input) else { return };
         match input {
             ToSession::Act(principal, request, reply) => self.on_request(journal, principal, request, reply),
-            ToSession::Query(principal, query) => self.query(journal, principal, query),
+            ToSession::Query(principal, query) => self.serve_query(journal, principal, query),
             ToSession::Agent(agent, message) => self.on_agent_message(journal, agent, message),
             ToSession::Detach(mailbox) => self.detach(journal, &mailbox),
         }
@@ -164,19 +164,22 @@ impl Worker {
         }
         if request.act.may_follow_stop() && session.is_ready_for_archiving() {
             // Rule A1: it waits for the record.
-            return Self::hold(journal, PendingInput::Session(ToSession::Act(principal, request, reply)));
+            return Self::hold_input(
+                journal,
+                PendingInput::Session(ToSession::Act(principal, request, reply)),
+            );
         }
         let mut request = ActRequest { act: request.act.normalized(), ..request };
         if let ActRequest { by, id, act: Act::ReceiveChannelEvent(event), known_seq: _ } = request {
             return self.on_channel_event(journal, channel::IncomingEvent { by, id, event, reply });
         }
         request.act.trim_page(|created| {
-            let place = self.services.centers.service_config(
+            let config = self.services.centers.service_config(
                 created.unwrap_or(session.service()),
                 false,
                 self.wall_clock(),
             );
-            place.is_some_and(|place| place.service().track_page)
+            config.is_some_and(|config| config.service().track_page)
         });
         if self.needs_link_check(session, &request) {
             return self.check_links(journal, (principal, request, reply));
@@ -190,16 +193,18 @@ impl Worker {
             IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::HashMatch(seq) => match Self::event_at(journal, seq) {
                 Some(event) if self.needs_other_masks(session, &request, &event) => {
-                    self.search(journal, (principal, request, reply), IdLocation::Memory(event));
+                    self.start_id_search(journal, (principal, request, reply), IdLocation::Memory(event));
                 }
                 Some(event) => self.decide_with_found(journal, (principal, request, reply), vec![event]),
-                None => {
-                    self.search(journal, (principal, request, reply), IdLocation::Store(Seq(seq.0 - 1), seq))
-                }
+                None => self.start_id_search(
+                    journal,
+                    (principal, request, reply),
+                    IdLocation::Store(Seq(seq.0 - 1), seq),
+                ),
             },
             IdLookup::OutsideWindow(after) => {
                 let last = Seq(journal.recent_ids.first_seq().0 - 1);
-                self.search(journal, (principal, request, reply), IdLocation::Store(after, last));
+                self.start_id_search(journal, (principal, request, reply), IdLocation::Store(after, last));
             }
         }
     }
@@ -245,8 +250,8 @@ impl Worker {
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
                 if event.seq > journal.window.published() {
-                    let place = journal.after_publish.partition_point(|(due_at, _)| *due_at <= at);
-                    journal.after_publish.insert(place, (at, due));
+                    let index = journal.after_publish.partition_point(|(due_at, _)| *due_at <= at);
+                    journal.after_publish.insert(index, (at, due));
                 } else {
                     self.reply_when_published(journal, due);
                 }
@@ -307,7 +312,7 @@ impl Worker {
                     holdfast_domain::session::ReceiptDetail::Joined { party } => Some(party),
                     holdfast_domain::session::ReceiptDetail::None => None,
                 };
-                if matches!(decision.drafts.first(), Some(draft) if matches!(draft.what, EventKind::Message { .. }))
+                if matches!(decision.drafts.first(), Some(draft) if matches!(draft.kind, EventKind::Message { .. }))
                 {
                     self.catch_up_clock(journal);
                 }
@@ -336,7 +341,8 @@ impl Worker {
         }
         let (Act::Retract { seq }, Some(next)) = (act, session.next_send()) else { return Ok(()) };
         let joined = session.joined_messages(&self.center).unwrap_or_default();
-        match (next.message == *seq || joined.contains(seq), next.is_retrying || next.is_outcome_unknown) {
+        match (next.message_seq == *seq || joined.contains(seq), next.is_retrying || next.is_outcome_unknown)
+        {
             (true, true) if journal.is_sending() => Err(QUEUE_FULL_ERROR),
             (true, false) if journal.is_sending() || journal.may_be_sent_already(&next, self.epoch) => {
                 Err(Rejection::AlreadySent.into())
@@ -348,14 +354,14 @@ impl Worker {
     /// A session whose clock is behind catches up at a message, if no other deadline is running. A clock that
     /// is ahead is never set back.
     fn catch_up_clock(&self, journal: &mut OpenJournal) {
-        let by = self.clock_offset - journal.clock_offset;
+        let lag_ms = self.clock_offset - journal.clock_offset;
         if let Machine::Session(session, presence) = &mut journal.machine
-            && by > limits::CLOCK_TOLERANCE_MS.cast_signed()
-            && let Some(place) =
+            && lag_ms > limits::CLOCK_TOLERANCE_MS.cast_signed()
+            && let Some(config) =
                 self.services.centers.service_config(session.service(), false, self.wall_clock())
-            && session.has_only_idle_timer(&self.decision_context(&place, journal.clock_offset))
+            && session.has_only_idle_timer(&self.decision_context(&config, journal.clock_offset))
         {
-            presence.shift_times(by);
+            presence.shift_times(lag_ms);
             journal.clock_offset = self.clock_offset;
         }
     }
@@ -376,17 +382,19 @@ impl Worker {
         };
         let begins = session.phase() == Phase::NotCreated;
         let service = init.filter(|_| begins).map_or(session.service(), |init| &init.service).to_owned();
-        let Some(place) = self.services.centers.service_config(&service, begins, self.wall_clock()) else {
-            return Err(Rejection::Malformed { field: "service", wants: "names an unknown service" }.into());
+        let Some(config) = self.services.centers.service_config(&service, begins, self.wall_clock()) else {
+            return Err(
+                Rejection::Malformed { field: "service", requirement: "names an unknown service" }.into()
+            );
         };
         let queues = SessionQueues(&self.services.queue_stats, &journal.registrations);
-        let rules =
-            DecisionContext { queues: &queues, ..self.decision_context(&place, journal.clock_offset) };
+        let context =
+            DecisionContext { queues: &queues, ..self.decision_context(&config, journal.clock_offset) };
         let recent = journal.recent.iter().rev().filter_map(|recent| match &recent.item {
             JournalEvent::Session(event) => Some(&**event),
             JournalEvent::Agent(_) => None,
         });
-        let decide = || session.decide_with_recent(recent, presence, input, &rules, now);
+        let decide = || session.decide_with_recent(recent, presence, input, &context, now);
         let decided = catch_unwind(AssertUnwindSafe(decide));
         let Ok(decision) = decided else {
             self.quarantine(journal, &"the state machine panicked on an input");
@@ -394,7 +402,7 @@ impl Worker {
         };
         let decision = decision?;
         report_template_failures(session, &decision);
-        let events = decision.drafts.iter().map(|draft| &draft.what);
+        let events = decision.drafts.iter().map(|draft| &draft.kind);
         self.check_level(journal, events, matches!(input, Input::Request(_)))
             .map_err(|required| Rejection::LevelTooLow { required })?;
         Ok(decision)
@@ -406,7 +414,7 @@ impl Worker {
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         presence.track_typing(decision, now);
         let session = session.id();
-        for ephemeral in &decision.ephemeral {
+        for ephemeral in &decision.typing_signals {
             let preview: Option<Arc<str>> = ephemeral.preview.as_deref().map(Arc::from);
             for follower in &journal.followers {
                 let Some(reader) = follower.reader.as_ref().filter(|reader| reader.may_see_typing(ephemeral))
@@ -414,11 +422,11 @@ impl Worker {
                     continue;
                 };
                 let preview = if reader.may_preview() { preview.clone() } else { None };
-                follower.to.put(holdfast_shard_api::Delivery::Typing {
+                follower.mailbox.put(holdfast_shard_api::Delivery::Typing {
                     session,
                     party: ephemeral.party,
                     agent: ephemeral.agent.clone().map(Box::new),
-                    on: ephemeral.is_typing,
+                    is_typing: ephemeral.is_typing,
                     preview,
                 });
             }
@@ -448,7 +456,7 @@ impl Worker {
 
     pub(super) fn fire_deadlines(&mut self, journal: &mut OpenJournal) {
         let now = self.time_of(journal);
-        if journal.gauge.is_quarantined() || !journal.window.has_room() {
+        if journal.gauge.is_quarantined() || !journal.window.has_capacity() {
             return;
         }
         match &mut journal.machine {

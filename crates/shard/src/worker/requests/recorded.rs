@@ -17,12 +17,12 @@ impl Worker {
     pub(in crate::worker) fn serve_retry(
         &mut self,
         session: Session,
-        parts: u32,
+        part_count: u32,
         (principal, request, reply): Request,
     ) {
         let services = self.services.clone();
         self.spawn_completion(async move {
-            let found = original_result(&services, &session, parts, &principal, &request).await;
+            let found = original_result(&services, &session, part_count, &principal, &request).await;
             reply.send(found.and_then(|receipt| {
                 receipt.ok_or_else(|| session.rejection_after_close(&request.act).into())
             }));
@@ -35,7 +35,7 @@ impl Worker {
 pub(in crate::worker) async fn original_result(
     services: &WorkerServices,
     session: &Session,
-    parts: u32,
+    part_count: u32,
     principal: &Principal,
     request: &ActRequest,
 ) -> Result<Option<Receipt>, RequestError> {
@@ -44,10 +44,10 @@ pub(in crate::worker) async fn original_result(
     let authors = possible_authors(session, &principal.by, &request.by);
     let wanted = reading::RetryLookup { request, authors: &authors };
     let found =
-        reading::find_in_record(rows, &id, parts, &wanted).await.map_err(|_| RequestError::Unknown)?;
+        reading::find_in_record(rows, &id, part_count, &wanted).await.map_err(|_| RequestError::Unknown)?;
     let Some(event) = found.filter(|_| is_in_unit(session, principal)) else { return Ok(None) };
     let range = (event.seq, session.seq());
-    let later = reading::read_record_page(rows, &id, parts, range, idempotency::LATER_EVENTS_MAX).await;
+    let later = reading::read_record_page(rows, &id, part_count, range, idempotency::LATER_EVENTS_MAX).await;
     let later = later.map_err(|_| RequestError::Unknown)?.into_iter();
     let masks =
         masks_for_retry(services, session.service(), session.config_version(), request, &event).await?;

@@ -24,11 +24,11 @@ pub fn channel_hash(id: &MessageId) -> u64 {
 /// rejoin.
 pub fn canonical_actor(session: &Session, by: &Actor) -> Actor {
     let Actor::Party(party) = by else { return by.clone() };
-    let here =
+    let present =
         session.parties().find(|(known, _)| known.id == *party).and_then(|(known, _)| known.agent.as_ref());
     // A retry may arrive after its sender has left, if the response was lost with a node.
     let before = || session.past_parties().find(|(id, ..)| id == party).and_then(|(.., agent)| agent);
-    here.or_else(before).map_or_else(|| by.clone(), |agent| Actor::Staff(agent.clone()))
+    present.or_else(before).map_or_else(|| by.clone(), |agent| Actor::Staff(agent.clone()))
 }
 
 /// The actors as which the sender of a request may have authored events of this session.
@@ -39,10 +39,10 @@ pub fn possible_authors(session: &Session, sender: &Actor, by: &Actor) -> Vec<Ac
         Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
     });
     if let Some(agent) = staff {
-        let here = session.parties().filter(|(known, _)| known.agent.as_ref() == Some(&agent));
-        let here = here.map(|(known, _)| known.id);
+        let present = session.parties().filter(|(known, _)| known.agent.as_ref() == Some(&agent));
+        let present = present.map(|(known, _)| known.id);
         let before = session.past_parties().filter(|(.., own)| *own == Some(&agent)).map(|(id, ..)| id);
-        names.extend(here.chain(before).map(Actor::Party));
+        names.extend(present.chain(before).map(Actor::Party));
     }
     names
 }

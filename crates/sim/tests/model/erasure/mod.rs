@@ -123,7 +123,7 @@ impl Erasure {
 
     /// An owner's writes, in order. An owner can delete only data that is referenced by the rows that it
     /// read.
-    fn plan(&self, saw: WriteSet) -> Vec<Write> {
+    fn plan(&self, view: WriteSet) -> Vec<Write> {
         use Write::{DeleteEvents, DeleteFile, DeleteIndex, DeletePartZero, Marker, Stub};
         let mut plan = match self.broken {
             Some(Break::MarkerLast) => {
@@ -140,9 +140,9 @@ impl Erasure {
             }
         };
         plan.retain(|write| match write {
-            Marker => !(saw.has(Marker) && self.broken == Some(Break::FoundMarkerTrusted)),
-            DeleteIndex => !saw.has(Stub) || self.has_part_zero(saw),
-            DeleteFile => self.has_events(saw),
+            Marker => !(view.has(Marker) && self.broken == Some(Break::FoundMarkerTrusted)),
+            DeleteIndex => !view.has(Stub) || self.has_part_zero(view),
+            DeleteFile => self.has_events(view),
             Stub | DeleteEvents | DeletePartZero | Write::Redaction => true,
         });
         plan

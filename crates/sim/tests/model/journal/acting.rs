@@ -26,7 +26,7 @@ impl JournalModel {
 
     /// Rule 1: only the current owner releases a shard, and only once.
     pub fn may_release(&self, s: &State, e: u8) -> bool {
-        e + 1 < self.owners && s.highest_granted <= e && s.released_epochs & (1 << e) == 0
+        e + 1 < self.owner_count && s.highest_granted <= e && s.released_epochs & (1 << e) == 0
     }
 
     /// The enabled actions of an owner that has adopted the journal.
@@ -51,7 +51,7 @@ impl JournalModel {
         if self.has_break(Break::RestartInEpoch)
             && owner.published_before_restart.len == 0
             && owner.items.len > owner.adopted_count
-            && e + 1 < self.owners
+            && e + 1 < self.owner_count
         {
             out.push(Act::Restart(e));
         }
@@ -71,13 +71,13 @@ impl JournalModel {
         for msg in 0..self.kinds.len() as u8 {
             let kind = self.kind(msg);
             let used = s.rows.iter().any(|row| row.seq > 0 && row.msg == msg);
-            if !used && s.after[usize::from(msg)] == NONE {
+            if !used && s.first_after[usize::from(msg)] == NONE {
                 // Symmetry reduction: unsent messages of one kind are interchangeable, so only one is tried.
                 if std::mem::replace(&mut fresh[kind as usize], true) {
                     continue;
                 }
             }
-            if self.has_room(s, e, kind) {
+            if self.may_accept_input(s, e, kind) {
                 self.after_choices(s, msg)
                     .into_iter()
                     .filter(|after| self.is_new(s, e, msg, *after))
@@ -87,7 +87,7 @@ impl JournalModel {
     }
 
     /// Whether the model's bounds and the window allow another input, and the conversation is still open.
-    fn has_room(&self, s: &State, e: u8, kind: MessageKind) -> bool {
+    fn may_accept_input(&self, s: &State, e: u8, kind: MessageKind) -> bool {
         let owner = s.owner_at(e);
         let own = self.own_rows(s, e);
         let events = if kind == MessageKind::Double { 2 } else { 1 };
@@ -109,12 +109,12 @@ impl JournalModel {
     }
 
     fn after_choices(&self, s: &State, msg: u8) -> Vec<u8> {
-        if self.remembered_ids.is_none() {
+        if self.id_window.is_none() {
             return vec![NONE];
         }
         let known = s.owners.iter().map(|owner| owner.published_seq).max().unwrap_or(0);
         let known = if self.has_break(Break::StaleAccepts) { 3 } else { known };
-        match s.after[usize::from(msg)] {
+        match s.first_after[usize::from(msg)] {
             NONE => (0..=known).collect(),
             first if self.has_break(Break::AfterRenewed) => (first..=known.max(first)).collect(),
             first => vec![first],
@@ -126,7 +126,7 @@ impl JournalModel {
     fn is_new(&self, s: &State, e: u8, msg: u8, after: u8) -> bool {
         let owner = s.owner_at(e);
         let has = |items: &[u8]| items.iter().any(|item| s.row(*item).msg == msg);
-        let Some(window) = self.remembered_ids else {
+        let Some(window) = self.id_window else {
             let from = if self.has_break(Break::NoIdSearch) { owner.adopted_count } else { 0 };
             return !has(&owner.items.as_slice()[usize::from(from)..]);
         };
@@ -153,7 +153,7 @@ impl JournalModel {
 
     /// Sends the one or two events of a message.
     pub fn send(&self, s: &mut State, e: u8, msg: u8, after: u8) {
-        s.after[usize::from(msg)] = after;
+        s.first_after[usize::from(msg)] = after;
         let ghost = self.has_break(Break::PagingOffChain)
             && s.rows.iter().any(|row| row.seq > after && row.msg == msg)
             && after + 1 < s.owner_at(e).items.len;
@@ -294,7 +294,7 @@ impl JournalModel {
             self.store_on_quorums(s, self.required_items(s, e, upto), pick);
         }
         if self.with_lifecycle && !self.has_break(Break::ListNotAwaited) {
-            s.listed[0][usize::from(e)] = 2;
+            s.list_row_states[0][usize::from(e)] = 2;
         }
         let shown = self.has_break(Break::AdoptedNotChecked) && upto <= s.owner_at(e).adopted_count;
         let owner = s.owner_mut(e);

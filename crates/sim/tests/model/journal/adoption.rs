@@ -27,7 +27,7 @@ fn owner_of(epoch: Epoch) -> u8 {
     u8::try_from(epoch.counter() - 1).expect("the owner's index should fit in a u8")
 }
 
-fn small(seq: Seq) -> u8 {
+fn seq_to_u8(seq: Seq) -> u8 {
     u8::try_from(seq.0).expect("the seq should fit in a u8")
 }
 
@@ -63,38 +63,39 @@ impl JournalModel {
                 s.owner_mut(e).end();
             }
             AdoptOutcome::Empty => self.open_empty(s, e),
-            AdoptOutcome::Adopted(adopted) => self.take_up(s, e, &adopted),
+            AdoptOutcome::Adopted(adopted) => self.open_adopted(s, e, &adopted),
         }
     }
 
-    fn take_up(&self, s: &mut State, e: u8, adopted: &Adopted) {
+    fn open_adopted(&self, s: &mut State, e: u8, adopted: &Adopted) {
         let mut list = ItemList::default();
-        for seq in 1..=small(adopted.last_seq) {
+        for seq in 1..=seq_to_u8(adopted.last_seq) {
             let of = epoch_of(&adopted.chain, Seq(u64::from(seq))).expect("the chain should cover this seq");
             list.push(winning_item(s, owner_of(of), seq, s.owner_at(e).seen_items));
         }
-        self.open(s, e, list, small(adopted.watermark), adopted.is_claimed);
+        self.open(s, e, list, seq_to_u8(adopted.watermark), adopted.is_claimed);
         if self.is_direct_reader(e) {
             let all = self.has_break(Break::ReaderShowsAll);
-            s.owner_mut(e).published_seq = if all { list.len } else { small(adopted.watermark) };
+            s.owner_mut(e).published_seq = if all { list.len } else { seq_to_u8(adopted.watermark) };
         } else if !adopted.is_claimed {
             s.owner_mut(e).claim_items = self.record_claim(s, e, &claim(&ID, epoch(e), adopted));
         }
     }
 
-    fn open(&self, s: &mut State, e: u8, list: ItemList, watermark: u8, taken: bool) {
+    fn open(&self, s: &mut State, e: u8, list: ItemList, watermark: u8, is_claimed: bool) {
         let from = Seq(u64::from(watermark));
         let last = Seq(u64::from(list.len));
-        let published = small(PublishWindow::open(from, last, taken).published());
-        if self.with_lifecycle && !taken {
-            s.listed[0][usize::from(e)] = s.listed[0][usize::from(e)].max(1);
+        let published = seq_to_u8(PublishWindow::open(from, last, is_claimed).published());
+        if self.with_lifecycle && !is_claimed {
+            s.list_row_states[0][usize::from(e)] = s.list_row_states[0][usize::from(e)].max(1);
         }
         let before = s.owner_at(e).items.items;
         let known = usize::from(s.owner_at(e).published_seq);
         s.found_changed_ack |= known > usize::from(list.len) || before[..known] != list.items[..known];
         let owner = s.owner_mut(e);
         owner.phase = OwnerPhase::Open;
-        (owner.seen_items, owner.responses, owner.first_replica, owner.checking_seq) = (0, 0, NONE, NONE);
+        (owner.seen_items, owner.response_count, owner.first_replica, owner.checking_seq) =
+            (0, 0, NONE, NONE);
         (owner.items, owner.adopted_count, owner.watermark) = (list, list.len, watermark);
         (owner.published_seq, owner.claim_items, owner.missed_record) = (published, 0, false);
     }
@@ -107,15 +108,15 @@ impl JournalModel {
             if *table == Table::Heads {
                 let epoch_start = EpochStart::read(value).expect("the claim's epoch start should decode");
                 let place = &mut s.epoch_starts[usize::from(e)];
-                place.watermark = small(epoch_start.watermark);
+                place.watermark = seq_to_u8(epoch_start.watermark);
                 place.chain = [0; OWNERS_MAX];
                 for (of, last) in epoch_start.chain {
-                    place.chain[usize::from(owner_of(of))] = small(last);
+                    place.chain[usize::from(owner_of(of))] = seq_to_u8(last);
                 }
                 items |= 1 << epoch_start_item(e);
             } else if self.rewrites_adopted {
                 let (of, seq) = keys::parse_event(clustering).expect("the key should be an event key");
-                items |= 1 << winning_item(s, owner_of(of), small(seq), u64::MAX);
+                items |= 1 << winning_item(s, owner_of(of), seq_to_u8(seq), u64::MAX);
             }
         }
         if !self.has_break(Break::LazyEpochStart) || e == 0 {
@@ -129,7 +130,7 @@ impl JournalModel {
         let seen = s.owner_at(e).seen_items;
         let has = |item: u8| seen & (1 << item) != 0;
         let heads = !has(tombstone_item(2));
-        for of in (0..self.owners).filter(|of| heads && has(epoch_start_item(*of))) {
+        for of in (0..self.owner_count).filter(|of| heads && has(epoch_start_item(*of))) {
             let epoch_start = &s.epoch_starts[usize::from(of)];
             let watermark = Seq(u64::from(self.known_watermark(epoch_start.watermark)));
             read.epoch_starts.insert(epoch(of), EpochStart { chain: chain(epoch_start), watermark });
@@ -160,7 +161,7 @@ impl JournalModel {
     }
 
     fn latest_checkpoint(&self, s: &State, e: u8) -> Option<Checkpoint> {
-        let all = (1..=EPOCH_EVENTS_MAX as u8).flat_map(|seq| (0..self.owners).map(move |of| (seq, of)));
+        let all = (1..=EPOCH_EVENTS_MAX as u8).flat_map(|seq| (0..self.owner_count).map(move |of| (seq, of)));
         let (seq, of) = all
             .filter(|(seq, of)| s.owner_at(e).seen_items & (1 << checkpoint_item(*of, *seq)) != 0)
             .max()?;

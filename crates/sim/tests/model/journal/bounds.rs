@@ -66,7 +66,7 @@ fn rules_hold_with_handovers() {
 
 #[test]
 fn rules_hold_with_the_ownership_map() {
-    let with = |m: JournalModel, nodes| m.with(|m| (m.nodes, m.with_handover) = (nodes, true));
+    let with = |m: JournalModel, nodes| m.with(|m| (m.node_count, m.with_handover) = (nodes, true));
     check("2x1, the map of 2 nodes", with(JournalModel::basic(2, 1), 2));
     check_large("2x2, the map of 2 nodes", with(JournalModel::basic(2, 2), 2));
     check_huge("3x1, the map of 2 nodes", with(JournalModel::basic(3, 1), 2));
@@ -75,7 +75,7 @@ fn rules_hold_with_the_ownership_map() {
 
 #[test]
 fn rules_hold_when_a_node_rejoins() {
-    let with = |m: JournalModel| m.with(|m| m.same_node = Some((0, m.owners - 1)));
+    let with = |m: JournalModel| m.with(|m| m.same_node = Some((0, m.owner_count - 1)));
     check("3x1, re-incarnation", with(JournalModel::basic(3, 1)));
     check_large("3x2, re-incarnation", with(JournalModel::basic(3, 2)));
 }
@@ -135,7 +135,7 @@ fn rules_hold_with_small_windows() {
 
 #[test]
 fn old_message_ids() {
-    let with = |m: JournalModel| m.with(|m| (m.remembered_ids, m.unpublished_max) = (Some(1), Some(1)));
+    let with = |m: JournalModel| m.with(|m| (m.id_window, m.unpublished_max) = (Some(1), Some(1)));
     check("2x2, 1 id in memory", with(JournalModel::basic(2, 2)));
     check("2x3, 1 id in memory", with(JournalModel::basic(2, 3)));
     check_large("3x2, 1 id in memory", with(JournalModel::basic(3, 2)));
@@ -193,14 +193,14 @@ fn full_model() -> JournalModel {
         m.kinds.push(MessageKind::Double);
         (m.with_handover, m.with_checkpoints, m.with_purge, m.with_reload, m.with_quarantine) =
             (true, true, true, true, true);
-        (m.remembered_ids, m.unpublished_max) = (Some(2), Some(2));
+        (m.id_window, m.unpublished_max) = (Some(2), Some(2));
     })
 }
 
 #[test]
 fn everything_at_random() {
     assert_holds_on_walks("journal 4x3 and a close, everything", full_model().with_archiving());
-    let by_map = |m: &mut JournalModel| m.nodes = 3;
+    let by_map = |m: &mut JournalModel| m.node_count = 3;
     assert_holds_on_walks(
         "journal 4x3 and a close, everything, the map of 3 nodes",
         full_model().with_archiving().with(by_map),

@@ -110,10 +110,10 @@ pub enum Break {
 #[derive(Clone, Debug)]
 pub struct JournalModel {
     /// The number of successive owners, at most 4.
-    pub owners: u8,
+    pub owner_count: u8,
     /// The number of nodes in the ownership map, which runs the production code. With 0, owners take over
     /// without a map.
-    pub nodes: u8,
+    pub node_count: u8,
     /// The kind of each message. Equal kinds must be adjacent.
     pub kinds: Vec<MessageKind>,
     pub read_order: ReadOrder,
@@ -128,7 +128,7 @@ pub struct JournalModel {
     /// Whether adopted rows above the watermark are written again.
     pub rewrites_adopted: bool,
     pub unpublished_max: Option<u8>,
-    pub remembered_ids: Option<u8>,
+    pub id_window: Option<u8>,
     pub with_checkpoints: bool,
     /// Whether the last owner is instead a direct reader of the store, which shows events up to the
     /// watermark.
@@ -148,10 +148,10 @@ pub struct JournalModel {
 
 impl JournalModel {
     /// The basic protocol with `singles` one-event messages and no optional features.
-    pub fn basic(owners: u8, singles: usize) -> Self {
+    pub fn basic(owner_count: u8, singles: usize) -> Self {
         Self {
-            owners,
-            nodes: 0,
+            owner_count,
+            node_count: 0,
             kinds: vec![MessageKind::Single; singles],
             read_order: ReadOrder::HeadsFirst,
             with_read_repair: false,
@@ -160,7 +160,7 @@ impl JournalModel {
             with_purge: false,
             rewrites_adopted: true,
             unpublished_max: None,
-            remembered_ids: None,
+            id_window: None,
             with_checkpoints: false,
             with_direct_reader: false,
             with_reload: false,
@@ -194,6 +194,6 @@ impl JournalModel {
     }
 
     pub fn is_direct_reader(&self, e: u8) -> bool {
-        self.with_direct_reader && e + 1 == self.owners
+        self.with_direct_reader && e + 1 == self.owner_count
     }
 }

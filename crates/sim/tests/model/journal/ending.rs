@@ -13,9 +13,9 @@ use super::state::{OwnerPhase, State, TOMBSTONE_BITS, tombstone_item};
 impl JournalModel {
     /// Whether every read of the active list that begins now finds the session.
     pub fn is_surely_listed(&self, s: &State) -> bool {
-        let rows = |kind: usize, least: u8, k: u32| {
-            (0..self.owners)
-                .filter(move |e| s.listed[kind][usize::from(*e)] >= least)
+        let rows = |kind: usize, state_min: u8, k: u32| {
+            (0..self.owner_count)
+                .filter(move |e| s.list_row_states[kind][usize::from(*e)] >= state_min)
                 .map(move |e| stamp(epoch(e), k))
                 .max()
         };
@@ -40,7 +40,7 @@ impl JournalModel {
         if !wrote && owner.phase != OwnerPhase::FoundRecord {
             return;
         }
-        if s.listed[1][usize::from(e)] == 0 {
+        if s.list_row_states[1][usize::from(e)] == 0 {
             out.push(Act::Unlist(e));
         }
         let next = (0..3).find(|part| s.sent_items & (1 << tombstone_item(*part)) == 0);
@@ -54,7 +54,7 @@ impl JournalModel {
     /// record stores it again.
     pub fn unlist(&self, s: &mut State, e: u8) {
         self.store_record(s, e);
-        s.listed[1][usize::from(e)] = 1;
+        s.list_row_states[1][usize::from(e)] = 1;
     }
 
     fn store_record(&self, s: &mut State, e: u8) {

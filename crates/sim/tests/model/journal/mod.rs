@@ -35,11 +35,11 @@ pub enum Act {
     },
     /// A command is committed to the ownership log.
     Commit(Entry),
-    /// The items in `land` arrive at replica `on`, which then responds to a read of one table.
+    /// The items in `arriving_items` arrive at replica `replica`, which then responds to a read of one table.
     Read {
         e: u8,
-        on: u8,
-        land: u64,
+        replica: u8,
+        arriving_items: u64,
     },
     ReadRecord {
         e: u8,
@@ -105,7 +105,7 @@ impl Model for JournalModel {
     fn actions(&self, s: &State, out: &mut Vec<Act>) {
         self.generation_acts(s, out);
         self.map_acts(s, out);
-        for e in (0..self.owners).filter(|e| self.is_granted(s, *e)) {
+        for e in (0..self.owner_count).filter(|e| self.is_granted(s, *e)) {
             if s.is_reading(e) && self.is_generation_ready(s, e) {
                 self.reading_acts(s, e, out);
             } else if !s.is_reading(e) && !self.must_wait(s, e) && self.can_act(s, e) {
@@ -150,7 +150,7 @@ impl JournalModel {
                 s.owner_mut(e).has_fenced = true;
             }
             Act::Commit(entry) => self.commit(s, entry),
-            Act::Read { e, on, land } => self.read_replica(s, e, on, land),
+            Act::Read { e, replica: on, arriving_items: land } => self.read_replica(s, e, on, land),
             Act::ReadRecord { e, seen } => self.read_record(s, e, seen),
             Act::Create(e) => self.create_unread(s, e),
             Act::Send { e, msg, after } => self.send(s, e, msg, after),

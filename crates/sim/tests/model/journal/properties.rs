@@ -26,40 +26,43 @@ pub const KEPT_UNTIL_RECORDED: &str = "P1 the record is stored before the journa
 /// The properties that apply to a configuration.
 pub fn all(config: &JournalModel) -> Vec<Property<JournalModel>> {
     let mut all = vec![
-        Property::always(PUBLISHED_ADOPTED, kept),
+        Property::always(PUBLISHED_ADOPTED, published_are_adopted),
         Property::always(NOT_DAMAGED, |_, s: &State| !s.found_damage),
         Property::always(ACKED_UNCHANGED, |_, s: &State| !s.found_changed_ack),
-        Property::always(SAME_SEQUENCE, alike),
-        Property::always(NO_DUPLICATES, once),
-        Property::always(DECISIONS_ATOMIC, decided),
+        Property::always(SAME_SEQUENCE, sequences_agree),
+        Property::always(NO_DUPLICATES, has_no_duplicates),
+        Property::always(DECISIONS_ATOMIC, decisions_are_atomic),
         Property::always(NEVER_REPORTED_MISSING, is_never_reported_missing),
-        Property::sometimes("the last owner publishes adopted and own events", reached),
+        Property::sometimes("the last owner publishes adopted and own events", last_owner_publishes),
     ];
     if config.with_direct_reader {
-        all.push(Property::always(NO_GHOSTS, shown));
+        all.push(Property::always(NO_GHOSTS, has_no_ghosts));
         all.push(Property::sometimes("a reader of the store shows something", |config, s: &State| {
-            s.owner_at(config.owners - 1).published_seq > 0
+            s.owner_at(config.owner_count - 1).published_seq > 0
         }));
     }
     if config.with_lifecycle {
-        all.push(Property::always(RECORD_MATCHES, record));
-        all.push(Property::always(LISTED_UNTIL_ARCHIVED, listed));
+        all.push(Property::always(RECORD_MATCHES, record_matches));
+        all.push(Property::always(LISTED_UNTIL_ARCHIVED, is_listed_until_archived));
         all.push(Property::always(KEPT_UNTIL_RECORDED, |_, s: &State| {
             s.sent_items & super::state::TOMBSTONE_BITS == 0 || s.record_state == 2
         }));
-        all.push(Property::sometimes("an owner finds the record of a half deleted journal", half_deleted));
+        all.push(Property::sometimes(
+            "an owner finds the record of a half deleted journal",
+            finds_half_deleted,
+        ));
     }
     if config.unpublished_max.is_some() {
-        all.push(Property::always(CLAIM_FITS_WINDOW, bounded));
+        all.push(Property::always(CLAIM_FITS_WINDOW, claim_fits_window));
     }
     if config.kinds.contains(&MessageKind::Double) {
-        all.push(Property::sometimes("a torn decision is dropped", torn));
+        all.push(Property::sometimes("a torn decision is dropped", drops_torn_decision));
     }
     if config.with_quarantine {
         all.push(Property::sometimes("a later owner opens a quarantined session", |config, s: &State| {
             s.owner_at(0).is_quarantined
                 && s.owner_at(0).published_seq > 0
-                && s.owner_at(config.owners - 1).adopted_count > 0
+                && s.owner_at(config.owner_count - 1).adopted_count > 0
         }));
     }
     all.retain(|property| {
@@ -78,16 +81,16 @@ fn is_prefix(s: &State, short: &[u8], long: &[u8]) -> bool {
     short.len() <= long.len() && content(s, short).zip(content(s, long)).all(|(a, b)| a == b)
 }
 
-fn is_alike(s: &State, a: &[u8], b: &[u8]) -> bool {
+fn agree_on_prefix(s: &State, a: &[u8], b: &[u8]) -> bool {
     content(s, a).zip(content(s, b)).all(|(a, b)| a == b)
 }
 
 /// The indexes of all owners, excluding the last if `config.reader` makes it a direct reader of the store.
 fn owners(config: &JournalModel) -> std::ops::Range<u8> {
-    0..config.owners - u8::from(config.with_direct_reader)
+    0..config.owner_count - u8::from(config.with_direct_reader)
 }
 
-fn kept(config: &JournalModel, s: &State) -> bool {
+fn published_are_adopted(config: &JournalModel, s: &State) -> bool {
     owners(config).filter(|new| s.owner_at(*new).phase == OwnerPhase::Open).all(|new| {
         let adopted = &s.owner_at(new).items.items[..usize::from(s.owner_at(new).adopted_count)];
         (0..new).all(|old| {
@@ -97,12 +100,16 @@ fn kept(config: &JournalModel, s: &State) -> bool {
     })
 }
 
-fn alike(config: &JournalModel, s: &State) -> bool {
+fn sequences_agree(config: &JournalModel, s: &State) -> bool {
     owners(config).all(|a| {
-        is_alike(s, s.owner_at(a).published_before_restart.as_slice(), s.published_items(a))
-            && (a + 1..config.owners).filter(|b| !config.is_direct_reader(*b)).all(|b| {
-                is_alike(s, s.published_items(a), s.published_items(b))
-                    && is_alike(s, s.owner_at(a).published_before_restart.as_slice(), s.published_items(b))
+        agree_on_prefix(s, s.owner_at(a).published_before_restart.as_slice(), s.published_items(a))
+            && (a + 1..config.owner_count).filter(|b| !config.is_direct_reader(*b)).all(|b| {
+                agree_on_prefix(s, s.published_items(a), s.published_items(b))
+                    && agree_on_prefix(
+                        s,
+                        s.owner_at(a).published_before_restart.as_slice(),
+                        s.published_items(b),
+                    )
             })
     })
 }
@@ -118,12 +125,12 @@ fn is_never_reported_missing(config: &JournalModel, s: &State) -> bool {
     })
 }
 
-fn shown(config: &JournalModel, s: &State) -> bool {
-    let reader = s.published_items(config.owners - 1);
-    owners(config).all(|e| is_alike(s, reader, s.published_items(e)))
+fn has_no_ghosts(config: &JournalModel, s: &State) -> bool {
+    let reader = s.published_items(config.owner_count - 1);
+    owners(config).all(|e| agree_on_prefix(s, reader, s.published_items(e)))
 }
 
-fn once(config: &JournalModel, s: &State) -> bool {
+fn has_no_duplicates(config: &JournalModel, s: &State) -> bool {
     owners(config).all(|e| {
         let list = s.published_items(e);
         (1..list.len()).all(|at| {
@@ -134,7 +141,7 @@ fn once(config: &JournalModel, s: &State) -> bool {
     })
 }
 
-fn decided(config: &JournalModel, s: &State) -> bool {
+fn decisions_are_atomic(config: &JournalModel, s: &State) -> bool {
     let ends = |items: &[u8]| items.last().is_none_or(|item| s.row(*item).rest_of_decision == 0);
     owners(config).all(|e| {
         let owner = s.owner_at(e);
@@ -142,7 +149,7 @@ fn decided(config: &JournalModel, s: &State) -> bool {
     })
 }
 
-fn record(config: &JournalModel, s: &State) -> bool {
+fn record_matches(config: &JournalModel, s: &State) -> bool {
     let writers = owners(config).filter(|e| s.record_writers & (1 << e) != 0);
     writers.into_iter().all(|writer| {
         let list = s.owner_at(writer).items;
@@ -150,12 +157,12 @@ fn record(config: &JournalModel, s: &State) -> bool {
     })
 }
 
-fn listed(config: &JournalModel, s: &State) -> bool {
+fn is_listed_until_archived(config: &JournalModel, s: &State) -> bool {
     let published = owners(config).any(|e| s.owner_at(e).published_seq > 0);
     !published || s.record_state == 2 || config.is_surely_listed(s)
 }
 
-fn bounded(config: &JournalModel, s: &State) -> bool {
+fn claim_fits_window(config: &JournalModel, s: &State) -> bool {
     // The window is checked only before an input, so a decision of two events may exceed it by one.
     let beyond = u8::from(config.kinds.contains(&MessageKind::Double));
     let window = config.unpublished_max.map_or(u8::MAX, |window| window + beyond);
@@ -164,20 +171,20 @@ fn bounded(config: &JournalModel, s: &State) -> bool {
     })
 }
 
-fn reached(config: &JournalModel, s: &State) -> bool {
+fn last_owner_publishes(config: &JournalModel, s: &State) -> bool {
     let last = s.owner_at(owners(config).end - 1);
     let own = u8::from(config.kinds.len() > 1);
     last.adopted_count > 0 && last.published_seq >= last.adopted_count + own
 }
 
-fn half_deleted(config: &JournalModel, s: &State) -> bool {
+fn finds_half_deleted(config: &JournalModel, s: &State) -> bool {
     let deleted = s.sent_items & super::state::TOMBSTONE_BITS;
     let half = deleted != 0 && deleted != super::state::TOMBSTONE_BITS;
     half && owners(config)
         .any(|e| s.owner_at(e).phase == OwnerPhase::FoundRecord && s.record_writers & (1 << e) == 0)
 }
 
-fn torn(config: &JournalModel, s: &State) -> bool {
+fn drops_torn_decision(config: &JournalModel, s: &State) -> bool {
     let doubles =
         s.owner_at(0).items.as_slice().first().is_some_and(|item| s.row(*item).rest_of_decision > 0);
     let seen = s.replica_items.iter().any(|on| on & 1 != 0);

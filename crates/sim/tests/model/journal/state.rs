@@ -19,25 +19,25 @@ pub const MESSAGES_MAX: usize = 5;
 /// The absent value of a `u8` field.
 pub const NONE: u8 = 0xff;
 
-const EPOCH_START: u8 = 16;
-const CHECKPOINT: u8 = 20;
-const TOMB: u8 = 36;
+const EPOCH_START_BASE: u8 = 16;
+const CHECKPOINT_BASE: u8 = 20;
+const TOMBSTONE_BASE: u8 = 36;
 /// The bits of the tombstones for the two segments and the `heads` partition.
-pub const TOMBSTONE_BITS: u64 = 0b111 << TOMB;
-const JOURNAL: u64 = 0xffff | 0b11 << TOMB;
-const HEADS: u64 = 0xf_ffff << EPOCH_START | 0b100 << TOMB;
+pub const TOMBSTONE_BITS: u64 = 0b111 << TOMBSTONE_BASE;
+const JOURNAL_BITS: u64 = 0xffff | 0b11 << TOMBSTONE_BASE;
+const HEADS_BITS: u64 = 0xf_ffff << EPOCH_START_BASE | 0b100 << TOMBSTONE_BASE;
 
 pub const fn epoch_start_item(e: u8) -> u8 {
-    EPOCH_START + e
+    EPOCH_START_BASE + e
 }
 
 pub const fn checkpoint_item(e: u8, seq: u8) -> u8 {
-    CHECKPOINT + e * EPOCH_EVENTS_MAX as u8 + seq - 1
+    CHECKPOINT_BASE + e * EPOCH_EVENTS_MAX as u8 + seq - 1
 }
 
 /// The item of a tombstone. Parts 0 and 1 are the segments, and part 2 is the `heads` partition.
 pub const fn tombstone_item(part: u8) -> u8 {
-    TOMB + part
+    TOMBSTONE_BASE + part
 }
 
 /// The segment of a seq. The first holds two events.
@@ -99,7 +99,7 @@ pub struct Owner {
     /// It has stored its predecessors' fences.
     pub has_fenced: bool,
     /// The replica responses that it has received: two per table.
-    pub responses: u8,
+    pub response_count: u8,
     pub first_replica: u8,
     pub seen_items: u64,
     /// It read the record before the journal, and found none.
@@ -121,7 +121,8 @@ pub struct Owner {
 impl Owner {
     /// Stops the owner, keeping its published events for the invariants.
     pub fn end(&mut self) {
-        (self.phase, self.seen_items, self.responses, self.checking_seq) = (OwnerPhase::Ended, 0, 0, NONE);
+        (self.phase, self.seen_items, self.response_count, self.checking_seq) =
+            (OwnerPhase::Ended, 0, 0, NONE);
     }
 }
 
@@ -153,12 +154,12 @@ pub struct State {
     pub log: Log,
     pub released_epochs: u8,
     pub highest_granted: u8,
-    /// Each message's `after` at its first attempt.
-    pub after: [u8; MESSAGES_MAX],
+    /// Each message's `first_after` at its first attempt.
+    pub first_after: [u8; MESSAGES_MAX],
     pub kinds: [u8; MESSAGES_MAX],
     /// The state of each epoch's active-list insert (first array) and delete (second array): 0 not sent, 1
     /// sent, 2 stored.
-    pub listed: [[u8; OWNERS_MAX]; 2],
+    pub list_row_states: [[u8; OWNERS_MAX]; 2],
     /// The record: 0 not sent, 1 sent, 2 stored.
     pub record_state: u8,
     pub record_writers: u8,
@@ -223,31 +224,33 @@ impl State {
     pub fn replicate_quorum_items(&mut self, config: &JournalModel) {
         let done =
             |e: u8| !self.is_reading(e) && !config.with_reload && !config.has_break(Break::RestartInEpoch);
-        if (0..config.owners).all(done) {
+        if (0..config.owner_count).all(done) {
             // No further read will happen.
             self.replica_items = [self.sent_items; 3];
             return;
         }
         let quorum = self.quorum_items();
-        let half = [0, 1].map(|table| self.half_read(config, table));
-        for (table, half) in [HEADS, JOURNAL].into_iter().zip(half) {
+        let half = [0, 1].map(|table| self.is_table_half_read(config, table));
+        for (table, half) in [HEADS_BITS, JOURNAL_BITS].into_iter().zip(half) {
             if !half {
                 self.replica_items.iter_mut().for_each(|on| *on |= quorum & table);
             }
         }
     }
 
-    fn half_read(&self, config: &JournalModel, table: usize) -> bool {
-        let owners = &self.owners[..usize::from(config.owners)];
+    fn is_table_half_read(&self, config: &JournalModel, table: usize) -> bool {
+        let owners = &self.owners[..usize::from(config.owner_count)];
         let step = 2 * usize::from((config.read_order == ReadOrder::JournalFirst) ^ (table == 1)) + 1;
-        owners.iter().any(|owner| owner.phase == OwnerPhase::Reading && usize::from(owner.responses) == step)
+        owners
+            .iter()
+            .any(|owner| owner.phase == OwnerPhase::Reading && usize::from(owner.response_count) == step)
     }
 
     pub fn is_read_half_done(&self, config: &JournalModel, item: u8) -> bool {
-        self.half_read(config, usize::from(JOURNAL & (1 << item) != 0))
+        self.is_table_half_read(config, usize::from(JOURNAL_BITS & (1 << item) != 0))
     }
 
-    fn columns(&self) -> [(u64, u8); 3] {
+    fn canonical_replicas(&self) -> [(u64, u8); 3] {
         let firsts = |r: u8| (0..).zip(&self.owners).filter(move |(_, owner)| owner.first_replica == r);
         let mut columns =
             [0, 1, 2].map(|r: u8| (self.replica_items[usize::from(r)], firsts(r).map(|(e, _)| 1 << e).sum()));
@@ -274,12 +277,12 @@ impl State {
 
 /// The bit set of a table's items. Table 0 is `heads`, and table 1 is `journal`.
 pub fn table_items(table: usize) -> u64 {
-    [HEADS, JOURNAL][table]
+    [HEADS_BITS, JOURNAL_BITS][table]
 }
 
 impl Hash for State {
     fn hash<H: Hasher>(&self, to: &mut H) {
-        self.columns().hash(to);
+        self.canonical_replicas().hash(to);
         let names = self.canonical_numbers();
         for row in &self.rows {
             let name = if row.seq > 0 { names[usize::from(row.msg)] } else { 0 };
@@ -288,9 +291,9 @@ impl Hash for State {
         for owner in &self.owners {
             Owner { first_replica: 0, ..*owner }.hash(to);
         }
-        let mut after = [0, 1, 2, 3, 4].map(|msg: usize| (names[msg], self.after[msg]));
+        let mut after = [0, 1, 2, 3, 4].map(|msg: usize| (names[msg], self.first_after[msg]));
         after.sort_unstable();
-        (self.epoch_starts, self.sent_items, after, self.listed).hash(to);
+        (self.epoch_starts, self.sent_items, after, self.list_row_states).hash(to);
         (self.fences, self.released_epochs, self.highest_granted, self.record_state, self.record_writers)
             .hash(to);
         (self.generations, self.log).hash(to);
@@ -312,9 +315,9 @@ impl JournalModel {
             log: self.initial_log(),
             released_epochs: 0,
             highest_granted: 0,
-            after: [NONE; MESSAGES_MAX],
+            first_after: [NONE; MESSAGES_MAX],
             kinds: [0; MESSAGES_MAX],
-            listed: [[0; OWNERS_MAX]; 2],
+            list_row_states: [[0; OWNERS_MAX]; 2],
             record_state: 0,
             record_writers: 0,
             has_wiped_replica: false,
@@ -326,7 +329,7 @@ impl JournalModel {
             *place = *kind as u8;
         }
         first.owner_mut(0).has_fenced = true;
-        for e in 1..self.owners {
+        for e in 1..self.owner_count {
             first.owner_mut(e).has_fenced = self.has_break(Break::NoFence) || self.is_direct_reader(e);
         }
         self.open_empty(&mut first, 0);

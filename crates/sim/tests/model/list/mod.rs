@@ -21,7 +21,7 @@ use state::WriteKind;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Break {
     /// An owner relies on its predecessor's active-list row.
-    RelyOnFormer,
+    RelyOnPredecessor,
     /// An acknowledgement does not wait for the active-list row.
     AckBeforeRow,
     /// Timestamps come from clocks, and an earlier owner's clock is ahead.
@@ -42,7 +42,7 @@ pub enum Break {
 
 #[derive(Clone, Debug)]
 pub struct ListModel {
-    owners: u8,
+    owner_count: u8,
     /// The maximum number of writes per epoch.
     writes_max: usize,
     /// Whether rows have positions and a mark, as in production.
@@ -64,13 +64,13 @@ pub enum Act {
         e: u8,
         seen: u32,
     },
-    ReadWake {
+    ReadWakeup {
         e: u8,
         found: bool,
     },
     SendListRow(u8),
     /// Mutation: the owner relies on its predecessor's row.
-    RelyOnFormer(u8),
+    RelyOnPredecessor(u8),
     /// The pending write is stored, and a fence check begins.
     BeginCheck(u8),
     /// The check returns clean, and a request is acknowledged if `ack` is set.
@@ -89,11 +89,11 @@ pub enum Act {
 
 impl ListModel {
     /// The single-row layout, with at most `writes` writes per owner.
-    pub fn single_row(owners: u8, writes: usize) -> Self {
-        Self { owners, writes_max: writes, with_positions: false, breaks: Vec::new() }
+    pub fn single_row(owner_count: u8, writes: usize) -> Self {
+        Self { owner_count, writes_max: writes, with_positions: false, breaks: Vec::new() }
     }
 
-    fn has(&self, rule: Break) -> bool {
+    fn has_break(&self, rule: Break) -> bool {
         self.breaks.contains(&rule)
     }
 }
@@ -107,15 +107,15 @@ impl Model for ListModel {
     }
 
     fn actions(&self, s: &State, out: &mut Vec<Act>) {
-        for e in 0..self.owners {
+        for e in 0..self.owner_count {
             self.reading_acts(s, e, out);
-            if !s.of(e).has_fenced || s.is_archived {
+            if !s.owner_at(e).has_fenced || s.is_archived {
                 continue;
             }
             // Writes matter only while a later owner is still reading. An acknowledgement always matters.
-            if (e + 1..self.owners).any(|later| !s.of(later).has_read()) {
+            if (e + 1..self.owner_count).any(|later| !s.owner_at(later).has_read()) {
                 self.acting_acts(s, e, out);
-            } else if s.of(e).is_checking {
+            } else if s.owner_at(e).is_checking {
                 out.push(Act::CheckClean { e, ack: true });
             }
         }
@@ -125,16 +125,16 @@ impl Model for ListModel {
         let mut next = s.clone();
         match act {
             Act::Fence(e) => {
-                next.owner(e).has_fenced = true;
+                next.owner_mut(e).has_fenced = true;
                 next.stored_fences |= (1 << e) - 1;
             }
             Act::ReadMark { e, mark } => self.read_mark(&mut next, e, mark),
             Act::ReadRows { e, seen } => self.read_rows(&mut next, e, seen),
-            Act::ReadWake { e, found } => {
-                let owner = next.owner(e);
-                (owner.has_read_wakeup, owner.found_wake) = (true, found);
+            Act::ReadWakeup { e, found } => {
+                let owner = next.owner_mut(e);
+                (owner.has_read_wakeup, owner.found_wakeup) = (true, found);
             }
-            other => self.act(&mut next, other),
+            other => self.apply_act(&mut next, other),
         }
         Some(next)
     }
@@ -145,16 +145,16 @@ impl Model for ListModel {
             Property::sometimes(
                 "a dormant session wakes, and the next owner finds it on the active list",
                 |list, s: &State| {
-                    let (middle, last) = (s.of(list.owners - 2), s.of(list.owners - 1));
-                    let slept = list.owners < 3 || middle.found_wake && !middle.found_active;
-                    middle.need == RequiredListing::ActiveList && slept && last.found_active
+                    let (middle, last) = (s.owner_at(list.owner_count - 2), s.owner_at(list.owner_count - 1));
+                    let slept = list.owner_count < 3 || middle.found_wakeup && !middle.found_active;
+                    middle.required_listing == RequiredListing::ActiveList && slept && last.found_active
                 },
             ),
             Property::sometimes("a dormant session is found by its wake-up alone", |list, s: &State| {
-                let (middle, last) = (s.of(list.owners - 2), s.of(list.owners - 1));
-                middle.need == RequiredListing::EitherList
+                let (middle, last) = (s.owner_at(list.owner_count - 2), s.owner_at(list.owner_count - 1));
+                middle.required_listing == RequiredListing::EitherList
                     && last.has_read()
-                    && last.found_wake
+                    && last.found_wakeup
                     && !last.found_active
             }),
         ]
@@ -164,17 +164,21 @@ impl Model for ListModel {
 /// P6: an owner that has read both lists has found every unarchived session that a predecessor acknowledged.
 pub fn finds_acknowledged(list: &ListModel, s: &State) -> bool {
     // A fenced owner is not required to find the session.
-    let mut owners = (1..list.owners).filter(|e| s.of(*e).has_read() && s.stored_fences & (1 << e) == 0);
+    let mut owners =
+        (1..list.owner_count).filter(|e| s.owner_at(*e).has_read() && s.stored_fences & (1 << e) == 0);
     owners.all(|e| {
-        let needs = (0..e).rev().map(|old| s.of(old).need).find(|need| *need != RequiredListing::Nothing);
-        let owner = s.of(e);
+        let needs = (0..e)
+            .rev()
+            .map(|old| s.owner_at(old).required_listing)
+            .find(|need| *need != RequiredListing::Nothing);
+        let owner = s.owner_at(e);
         // An owner that has listed the session itself knows it already.
         let knows = s.writes_of_kind(WriteKind::ListRow).any(|(of, _, _)| of == e);
         match needs {
             _ if s.is_archived || owner.is_evicted || knows => true,
             None | Some(RequiredListing::Nothing) => true,
             Some(RequiredListing::ActiveList) => owner.found_active,
-            Some(RequiredListing::EitherList) => owner.found_active || owner.found_wake,
+            Some(RequiredListing::EitherList) => owner.found_active || owner.found_wakeup,
         }
     })
 }

@@ -11,7 +11,7 @@ impl ListModel {
     /// Computes a write's timestamp with the production code. `Break::ClockStamps` simulates clock skew by
     /// giving later owners lower timestamps.
     pub fn stamp(&self, e: u8, write: &Write) -> i64 {
-        let clock = if self.has(Break::ClockStamps) { OWNERS_MAX as u8 - e } else { e };
+        let clock = if self.has_break(Break::ClockStamps) { OWNERS_MAX as u8 - e } else { e };
         stamp(Epoch::new(1, u32::from(clock) + 1), u32::from(write.stamp_counter))
     }
 
@@ -25,7 +25,7 @@ impl ListModel {
     }
 
     pub fn reading_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
-        let owner = s.of(e);
+        let owner = s.owner_at(e);
         if !owner.has_fenced {
             out.push(Act::Fence(e));
             return;
@@ -35,8 +35,8 @@ impl ListModel {
         }
         if !owner.has_read_wakeup {
             let (may, may_not) = self.may_find_or_miss(s, WriteKind::Wakeup, WriteKind::DeleteWakeup);
-            out.extend(may.then_some(Act::ReadWake { e, found: true }));
-            out.extend(may_not.then_some(Act::ReadWake { e, found: false }));
+            out.extend(may.then_some(Act::ReadWakeup { e, found: true }));
+            out.extend(may_not.then_some(Act::ReadWakeup { e, found: false }));
         }
         match owner.read_progress {
             0 => {
@@ -54,7 +54,7 @@ impl ListModel {
     }
 
     fn row_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
-        let owner = s.of(e);
+        let owner = s.owner_at(e);
         if !self.with_positions {
             let newest =
                 s.writes_of_kind(WriteKind::ListRow).max_by_key(|(of, _, write)| self.stamp(*of, write));
@@ -101,14 +101,14 @@ impl ListModel {
         for (of, at, _) in s.writes_of_kind(WriteKind::ListRow).filter(|(_, _, write)| write.is_stored) {
             sure[usize::from(of)] |= 1 << at;
         }
-        let owner = s.owner(e);
+        let owner = s.owner_mut(e);
         (owner.read_progress, owner.mark, owner.stored_before_read) = (1, mark, sure);
         owner.is_evicted = mark >= position(e + 1, 0);
     }
 
     pub fn read_rows(&self, s: &mut State, e: u8, seen: u32) {
-        let own = s.of(e).known_rows[usize::from(e)];
-        let owner = s.owner(e);
+        let own = s.owner_at(e).known_rows[usize::from(e)];
+        let owner = s.owner_mut(e);
         (owner.read_progress, owner.stored_before_read) = (2, [0; OWNERS_MAX]);
         owner.found_active = seen != 0;
         for (of, known) in owner.known_rows.iter_mut().enumerate() {

@@ -66,7 +66,7 @@ pub struct Owner {
     pub has_read_wakeup: bool,
     /// The session was on the active list.
     pub found_active: bool,
-    pub found_wake: bool,
+    pub found_wakeup: bool,
     /// Rows that it knows and has not deleted, by epoch.
     pub known_rows: [u8; OWNERS_MAX],
     pub residency: Residency,
@@ -75,7 +75,7 @@ pub struct Owner {
     pub confirmed_write: u8,
     /// A fence check is in flight.
     pub is_checking: bool,
-    pub need: RequiredListing,
+    pub required_listing: RequiredListing,
 }
 
 impl Owner {
@@ -104,18 +104,18 @@ impl State {
     /// The initial state, in which the first owner has found empty lists.
     pub fn initial() -> Self {
         let mut first = Self::default();
-        let owner = first.owner(0);
+        let owner = first.owner_mut(0);
         (owner.has_fenced, owner.read_progress, owner.has_read_wakeup) = (true, 2, true);
         first
     }
 
     /// The owner of epoch `e`, for modification.
-    pub fn owner(&mut self, e: u8) -> &mut Owner {
+    pub fn owner_mut(&mut self, e: u8) -> &mut Owner {
         &mut self.owners[usize::from(e)]
     }
 
     /// The owner of epoch `e`.
-    pub fn of(&self, e: u8) -> &Owner {
+    pub fn owner_at(&self, e: u8) -> &Owner {
         &self.owners[usize::from(e)]
     }
 

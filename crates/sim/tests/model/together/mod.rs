@@ -36,12 +36,12 @@ impl CombinedModel {
         match act {
             // Rules 14 and 20: this epoch's active-list row is stored before any acknowledgement.
             journal::Act::CheckClean { e, .. } => {
-                let is_last = e + 1 == self.journal.owners;
-                self.acks_unlisted || is_last || s.list.of(e).residency == Residency::Awake
+                let is_last = e + 1 == self.journal.owner_count;
+                self.acks_unlisted || is_last || s.list.owner_at(e).residency == Residency::Awake
             }
             // An input must first cancel a dormancy that is in progress.
-            journal::Act::Send { e, .. } => s.list.of(e).residency != Residency::GoingDormant,
-            journal::Act::Reload(e) => s.list.of(e).residency == Residency::Idle,
+            journal::Act::Send { e, .. } => s.list.owner_at(e).residency != Residency::GoingDormant,
+            journal::Act::Reload(e) => s.list.owner_at(e).residency == Residency::Idle,
             _ => true,
         }
     }
@@ -91,7 +91,7 @@ impl Model for CombinedModel {
                         next.list = self.list.next_state(&s.list, list::Act::Fence(e))?
                     }
                     journal::Act::CheckClean { e, .. } => {
-                        next.list.owner(e).need = RequiredListing::ActiveList
+                        next.list.owner_mut(e).required_listing = RequiredListing::ActiveList
                     }
                     // A released owner makes no more checks, so the list model treats it as fenced.
                     journal::Act::Release(e) => next.list.stored_fences |= 1 << e,
@@ -113,9 +113,9 @@ impl Model for CombinedModel {
                 list::finds_acknowledged(&session.list, &s.list)
             }),
             Property::sometimes("the next owner appends to a dormant session", |session, s: &State| {
-                (1..session.journal.owners).any(|e| {
-                    let owner = s.list.of(e);
-                    owner.found_wake && !owner.found_active && s.journal.has_published_new(e)
+                (1..session.journal.owner_count).any(|e| {
+                    let owner = s.list.owner_at(e);
+                    owner.found_wakeup && !owner.found_active && s.journal.has_published_new(e)
                 })
             }),
         ]

@@ -26,13 +26,13 @@ pub struct FaultInjector {
     pub breaks: ActiveBreak,
     pub names: Vec<String>,
     pub with_read_repair: bool,
-    pub over: Arc<AtomicBool>,
+    pub is_stopped: Arc<AtomicBool>,
 }
 
 impl FaultInjector {
-    /// Injects random faults until `over` is set.
+    /// Injects random faults until `is_stopped` is set.
     pub async fn inject_faults(self) {
-        self.fault_rates(FaultRates::OCCASIONAL);
+        self.set_fault_rates(FaultRates::OCCASIONAL);
         self.cluster.log().set_fault_rates(30, 60);
         self.cluster.net().set_fault_rates(5, 3_000);
         loop {
@@ -46,9 +46,9 @@ impl FaultInjector {
                 4 => self.drain(),
                 5 => self.isolate_node(),
                 6 => self.cut_store(),
-                7 => self.replica(),
-                8 => self.storm(),
-                9 => self.leader(),
+                7 => self.stop_replica(),
+                8 => self.raise_fault_rates(),
+                9 => self.lose_leader(),
                 10 => self.quick_takeovers(),
                 11 => self.store_outage(),
                 12 => self.evict_during_dormancy(),
@@ -68,26 +68,26 @@ impl FaultInjector {
     }
 
     fn is_over(&self) -> bool {
-        self.over.load(Ordering::Relaxed)
+        self.is_stopped.load(Ordering::Relaxed)
     }
 
     async fn pause(&self, (from, to): (u64, u64)) {
         self.world.sleep(Duration::from_millis(self.rng.between(from, to))).await;
     }
 
-    fn fault_rates(&self, fault_rates: FaultRates) {
+    fn set_fault_rates(&self, fault_rates: FaultRates) {
         self.cluster
             .store()
             .set_fault_rates(FaultRates { with_read_repair: self.with_read_repair, ..fault_rates });
     }
 
-    fn victim(&self) -> Option<Node> {
+    fn pick_victim(&self) -> Option<Node> {
         self.rng.pick(&self.cluster.nodes().live()).cloned()
     }
 
-    fn in_background<F: Future<Output = ()> + Send + 'static>(&self, what: impl FnOnce(Self) -> F) {
-        let mine = Self { rng: self.rng.fork(), ..self.clone() };
-        self.cluster.spawn(what(mine));
+    fn in_background<F: Future<Output = ()> + Send + 'static>(&self, task: impl FnOnce(Self) -> F) {
+        let injector = Self { rng: self.rng.fork(), ..self.clone() };
+        self.cluster.spawn(task(injector));
     }
 
     fn restart_later(&self, name: String, from: u64, to: u64) {
@@ -99,15 +99,15 @@ impl FaultInjector {
 
     /// Kills a process, which may restart before it is evicted.
     fn kill(&self) {
-        let Some(node) = self.victim() else { return };
+        let Some(node) = self.pick_victim() else { return };
         self.cluster.kill(&node.name);
         if self.rng.per_mille(800) {
-            self.noticed(node.name.clone(), 10, 1_500);
+            self.evict_later(node.name.clone(), 10, 1_500);
         }
         self.restart_later(node.name, 100, 9_000);
     }
 
-    fn noticed(&self, name: String, from: u64, to: u64) {
+    fn evict_later(&self, name: String, from: u64, to: u64) {
         let incarnation = self.cluster.log().incarnation_of(&name);
         self.in_background(|faults| async move {
             faults.pause((from, to)).await;
@@ -118,7 +118,7 @@ impl FaultInjector {
     }
 
     fn evict(&self) {
-        let Some(node) = self.victim() else { return };
+        let Some(node) = self.pick_victim() else { return };
         if self.breaks.is(Break::MovedAlive) {
             return self.move_alive(&node.name);
         }
@@ -136,7 +136,7 @@ impl FaultInjector {
     }
 
     fn drain(&self) {
-        let Some(node) = self.victim() else { return };
+        let Some(node) = self.pick_victim() else { return };
         self.in_background(|faults| async move {
             faults.cluster.drain(&node.name).await;
             faults.restart_later(node.name, 100, 2_000);
@@ -145,22 +145,22 @@ impl FaultInjector {
 
     /// Isolates a node from its peers and the log, but not from the store.
     fn isolate_node(&self) {
-        let Some(node) = self.victim() else { return };
+        let Some(node) = self.pick_victim() else { return };
         self.world.trace_line(&format!("{} is cut off", node.name));
-        self.ways(&node.name, true);
-        node.seat.set_partitioned(true);
-        self.noticed(node.name.clone(), 200, 1_500);
+        self.set_links_blocked(&node.name, true);
+        node.log_client.set_partitioned(true);
+        self.evict_later(node.name.clone(), 200, 1_500);
         self.in_background(|faults| async move {
             faults.pause((500, 8_000)).await;
-            node.seat.set_partitioned(false);
-            faults.ways(&node.name, false);
+            node.log_client.set_partitioned(false);
+            faults.set_links_blocked(&node.name, false);
         });
     }
 
-    fn ways(&self, name: &str, off: bool) {
+    fn set_links_blocked(&self, name: &str, is_blocked: bool) {
         for other in self.names.iter().filter(|other| *other != name) {
-            self.cluster.net().set_blocked(name, other, off);
-            self.cluster.net().set_blocked(other, name, off);
+            self.cluster.net().set_blocked(name, other, is_blocked);
+            self.cluster.net().set_blocked(other, name, is_blocked);
         }
     }
 
@@ -179,15 +179,15 @@ impl FaultInjector {
 
     /// Withholds the store's responses from a node, and sometimes evicts it.
     fn cut_store(&self) {
-        let Some(node) = self.victim() else { return };
+        let Some(node) = self.pick_victim() else { return };
         self.world.trace_line(&format!("{} receives no responses from the store", node.name));
-        node.port.set_partitioned(true);
+        node.store_link.set_partitioned(true);
         if self.rng.per_mille(500) {
-            self.noticed(node.name.clone(), 100, 1_500);
+            self.evict_later(node.name.clone(), 100, 1_500);
         }
         self.in_background(|faults| async move {
             faults.pause((200, 6_000)).await;
-            node.port.set_partitioned(false);
+            node.store_link.set_partitioned(false);
         });
     }
 
@@ -207,7 +207,7 @@ impl FaultInjector {
 
     /// Steps a node's clock forward or back, and usually corrects it later.
     fn step_clock(&self) {
-        let Some(node) = self.victim() else { return };
+        let Some(node) = self.pick_victim() else { return };
         let ahead = self.rng.below(CLOCK_OFFSET_MAX_MS);
         self.world.trace_line(&format!("the clock of {} is set to {ahead} ms", node.name));
         self.cluster.coverage().count("a clock was set");
@@ -218,7 +218,7 @@ impl FaultInjector {
         });
     }
 
-    fn replica(&self) {
+    fn stop_replica(&self) {
         let at = self.rng.index(crate::store::REPLICAS);
         if !self.cluster.store().set_replica_down(at, true) {
             return;
@@ -229,17 +229,17 @@ impl FaultInjector {
         });
     }
 
-    fn storm(&self) {
-        self.fault_rates(FaultRates::FREQUENT);
+    fn raise_fault_rates(&self) {
+        self.set_fault_rates(FaultRates::FREQUENT);
         self.in_background(|faults| async move {
             faults.pause((300, 4_000)).await;
             if !faults.is_over() {
-                faults.fault_rates(FaultRates::OCCASIONAL);
+                faults.set_fault_rates(FaultRates::OCCASIONAL);
             }
         });
     }
 
-    fn leader(&self) {
+    fn lose_leader(&self) {
         self.cluster.log().lose_leader(Duration::from_millis(self.rng.between(200, 4_000)));
     }
 
@@ -252,26 +252,26 @@ impl FaultInjector {
                     return;
                 }
                 if faults.cluster.store().with_witness(|witness| witness.is_any_going_dormant()) {
-                    return faults.strike().await;
+                    return faults.evict_all().await;
                 }
                 faults.world.sleep(Duration::from_millis(1)).await;
             }
         });
     }
 
-    async fn strike(&self) {
+    async fn evict_all(&self) {
         let nodes = self.cluster.nodes().live();
         for node in &nodes {
-            node.port.set_partitioned(true);
+            node.store_link.set_partitioned(true);
             self.cluster.evict(&node.name, Reason::Silent);
         }
         self.pause((20, 500)).await;
-        nodes.iter().for_each(|node| node.port.set_partitioned(false));
+        nodes.iter().for_each(|node| node.store_link.set_partitioned(false));
     }
 
     /// Evicts a random node, and sometimes kills it too.
     fn evict_random(&self) {
-        let Some(node) = self.victim() else { return };
+        let Some(node) = self.pick_victim() else { return };
         if self.rng.per_mille(300) && self.cluster.nodes().live().len() > 1 {
             self.cluster.kill(&node.name);
             self.restart_later(node.name.clone(), 500, 4_000);
@@ -281,7 +281,7 @@ impl FaultInjector {
 
     /// Evicts several owners in a row, each before its takeover is complete.
     fn quick_takeovers(&self) {
-        self.fault_rates(FaultRates::FREQUENT);
+        self.set_fault_rates(FaultRates::FREQUENT);
         self.in_background(|faults| async move {
             for _ in 0..faults.rng.between(2, 5) {
                 if faults.is_over() {
@@ -291,7 +291,7 @@ impl FaultInjector {
                 faults.pause((5, 700)).await;
             }
             if !faults.is_over() {
-                faults.fault_rates(FaultRates::OCCASIONAL);
+                faults.set_fault_rates(FaultRates::OCCASIONAL);
             }
         });
     }

@@ -40,10 +40,10 @@ struct Inner {
     log: Log,
     net: Net,
     nodes: Nodes,
-    shop: Arc<FakeOutbound>,
+    outbound: Arc<FakeOutbound>,
     coverage: Coverage,
     secret: [u8; 32],
-    groups: AtomicU64,
+    next_group: AtomicU64,
     running: Mutex<BTreeMap<String, ClusterNode>>,
     /// The nodes that are starting. This prevents two faults from restarting the same node concurrently.
     starting: Mutex<BTreeSet<String>>,
@@ -63,10 +63,10 @@ impl Cluster {
             log,
             net: Net::new(world, rng),
             nodes: Nodes::default(),
-            shop: FakeOutbound::new(world, rng.fork()),
+            outbound: FakeOutbound::new(world, rng.fork()),
             coverage: coverage.clone(),
             secret: cluster_row.secret,
-            groups: AtomicU64::new(1),
+            next_group: AtomicU64::new(1),
             running: Mutex::default(),
             starting: Mutex::default(),
         };
@@ -78,7 +78,7 @@ impl Cluster {
     }
 
     pub fn action_arrivals(&self) -> Vec<ActionArrival> {
-        self.0.shop.arrivals.lock().clone()
+        self.0.outbound.arrivals.lock().clone()
     }
 
     pub fn coverage(&self) -> &Coverage {
@@ -106,34 +106,41 @@ impl Cluster {
         if self.0.nodes.get(name).is_some() || !self.0.starting.lock().insert(name.to_owned()) {
             return;
         }
-        self.begin(name).await;
+        self.start_process(name).await;
         self.0.starting.lock().remove(name);
     }
 
-    async fn begin(&self, name: &str) {
+    async fn start_process(&self, name: &str) {
         let inner = &self.0;
-        let group = TaskGroup(inner.groups.fetch_add(1, Ordering::Relaxed));
+        let group = TaskGroup(inner.next_group.fetch_add(1, Ordering::Relaxed));
         let process = Process::new(&inner.world, group, inner.rng.below(3_000), inner.rng.fork());
-        let seat = LogClient::connect(&inner.log);
+        let log_client = LogClient::connect(&inner.log);
         let port = StoreLink::new(&inner.store);
         inner.world.trace_line(&format!("{name} starts"));
         loop {
             let membership = self.membership(name);
-            let ports = self.ports(name, &process, &seat);
+            let ports = self.ports(name, &process, &log_client);
             let runtime: Arc<dyn Runtime> = process.clone();
             let rows = port.rows();
             let started = process.run_inside(start_cluster_node(runtime, rows, ports, membership)).await;
             match started {
-                Some(Ok(many)) => {
-                    let serve = many.peer_server.clone();
-                    let router = many.router.clone();
+                Some(Ok(cluster_node)) => {
+                    let serve = cluster_node.peer_server.clone();
+                    let router = cluster_node.router.clone();
                     let name = name.to_owned();
-                    inner.running.lock().insert(name.clone(), many);
-                    inner.nodes.put(Node { name, process, serve, router, seat, port });
+                    inner.running.lock().insert(name.clone(), cluster_node);
+                    inner.nodes.put(Node {
+                        name,
+                        process,
+                        peer_server: serve,
+                        router,
+                        log_client,
+                        store_link: port,
+                    });
                     return;
                 }
                 Some(Err(_)) => inner.world.sleep(Duration::from_millis(250)).await,
-                None => return seat.disconnect(),
+                None => return log_client.disconnect(),
             }
         }
     }
@@ -156,11 +163,11 @@ impl Cluster {
         }
     }
 
-    fn ports(&self, name: &str, process: &Arc<Process>, seat: &Arc<LogClient>) -> Ports {
+    fn ports(&self, name: &str, process: &Arc<Process>, log_client: &Arc<LogClient>) -> Ports {
         let peers = PeerLinks::new(&self.0.net, &self.0.nodes, name);
-        let outside = self.0.shop.clone();
+        let outside = self.0.outbound.clone();
         Ports {
-            ownership_log: seat.clone(),
+            ownership_log: log_client.clone(),
             peers,
             takeover_log: TakeoverLog::new(process.clone()),
             outbound: outside,
@@ -170,7 +177,7 @@ impl Cluster {
 
     /// Whether a running node considers itself isolated, and therefore sends its clients to other nodes.
     pub fn is_isolated(&self, name: &str) -> bool {
-        self.0.running.lock().get(name).is_some_and(|many| *many.isolated.borrow())
+        self.0.running.lock().get(name).is_some_and(|cluster_node| *cluster_node.isolated.borrow())
     }
 
     pub fn kill(&self, name: &str) {
@@ -183,9 +190,9 @@ impl Cluster {
 
     fn clean_up(&self, node: &Node) {
         node.process.kill();
-        node.seat.disconnect();
-        let many = self.0.running.lock().remove(&node.name);
-        drop(many);
+        node.log_client.disconnect();
+        let cluster_node = self.0.running.lock().remove(&node.name);
+        drop(cluster_node);
     }
 
     /// Removes the processes that have exited by themselves, and returns their names.
@@ -213,10 +220,10 @@ impl Cluster {
     /// Stops a node gracefully.
     pub async fn drain(&self, name: &str) {
         let Some(node) = self.0.nodes.get(name) else { return };
-        let Some(many) = self.0.running.lock().remove(name) else { return };
+        let Some(cluster_node) = self.0.running.lock().remove(name) else { return };
         self.0.world.trace_line(&format!("{name} drains"));
         self.0.coverage.count("a node was drained");
-        node.process.run_inside(many.stop(Duration::from_secs(20))).await;
+        node.process.run_inside(cluster_node.stop(Duration::from_secs(20))).await;
         // It may have been killed and restarted meanwhile.
         let same = self.0.nodes.get(name).is_some_and(|now| Arc::ptr_eq(&now.process, &node.process));
         if same {
@@ -230,9 +237,9 @@ impl Cluster {
         self.0.log.set_fault_rates(0, 0);
         self.0.net.heal();
         for node in self.0.nodes.all() {
-            node.seat.set_partitioned(false);
-            node.port.set_partitioned(false);
-            node.port.slow_down(Duration::ZERO);
+            node.log_client.set_partitioned(false);
+            node.store_link.set_partitioned(false);
+            node.store_link.slow_down(Duration::ZERO);
         }
     }
 
@@ -246,7 +253,7 @@ impl Cluster {
     }
 
     /// Spawns a task that belongs to no process.
-    pub fn spawn(&self, what: impl Future<Output = ()> + Send + 'static) {
-        self.0.world.spawn(PERMANENT_GROUP, what);
+    pub fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
+        self.0.world.spawn(PERMANENT_GROUP, task);
     }
 }

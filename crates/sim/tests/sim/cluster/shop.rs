@@ -46,7 +46,7 @@ fn parse_proposal(text: &str) -> Option<BotAct> {
 
 impl OutboundPort for FakeOutbound {
     fn send(&self, request: Request) -> BoxFuture<OutboundResult> {
-        let answer = if let OutboundRequest::BotTurn(turn) = &request.what {
+        let answer = if let OutboundRequest::BotTurn(turn) = &request.payload {
             let message = turn.message().filter(|message| message.seq == turn.seq);
             OutboundResult::BotTurn(
                 message.and_then(|message| parse_proposal(&message.text)).into_iter().collect(),
@@ -60,7 +60,7 @@ impl OutboundPort for FakeOutbound {
 
     fn run_action(&self, call: ActionCall) -> BoxFuture<(CallOutcome, String)> {
         let (world, arrivals) = (self.world.clone(), self.arrivals.clone());
-        let [there, back] = [200, 2_500].map(|most| Duration::from_millis(self.rng.between(1, most)));
+        let [there, back] = [200, 2_500].map(|max_ms| Duration::from_millis(self.rng.between(1, max_ms)));
         let (connects, responds) = (!self.rng.per_mille(50), !self.rng.per_mille(50));
         Box::pin(async move {
             world.sleep(there).await;

@@ -19,7 +19,7 @@ const MUTATION_SEEDS_MAX: u64 = if cfg!(debug_assertions) { 0 } else { 300 };
 /// A run with at least this many seeds must cover all situations in `REQUIRED_SITUATIONS`.
 const COVERAGE_SEEDS_MIN: usize = 100;
 const SEED_INPUTS_MIN: u64 = 2_000;
-const CHANGES: u64 = 5;
+const OWNER_CHANGES_MIN: u64 = 5;
 
 /// Reads a numeric environment variable, as set by `cargo xtask sim`.
 fn env_number(name: &str) -> Option<u64> {
@@ -48,8 +48,8 @@ fn every_seed_keeps_every_promise() {
         "{} seeds: {} inputs, {} changes of owner, {} polls, {} s of virtual time",
         outcomes.len(),
         of(|o| o.inputs),
-        of(|o| o.changes),
-        of(|o| o.hash.1),
+        of(|o| o.ownership_changes),
+        of(|o| o.trace_hash.1),
         of(|o| o.simulated_secs)
     );
     let coverage =
@@ -62,9 +62,9 @@ fn every_seed_keeps_every_promise() {
         outcomes.values().filter(|o| !o.failures.is_empty()).map(failure_report).collect();
     assert!(failed.is_empty(), "{} of {} seeds failed:\n{}", failed.len(), outcomes.len(), failed.join("\n"));
     for outcome in outcomes.values() {
-        let Outcome { seed, inputs, changes, .. } = outcome;
+        let Outcome { seed, inputs, ownership_changes: changes, .. } = outcome;
         assert!(
-            *inputs >= SEED_INPUTS_MIN && *changes >= CHANGES,
+            *inputs >= SEED_INPUTS_MIN && *changes >= OWNER_CHANGES_MIN,
             "seed {seed}: {inputs} inputs, {changes} changes of owner"
         );
     }
@@ -79,11 +79,11 @@ fn a_seed_is_reproducible_event_by_event() {
     let first = OUTCOMES.values().take(usize::try_from(DETERMINISM_SEEDS).unwrap_or(1));
     let from = OUTCOMES.keys().next().copied().unwrap_or(1);
     let seeds = DETERMINISM_SEEDS.min(OUTCOMES.len() as u64);
-    let wanted = SeedSelection { from, seeds, time_limit_minutes: None, stops_at_failure: false };
-    let again = run_seeds("determinism check", &wanted, ActiveBreak::default());
+    let selection = SeedSelection { from, seeds, time_limit_minutes: None, stops_at_failure: false };
+    let again = run_seeds("determinism check", &selection, ActiveBreak::default());
     for outcome in first {
         let seed = outcome.seed;
-        assert_eq!(outcome.hash, again[&seed].hash, "seed {seed} is not deterministic");
+        assert_eq!(outcome.trace_hash, again[&seed].trace_hash, "seed {seed} is not deterministic");
     }
 }
 
@@ -91,8 +91,15 @@ fn a_seed_is_reproducible_event_by_event() {
 fn one_seed_can_be_looked_at() {
     let Some(seed) = env_number("HOLDFAST_SIM_SEED") else { return };
     let outcome = run_seed_catching(seed, ActiveBreak(selected_break()));
-    outcome.notes.iter().for_each(|note| println!("{note}"));
-    let Outcome { coverage, inputs, changes, hash, simulated_secs: seconds, .. } = &outcome;
+    outcome.trace_lines.iter().for_each(|note| println!("{note}"));
+    let Outcome {
+        coverage,
+        inputs,
+        ownership_changes: changes,
+        trace_hash: hash,
+        simulated_secs: seconds,
+        ..
+    } = &outcome;
     coverage.iter().for_each(|(what, times)| println!("{times:>9}  {what}"));
     println!("{inputs} inputs, {changes} changes, {seconds} s, {} polls, hash {:x}", hash.1, hash.0);
     assert!(outcome.failures.is_empty(), "{}", failure_report(&outcome));
@@ -129,13 +136,13 @@ fn every_mutation_is_found() {
             breaks,
         );
         if outcomes.values().all(|outcome| outcome.failures.is_empty()) {
-            let wanted = SeedSelection {
+            let selection = SeedSelection {
                 from: 1 + counted,
                 seeds: MUTATION_SEEDS_MAX,
                 time_limit_minutes: None,
                 stops_at_failure: true,
             };
-            outcomes.extend(run_seeds(name, &wanted, breaks));
+            outcomes.extend(run_seeds(name, &selection, breaks));
         }
         let found: Vec<&Outcome> = outcomes.values().filter(|outcome| !outcome.failures.is_empty()).collect();
         println!("{name:<24} {:>8} {:>8}  {}", found.len(), outcomes.len(), violations_by_promise(&found));

@@ -22,28 +22,28 @@ pub struct SeedSelection {
 
 struct Progress<'a> {
     name: &'a str,
-    wanted: &'a SeedSelection,
+    selection: &'a SeedSelection,
     began: Instant,
     last_printed: Mutex<Duration>,
-    played: AtomicU64,
+    finished: AtomicU64,
     failed: AtomicU64,
 }
 
-pub fn run_seeds(name: &str, wanted: &SeedSelection, breaks: ActiveBreak) -> BTreeMap<u64, Outcome> {
+pub fn run_seeds(name: &str, selection: &SeedSelection, breaks: ActiveBreak) -> BTreeMap<u64, Outcome> {
     let next = AtomicU64::new(0);
     let outcomes = Mutex::new(BTreeMap::new());
-    let progress = Progress::new(name, wanted);
+    let progress = Progress::new(name, selection);
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for _ in 0..cores {
             scope.spawn(|| {
                 let left =
-                    || Some(next.fetch_add(1, Ordering::Relaxed)).filter(|number| *number < wanted.seeds);
+                    || Some(next.fetch_add(1, Ordering::Relaxed)).filter(|number| *number < selection.seeds);
                 for number in std::iter::from_fn(left).take_while(|_| !progress.is_over()) {
-                    let outcome = run_seed_catching(wanted.from + number, breaks);
+                    let outcome = run_seed_catching(selection.from + number, breaks);
                     progress.report(&outcome, breaks.0.is_none());
                     // Drop the trace, because keeping it for thousands of seeds would exhaust memory.
-                    outcomes.lock().insert(outcome.seed, Outcome { notes: Vec::new(), ..outcome });
+                    outcomes.lock().insert(outcome.seed, Outcome { trace_lines: Vec::new(), ..outcome });
                 }
             });
         }
@@ -55,12 +55,12 @@ pub fn run_seeds(name: &str, wanted: &SeedSelection, breaks: ActiveBreak) -> BTr
 pub fn run_seed_catching(seed: u64, breaks: ActiveBreak) -> Outcome {
     std::panic::catch_unwind(|| run_seed(seed, breaks)).unwrap_or_else(|_| Outcome {
         seed,
-        hash: (0, 0),
+        trace_hash: (0, 0),
         failures: vec!["something panicked, see above".into()],
         coverage: BTreeMap::new(),
         inputs: 0,
-        changes: 0,
-        notes: Vec::new(),
+        ownership_changes: 0,
+        trace_lines: Vec::new(),
         simulated_secs: 0,
     })
 }
@@ -73,27 +73,27 @@ pub fn failure_report(outcome: &Outcome) -> String {
 
 impl<'a> Progress<'a> {
     #[expect(clippy::disallowed_methods, reason = "progress reports use real time, outside the simulation")]
-    fn new(name: &'a str, wanted: &'a SeedSelection) -> Self {
-        let played = AtomicU64::new(0);
+    fn new(name: &'a str, selection: &'a SeedSelection) -> Self {
+        let finished = AtomicU64::new(0);
         let failed = AtomicU64::new(0);
-        Self { name, wanted, began: Instant::now(), last_printed: Mutex::default(), played, failed }
+        Self { name, selection, began: Instant::now(), last_printed: Mutex::default(), finished, failed }
     }
 
     fn is_over(&self) -> bool {
         let late = self
-            .wanted
+            .selection
             .time_limit_minutes
             .is_some_and(|minutes| self.began.elapsed().as_secs() >= 60 * minutes);
-        late || self.wanted.stops_at_failure && self.failed.load(Ordering::Relaxed) > 0
+        late || self.selection.stops_at_failure && self.failed.load(Ordering::Relaxed) > 0
     }
 
     /// Writes progress directly to stderr, because the test harness captures `eprintln!`.
-    fn report(&self, outcome: &Outcome, names: bool) {
-        let played = self.played.fetch_add(1, Ordering::Relaxed) + 1;
+    fn report(&self, outcome: &Outcome, prints_failures: bool) {
+        let finished = self.finished.fetch_add(1, Ordering::Relaxed) + 1;
         let mut lines = String::new();
         if !outcome.failures.is_empty() {
             self.failed.fetch_add(1, Ordering::Relaxed);
-            if names {
+            if prints_failures {
                 lines = format!("{}\n", failure_report(outcome));
             }
         }
@@ -101,14 +101,17 @@ impl<'a> Progress<'a> {
         let mut last = self.last_printed.lock();
         if elapsed >= *last + PROGRESS_INTERVAL {
             *last = elapsed;
-            let of = if self.wanted.seeds == u64::MAX {
+            let of = if self.selection.seeds == u64::MAX {
                 String::new()
             } else {
-                format!(" of {}", self.wanted.seeds)
+                format!(" of {}", self.selection.seeds)
             };
             let failed = self.failed.load(Ordering::Relaxed);
-            lines +=
-                &format!("    {}: {played}{of} seeds, {failed} failed, {} s\n", self.name, elapsed.as_secs());
+            lines += &format!(
+                "    {}: {finished}{of} seeds, {failed} failed, {} s\n",
+                self.name,
+                elapsed.as_secs()
+            );
         }
         // A closed stderr must not fail the test.
         let _ = std::io::stderr().write_all(lines.as_bytes());

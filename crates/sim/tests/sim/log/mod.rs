@@ -30,14 +30,14 @@ struct Inner {
 
 struct State {
     view: Arc<View>,
-    seats: BTreeMap<u64, Arc<MapView>>,
-    seated: u64,
+    client_views: BTreeMap<u64, Arc<MapView>>,
+    client_count: u64,
     leaderless_until: u64,
-    /// `unsure` is the rate of unknown outcomes, and `stale` is the rate of delayed map updates. Both are per
+    /// `unknown_per_mille` is the rate of unknown outcomes, and `stale_per_mille` is the rate of delayed map updates. Both are per
     /// thousand.
     unknown_per_mille: u64,
-    stale: u64,
-    changes: u64,
+    stale_per_mille: u64,
+    ownership_changes: u64,
     owned_since: BTreeMap<u16, u64>,
 }
 
@@ -45,7 +45,7 @@ struct State {
 struct MapView {
     view: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
-    cut: Gate,
+    partition: Gate,
 }
 
 impl Log {
@@ -55,12 +55,12 @@ impl Log {
         assert_eq!(founded, Ok(Outcome::Done), "bootstrapping a new map should succeed");
         let state = State {
             view: Arc::new(View { map: Arc::new(map), applied_index: 1 }),
-            seats: BTreeMap::new(),
-            seated: 0,
+            client_views: BTreeMap::new(),
+            client_count: 0,
             leaderless_until: 0,
             unknown_per_mille: 0,
-            stale: 0,
-            changes: 0,
+            stale_per_mille: 0,
+            ownership_changes: 0,
             owned_since: BTreeMap::new(),
         };
         let world = world.clone();
@@ -76,13 +76,13 @@ impl Log {
     }
 
     /// Sets the rates of unknown outcomes and delayed map updates, per thousand.
-    pub fn set_fault_rates(&self, unsure: u64, stale: u64) {
+    pub fn set_fault_rates(&self, unknown_per_mille: u64, stale_per_mille: u64) {
         let mut state = self.0.state.lock();
-        (state.unknown_per_mille, state.stale) = (unsure, stale);
+        (state.unknown_per_mille, state.stale_per_mille) = (unknown_per_mille, stale_per_mille);
     }
 
     pub fn ownership_changes(&self) -> u64 {
-        self.0.state.lock().changes
+        self.0.state.lock().ownership_changes
     }
 
     pub fn map(&self) -> Arc<Map> {
@@ -112,38 +112,38 @@ impl Log {
         let answer = apply(&mut map, command, index);
         let moved = map.shards().zip(state.view.map.shards()).filter(|(now, before)| now != before);
         let moved: Vec<u16> = moved.map(|((shard, _), _)| shard.0).collect();
-        state.changes += moved.len() as u64;
+        state.ownership_changes += moved.len() as u64;
         let now = self.0.world.now();
         state.owned_since.extend(moved.into_iter().map(|shard| (shard, now)));
         let view = Arc::new(View { map: Arc::new(map), applied_index: index });
         state.view = view.clone();
-        let seats = state.seats.clone();
-        let stale = state.stale;
+        let seats = state.client_views.clone();
+        let stale_per_mille = state.stale_per_mille;
         drop(state);
         self.0.world.trace_line(&format!("log {index}: {command}: {answer:?}"));
-        for seen in seats.into_values() {
-            let late = self.0.rng.per_mille(stale);
+        for map_view in seats.into_values() {
+            let late = self.0.rng.per_mille(stale_per_mille);
             let wait = if late { self.0.rng.between(50_000, 3_000_000) } else { self.0.rng.below(3_000) };
-            self.notify(seen, view.clone(), wait);
+            self.notify(map_view, view.clone(), wait);
         }
         answer
     }
 
-    fn notify(&self, seen: Arc<MapView>, view: Arc<View>, micros: u64) {
+    fn notify(&self, map_view: Arc<MapView>, view: Arc<View>, micros: u64) {
         let log = self.clone();
         self.0.world.run_after(Duration::from_micros(micros), move || {
-            if seen.cut.is_closed() {
+            if map_view.partition.is_closed() {
                 // Retry until the partition heals.
-                log.notify(seen.clone(), view, 100_000);
+                log.notify(map_view.clone(), view, 100_000);
                 return;
             }
-            seen.see(&view);
+            map_view.advance_to(&view);
         });
     }
 }
 
 impl MapView {
-    fn see(&self, view: &Arc<View>) {
+    fn advance_to(&self, view: &Arc<View>) {
         let mut now = self.view.lock();
         if view.applied_index <= now.applied_index {
             return;

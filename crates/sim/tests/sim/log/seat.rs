@@ -15,7 +15,7 @@ use crate::world::Gate;
 /// Implements `OwnershipLog` for one process.
 pub struct LogClient {
     log: Log,
-    seen: Arc<MapView>,
+    map_view: Arc<MapView>,
     number: u64,
 }
 
@@ -23,44 +23,44 @@ impl LogClient {
     /// Connects, starting with the latest map.
     pub fn connect(log: &Log) -> Arc<Self> {
         let mut state = log.0.state.lock();
-        state.seated += 1;
-        let number = state.seated;
+        state.client_count += 1;
+        let number = state.client_count;
         let view = parking_lot::Mutex::new(state.view.clone());
-        let seen = Arc::new(MapView {
+        let map_view = Arc::new(MapView {
             view,
             changed: watch::channel(state.view.applied_index).0,
-            cut: Gate::default(),
+            partition: Gate::default(),
         });
-        state.seats.insert(number, seen.clone());
+        state.client_views.insert(number, map_view.clone());
         drop(state);
-        Arc::new(Self { log: log.clone(), seen, number })
+        Arc::new(Self { log: log.clone(), map_view, number })
     }
 
-    pub fn set_partitioned(&self, off: bool) {
-        self.seen.cut.set_closed(off);
+    pub fn set_partitioned(&self, is_partitioned: bool) {
+        self.map_view.partition.set_closed(is_partitioned);
     }
 
     pub fn disconnect(&self) {
-        self.log.0.state.lock().seats.remove(&self.number);
+        self.log.0.state.lock().client_views.remove(&self.number);
     }
 }
 
 impl OwnershipLog for LogClient {
     fn view(&self) -> Arc<View> {
-        self.seen.view.lock().clone()
+        self.map_view.view.lock().clone()
     }
 
     fn changed(&self) -> watch::Receiver<u64> {
-        self.seen.changed.subscribe()
+        self.map_view.changed.subscribe()
     }
 
     fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>> {
         let log = self.log.clone();
-        let seen = self.seen.clone();
+        let map_view = self.map_view.clone();
         Box::pin(async move {
-            seen.cut.until_open().await;
+            map_view.partition.until_open().await;
             log.wait_for_leader().await;
-            if log.fails() {
+            if log.is_outcome_lost() {
                 log.maybe_commit_later(command);
                 return Err(ProposalUnknown("the proposal timed out".into()));
             }
@@ -68,14 +68,14 @@ impl OwnershipLog for LogClient {
             let answer = log.apply(&command);
             let index = log.0.state.lock().view.applied_index;
             log.pause(3_000).await;
-            seen.cut.until_open().await;
-            if log.fails() {
+            map_view.partition.until_open().await;
+            if log.is_outcome_lost() {
                 return Err(ProposalUnknown("its answer was lost".into()));
             }
             // As with Raft, a proposer sees its own change before it gets the response.
             let view = log.0.state.lock().view.clone();
             if view.applied_index >= index {
-                seen.see(&view);
+                map_view.advance_to(&view);
             }
             match answer {
                 // As in the production adapter, a rejection of anything but a join counts as `Unchanged`.
@@ -111,9 +111,9 @@ impl Log {
         }
     }
 
-    fn fails(&self) -> bool {
-        let unsure = self.0.state.lock().unknown_per_mille;
-        let fails = self.0.rng.per_mille(unsure);
+    fn is_outcome_lost(&self) -> bool {
+        let unknown_per_mille = self.0.state.lock().unknown_per_mille;
+        let fails = self.0.rng.per_mille(unknown_per_mille);
         if fails {
             self.0.coverage.count("a proposal to the log had an unknown outcome");
         }

@@ -41,15 +41,15 @@ impl Net {
     }
 
     /// Sets the losses per thousand, and the maximum one-way delay in microseconds.
-    pub fn set_fault_rates(&self, lost: u64, way: u64) {
+    pub fn set_fault_rates(&self, loss_per_mille: u64, delay_micros_max: u64) {
         let mut state = self.0.state.lock();
-        (state.loss_per_mille, state.delay_micros_max) = (lost, way);
+        (state.loss_per_mille, state.delay_micros_max) = (loss_per_mille, delay_micros_max);
     }
 
-    pub fn set_blocked(&self, from: &str, to: &str, off: bool) {
+    pub fn set_blocked(&self, from: &str, to: &str, is_blocked: bool) {
         let way = (from.to_owned(), to.to_owned());
         let mut state = self.0.state.lock();
-        if off {
+        if is_blocked {
             state.blocked_links.insert(way);
         } else {
             state.blocked_links.remove(&way);

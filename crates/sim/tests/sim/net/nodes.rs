@@ -16,10 +16,10 @@ use crate::world::process::Process;
 pub struct Node {
     pub name: String,
     pub process: Arc<Process>,
-    pub serve: PeerServer,
+    pub peer_server: PeerServer,
     pub router: Arc<dyn StaffRouter>,
-    pub seat: Arc<LogClient>,
-    pub port: Arc<StoreLink>,
+    pub log_client: Arc<LogClient>,
+    pub store_link: Arc<StoreLink>,
 }
 
 /// A shared handle to the registry.

@@ -49,24 +49,24 @@ impl Peers for PeerLinks {
         node: &str,
         method: Method,
         body: Bytes,
-        within: Duration,
+        timeout: Duration,
     ) -> BoxFuture<Result<Bytes, NoResponse>> {
         let net = self.net.clone();
-        let reached = self.live_node(node);
+        let target = self.live_node(node);
         let from = self.from.clone();
         let to = node.to_owned();
-        let late = self.net.0.world.sleep(within);
+        let late = self.net.0.world.sleep(timeout);
         let asked = async move {
-            let reached = reached?;
+            let target = target?;
             if !transmit(&net, &from, &to).await {
                 // A lost request shows only as a timeout.
                 return std::future::pending().await;
             }
-            let serve = reached.serve.clone();
+            let serve = target.peer_server.clone();
             let asking = from.clone();
             let answer = async move { serve.call(&asking, method, body).await };
             // A dying process resets the connection.
-            let answer = reached.process.run_inside(answer).await.ok_or(NoResponse)??;
+            let answer = target.process.run_inside(answer).await.ok_or(NoResponse)??;
             if !transmit(&net, &to, &from).await {
                 return std::future::pending().await;
             }
@@ -80,14 +80,14 @@ impl Peers for PeerLinks {
         })
     }
 
-    fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
-        let reached = self.live_node(node)?;
+    fn open_stream(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
+        let target = self.live_node(node)?;
         let (down, downs) = mpsc::channel(STREAM_CAPACITY);
         let net = self.net.clone();
         let from = self.from.clone();
         let to = node.to_owned();
-        let serve = reached.serve.clone();
-        let process = reached.process.clone();
+        let serve = target.peer_server.clone();
+        let process = target.process.clone();
         let cut = {
             let net = net.clone();
             let from = from.clone();

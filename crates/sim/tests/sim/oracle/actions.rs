@@ -12,14 +12,14 @@ use crate::coverage::Coverage;
 use crate::store::Store;
 
 fn action(event: &Event) -> Option<&ActionEvent> {
-    if let EventKind::Action(action) = &event.what { Some(action) } else { None }
+    if let EventKind::Action(action) = &event.kind { Some(action) } else { None }
 }
 
 impl Oracle {
     /// The latest proposal that a reader has seen.
     pub fn latest_proposal(&self, id: SessionId) -> Option<Seq> {
-        self.with(id, |session| {
-            session.shown_events.values().rev().find_map(|event| Some(action(event)?.proposal))
+        self.with_session(id, |session| {
+            session.shown_events.values().rev().find_map(|event| Some(action(event)?.proposal_seq))
         })
     }
 
@@ -30,7 +30,7 @@ impl Oracle {
             let record = replay::read_record(store, id).unwrap_or_default();
             let own: Vec<&ActionArrival> = arrivals.iter().filter(|arrival| arrival.session == id).collect();
             let found = audit(&record, &own, coverage);
-            self.fails(found.into_iter().map(|what| format!("{id}: P15: {what}")));
+            self.record_failures(found.into_iter().map(|what| format!("{id}: P15: {what}")));
         }
     }
 }
@@ -41,15 +41,15 @@ fn audit(record: &[Event], arrivals: &[&ActionArrival], coverage: &Coverage) -> 
     let mut unexplained = arrivals.to_vec();
     for first in record.iter().filter_map(action) {
         let ActionStep::Proposed(proposal) = &first.step else { continue };
-        let steps = record.iter().filter_map(action).filter(|it| it.proposal == first.proposal);
+        let steps = record.iter().filter_map(action).filter(|it| it.proposal_seq == first.proposal_seq);
         let steps: Vec<&ActionStep> = steps.map(|it| &it.step).collect();
         let own: Vec<_> = unexplained.extract_if(.., |it| it.arguments == proposal.arguments).collect();
         let ids: BTreeSet<_> = own.iter().map(|arrival| &arrival.id).collect();
         let has = |step: ActionStep| steps.contains(&&step);
         let is_agreed =
             has(ActionStep::Confirmed) && (has(ActionStep::Approved) || !proposal.arguments.contains("80"));
-        let Some(ActionStep::Ended { outcome, why, .. }) = steps.last() else {
-            found.push(format!("the action {} never ended", first.proposal));
+        let Some(ActionStep::Ended { outcome, reason: why, .. }) = steps.last() else {
+            found.push(format!("the action {} never ended", first.proposal_seq));
             continue;
         };
         let problem = match (own.len(), outcome) {
@@ -60,7 +60,7 @@ fn audit(record: &[Event], arrivals: &[&ActionArrival], coverage: &Coverage) -> 
             (_, ActionOutcome::Ok | ActionOutcome::Unknown) => "",
             _ => "arrived, but is neither ok nor unknown",
         };
-        found.extend((!problem.is_empty()).then(|| format!("the action {} {problem}", first.proposal)));
+        found.extend((!problem.is_empty()).then(|| format!("the action {} {problem}", first.proposal_seq)));
         for (is_seen, what) in [
             (has(ActionStep::Approved) && *outcome == ActionOutcome::Ok, "an approved action succeeded"),
             (

@@ -6,6 +6,6 @@ use crate::store::Store;
 const IN_FLIGHT_MAX: usize = 32 + 16;
 
 pub(super) fn audit(store: &Store) -> Option<String> {
-    let most = store.with_witness(|witness| witness.peak_in_flight());
-    (most > IN_FLIGHT_MAX).then(|| format!("P11: {most} rows of one journal were in flight at once"))
+    let peak = store.with_witness(|witness| witness.peak_in_flight());
+    (peak > IN_FLIGHT_MAX).then(|| format!("P11: {peak} rows of one journal were in flight at once"))
 }

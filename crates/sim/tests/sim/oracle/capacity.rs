@@ -15,20 +15,20 @@ use crate::people::words::AGENTS;
 use crate::store::Store;
 
 pub(super) fn check_summary(name: &str, capacity: u32, summary: &AgentSummary) -> Option<String> {
-    let held: u32 = summary.held.values().map(|held| offered(&held.terms)).sum();
+    let held: u32 = summary.reservations.values().map(|held| offer_weight(&held.terms)).sum();
     (held > capacity).then(|| format!("P9: {name} has load {held} but capacity {capacity}"))
 }
 
-fn offered(terms: &ReservationTerms) -> u32 {
+fn offer_weight(terms: &ReservationTerms) -> u32 {
     if terms.purpose == ReservationPurpose::Offer { terms.weight } else { 0 }
 }
 
 #[derive(Default)]
 struct DaySummary {
     peak_weight: u32,
-    /// The reservations held at the start of the day. `ended` has those held at its end.
+    /// The reservations held at the start of the day. `held_at_end` has those held at its end.
     held_at_start: BTreeSet<ReservationId>,
-    ended: BTreeSet<ReservationId>,
+    held_at_end: BTreeSet<ReservationId>,
 }
 
 /// Checks that every archived day stays within capacity, and starts with the previous day's reservations.
@@ -41,10 +41,10 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
             if store.partition_rows(Table::Records, &keys::journal(&id).into()).is_empty() {
                 break;
             }
-            let day = match day(store, &id) {
+            let day = match summarize_day(store, &id) {
                 Ok(day) => day,
-                Err(why) => {
-                    found.push(format!("P9: day {run} of {name} cannot be read: {why}"));
+                Err(reason) => {
+                    found.push(format!("P9: day {run} of {name} cannot be read: {reason}"));
                     break;
                 }
             };
@@ -54,9 +54,9 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
                     day.peak_weight
                 ));
             }
-            if day.held_at_start != before.ended {
+            if day.held_at_start != before.held_at_end {
                 let began = &day.held_at_start;
-                let ended = &before.ended;
+                let ended = &before.held_at_end;
                 found.push(format!("P9: day {run} of {name} begins with {began:?} after {ended:?}"));
             }
             before = day;
@@ -65,23 +65,23 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
     found
 }
 
-fn day(store: &Store, id: &JournalId) -> Result<DaySummary, String> {
+fn summarize_day(store: &Store, id: &JournalId) -> Result<DaySummary, String> {
     let mut held = BTreeMap::new();
     let mut day = DaySummary::default();
     for (seq, body) in replay::read_parts(store, id)?.1 {
         let event = stored::decode_agent_event(seq, &body).map_err(|error| error.to_string())?;
-        match event.what {
+        match event.kind {
             AgentEventKind::Opened { held: before, .. } => {
-                held.extend(before.iter().map(|(id, held)| (*id, offered(&held.terms))));
+                held.extend(before.iter().map(|(id, held)| (*id, offer_weight(&held.terms))));
                 day.held_at_start = before.into_keys().collect();
             }
             AgentEventKind::Reserved { reservation, terms, .. } => {
-                held.insert(reservation, offered(&terms));
+                held.insert(reservation, offer_weight(&terms));
             }
             AgentEventKind::Released { reservation, .. } => {
                 held.remove(&reservation);
             }
-            AgentEventKind::Ended { held } => day.ended = held.into_keys().collect(),
+            AgentEventKind::Ended { held } => day.held_at_end = held.into_keys().collect(),
             _ => {}
         }
         day.peak_weight = day.peak_weight.max(held.values().sum());

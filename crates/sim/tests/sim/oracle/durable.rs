@@ -15,7 +15,7 @@ use super::ObservedSession;
 pub(super) fn check_ack(session: &ObservedSession, id: &MessageId, receipt: &Receipt) -> Option<String> {
     let shown = session.shown_events.get(&receipt.seq.0)?;
     (shown.request_id.as_ref() != Some(id)).then(|| {
-        format!("P1: {} is acknowledged at {}, where readers were shown {:?}", id.0, receipt.seq, shown.what)
+        format!("P1: {} is acknowledged at {}, where readers were shown {:?}", id.0, receipt.seq, shown.kind)
     })
 }
 
@@ -23,13 +23,16 @@ pub(super) fn check_ack(session: &ObservedSession, id: &MessageId, receipt: &Rec
 pub(super) fn check_shown(session: &ObservedSession, event: &Arc<Event>) -> Option<String> {
     let (id, _) = session.acked_seqs.iter().find(|(_, seq)| **seq == event.seq.0)?;
     (event.request_id.as_ref() != Some(id))
-        .then(|| format!("P1: {} was acknowledged at {}, where {:?} is shown", id.0, event.seq, event.what))
+        .then(|| format!("P1: {} was acknowledged at {}, where {:?} is shown", id.0, event.seq, event.kind))
 }
 
 /// Checks that a rejection does not imply lost data.
-pub(super) fn check_rejection(ask: &ActRequest, error: &RequestError) -> Option<String> {
-    let why = describe_impossible(error)?;
-    Some(format!("P1: published events are missing: request {} failed because the session {why}", ask.id.0))
+pub(super) fn check_rejection(request: &ActRequest, error: &RequestError) -> Option<String> {
+    let reason = describe_impossible(error)?;
+    Some(format!(
+        "P1: published events are missing: request {} failed because the session {reason}",
+        request.id.0
+    ))
 }
 
 /// Describes the errors that are impossible with a durable store and correct state machines.
@@ -50,7 +53,7 @@ pub(super) fn audit(session: &ObservedSession, record: &[Event]) -> Vec<String> 
             Some(event)
                 if event.request_id.as_ref() == Some(id) && has_requested_content(session, id, event) => {}
             Some(event) => {
-                found.push(format!("P1: {} was acknowledged at {seq}, which holds {:?}", id.0, event.what))
+                found.push(format!("P1: {} was acknowledged at {seq}, which holds {:?}", id.0, event.kind))
             }
             None => found.push(format!("P1: {} was acknowledged at {seq} and is lost", id.0)),
         }
@@ -59,7 +62,7 @@ pub(super) fn audit(session: &ObservedSession, record: &[Event]) -> Vec<String> 
 }
 
 fn has_requested_content(session: &ObservedSession, id: &MessageId, event: &Event) -> bool {
-    match (session.requests.get(id).map(|ask| &ask.act), &event.what) {
+    match (session.requests.get(id).map(|request| &request.act), &event.kind) {
         (Some(Act::Send { text, .. }), EventKind::Message { text: said, .. }) => text == said,
         (Some(Act::Create { .. }), EventKind::Created(_)) => true,
         _ => false,

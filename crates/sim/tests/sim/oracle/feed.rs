@@ -48,7 +48,7 @@ impl Consumer {
         cluster.spawn(async move {
             loop {
                 oracle.0.world.sleep(POLL_INTERVAL).await;
-                oracle.fails(unlisted_too_early(&store));
+                oracle.record_failures(unlisted_too_early(&store));
             }
         });
         consumer
@@ -68,7 +68,7 @@ impl Consumer {
         let cursor = *self.0.lock().cursor.get_or_insert(FeedCursor::starting_at(node.process.now()));
         let mut reader = FeedReader::new(cursor);
         loop {
-            let batch = reader.read(&*node.port.rows(), node.process.now(), BATCH_SIZE).await.ok();
+            let batch = reader.read(&*node.store_link.rows(), node.process.now(), BATCH_SIZE).await.ok();
             let has_more = batch.as_ref().is_some_and(|batch| batch.has_more);
             for change in batch.into_iter().flat_map(|batch| batch.changes) {
                 let processed = &mut self.0.lock().processed;

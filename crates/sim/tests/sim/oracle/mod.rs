@@ -87,7 +87,7 @@ impl Oracle {
         self.0.failures.lock().is_empty()
     }
 
-    fn fails(&self, found: impl IntoIterator<Item = String>) {
+    fn record_failures(&self, found: impl IntoIterator<Item = String>) {
         for failure in found {
             self.0.world.trace_line(&format!("FAILURE {failure}"));
             let mut failures = self.0.failures.lock();
@@ -97,44 +97,58 @@ impl Oracle {
         }
     }
 
-    fn with<R>(&self, id: SessionId, act: impl FnOnce(&mut ObservedSession) -> R) -> R {
+    fn with_session<R>(&self, id: SessionId, act: impl FnOnce(&mut ObservedSession) -> R) -> R {
         act(self.0.sessions.lock().entry(id).or_default())
     }
 
-    pub fn record_request(&self, id: SessionId, _who: &Principal, ask: &ActRequest) {
-        self.with(id, |session| session.requests.insert(ask.id.clone(), ask.clone()));
+    pub fn record_request(&self, id: SessionId, _principal: &Principal, request: &ActRequest) {
+        self.with_session(id, |session| session.requests.insert(request.id.clone(), request.clone()));
     }
 
     /// Checks and records an acknowledgement.
-    pub fn record_ack(&self, id: SessionId, _who: &Principal, ask: &ActRequest, receipt: &Receipt) {
-        self.0.world.trace_line(&format!("{id}: {} is acknowledged at {}", ask.id.0, receipt.seq));
-        let found = self.with(id, |session| {
+    pub fn record_ack(&self, id: SessionId, _principal: &Principal, request: &ActRequest, receipt: &Receipt) {
+        self.0.world.trace_line(&format!("{id}: {} is acknowledged at {}", request.id.0, receipt.seq));
+        let found = self.with_session(id, |session| {
             let mut found = Vec::new();
             // Other acts may be no-ops that produce no event.
-            if matches!(ask.act, Act::Send { .. } | Act::Create { .. }) {
-                found.extend(owners::check_ack(session, &ask.id, receipt));
-                found.extend(once::check_ack(session, &ask.id, receipt));
-                found.extend(durable::check_ack(session, &ask.id, receipt));
-                session.acked_seqs.insert(ask.id.clone(), receipt.seq.0);
+            if matches!(request.act, Act::Send { .. } | Act::Create { .. }) {
+                found.extend(owners::check_ack(session, &request.id, receipt));
+                found.extend(once::check_ack(session, &request.id, receipt));
+                found.extend(durable::check_ack(session, &request.id, receipt));
+                session.acked_seqs.insert(request.id.clone(), receipt.seq.0);
             }
             found
         });
-        self.fails(found.into_iter().map(|what| format!("{id}: {what}")));
+        self.record_failures(found.into_iter().map(|failure| format!("{id}: {failure}")));
     }
 
     /// Checks and records a permanent rejection.
-    pub fn record_rejection(&self, id: SessionId, _who: &Principal, ask: &ActRequest, error: &RequestError) {
-        self.0.world.trace_line(&format!("{id}: {} is refused: {error}", ask.id.0));
-        let found = self.with(id, |session| {
-            session.rejected.insert(ask.id.clone(), error.to_string());
-            durable::check_rejection(ask, error)
+    pub fn record_rejection(
+        &self,
+        id: SessionId,
+        _principal: &Principal,
+        request: &ActRequest,
+        error: &RequestError,
+    ) {
+        self.0.world.trace_line(&format!("{id}: {} is refused: {error}", request.id.0));
+        let found = self.with_session(id, |session| {
+            session.rejected.insert(request.id.clone(), error.to_string());
+            durable::check_rejection(request, error)
         });
-        self.fails(found.map(|what| format!("{id}: {what}")));
+        self.record_failures(found.map(|failure| format!("{id}: {failure}")));
     }
 
-    pub fn check_read_rejection(&self, id: SessionId, _who: &Principal, after: Seq, error: &RequestError) {
+    pub fn check_read_rejection(
+        &self,
+        id: SessionId,
+        _principal: &Principal,
+        after: Seq,
+        error: &RequestError,
+    ) {
         let why = durable::describe_impossible(error);
-        self.fails(why.map(|why| format!("{id}: P1: a read after {after} failed because the session {why}")));
+        self.record_failures(
+            why.map(|why| format!("{id}: P1: a read after {after} failed because the session {why}")),
+        );
     }
 
     pub fn check_duplicate(
@@ -144,13 +158,15 @@ impl Oracle {
         first: &Receipt,
         again: &Result<Receipt, RequestError>,
     ) {
-        self.fails(once::check_duplicate(of, first, again).map(|what| format!("{id}: {what}")));
+        self.record_failures(
+            once::check_duplicate(of, first, again).map(|failure| format!("{id}: {failure}")),
+        );
     }
 
     /// Checks and records an event that a reader received after seq `after`.
     pub fn record_shown(&self, id: SessionId, principal: &Principal, after: Seq, event: &Arc<Event>) {
         let level = if principal.roles.is_empty() { AccessLevel::Customer } else { AccessLevel::Staff };
-        let found = self.with(id, |session| {
+        let found = self.with_session(id, |session| {
             let mut found = Vec::new();
             found.extend(order::check_shown(after, event));
             found.extend(views::check_shown(level, event));
@@ -161,11 +177,11 @@ impl Oracle {
             session.shown_events.entry(event.seq.0).or_insert_with(|| event.clone());
             found
         });
-        self.fails(found.into_iter().map(|what| format!("{id}: {what}")));
+        self.record_failures(found.into_iter().map(|failure| format!("{id}: {failure}")));
     }
 
     pub fn check_capacity(&self, name: &str, capacity: u32, summary: &AgentSummary) {
-        self.fails(capacity::check_summary(name, capacity, summary));
+        self.record_failures(capacity::check_summary(name, capacity, summary));
     }
 
     /// The final check, after all sessions are archived: compares the records with everything that clients
@@ -188,11 +204,11 @@ impl Oracle {
                 ghosts::audit(session, &record),
                 replay::audit(store, *id, &record),
             ];
-            found.extend(of.into_iter().flatten().map(|what| format!("{id}: {what}")));
+            found.extend(of.into_iter().flatten().map(|failure| format!("{id}: {failure}")));
         }
         found.extend(capacity::audit(store));
         found.extend(bounds::audit(store));
         drop(sessions);
-        self.fails(found);
+        self.record_failures(found);
     }
 }

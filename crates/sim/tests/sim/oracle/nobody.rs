@@ -51,7 +51,7 @@ impl Oracle {
     }
 
     pub fn record_hangs(&self, open: Vec<String>) {
-        self.fails(open);
+        self.record_failures(open);
     }
 }
 

@@ -20,9 +20,9 @@ pub(super) fn check_ack(session: &ObservedSession, id: &MessageId, receipt: &Rec
 pub(super) fn check_duplicate(
     id: &MessageId,
     first: &Receipt,
-    again: &Result<Receipt, RequestError>,
+    retry: &Result<Receipt, RequestError>,
 ) -> Option<String> {
-    match again {
+    match retry {
         Ok(receipt) if receipt.is_duplicate && receipt.seq == first.seq => None,
         Ok(receipt) => Some(format!(
             "P3: a duplicate of {} got seq {} (repeated: {}), but the original got seq {}",

@@ -27,7 +27,7 @@ pub(super) fn audit(session: &ObservedSession, record: &[Event]) -> Vec<String> 
         if let Some(missed) = missed {
             found.push(format!(
                 "P2: a reader received seq {seq} after {after}, skipping {}: {:?}",
-                missed.seq, missed.what
+                missed.seq, missed.kind
             ));
         }
     }

@@ -16,15 +16,15 @@ use crate::net::Node;
 const MAILBOX_CAPACITY: usize = 1_024;
 
 pub fn spawn(env: &ClientEnv, principal: Principal, session: SessionId) {
-    let follower = Follower { env: env.fork(), principal, session, last: 0 };
-    env.spawn(follower.live());
+    let follower = Follower { env: env.fork(), principal, session, last_seq: 0 };
+    env.spawn(follower.run());
 }
 
 struct Follower {
     env: ClientEnv,
     principal: Principal,
     session: SessionId,
-    last: u64,
+    last_seq: u64,
 }
 
 /// What the reader does after a connection ends.
@@ -34,11 +34,13 @@ enum NextStep {
 }
 
 impl Follower {
-    async fn live(mut self) {
+    async fn run(mut self) {
         let mut before = None;
         while !self.env.is_over() {
             let node = self.env.pick_node().await;
-            if self.last > 0 && before.replace(node.name.clone()).is_some_and(|before| before != node.name) {
+            if self.last_seq > 0
+                && before.replace(node.name.clone()).is_some_and(|before| before != node.name)
+            {
                 self.env.coverage.count("a follower resumed at another node");
             }
             match self.run_connection(&node).await {
@@ -53,15 +55,20 @@ impl Follower {
         let router = node.router.clone();
         let principal = self.principal.clone();
         let session = self.session;
-        let from = Seq(self.last);
+        let from = Seq(self.last_seq);
         let to = mailbox.clone();
         let attached =
             node.process.run_inside(async move { router.attach(principal, session, from, to).await }).await;
         let end = match attached {
-            Some(Ok(_)) => self.hear(inbox).await,
-            Some(Err(RequestError::Behind)) => self.read_page(node).await,
+            Some(Ok(_)) => self.receive(inbox).await,
+            Some(Err(RequestError::ReaderBehind)) => self.read_page(node).await,
             Some(Err(error)) if !super::is_retryable(&error) => {
-                self.env.oracle.check_read_rejection(self.session, &self.principal, Seq(self.last), &error);
+                self.env.oracle.check_read_rejection(
+                    self.session,
+                    &self.principal,
+                    Seq(self.last_seq),
+                    &error,
+                );
                 NextStep::Stop
             }
             Some(Err(_)) | None => NextStep::Reconnect,
@@ -72,7 +79,7 @@ impl Follower {
         end
     }
 
-    async fn hear(&mut self, mut inbox: mpsc::Receiver<Delivery>) -> NextStep {
+    async fn receive(&mut self, mut inbox: mpsc::Receiver<Delivery>) -> NextStep {
         // Connections also fail at random.
         let breaks = self.env.rng.between(500, 60_000);
         let mut broken = self.env.world.sleep(std::time::Duration::from_millis(breaks)).boxed();
@@ -85,7 +92,7 @@ impl Follower {
                 Either::Left((None, _)) | Either::Right(_) => return NextStep::Reconnect,
             };
             match delivery {
-                Delivery::Event { event, .. } => self.shown(&event),
+                Delivery::Event { event, .. } => self.record_shown(&event),
                 Delivery::Ended { resume: true, .. } => return NextStep::Reconnect,
                 Delivery::Ended { resume: false, .. } => return NextStep::Stop,
                 Delivery::ActResult { .. }
@@ -102,19 +109,19 @@ impl Follower {
         let router = node.router.clone();
         let principal = self.principal.clone();
         let session = self.session;
-        let from = Seq(self.last);
+        let from = Seq(self.last_seq);
         let page =
             node.process.run_inside(async move { router.page(principal, session, from, 50).await }).await;
         let Some(Ok(page)) = page else { return NextStep::Reconnect };
         for event in &page.events {
-            self.shown(event);
+            self.record_shown(event);
         }
-        self.last = self.last.max(page.next.0);
+        self.last_seq = self.last_seq.max(page.next.0);
         if page.phase == Phase::Stopped && !page.has_more { NextStep::Stop } else { NextStep::Reconnect }
     }
 
-    fn shown(&mut self, event: &Arc<holdfast_domain::session::event::Event>) {
-        self.env.oracle.record_shown(self.session, &self.principal, Seq(self.last), event);
-        self.last = self.last.max(event.seq.0);
+    fn record_shown(&mut self, event: &Arc<holdfast_domain::session::event::Event>) {
+        self.env.oracle.record_shown(self.session, &self.principal, Seq(self.last_seq), event);
+        self.last_seq = self.last_seq.max(event.seq.0);
     }
 }

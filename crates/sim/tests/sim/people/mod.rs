@@ -34,7 +34,7 @@ pub struct ClientEnv {
     pub coverage: Coverage,
     pub seed: u64,
     pub shards: u16,
-    pub inputs: Arc<AtomicU64>,
+    pub input_count: Arc<AtomicU64>,
     pub should_stop: Arc<AtomicBool>,
 }
 
@@ -70,12 +70,12 @@ impl ClientEnv {
     /// Calls a random node's router. Returns `None` if the node dies or the call times out.
     pub async fn call<T: Send + 'static>(
         &self,
-        patience: u64,
+        timeout_ms: u64,
         call: impl FnOnce(&dyn StaffRouter) -> BoxFuture<T> + Send + 'static,
     ) -> Option<T> {
         let node = self.pick_node().await;
         let router = node.router.clone();
-        let late = self.world.sleep(Duration::from_millis(patience));
+        let late = self.world.sleep(Duration::from_millis(timeout_ms));
         let asked = node.process.run_inside(async move { call(&*router).await });
         match select(asked.boxed(), late).await {
             Either::Left((answer, _)) => answer,
@@ -93,21 +93,21 @@ impl ClientEnv {
         &self,
         principal: &Principal,
         session: SessionId,
-        ask: &ActRequest,
+        request: &ActRequest,
     ) -> Option<Result<Receipt, RequestError>> {
         let epoch = self.log.epoch(place::shard_of_session(session, self.shards));
         let mut tries = 0_u32;
-        self.oracle.record_request(session, principal, ask);
+        self.oracle.record_request(session, principal, request);
         while !self.is_over() {
-            self.inputs.fetch_add(1, Ordering::Relaxed);
+            self.input_count.fetch_add(1, Ordering::Relaxed);
             tries += 1;
             let by = principal.clone();
-            let again = ask.clone();
+            let again = request.clone();
             let answer =
                 self.call(self.random_timeout_ms(), move |router| router.act(by, session, again)).await;
             match answer {
                 Some(Ok(receipt)) => {
-                    self.oracle.record_ack(session, principal, ask, &receipt);
+                    self.oracle.record_ack(session, principal, request, &receipt);
                     let now = self.log.epoch(place::shard_of_session(session, self.shards));
                     if receipt.is_duplicate && tries > 1 && now != epoch {
                         self.coverage.count("a retry was deduplicated after a takeover");
@@ -115,7 +115,7 @@ impl ClientEnv {
                     return Some(Ok(receipt));
                 }
                 Some(Err(error)) if !is_retryable(&error) => {
-                    self.oracle.record_rejection(session, principal, ask, &error);
+                    self.oracle.record_rejection(session, principal, request, &error);
                     return Some(Err(error));
                 }
                 Some(Err(_)) | None => self.sleep_between((5, 300)).await,

@@ -6,7 +6,7 @@ use holdfast_domain::session::input::Act;
 use holdfast_shard_api::Principal;
 
 use super::ClientEnv;
-use super::words::{self, SUPERVISOR, ask, create_act, customer, message};
+use super::words::{self, SUPERVISOR, act_request, create_act, customer, message};
 
 pub const SHOPPERS: u64 = 3;
 const SESSIONS_PER_SHOPPER: u64 = 6;
@@ -24,9 +24,9 @@ pub async fn run(env: ClientEnv, number: u64) {
 /// A confirmed proposal outlasts the close, and delays the record until it is decided.
 async fn decline_the_rest(env: &ClientEnv, session: SessionId) -> Option<()> {
     let (_, last) = read_to_end(env, words::auditor(), session).await?;
-    let proposal = last.filter(|last| matches!(last.step, ActionStep::Confirmed))?.proposal;
+    let proposal = last.filter(|last| matches!(last.step, ActionStep::Confirmed))?.proposal_seq;
     let supervisor = Principal { by: Actor::Staff(AgentId(SUPERVISOR.into())), ..words::auditor() };
-    let request = ask(&supervisor, "decline", None, Act::Action(ActionCommand::Decline { proposal }));
+    let request = act_request(&supervisor, "decline", None, Act::Action(ActionCommand::Decline { proposal }));
     env.retry_until_final(&supervisor, session, &request).await.map(drop)
 }
 
@@ -42,7 +42,7 @@ async fn read_to_end(
         match env.call(5_000, move |router| router.page(principal, session, from, 50)).await {
             Some(Ok(page)) => {
                 for event in &page.events {
-                    if let EventKind::Action(action) = &event.what {
+                    if let EventKind::Action(action) = &event.kind {
                         last = Some((**action).clone());
                     }
                 }
@@ -60,7 +60,7 @@ async fn read_to_end(
 
 async fn shop(env: &ClientEnv, session: SessionId) -> Option<()> {
     let send = async |principal: Principal, id: String, act: Act| {
-        let request = ask(&principal, &id, None, act);
+        let request = act_request(&principal, &id, None, act);
         env.retry_until_final(&principal, session, &request).await?.ok()
     };
     send(customer(), "create".into(), create_act("shop")).await?;
@@ -74,7 +74,7 @@ async fn shop(env: &ClientEnv, session: SessionId) -> Option<()> {
         let answer = if env.rng.per_mille(850) { "Yes" } else { "No" };
         let (seen, _) = read_to_end(env, customer(), session).await?;
         let id = format!("answer{order}");
-        let request = ask(&customer(), &id, Some(seen.0), message(answer, Audience::All));
+        let request = act_request(&customer(), &id, Some(seen.0), message(answer, Audience::All));
         env.retry_until_final(&customer(), session, &request).await?.ok()?;
         env.sleep_between((500, 3_000)).await;
     }

@@ -163,6 +163,6 @@ pub fn message(text: &str, audience: Audience) -> Act {
 }
 
 /// Builds a request with this id. `after` is the last seq that the sender knows.
-pub fn ask(principal: &Principal, id: &str, after: Option<u64>, act: Act) -> ActRequest {
+pub fn act_request(principal: &Principal, id: &str, after: Option<u64>, act: Act) -> ActRequest {
     ActRequest { by: principal.by.clone(), id: MessageId(id.into()), known_seq: after.map(Seq), act }
 }

@@ -112,8 +112,8 @@ impl Store {
         true
     }
 
-    pub fn set_outage(&self, silent: bool) {
-        self.0.state.lock().is_unavailable = silent;
+    pub fn set_outage(&self, is_unavailable: bool) {
+        self.0.state.lock().is_unavailable = is_unavailable;
     }
 
     pub fn heal(&self) {

@@ -18,7 +18,7 @@ use crate::world::Gate;
 
 pub struct StoreLink {
     store: Store,
-    cut: Gate,
+    partition: Gate,
     response_delay: Mutex<Duration>,
     /// The previous fence check's key and result, for `Break::StaleFenceCheck`.
     previous_check: Arc<Mutex<Option<(FenceKey, FenceState)>>>,
@@ -30,7 +30,7 @@ impl StoreLink {
     pub fn new(store: &Store) -> Arc<Self> {
         Arc::new(Self {
             store: store.clone(),
-            cut: Gate::default(),
+            partition: Gate::default(),
             response_delay: Mutex::default(),
             previous_check: Arc::default(),
             newest_fenced: Mutex::default(),
@@ -43,30 +43,30 @@ impl StoreLink {
     }
 
     /// Starts or ends a partition that withholds all responses.
-    pub fn set_partitioned(&self, off: bool) {
-        self.cut.set_closed(off);
+    pub fn set_partitioned(&self, is_partitioned: bool) {
+        self.partition.set_closed(is_partitioned);
     }
 
-    pub fn slow_down(&self, by: Duration) {
-        *self.response_delay.lock() = by;
+    pub fn slow_down(&self, delay: Duration) {
+        *self.response_delay.lock() = delay;
     }
 
     /// Delays a response until the partition ends.
-    fn when_connected<T: Send + 'static>(&self, answer: BoxFuture<T>) -> BoxFuture<T> {
-        let cut = self.cut.clone();
+    fn when_connected<T: Send + 'static>(&self, response: BoxFuture<T>) -> BoxFuture<T> {
+        let partition = self.partition.clone();
         let (world, delay) = (self.store.0.world.clone(), *self.response_delay.lock());
         Box::pin(async move {
-            let answer = answer.await;
+            let response = response.await;
             if !delay.is_zero() {
                 world.sleep(delay).await;
             }
-            cut.until_open().await;
-            answer
+            partition.until_open().await;
+            response
         })
     }
 
-    fn breaks(&self, what: Break) -> bool {
-        self.store.0.breaks.is(what)
+    fn has_break(&self, kind: Break) -> bool {
+        self.store.0.breaks.is(kind)
     }
 
     /// Whether the store waits for this row to be stored before it confirms the write. Always true unless a
@@ -82,10 +82,10 @@ impl StoreLink {
             Mutation::Delete { .. } | Mutation::DeletePartition { .. } => return true,
         };
         match table {
-            Table::Heads => !self.breaks(Break::EpochStartNotAwaited),
-            Table::Journal => !self.breaks(Break::RowsNotAwaited),
-            Table::ActiveSessions => !self.breaks(Break::ListNotAwaited),
-            Table::Records => !self.breaks(Break::RecordNotAwaited),
+            Table::Heads => !self.has_break(Break::EpochStartNotAwaited),
+            Table::Journal => !self.has_break(Break::RowsNotAwaited),
+            Table::ActiveSessions => !self.has_break(Break::ListNotAwaited),
+            Table::Records => !self.has_break(Break::RecordNotAwaited),
             _ => true,
         }
     }
@@ -101,8 +101,8 @@ impl StoreLink {
         self.store.0.world.run_after(wait, move || drop(store.send_write(batch)));
     }
 
-    fn fence_checks(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        let partition = fences::partition(of);
+    fn read_fence_state(&self, fence_key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        let partition = fences::partition(fence_key);
         let from = Bytes::new();
         let limit = 10_000;
         let bytes = usize::MAX;
@@ -120,7 +120,7 @@ impl StoreLink {
         Box::pin(async move {
             let rows = page.await?.rows;
             let is_one = |number: u64| rows.iter().any(|row| row.clustering == fences::clustering(number));
-            if is_one(0) || is_one(of.number) {
+            if is_one(0) || is_one(fence_key.number) {
                 store.with_witness(|witness| witness.record_fence_found());
                 return Ok(FenceState::Fenced);
             }
@@ -129,13 +129,15 @@ impl StoreLink {
     }
 
     /// Mutation: returns the previous check's result, as if this one had begun too early.
-    fn stale_fence_check(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        let fence_checks = self.fence_checks(of);
+    fn stale_fence_check(&self, fence_key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        let fence_checks = self.read_fence_state(fence_key);
         let previous_check = self.previous_check.clone();
         Box::pin(async move {
             let now = fence_checks.await?;
-            let before = previous_check.lock().replace((of, now));
-            Ok(before.filter(|(incarnation, _)| *incarnation == of).map_or(now, |(_, checked_at)| checked_at))
+            let before = previous_check.lock().replace((fence_key, now));
+            Ok(before
+                .filter(|(incarnation, _)| *incarnation == fence_key)
+                .map_or(now, |(_, checked_at)| checked_at))
         })
     }
 }
@@ -153,42 +155,42 @@ impl Rows for StoreLink {
     }
 
     fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        if slice.table == Table::Records && self.breaks(Break::RecordNotRead) && slice.limit == 1 {
+        if slice.table == Table::Records && self.has_break(Break::RecordNotRead) && slice.limit == 1 {
             return Box::pin(async { Ok(Page::default()) });
         }
         self.when_connected(self.store.quorum_read(slice))
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        if self.breaks(Break::NoFenceCheck) {
+    fn check_fence(&self, fence_key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+        if self.has_break(Break::NoFenceCheck) {
             let pause = self.store.0.world.sleep(Duration::from_micros(200));
             return Box::pin(async move {
                 pause.await;
                 Ok(FenceState::Clean)
             });
         }
-        if self.breaks(Break::StaleFenceCheck) {
-            return self.when_connected(self.stale_fence_check(of));
+        if self.has_break(Break::StaleFenceCheck) {
+            return self.when_connected(self.stale_fence_check(fence_key));
         }
-        self.when_connected(self.fence_checks(of))
+        self.when_connected(self.read_fence_state(fence_key))
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        let batch = Batch { mutations: fences::mutations(of) };
+    fn fence(&self, fence_key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        let batch = Batch { mutations: fences::mutations(fence_key) };
         let is_newest = {
             let mut newest = self.newest_fenced.lock();
-            *newest = of.number.max(*newest);
-            of.number == *newest
+            *newest = fence_key.number.max(*newest);
+            fence_key.number == *newest
         };
-        if self.breaks(Break::NoFence) || (self.breaks(Break::OneFenceOnly) && !is_newest) {
+        if self.has_break(Break::NoFence) || (self.has_break(Break::OneFenceOnly) && !is_newest) {
             return Box::pin(async { Ok(()) });
         }
-        if self.breaks(Break::FenceNotAwaited) {
+        if self.has_break(Break::FenceNotAwaited) {
             self.send_late(batch);
             return Box::pin(async { Ok(()) });
         }
         let stored = self.store.send_write(batch);
-        if self.breaks(Break::FencesVanish) {
+        if self.has_break(Break::FencesVanish) {
             self.store.expire_fences();
         }
         self.when_connected(stored)

@@ -20,7 +20,7 @@ struct WriteInFlight {
     mutations: Vec<Mutation>,
     /// The number of replicas that have each mutation.
     replica_counts: Vec<usize>,
-    answer: Option<oneshot::Sender<Result<(), WriteError>>>,
+    reply: Option<oneshot::Sender<Result<(), WriteError>>>,
     sends_response: bool,
 }
 
@@ -37,18 +37,18 @@ impl Store {
             let mut state = self.0.state.lock();
             (state.fault_rates.clone(), state.is_unavailable, state.witness.record_sent(&batch.mutations))
         };
-        let (answer, answered) = oneshot::channel();
+        let (reply, answered) = oneshot::channel();
         if rng.per_mille(fault_rates.rejected_writes) {
-            self.later(rng.below(fault_rates.delay_micros_max), move |_| {
-                let _ = answer.send(Err(WriteError::Rejected(WriteRejection::Busy)));
+            self.run_after(rng.below(fault_rates.delay_micros_max), move |_| {
+                let _ = reply.send(Err(WriteError::Rejected(WriteRejection::Busy)));
             });
-            return waits(answered);
+            return await_reply(answered);
         }
         let groups = self.arrival_groups(&batch.mutations, rng.per_mille(fault_rates.torn_batches));
         let flight = Arc::new(Mutex::new(WriteInFlight {
             replica_counts: vec![0; batch.mutations.len()],
             mutations: batch.mutations,
-            answer: Some(answer),
+            reply: Some(reply),
             sends_response: !rng.per_mille(fault_rates.lost_responses),
         }));
         for group in groups {
@@ -64,20 +64,20 @@ impl Store {
                 };
                 let flight = flight.clone();
                 let group = group.clone();
-                let back = rng.below(fault_rates.delay_micros_max);
-                self.later(out + wait, move |store| {
-                    store.apply_group(&flight, replica, &group, number, back)
+                let response_micros = rng.below(fault_rates.delay_micros_max);
+                self.run_after(out + wait, move |store| {
+                    store.apply_group(&flight, replica, &group, number, response_micros)
                 });
             }
         }
-        self.later(TIMEOUT_MICROS, move |store| {
+        self.run_after(TIMEOUT_MICROS, move |store| {
             let mut flight = flight.lock();
-            if let Some(answer) = flight.answer.take() {
+            if let Some(reply) = flight.reply.take() {
                 store.0.state.lock().witness.record_unknown(&flight.mutations, &flight.replica_counts);
-                let _ = answer.send(Err(WriteError::Unknown("no answer".into())));
+                let _ = reply.send(Err(WriteError::Unknown("no answer".into())));
             }
         });
-        waits(answered)
+        await_reply(answered)
     }
 
     /// The mutations that arrive together: all of them, or two random groups if the batch is torn.
@@ -96,7 +96,7 @@ impl Store {
         replica: usize,
         group: &[usize],
         number: u64,
-        back: u64,
+        response_micros: u64,
     ) {
         let mut state = self.0.state.lock();
         let mut known = flight.lock();
@@ -109,12 +109,12 @@ impl Store {
                 known.replica_counts[*at] += 1;
             }
         }
-        if known.is_stored() && known.sends_response && known.answer.is_some() {
+        if known.is_stored() && known.sends_response && known.reply.is_some() {
             state.witness.record_stored(number, &known.mutations);
-            let answer = known.answer.take();
-            self.later(back, move |_| {
-                if let Some(answer) = answer {
-                    let _ = answer.send(Ok(()));
+            let reply = known.reply.take();
+            self.run_after(response_micros, move |_| {
+                if let Some(reply) = reply {
+                    let _ = reply.send(Ok(()));
                 }
             });
         }
@@ -136,7 +136,7 @@ impl Store {
             self.pause(TIMEOUT_MICROS).await;
             return Err(WriteError::Unknown("no answer".into()));
         }
-        let claim = self.claims_now(table, partition, clustering, expected, value);
+        let claim = self.swap_now(table, partition, clustering, expected, value);
         self.pause(rng.below(fault_rates.delay_micros_max)).await;
         if rng.per_mille(fault_rates.lost_responses) {
             self.pause(TIMEOUT_MICROS).await;
@@ -145,7 +145,7 @@ impl Store {
         Ok(claim)
     }
 
-    fn claims_now(
+    fn swap_now(
         &self,
         table: Table,
         partition: Bytes,
@@ -207,14 +207,14 @@ impl Store {
         self.0.world.sleep(Duration::from_micros(micros)).await;
     }
 
-    fn later(&self, micros: u64, act: impl FnOnce(&Self) + Send + 'static) {
+    fn run_after(&self, micros: u64, act: impl FnOnce(&Self) + Send + 'static) {
         let store = self.clone();
         self.0.world.run_after(Duration::from_micros(micros), move || act(&store));
     }
 }
 
-fn waits<T: Send + 'static>(
-    answer: oneshot::Receiver<Result<T, WriteError>>,
+fn await_reply<T: Send + 'static>(
+    reply: oneshot::Receiver<Result<T, WriteError>>,
 ) -> BoxFuture<Result<T, WriteError>> {
-    Box::pin(async move { answer.await.unwrap_or(Err(WriteError::Unknown("no answer".into()))) })
+    Box::pin(async move { reply.await.unwrap_or(Err(WriteError::Unknown("no answer".into()))) })
 }

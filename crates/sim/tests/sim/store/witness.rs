@@ -21,12 +21,12 @@ type Row = (Bytes, Bytes);
 /// Tracks the state of journal rows.
 pub struct Witness {
     coverage: Coverage,
-    number: u64,
+    write_count: u64,
     unconfirmed_rows: BTreeSet<Row>,
     stored: BTreeSet<Row>,
     /// The seqs in flight, per journal and epoch.
     seqs_in_flight: BTreeMap<(Bytes, u64), BTreeSet<u64>>,
-    most: usize,
+    peak_in_flight: usize,
     /// The journals that are becoming dormant, with their epochs: the wake-up is sent, but they are still
     /// listed.
     going_dormant: BTreeMap<Bytes, i64>,
@@ -36,21 +36,21 @@ impl Witness {
     pub fn new(coverage: Coverage) -> Self {
         let unknown = BTreeSet::new();
         let stored = BTreeSet::new();
-        let flying = BTreeMap::new();
+        let in_flight = BTreeMap::new();
         Self {
             coverage,
-            number: 0,
+            write_count: 0,
             unconfirmed_rows: unknown,
             stored,
-            seqs_in_flight: flying,
-            most: 0,
+            seqs_in_flight: in_flight,
+            peak_in_flight: 0,
             going_dormant: BTreeMap::new(),
         }
     }
 
     /// The largest number of rows that an owner had in flight for one journal (P11).
     pub fn peak_in_flight(&self) -> usize {
-        self.most
+        self.peak_in_flight
     }
 
     pub fn is_any_going_dormant(&self) -> bool {
@@ -58,8 +58,8 @@ impl Witness {
     }
 
     pub fn record_sent(&mut self, mutations: &[Mutation]) -> u64 {
-        self.number += 1;
-        mutations.iter().filter_map(covered_situation).for_each(|what| self.coverage.count(what));
+        self.write_count += 1;
+        mutations.iter().filter_map(covered_situation).for_each(|situation| self.coverage.count(situation));
         mutations.iter().for_each(|mutation| self.track_dormancy(mutation));
         let taken = mutations.iter().find_map(epoch_start_of).map(|(_, epoch, _)| epoch);
         for (row, epoch, seq) in mutations.iter().filter_map(row_key) {
@@ -71,12 +71,12 @@ impl Witness {
             }
             if !self.stored.contains(&row) {
                 self.unconfirmed_rows.insert(row.clone());
-                let flying = self.seqs_in_flight.entry((journal_key(&row.0), epoch.0)).or_default();
-                flying.insert(seq);
-                self.most = self.most.max(flying.len());
+                let in_flight = self.seqs_in_flight.entry((journal_key(&row.0), epoch.0)).or_default();
+                in_flight.insert(seq);
+                self.peak_in_flight = self.peak_in_flight.max(in_flight.len());
             }
         }
-        self.number
+        self.write_count
     }
 
     /// Tracks the start of a dormancy, and a takeover during it.
@@ -105,18 +105,18 @@ impl Witness {
         }
         for (row, epoch, seq) in mutations.iter().filter_map(row_key) {
             self.unconfirmed_rows.remove(&row);
-            if let Some(flying) = self.seqs_in_flight.get_mut(&(journal_key(&row.0), epoch.0)) {
-                flying.remove(&seq);
+            if let Some(in_flight) = self.seqs_in_flight.get_mut(&(journal_key(&row.0), epoch.0)) {
+                in_flight.remove(&seq);
             }
             self.stored.insert(row);
         }
     }
 
-    /// Records an unknown outcome. `landed` counts the replicas that each mutation has reached.
-    pub fn record_unknown(&mut self, mutations: &[Mutation], landed: &[usize]) {
+    /// Records an unknown outcome. `replica_counts` counts the replicas that each mutation has reached.
+    pub fn record_unknown(&mut self, mutations: &[Mutation], replica_counts: &[usize]) {
         self.coverage.count("a write had an unknown outcome");
-        let least = landed.iter().min().copied();
-        let most = landed.iter().max().copied();
+        let least = replica_counts.iter().min().copied();
+        let most = replica_counts.iter().max().copied();
         let torn = least.is_some_and(|least| least < QUORUM) && most.is_some_and(|most| most >= QUORUM);
         if torn && mutations.iter().any(|mutation| epoch_start_of(mutation).is_some()) {
             self.coverage.count("a claim was partly stored");
@@ -161,7 +161,7 @@ fn covered_situation(mutation: &Mutation) -> Option<&'static str> {
             let body =
                 StoredEvent::read(decrypted((*table, &partition[..], &clustering[..]), value)).ok()?.body;
             let event = stored::decode_agent_event(Seq(1), &body).ok()?;
-            let denied = matches!(event.what, AgentEventKind::Released { why: ReleaseReason::Denied, .. });
+            let denied = matches!(event.kind, AgentEventKind::Released { reason: ReleaseReason::Denied, .. });
             denied.then_some("a reservation was denied")
         }
         _ => None,

@@ -12,38 +12,38 @@ pub struct Gate(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
-    shut: bool,
+    is_closed: bool,
     waiting: Vec<oneshot::Sender<()>>,
 }
 
 impl Gate {
     /// Closes the gate, or opens it and wakes all waiters.
-    pub fn set_closed(&self, shut: bool) {
+    pub fn set_closed(&self, is_closed: bool) {
         let mut state = self.0.lock();
-        state.shut = shut;
-        let waiting = if shut { Vec::new() } else { std::mem::take(&mut state.waiting) };
+        state.is_closed = is_closed;
+        let waiting = if is_closed { Vec::new() } else { std::mem::take(&mut state.waiting) };
         drop(state);
         // A waiter may have been canceled.
-        waiting.into_iter().for_each(|bell| bell.send(()).unwrap_or_default());
+        waiting.into_iter().for_each(|waiter| waiter.send(()).unwrap_or_default());
     }
 
     pub fn is_closed(&self) -> bool {
-        self.0.lock().shut
+        self.0.lock().is_closed
     }
 
     pub fn until_open(&self) -> impl Future<Output = ()> + Send + 'static {
         let gate = self.clone();
         async move {
-            while let Some(rung) = gate.bell() {
+            while let Some(opened) = gate.register_waiter() {
                 // The gate may close again before this task runs, so the loop rechecks it.
-                let _ = rung.await;
+                let _ = opened.await;
             }
         }
     }
 
-    fn bell(&self) -> Option<oneshot::Receiver<()>> {
+    fn register_waiter(&self) -> Option<oneshot::Receiver<()>> {
         let mut state = self.0.lock();
-        let (bell, rung) = oneshot::channel();
-        state.shut.then(|| state.waiting.push(bell)).map(|()| rung)
+        let (waiter, opened) = oneshot::channel();
+        state.is_closed.then(|| state.waiting.push(waiter)).map(|()| opened)
     }
 }

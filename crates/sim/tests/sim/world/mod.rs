@@ -42,13 +42,13 @@ pub struct World(Arc<Inner>);
 struct Inner {
     state: Mutex<State>,
     ready: Arc<ReadyTasks>,
-    order: Rng,
+    rng: Rng,
 }
 
 #[derive(Default)]
 struct State {
     now: u64,
-    number: u64,
+    last_id: u64,
     /// Each task with its group. A task is `None` while it is being polled.
     tasks: BTreeMap<u64, (TaskGroup, Option<Task>)>,
     timers: BTreeMap<(u64, u64), Timer>,
@@ -80,7 +80,7 @@ impl World {
     pub fn new(rng: &Rng) -> Self {
         let state = Mutex::default();
         let ready = Arc::default();
-        Self(Arc::new(Inner { state, ready, order: rng.fork() }))
+        Self(Arc::new(Inner { state, ready, rng: rng.fork() }))
     }
 
     /// The virtual time, in nanoseconds.
@@ -91,8 +91,8 @@ impl World {
     /// Runs a task until it ends or its group is killed.
     pub fn spawn(&self, group: TaskGroup, task: impl Future<Output = ()> + Send + 'static) {
         let mut state = self.0.state.lock();
-        state.number += 1;
-        let number = state.number;
+        state.last_id += 1;
+        let number = state.last_id;
         state.tasks.insert(number, (group, Some(Box::pin(task))));
         drop(state);
         self.0.ready.0.lock().insert(number);
@@ -128,16 +128,16 @@ impl World {
     /// Runs a callback after `wait`, even if its caller has been killed.
     pub fn run_after(&self, wait: Duration, act: impl FnOnce() + Send + 'static) {
         let mut state = self.0.state.lock();
-        state.number += 1;
-        let at = (state.now + nanos(wait), state.number);
+        state.last_id += 1;
+        let at = (state.now + nanos(wait), state.last_id);
         state.timers.insert(at, Timer::Callback(Box::new(act)));
     }
 
     /// Adds a line to the trace and its hash.
-    pub fn trace_line(&self, what: &str) {
+    pub fn trace_line(&self, line: &str) {
         let mut state = self.0.state.lock();
         let now = state.now;
-        state.trace.record_line(now, what);
+        state.trace.record_line(now, line);
     }
 
     /// The trace's hash, and the number of polls.
@@ -147,15 +147,15 @@ impl World {
 
     /// The latest lines of the trace, oldest first.
     pub fn trace_lines(&self) -> Vec<String> {
-        self.0.state.lock().trace.notes()
+        self.0.state.lock().trace.lines()
     }
 
     /// Runs until the condition holds or `limit` of virtual time has passed. Returns whether it holds.
-    pub fn run_until(&self, limit: Duration, so: impl Fn() -> bool) -> bool {
+    pub fn run_until(&self, limit: Duration, condition: impl Fn() -> bool) -> bool {
         let end = self.now() + nanos(limit);
-        while !so() {
+        while !condition() {
             if self.now() >= end || self.is_livelocked() || !self.step() {
-                return so();
+                return condition();
             }
         }
         true
@@ -170,9 +170,9 @@ impl World {
         if self.is_timer_due() {
             return self.jump_to_timer();
         }
-        match self.next() {
+        match self.pick_ready_task() {
             Some(task) => {
-                self.run(task);
+                self.poll_task(task);
                 true
             }
             None => self.jump_to_timer(),
@@ -185,23 +185,23 @@ impl World {
     }
 
     /// Picks a random ready task.
-    fn next(&self) -> Option<u64> {
+    fn pick_ready_task(&self) -> Option<u64> {
         let mut ready = self.0.ready.0.lock();
-        let place = self.0.order.index(ready.len());
+        let place = self.0.rng.index(ready.len());
         let task = ready.iter().nth(place).copied()?;
         ready.remove(&task);
         Some(task)
     }
 
-    fn run(&self, number: u64) {
+    fn poll_task(&self, number: u64) {
         let mut state = self.0.state.lock();
         let Some(mut task) = state.tasks.get_mut(&number).and_then(|(_, task)| task.take()) else { return };
         state.now += POLL_NANOS;
         let now = state.now;
         state.trace.record_poll(now, number);
         drop(state);
-        let bell = Waker::from(Arc::new(TaskWaker { ready: self.0.ready.clone(), task: number }));
-        let done = task.as_mut().poll(&mut Context::from_waker(&bell));
+        let waker = Waker::from(Arc::new(TaskWaker { ready: self.0.ready.clone(), task: number }));
+        let done = task.as_mut().poll(&mut Context::from_waker(&waker));
         let mut state = self.0.state.lock();
         let gone = match (done, state.tasks.get_mut(&number)) {
             (Poll::Pending, Some((_, place))) => {

@@ -22,24 +22,24 @@ pub struct Process {
     group: TaskGroup,
     /// Its wall-clock time at virtual time zero, in milliseconds.
     clock_base_ms: AtomicU64,
-    day: Mutex<WallClock>,
+    wall_clock: Mutex<WallClock>,
     rng: Rng,
     dead: watch::Sender<bool>,
 }
 
 impl Process {
-    /// Creates a process in its own task group, with a clock that is `ahead` milliseconds fast.
-    pub fn new(world: &World, group: TaskGroup, ahead: u64, rng: Rng) -> Arc<Self> {
+    /// Creates a process in its own task group, with a clock that is `offset_ms` milliseconds fast.
+    pub fn new(world: &World, group: TaskGroup, offset_ms: u64, rng: Rng) -> Arc<Self> {
         let dead = watch::channel(false).0;
-        let system = START_TIME_MS + ahead + world.now() / 1_000_000;
-        let day = Mutex::new(WallClock::new(Time(system), world.now()));
-        let clock = AtomicU64::new(START_TIME_MS + ahead);
-        Arc::new(Self { world: world.clone(), group, clock_base_ms: clock, day, rng, dead })
+        let system = START_TIME_MS + offset_ms + world.now() / 1_000_000;
+        let wall_clock = Mutex::new(WallClock::new(Time(system), world.now()));
+        let clock = AtomicU64::new(START_TIME_MS + offset_ms);
+        Arc::new(Self { world: world.clone(), group, clock_base_ms: clock, wall_clock, rng, dead })
     }
 
     /// Sets the clock's offset, in milliseconds.
-    pub fn set_clock_offset(&self, ahead: u64) {
-        self.clock_base_ms.store(START_TIME_MS + ahead, Ordering::Relaxed);
+    pub fn set_clock_offset(&self, offset_ms: u64) {
+        self.clock_base_ms.store(START_TIME_MS + offset_ms, Ordering::Relaxed);
     }
 
     /// Drops all its tasks.
@@ -74,7 +74,7 @@ impl Runtime for Process {
     fn now(&self) -> Time {
         let ticks = self.world.now();
         let system = self.clock_base_ms.load(Ordering::Relaxed) + ticks / 1_000_000;
-        self.day.lock().read(Time(system), ticks)
+        self.wall_clock.lock().read(Time(system), ticks)
     }
 
     fn monotonic_nanos(&self) -> u64 {
@@ -95,8 +95,8 @@ impl Runtime for Process {
         self.spawn(Box::pin(async move { work() }));
     }
 
-    fn terminate(&self, why: &str) {
-        self.world.trace_line(&format!("a process gives up: {why}"));
+    fn terminate(&self, reason: &str) {
+        self.world.trace_line(&format!("a process gives up: {reason}"));
         self.kill();
     }
 

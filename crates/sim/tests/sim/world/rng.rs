@@ -49,7 +49,7 @@ impl Rng {
         self.below(1_000) < share
     }
 
-    pub fn pick<'a, T>(&self, of: &'a [T]) -> Option<&'a T> {
-        of.get(self.index(of.len()))
+    pub fn pick<'a, T>(&self, items: &'a [T]) -> Option<&'a T> {
+        items.get(self.index(items.len()))
     }
 }

@@ -9,16 +9,16 @@ use super::{Timer, World};
 /// A sleep whose duration counts from its creation.
 pub struct Sleep {
     world: World,
-    at: (u64, u64),
+    timer_key: (u64, u64),
 }
 
 impl Sleep {
     pub(super) fn new(world: World, wait: u64) -> Self {
         let mut state = world.0.state.lock();
-        state.number += 1;
-        let at = (state.now + wait, state.number);
+        state.last_id += 1;
+        let timer_key = (state.now + wait, state.last_id);
         drop(state);
-        Self { world, at }
+        Self { world, timer_key }
     }
 }
 
@@ -27,10 +27,10 @@ impl Future for Sleep {
 
     fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<()> {
         let mut state = self.world.0.state.lock();
-        if state.now >= self.at.0 {
+        if state.now >= self.timer_key.0 {
             return Poll::Ready(());
         }
-        let before = state.timers.insert(self.at, Timer::Wake(cx.waker().clone()));
+        let before = state.timers.insert(self.timer_key, Timer::Wake(cx.waker().clone()));
         drop(state);
         drop(before);
         Poll::Pending
@@ -39,7 +39,7 @@ impl Future for Sleep {
 
 impl Drop for Sleep {
     fn drop(&mut self) {
-        let timer = self.world.0.state.lock().timers.remove(&self.at);
+        let timer = self.world.0.state.lock().timers.remove(&self.timer_key);
         drop(timer);
     }
 }

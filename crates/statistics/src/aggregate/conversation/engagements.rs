@@ -1,6 +1,6 @@
 //! Assignments, consults, conferences and bots.
 
-use holdfast_base::types::{AgentId, ConsultMode, PartyId, ReservationId, Role, Seq, Time, Via};
+use holdfast_base::types::{AgentId, AssignedVia, ConsultMode, PartyId, ReservationId, Role, Seq, Time};
 use holdfast_domain::session::event::{ConcludeReason, ConsultAccepted};
 
 use super::Tracker;
@@ -52,7 +52,7 @@ impl<'a> Engagements<'a> {
         self.open.iter_mut().find(|open| open.record.name == name && open.cell.bot.is_some() == is_bot)
     }
 
-    pub(super) fn of(&mut self, sender: Sender<'_>) -> Option<&mut OpenEngagement<'a>> {
+    pub(super) fn find_by_sender(&mut self, sender: Sender<'_>) -> Option<&mut OpenEngagement<'a>> {
         self.find_open(sender.name?, sender.role == Role::Bot)
     }
 
@@ -60,11 +60,11 @@ impl<'a> Engagements<'a> {
         self.open.iter().any(|open| open.record.kind == EngagementKind::Bot)
     }
 
-    fn take(&mut self, is_it: impl Fn(&OpenEngagement<'a>) -> bool) -> Option<OpenEngagement<'a>> {
-        self.open.iter().position(is_it).map(|position| self.open.remove(position))
+    fn take(&mut self, predicate: impl Fn(&OpenEngagement<'a>) -> bool) -> Option<OpenEngagement<'a>> {
+        self.open.iter().position(predicate).map(|position| self.open.remove(position))
     }
 
-    fn list(&mut self, ended: OpenEngagement<'a>) {
+    fn push_ended(&mut self, ended: OpenEngagement<'a>) {
         if self.ended.len() < LISTED_ENGAGEMENTS_MAX {
             self.ended.push((ended.start_seq, ended.record));
         }
@@ -110,7 +110,7 @@ impl<'a> Tracker<'a> {
             {
                 record = Engagement { kind, ..joined.record };
             }
-            Some(previous) => self.end(previous, None),
+            Some(previous) => self.end_engagement(previous, None),
             None => {}
         }
         if self.closed.is_none() {
@@ -132,7 +132,7 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn on_assigned(&mut self, reservation: ReservationId, account: &'a AgentId, via: Via) {
+    pub(super) fn on_assigned(&mut self, reservation: ReservationId, account: &'a AgentId, via: AssignedVia) {
         let is_bot = self.settings.is_bot(account);
         let kind = if is_bot { EngagementKind::Bot } else { EngagementKind::Assignment };
         // A colleague who was already talking to the customer has responded before.
@@ -140,7 +140,7 @@ impl<'a> Tracker<'a> {
             open.record.kind != EngagementKind::Consult && open.record.messages + open.record.files > 0
         });
         let mut started = self.start_engagement(EngagementKey::Reservation(reservation), kind, &account.0);
-        started.owes_first_response = !is_bot && !has_written && via != Via::Promoted;
+        started.owes_first_response = !is_bot && !has_written && via != AssignedVia::Promoted;
         if !is_bot && std::mem::take(&mut self.engagements.is_in_transfer) {
             self.ledger.at(self.event_time, started.cell).add(Measure::TransfersReceived, 1);
         }
@@ -148,14 +148,15 @@ impl<'a> Tracker<'a> {
     }
 
     pub(super) fn on_consult_accepted(&mut self, accepted: &'a ConsultAccepted) {
-        let consult = self.session.consults().iter().find(|consult| consult.request_seq == accepted.consult);
+        let consult =
+            self.session.consults().iter().find(|consult| consult.request_seq == accepted.consult_seq);
         let kind = match consult.map(|consult| consult.mode) {
             Some(ConsultMode::Consult) => EngagementKind::Consult,
             Some(ConsultMode::Conference) => EngagementKind::Conference,
             None => return,
         };
         let started =
-            self.start_engagement(EngagementKey::Consult(accepted.consult), kind, &accepted.agent.0);
+            self.start_engagement(EngagementKey::Consult(accepted.consult_seq), kind, &accepted.agent.0);
         self.engagements.open.push(started);
     }
 
@@ -172,26 +173,26 @@ impl<'a> Tracker<'a> {
 
     pub(super) fn on_staff_left(&mut self, party: PartyId, sender: Sender<'_>) {
         if let Some(open) = self.engagements.take(|open| open.key == EngagementKey::Party(party)) {
-            self.end(open, None);
-        } else if let Some(open) = self.engagements.of(sender) {
+            self.end_engagement(open, None);
+        } else if let Some(open) = self.engagements.find_by_sender(sender) {
             open.left_at = Some(self.event_time);
         }
     }
 
-    pub(super) fn on_concluded(&mut self, reservation: ReservationId, why: ConcludeReason) {
+    pub(super) fn on_concluded(&mut self, reservation: ReservationId, reason: ConcludeReason) {
         if let Some(open) = self.engagements.take(|open| open.key == EngagementKey::Reservation(reservation))
         {
-            self.end(open, Some(why));
+            self.end_engagement(open, Some(reason));
         }
     }
 
     pub(super) fn on_consult_ended(&mut self, consult: Seq) {
         if let Some(open) = self.engagements.take(|open| open.key == EngagementKey::Consult(consult)) {
-            self.end(open, None);
+            self.end_engagement(open, None);
         }
     }
 
-    fn end(&mut self, mut open: OpenEngagement<'a>, why: Option<ConcludeReason>) {
+    fn end_engagement(&mut self, mut open: OpenEngagement<'a>, reason: Option<ConcludeReason>) {
         let record = &mut open.record;
         let now = self.event_time;
         let chat_ends = open.left_at.into_iter().chain(self.closed.map(|(at, _)| at));
@@ -201,13 +202,13 @@ impl<'a> Tracker<'a> {
         (record.chat_time, record.wrap_up_time) = (chat_ended.since(record.started), now.since(chat_ended));
         let vector = self.ledger.at(now, open.cell);
         let duration = now.since(record.started);
-        match (record.kind, why) {
-            (EngagementKind::Assignment, Some(why)) => {
-                record.result = Some(result_of(why).to_owned());
+        match (record.kind, reason) {
+            (EngagementKind::Assignment, Some(reason)) => {
+                record.result = Some(result_of(reason).to_owned());
                 vector.add(Measure::Handled, 1);
                 vector.add(Measure::ChatTime, record.chat_time);
                 vector.add(Measure::WrapUpTime, record.wrap_up_time);
-                if why == ConcludeReason::Transferred {
+                if reason == ConcludeReason::Transferred {
                     vector.add(Measure::Transfers, 1);
                     self.engagements.is_in_transfer = true;
                 }
@@ -221,11 +222,11 @@ impl<'a> Tracker<'a> {
                 vector.add(Measure::ConferenceTime, duration);
             }
             (EngagementKind::Bot, _) => {
-                let why = why.unwrap_or(ConcludeReason::AgentLeft);
-                let result = if why == ConcludeReason::AgentLeft && self.closed.is_some() {
+                let reason = reason.unwrap_or(ConcludeReason::AgentLeft);
+                let result = if reason == ConcludeReason::AgentLeft && self.closed.is_some() {
                     "closed"
                 } else {
-                    result_of(why)
+                    result_of(reason)
                 };
                 self.count_bot_result(None);
                 self.engagements.finished_bot = Some((open, result));
@@ -233,7 +234,7 @@ impl<'a> Tracker<'a> {
             }
             (EngagementKind::Assignment, None) | (EngagementKind::Unassigned, _) => {}
         }
-        self.engagements.list(open);
+        self.engagements.push_ended(open);
     }
 
     /// Counts the result of the bot that has just finished, if there is one.
@@ -243,12 +244,12 @@ impl<'a> Tracker<'a> {
         self.ledger.at(self.event_time, bot.cell).add_labeled(Measure::BotResults, result, 1);
         bot.record.result = Some(result.to_owned());
         self.engagements.has_bot_given_up = matches!(result, "agent" | "failed");
-        self.engagements.list(bot);
+        self.engagements.push_ended(bot);
     }
 }
 
-const fn result_of(why: ConcludeReason) -> &'static str {
-    match why {
+const fn result_of(reason: ConcludeReason) -> &'static str {
+    match reason {
         ConcludeReason::Done => "done",
         ConcludeReason::Transferred => "transferred",
         ConcludeReason::AgentLeft => "left",

@@ -31,7 +31,7 @@ pub(super) struct InboxWaits<'a> {
 /// A reply that ended a wait.
 struct CountedReply<'a> {
     /// The start of the wait, and of the reply time.
-    since: Time,
+    wait_start: Time,
     from: Time,
     at: Time,
     cell: Cell<'a>,
@@ -40,12 +40,12 @@ struct CountedReply<'a> {
 
 impl InboxWaits<'_> {
     /// A wait with a deadline has started or returned.
-    fn start(&mut self, since: Time, why: Option<InboxReason>, now: Time) {
+    fn start(&mut self, since: Time, reason: Option<InboxReason>, now: Time) {
         self.is_late |= self.hidden_late_wait.take() == Some(since);
-        if why == Some(InboxReason::ReplyFailed) {
+        if reason == Some(InboxReason::ReplyFailed) {
             self.roll_back_replies(since);
         }
-        let promise = self.replies.last().filter(|reply| reply.since == since && reply.at > since);
+        let promise = self.replies.last().filter(|reply| reply.wait_start == since && reply.at > since);
         self.reply_time_start =
             promise.map(|promise| self.reply_time_start.filter(|from| *from > promise.at).unwrap_or(now));
     }
@@ -53,9 +53,9 @@ impl InboxWaits<'_> {
     /// A wait has returned with its old time, so the replies since then no longer count. Up to 0.5.0 a lost reply
     /// started a new wait instead.
     fn roll_back_replies(&mut self, since: Time) {
-        while let Some(reply) = self.replies.pop_if(|reply| reply.since >= since && reply.at > since) {
+        while let Some(reply) = self.replies.pop_if(|reply| reply.wait_start >= since && reply.at > since) {
             self.is_late |= reply.is_late;
-            if reply.since == since {
+            if reply.wait_start == since {
                 break;
             }
         }
@@ -64,7 +64,7 @@ impl InboxWaits<'_> {
 
 impl Tracker<'_> {
     pub(super) fn track_inbox(&mut self, event: &Event) {
-        if matches!(event.what, EventKind::Created(_)) {
+        if matches!(event.kind, EventKind::Created(_)) {
             self.inbox.hidden_late_wait = self.session.resumed_late_wait_start();
         }
         if let Some(inbox) = self.session.inbox() {
@@ -79,19 +79,19 @@ impl Tracker<'_> {
             }
         }
         // Only this event has a wait's deadline, and the reason for its end.
-        let changed = if let EventKind::InboxChanged(changed) = &event.what { Some(changed) } else { None };
+        let changed = if let EventKind::InboxChanged(changed) = &event.kind { Some(changed) } else { None };
         let changed = changed.filter(|changed| changed.has_entered());
         let next = changed
             .map_or(state.and(self.inbox.current), |it| it.wait.filter(|wait| wait.is_customer_waiting));
         if let Some(next) = next.filter(|next| self.inbox.current.is_none_or(|it| next.since < it.since)) {
-            self.inbox.start(next.since, changed.map(|changed| changed.why), self.event_time);
+            self.inbox.start(next.since, changed.map(|changed| changed.reason), self.event_time);
         }
         let Some(wait) = std::mem::replace(&mut self.inbox.current, next) else { return };
         let inbox = &mut self.inbox;
         let now = self.event_time;
         let cell = Cell { queue: self.queue, agent: inbox.agent, bot: None };
         // A late wait counts at once, or else never answering would improve the share.
-        if !inbox.is_late && matches!(event.what, EventKind::ReplyDeadlineMissed(_)) {
+        if !inbox.is_late && matches!(event.kind, EventKind::ReplyDeadlineMissed(_)) {
             inbox.is_late = true;
             inbox.ledger.at(now, cell).add(Measure::InboxLate, 1);
         }
@@ -100,11 +100,11 @@ impl Tracker<'_> {
         }
         let vector = inbox.ledger.at(now, cell);
         let is_counted = std::mem::take(&mut inbox.is_late);
-        vector.add(Measure::InboxLate, u64::from(!is_counted && now > wait.due));
-        let is_late = is_counted || now > wait.due;
-        if changed.is_some_and(|changed| changed.why == InboxReason::Replied) {
+        vector.add(Measure::InboxLate, u64::from(!is_counted && now > wait.due_at));
+        let is_late = is_counted || now > wait.due_at;
+        if changed.is_some_and(|changed| changed.reason == InboxReason::Replied) {
             let from = inbox.reply_time_start.map_or(wait.since, |from| from.max(wait.since));
-            inbox.replies.push(CountedReply { since: wait.since, from, at: now, cell, is_late });
+            inbox.replies.push(CountedReply { wait_start: wait.since, from, at: now, cell, is_late });
         } else {
             inbox.hidden_late_wait = is_late.then_some(wait.since);
         }

@@ -54,11 +54,15 @@ impl<'a> Ledger<'a> {
 
 impl Elapsed {
     pub(super) fn add_to(self, vector: &mut Vector, measure: Measure) {
-        vector.add_timed(measure, self.clock, self.business_ms);
+        vector.add_timed(measure, self.clock_ms, self.business_ms);
     }
 
-    /// Counts one under `measure` if this is at most `limit`.
-    pub(super) fn count_within(self, limit: u64, vector: &mut Vector, measure: Measure) {
-        vector.add_timed(measure, u64::from(self.clock <= limit), u64::from(self.business_ms <= limit));
+    /// Counts one under `measure` if this is at most `limit_ms`.
+    pub(super) fn count_within(self, limit_ms: u64, vector: &mut Vector, measure: Measure) {
+        vector.add_timed(
+            measure,
+            u64::from(self.clock_ms <= limit_ms),
+            u64::from(self.business_ms <= limit_ms),
+        );
     }
 }

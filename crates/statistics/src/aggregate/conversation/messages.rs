@@ -10,14 +10,14 @@ use crate::reports::Measure;
 
 /// Who is waiting for whose message.
 #[derive(Default)]
-pub(super) struct Exchange {
+pub(super) struct ReplyState {
     /// The customer's oldest message that nobody has answered.
     customer_unanswered_at: Option<Time>,
     /// The oldest agent message that the customer has not answered.
     agent_unanswered_at: Option<Time>,
     /// Since when an agent who is still in the chat has been waiting for the customer.
     agent_waits_since: Option<Time>,
-    first_message: Option<Time>,
+    first_message_at: Option<Time>,
     /// Whether an agent has written since the customer's first message.
     has_answered_message: bool,
     /// Whether an agent has written since the first queue entry.
@@ -25,7 +25,7 @@ pub(super) struct Exchange {
     pub wrote_to_bot: bool,
 }
 
-impl Exchange {
+impl ReplyState {
     /// Somebody other than an agent has dealt with the customer's messages.
     pub(super) const fn mark_answered(&mut self) {
         self.customer_unanswered_at = None;
@@ -34,12 +34,12 @@ impl Exchange {
 
 impl<'a> Tracker<'a> {
     pub(super) fn count_volume(&mut self, event: &Event, by: &'a Actor) {
-        let (messages, characters) = if let EventKind::Message { text, .. } = &event.what {
+        let (messages, characters) = if let EventKind::Message { text, .. } = &event.kind {
             (1, text.chars().count() as u64)
         } else {
             (0, 0)
         };
-        let files = u64::from(matches!(event.what, EventKind::Notice(Notice::File { .. })));
+        let files = u64::from(matches!(event.kind, EventKind::Notice(Notice::File { .. })));
         let masked = u64::from(event.masked_count);
         if messages + files + masked == 0 {
             return;
@@ -74,7 +74,7 @@ impl<'a> Tracker<'a> {
             party.files += files;
             party.masked_values += masked;
         }
-        if let Some(engagement) = self.engagements.of(sender) {
+        if let Some(engagement) = self.engagements.find_by_sender(sender) {
             engagement.record.messages += messages;
             engagement.record.files += files;
         }
@@ -82,7 +82,7 @@ impl<'a> Tracker<'a> {
 
     /// Measures the responses between the customer and staff while the chat is open.
     pub(super) fn on_content(&mut self, event: &Event, by: &'a Actor) {
-        if self.closed.is_some() || !is_content(&event.what) {
+        if self.closed.is_some() || !is_content(&event.kind) {
             return;
         }
         let sender = self.sender(by);
@@ -93,35 +93,35 @@ impl<'a> Tracker<'a> {
         };
         if sender.role == Role::Customer {
             self.on_customer_message();
-        } else if reaches_customer && sender.serves() {
+        } else if reaches_customer && sender.is_visible_staff() {
             self.on_agent_message(sender);
         } else if reaches_customer && sender.role == Role::Bot {
             // On a channel, the customer's first message always precedes the bot.
-            self.exchange.wrote_to_bot |= self.exchange.customer_unanswered_at.take().is_some();
-        } else if event.what.meta().is_some_and(|meta| meta.is_sent_externally) {
-            self.exchange.mark_answered();
+            self.replies.wrote_to_bot |= self.replies.customer_unanswered_at.take().is_some();
+        } else if event.kind.meta().is_some_and(|meta| meta.is_sent_externally) {
+            self.replies.mark_answered();
         }
     }
 
     fn on_customer_message(&mut self) {
         self.end_agent_wait();
-        let exchange = &mut self.exchange;
+        let exchange = &mut self.replies;
         exchange.customer_unanswered_at.get_or_insert(self.event_time);
-        exchange.first_message.get_or_insert(self.event_time);
+        exchange.first_message_at.get_or_insert(self.event_time);
         exchange.wrote_to_bot |= self.engagements.has_bot();
         self.facts.customer_reply_time +=
             exchange.agent_unanswered_at.take().map_or(0, |since| self.event_time.since(since));
     }
 
     pub(super) fn end_agent_wait(&mut self) {
-        if let Some(since) = self.exchange.agent_waits_since.take() {
+        if let Some(since) = self.replies.agent_waits_since.take() {
             self.facts.agent_wait_time += self.event_time.since(since);
         }
     }
 
     fn on_agent_message(&mut self, sender: Sender<'a>) {
         let now = self.event_time;
-        let exchange = &mut self.exchange;
+        let exchange = &mut self.replies;
         let (settings, queue) = (&self.settings, self.queue);
         let vector = self.ledger.at(now, Cell { queue: self.queue, agent: sender.name, bot: None });
         let mut count = |(responses, time), since| {
@@ -137,7 +137,7 @@ impl<'a> Tracker<'a> {
             exchange.has_answered_entry = true;
             count((Measure::FirstResponses, Measure::FirstResponseTime), since);
         }
-        if let Some(since) = exchange.first_message.filter(|_| !exchange.has_answered_message) {
+        if let Some(since) = exchange.first_message_at.filter(|_| !exchange.has_answered_message) {
             exchange.has_answered_message = true;
             count((Measure::MessageFirstResponses, Measure::MessageFirstResponseTime), since);
         }
@@ -147,29 +147,29 @@ impl<'a> Tracker<'a> {
             self.inbox.agent = sender.name;
             return;
         }
-        let Some(engagement) = self.engagements.of(sender) else { return };
+        let Some(engagement) = self.engagements.find_by_sender(sender) else { return };
         let record = &mut engagement.record;
         if std::mem::take(&mut engagement.owes_first_response) {
             let elapsed =
                 count((Measure::AgentFirstResponses, Measure::AgentFirstResponseTime), record.started);
-            record.first_response_time = Some(elapsed.clock);
+            record.first_response_time = Some(elapsed.clock_ms);
         }
         if let Some(since) = unanswered {
             let elapsed = count((Measure::Responses, Measure::ResponseTime), since.max(record.started));
             elapsed.add_to(vector, Measure::LongestResponse);
             record.responses += 1;
-            record.response_time += elapsed.clock;
+            record.response_time += elapsed.clock_ms;
         }
     }
 }
 
 /// Whether the event is a message, a link or a file. A channel's file counts when it is announced.
-fn is_content(what: &EventKind) -> bool {
-    if matches!(what, EventKind::Notice(Notice::File { .. })) {
-        return what.meta().is_none_or(|meta| meta.attachment_seq.is_none());
+fn is_content(kind: &EventKind) -> bool {
+    if matches!(kind, EventKind::Notice(Notice::File { .. })) {
+        return kind.meta().is_none_or(|meta| meta.attachment_seq.is_none());
     }
     matches!(
-        what,
+        kind,
         EventKind::Message { .. } | EventKind::Notice(Notice::Url(_)) | EventKind::AttachmentPending(_)
     )
 }

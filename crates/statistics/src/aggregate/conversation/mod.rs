@@ -27,13 +27,13 @@ use self::engagements::Engagements;
 use self::inbox::InboxWaits;
 use self::ledger::{Cell, Ledger};
 use self::lookups::Lookups;
-use self::messages::Exchange;
-pub(crate) use self::names::Names;
+use self::messages::ReplyState;
+pub(crate) use self::names::Prescan;
 use self::outcome::Outcomes;
 use self::parties::Parties;
 pub use self::parties::PartyTotals;
 pub use self::queue::{EntryEnd, QueueEntry};
-use self::queue::{RequeueReason, Waits};
+use self::queue::{QueueWaits, RequeueReason};
 use super::settings::{CenterVersions, Settings};
 use super::{Aggregate, ConversationSummary, SessionFacts, Summary};
 use crate::reports::{IntervalRow, Measure, Quarter};
@@ -69,24 +69,24 @@ impl Aggregate {
 pub(crate) type Tracked = (Breakdown, BTreeMap<Quarter, IntervalRow>);
 
 fn track(id: SessionId, events: &[Event], versions: CenterVersions<'_>) -> Option<Tracked> {
-    let mut names = Names::default();
-    events.iter().for_each(|event| names.collect(event));
-    let mut tracker = tracker(id, &names, versions)?;
+    let mut prescan = Prescan::default();
+    events.iter().for_each(|event| prescan.collect(event));
+    let mut tracker = new_tracker(id, &prescan, versions)?;
     events.iter().for_each(|event| tracker.apply(event));
     Some(tracker.into_figures())
 }
 
-/// A tracker for the events that `names` was collected from. `None` unless they start with `Created`.
-pub(crate) fn tracker<'a>(
+/// A tracker for the events that `prescan` was collected from. `None` unless they start with `Created`.
+pub(crate) fn new_tracker<'a>(
     id: SessionId,
-    names: &'a Names,
+    prescan: &'a Prescan,
     versions: CenterVersions<'a>,
 ) -> Option<Tracker<'a>> {
-    let first = names.first()?;
-    let EventKind::Created(init) = &first.what else { return None };
+    let first = prescan.first()?;
+    let EventKind::Created(init) = &first.kind else { return None };
     let mut tracker = Tracker {
         settings: Settings::new(versions, &init.service),
-        names,
+        prescan,
         init,
         started: first.at,
         event_time: first.at,
@@ -97,12 +97,12 @@ pub(crate) fn tracker<'a>(
         ledger: Ledger::default(),
         facts: SessionFacts::default(),
         parties: Parties::default(),
-        waits: Waits::default(),
+        waits: QueueWaits::default(),
         inbox: InboxWaits::default(),
         requests: WaitHistory::default(),
         engagements: Engagements::default(),
         lookups: Lookups::default(),
-        exchange: Exchange::default(),
+        replies: ReplyState::default(),
         outcomes: Outcomes::default(),
     };
     let started = tracker.ledger.at(first.at, Cell::default());
@@ -112,7 +112,7 @@ pub(crate) fn tracker<'a>(
 }
 
 pub(crate) struct Tracker<'a> {
-    names: &'a Names,
+    prescan: &'a Prescan,
     settings: Settings<'a>,
     init: &'a SessionInit,
     started: Time,
@@ -127,12 +127,12 @@ pub(crate) struct Tracker<'a> {
     ledger: Ledger<'a>,
     facts: SessionFacts,
     parties: Parties<'a>,
-    waits: Waits<'a>,
+    waits: QueueWaits<'a>,
     inbox: InboxWaits<'a>,
     requests: WaitHistory<Cell<'a>>,
     engagements: Engagements<'a>,
     lookups: Lookups<'a>,
-    exchange: Exchange,
+    replies: ReplyState,
     outcomes: Outcomes<'a>,
 }
 
@@ -150,10 +150,10 @@ impl<'a> Tracker<'a> {
             self.event_time = event.at;
         }
         self.session.apply(event);
-        let by = self.names.author(event);
+        let by = self.prescan.author(event);
         self.count_volume(event, by);
         self.track_lookup(event);
-        match self.names.event(event.seq) {
+        match self.prescan.event(event.seq) {
             Some(kept) => self.dispatch_borrowed(kept),
             None => self.dispatch(event, by),
         }
@@ -167,7 +167,7 @@ impl<'a> Tracker<'a> {
     /// Handles the events whose names the tracker borrows.
     #[expect(clippy::wildcard_enum_match_arm, reason = "`dispatch` lists every kind")]
     fn dispatch_borrowed(&mut self, event: &'a Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Joined(party) => self.on_joined(party),
             EventKind::Step { step, state } => self.on_step(step, state, event.audience),
             EventKind::Queued { queue, .. } => self.on_queued(queue),
@@ -184,18 +184,18 @@ impl<'a> Tracker<'a> {
     }
 
     fn dispatch(&mut self, event: &Event, by: &'a Actor) {
-        match &event.what {
+        match &event.kind {
             EventKind::Left { party, reason, .. } => self.on_left(*party, *reason),
             EventKind::Away { party, .. } => self.parties.set_away(*party, Some(self.event_time)),
             EventKind::Returned(party) => self.parties.set_away(*party, None),
             EventKind::Message { .. } | EventKind::Notice(_) => self.on_content(event, by),
-            EventKind::UserdataChanged { set, removed } => self.on_data(&event.by, set, removed),
-            EventKind::OfferEnded { why, .. } => self.on_offer_ended(*why),
-            EventKind::Concluded { reservation, why, .. } => self.on_concluded(*reservation, *why),
+            EventKind::UserdataChanged { set, removed } => self.on_userdata_changed(&event.by, set, removed),
+            EventKind::OfferEnded { reason: why, .. } => self.on_offer_ended(*why),
+            EventKind::Concluded { reservation, reason: why, .. } => self.on_concluded(*reservation, *why),
             EventKind::Transferred(_) => self.waits.requeue_reason = Some(RequeueReason::Transfer),
-            EventKind::Closed { why, .. } => self.on_closed(&event.by, *why),
+            EventKind::Closed { reason: why, .. } => self.on_closed(&event.by, *why),
             EventKind::Identified(link) => self.waits.is_contact_blocked = link.is_blocked,
-            EventKind::ConsultEnded(ended) => self.on_consult_ended(ended.consult),
+            EventKind::ConsultEnded(ended) => self.on_consult_ended(ended.consult_seq),
             EventKind::Parked(_) => self.on_parked(),
             EventKind::Unparked(_) => self.end_parking(),
             EventKind::Action(action) => self.on_action(&action.step),

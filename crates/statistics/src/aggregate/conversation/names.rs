@@ -23,14 +23,14 @@ macro_rules! kept_event {
 pub(super) use kept_event;
 
 #[derive(Default)]
-pub(crate) struct Names {
+pub(crate) struct Prescan {
     events: BTreeMap<Seq, Event>,
     authors: BTreeSet<Actor>,
 }
 
-impl Names {
+impl Prescan {
     pub(crate) fn collect(&mut self, event: &Event) {
-        if matches!(event.what, kept_event!()) {
+        if matches!(event.kind, kept_event!()) {
             self.events.insert(event.seq, event.clone());
         }
         self.authors.insert(event.by.clone());

@@ -38,7 +38,12 @@ pub(super) struct Outcomes<'a> {
 
 impl<'a> Tracker<'a> {
     /// Initial userdata is never an answer, because it precedes the conversation.
-    pub(super) fn on_data(&mut self, by: &Actor, set: &BTreeMap<String, String>, removed: &[String]) {
+    pub(super) fn on_userdata_changed(
+        &mut self,
+        by: &Actor,
+        set: &BTreeMap<String, String>,
+        removed: &[String],
+    ) {
         let key = &self.settings.survey().key;
         let value = set.get(key);
         if (value.is_some() || removed.contains(key)) && !self.sender(by).is_human_staff() {
@@ -48,18 +53,18 @@ impl<'a> Tracker<'a> {
 
     pub(super) fn on_question_asked(&mut self) {
         self.outcomes.had_question |= self.closed.is_none();
-        let ask = self.step.and_then(|step| self.settings.question_of_step(step));
-        let saved = ask.and_then(|ask| ask.save.as_ref());
+        let question = self.step.and_then(|step| self.settings.question_of_step(step));
+        let saved = question.and_then(|question| question.save.as_ref());
         self.outcomes.was_surveyed |= saved == Some(&self.settings.survey().key);
     }
 
     /// An answer that equals the saved value causes no `Data` event, so it is read from the state.
     pub(super) fn on_question_ended(&mut self, result: &str) {
-        self.exchange.mark_answered();
+        self.replies.mark_answered();
         let key = &self.settings.survey().key;
-        let Some(ask) = self.step.and_then(|step| self.settings.question_of_step(step)) else { return };
-        let is_answered = result == ANSWERED_RESULT || ask.choices.iter().any(|choice| choice == result);
-        if is_answered && ask.save.as_ref() == Some(key) {
+        let Some(question) = self.step.and_then(|step| self.settings.question_of_step(step)) else { return };
+        let is_answered = result == ANSWERED_RESULT || question.choices.iter().any(|choice| choice == result);
+        if is_answered && question.save.as_ref() == Some(key) {
             self.outcomes.survey_answer = self.session.data().get(key).cloned();
         }
     }
@@ -103,20 +108,20 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn on_closed(&mut self, by: &Actor, why: CloseReason) {
+    pub(super) fn on_closed(&mut self, by: &Actor, reason: CloseReason) {
         if self.closed.is_some() {
             return;
         }
-        self.end_entry_at_close(by, why);
+        self.end_entry_at_close(by, reason);
         self.end_parking();
-        self.end_service();
+        self.end_served_time();
         self.engagements.is_in_transfer = false;
         self.outcomes.last_queue = self.queue;
-        self.closed = Some((self.event_time, why));
+        self.closed = Some((self.event_time, reason));
     }
 
     fn is_contained(&self) -> bool {
-        self.exchange.wrote_to_bot && self.session.is_solved_by_bot() && self.needed_no_agent()
+        self.replies.wrote_to_bot && self.session.is_solved_by_bot() && self.needed_no_agent()
     }
 
     fn needed_no_agent(&self) -> bool {
@@ -129,12 +134,12 @@ impl<'a> Tracker<'a> {
             && self.engagements.last_agent.is_none()
     }
 
-    fn outcome(&self, why: CloseReason) -> Outcome {
+    fn outcome(&self, reason: CloseReason) -> Outcome {
         let agent = self.engagements.last_agent;
         let bot = self.engagements.last_bot;
         let was_admitted = self.outcomes.had_question || self.outcomes.last_queue.or(agent).or(bot).is_some();
         match self.waits.entries.last().and_then(|entry| entry.ended) {
-            _ if why == CloseReason::Flow && !was_admitted => Outcome::TurnedAway,
+            _ if reason == CloseReason::Flow && !was_admitted => Outcome::TurnedAway,
             Some((EntryEnd::Abandoned, _)) => Outcome::Abandoned,
             Some((EntryEnd::TimedOut, _)) => Outcome::TimedOut,
             _ if agent.is_some() => Outcome::Handled,
@@ -157,11 +162,11 @@ impl<'a> Tracker<'a> {
         }
         let mut vector = Vector::default();
         vector.add(Measure::Closed, 1);
-        vector.add_labeled(Measure::CloseReasons, closure.reason(), 1);
+        vector.add_labeled(Measure::CloseReasons, closure.reason_name(), 1);
         self.settings.elapsed(self.started, closure.at).add_to(&mut vector, Measure::ResolutionTime);
-        let has_no_response = !self.waits.entries.is_empty() && !self.exchange.has_answered_entry;
+        let has_no_response = !self.waits.entries.is_empty() && !self.replies.has_answered_entry;
         vector.add(Measure::NoResponse, u64::from(has_no_response));
-        if self.exchange.wrote_to_bot {
+        if self.replies.wrote_to_bot {
             vector.add(Measure::BotConversations, 1);
             vector.add(Measure::BotContained, u64::from(self.is_contained()));
             vector.add(Measure::BotHandovers, u64::from(!self.needed_no_agent()));
@@ -185,7 +190,7 @@ impl<'a> Tracker<'a> {
             .as_ref()
             .and_then(|answer| scores.iter().position(|it| it == answer.trim()));
         let disposition = self.outcomes.disposition.map(|code| self.settings.disposition_label(code));
-        let closed = self.closed.map(|(at, why)| Closure { at, why, outcome: self.outcome(why) });
+        let closed = self.closed.map(|(at, reason)| Closure { at, reason, outcome: self.outcome(reason) });
         let queue = if closed.is_some() { self.outcomes.last_queue } else { self.queue };
         let last = Cell { queue, agent: self.engagements.last_agent, bot: self.engagements.last_bot };
         if let Some(closure) = closed {

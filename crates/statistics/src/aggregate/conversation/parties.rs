@@ -42,7 +42,7 @@ impl Sender<'_> {
         matches!(self.role, Role::Agent | Role::Supervisor)
     }
 
-    pub(super) const fn serves(self) -> bool {
+    pub(super) const fn is_visible_staff(self) -> bool {
         self.is_human_staff() && self.is_visible
     }
 }
@@ -131,10 +131,10 @@ impl<'a> Tracker<'a> {
             masked_values: 0,
         };
         self.parties.members.insert(party.id, Member { sender, away_since: None, totals });
-        if sender.serves() {
+        if sender.is_visible_staff() {
             self.parties.visible_staff.get_or_insert((0, self.event_time)).0 += 1;
             self.parties.agents.extend(name);
-            self.facts.agents = self.parties.agents.len() as u64;
+            self.facts.agent_count = self.parties.agents.len() as u64;
             self.facts.until_first_agent.get_or_insert(self.event_time.since(self.started));
         }
         if let Some(name) = name.filter(|_| sender.is_visible) {
@@ -155,10 +155,10 @@ impl<'a> Tracker<'a> {
                 None
             }
         };
-        if sender.serves() {
+        if sender.is_visible_staff() {
             match &mut self.parties.visible_staff {
                 Some((count @ 2.., _)) => *count -= 1,
-                Some(_) | None => self.end_service(),
+                Some(_) | None => self.end_served_time(),
             }
             if !self.parties.is_served() && self.session.queue().is_none() {
                 self.waits.requeue_reason.get_or_insert(RequeueReason::AgentLoss);
@@ -170,7 +170,7 @@ impl<'a> Tracker<'a> {
     }
 
     /// The last agent has left, or the chat has closed.
-    pub(super) fn end_service(&mut self) {
+    pub(super) fn end_served_time(&mut self) {
         if let Some((_, since)) = self.parties.visible_staff.take() {
             self.facts.served_time += self.event_time.since(since);
         }

@@ -1,6 +1,6 @@
 //! Queue entries and offers.
 
-use holdfast_base::types::{AgentId, Role, Time, Via};
+use holdfast_base::types::{AgentId, AssignedVia, Role, Time};
 use holdfast_domain::session::event::{Actor, CloseReason, OfferEnd};
 
 use super::Tracker;
@@ -54,7 +54,7 @@ struct OpenEntry<'a> {
 }
 
 #[derive(Default)]
-pub(super) struct Waits<'a> {
+pub(super) struct QueueWaits<'a> {
     open: Option<OpenEntry<'a>>,
     /// The entries that have been counted.
     pub entries: Vec<QueueEntry>,
@@ -65,7 +65,7 @@ pub(super) struct Waits<'a> {
     pub is_contact_blocked: bool,
 }
 
-impl Waits<'_> {
+impl QueueWaits<'_> {
     /// The start of the first entry that no bot answered.
     pub(super) fn first_started_at(&self) -> Option<Time> {
         self.entries.first().map(|entry| entry.started).or(self.open.as_ref().map(|entry| entry.started))
@@ -110,9 +110,9 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn on_offer_ended(&mut self, why: OfferEnd) {
+    pub(super) fn on_offer_ended(&mut self, reason: OfferEnd) {
         let agent = self.waits.offered_to.take();
-        match why {
+        match reason {
             OfferEnd::Declined => self.count_offer(agent, Measure::OffersDeclined),
             OfferEnd::TimedOut => self.count_offer(agent, Measure::OffersMissed),
             OfferEnd::Withdrawn | OfferEnd::AgentGone => {}
@@ -126,9 +126,9 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn on_answered(&mut self, account: &'a AgentId, via: Via) {
+    pub(super) fn on_answered(&mut self, account: &'a AgentId, via: AssignedVia) {
         self.waits.offered_to = None;
-        if via == Via::Offer {
+        if via == AssignedVia::Offer {
             self.count_offer(Some(account), Measure::OffersAccepted);
         }
         self.end_interrupted_entry();
@@ -141,15 +141,15 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    pub(super) fn end_entry_at_close(&mut self, by: &Actor, why: CloseReason) {
+    pub(super) fn end_entry_at_close(&mut self, by: &Actor, reason: CloseReason) {
         self.end_interrupted_entry();
-        let gave_up_at = match why {
+        let gave_up_at = match reason {
             CloseReason::Requested => (self.sender(by).role == Role::Customer).then_some(self.event_time),
             CloseReason::AfterLeave | CloseReason::NoPartiesLeft => self.parties.customer_left_at,
             CloseReason::LongestWait | CloseReason::Idle | CloseReason::Flow => None,
         };
-        let has_timed_out =
-            why == CloseReason::LongestWait || why == CloseReason::Flow && !self.waits.is_contact_blocked;
+        let has_timed_out = reason == CloseReason::LongestWait
+            || reason == CloseReason::Flow && !self.waits.is_contact_blocked;
         // A supervisor who steps in leaves the conversation in its queue, but the customer is being served.
         match gave_up_at.filter(|_| !self.parties.is_served()) {
             Some(until) => self.end_entry(EntryEnd::Abandoned, until, None),
@@ -177,7 +177,7 @@ impl<'a> Tracker<'a> {
         let Some(&OpenEntry { queue, started, .. }) = self.waits.open.as_ref() else { return };
         let wait = self.settings.elapsed(started, until);
         let thresholds = self.settings.queue(queue);
-        self.count_open_entry(Some((end, wait.clock)));
+        self.count_open_entry(Some((end, wait.clock_ms)));
         let vector = self.ledger.at(self.event_time, Cell { queue: Some(queue), agent, bot: None });
         wait.add_to(vector, Measure::WaitTime);
         wait.add_to(vector, Measure::LongestWait);
@@ -186,7 +186,7 @@ impl<'a> Tracker<'a> {
                 vector.add(Measure::Answered, 1);
                 wait.add_to(vector, Measure::AnsweredWait);
                 wait.count_within(thresholds.service_level, vector, Measure::AnsweredInTime);
-                vector.add_timed(Measure::wait_class(wait.clock), 1, 0);
+                vector.add_timed(Measure::wait_class(wait.clock_ms), 1, 0);
                 vector.add_timed(Measure::wait_class(wait.business_ms), 0, 1);
             }
             EntryEnd::Abandoned => {

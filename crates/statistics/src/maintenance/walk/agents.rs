@@ -52,9 +52,9 @@ async fn first_run_unless(
     rows: &dyn Rows,
     agent: &AgentId,
     from: u32,
-    test: impl Fn(Option<AgentDay>) -> bool,
+    should_skip: impl Fn(Option<AgentDay>) -> bool,
 ) -> Result<u32, ReadError> {
-    let test = &test;
+    let should_skip = &should_skip;
     let passes = move |run: u32| async move {
         let slice = Slice {
             table: Table::Records,
@@ -67,7 +67,9 @@ async fn first_run_unless(
         };
         let record = rows.read(slice).await?.rows.pop();
         let decode = |value: &[u8]| decode_agent(&RecordHead::read(value).ok()?.state).ok();
-        Ok::<_, ReadError>(record.is_some_and(|row| row.clustering.is_empty() || test(decode(&row.value))))
+        Ok::<_, ReadError>(
+            record.is_some_and(|row| row.clustering.is_empty() || should_skip(decode(&row.value))),
+        )
     };
     first_failing_run(from, passes).await
 }

@@ -32,10 +32,10 @@ impl Walk {
         let mut out = vec![VERSION, purpose, phase];
         put_integer(&mut out, request);
         put_integer(&mut out, self.visited_journals);
-        for small in
+        for value in
             [self.days.first.0, self.days.last.0, self.days_to_sum.first.0, self.days_to_sum.last.0, number]
         {
-            put_integer(&mut out, small.into());
+            put_integer(&mut out, value.into());
         }
         put_bytes(&mut out, &key);
         out
@@ -58,7 +58,7 @@ impl Walk {
             _ => return Err(INVALID),
         };
         let days = Days { first: Day(read_u32(&mut row)?), last: Day(read_u32(&mut row)?) };
-        let summed = Days { first: Day(read_u32(&mut row)?), last: Day(read_u32(&mut row)?) };
+        let days_to_sum = Days { first: Day(read_u32(&mut row)?), last: Day(read_u32(&mut row)?) };
         let number = read_u32(&mut row)?;
         let key = row.bytes()?;
         let is_within = |list: &ListWalk| list.reached_time().is_some_and(|at| day_of(at) <= days.last);
@@ -72,14 +72,14 @@ impl Walk {
                 Some(Position::Intervals(quarter, Bytes::copy_from_slice(key)))
             }
             b'f' if purpose == WalkPurpose::Nightly => FeedScan::resume(key, days.end()).map(Position::Feed),
-            b'r' if summed.contains(quarter.day()) => Some(Position::Rollups(quarter)),
+            b'r' if days_to_sum.contains(quarter.day()) => Some(Position::Rollups(quarter)),
             b'e' => Some(Position::Finished),
             _ => None,
         };
         Ok(Self {
             purpose,
             days,
-            days_to_sum: summed,
+            days_to_sum,
             position: position.ok_or(INVALID)?,
             visited_journals: journals,
         })

@@ -33,13 +33,14 @@ pub(super) async fn next_unaccounted(
         }
         (quarter, from) = rest.map_or((quarter.next(), Bytes::new()), |rest| (quarter, rest.from));
     }
-    let reads: Vec<_> = found.into_iter().map(|(id, hashes)| target(rows, days, id, hashes)).collect();
+    let reads: Vec<_> =
+        found.into_iter().map(|(id, hashes)| target_if_unaccounted(rows, days, id, hashes)).collect();
     let targets: Vec<_> = stream::iter(reads).buffered(CONCURRENT_JOURNALS).try_collect().await?;
     let next = (quarter.day() <= days.last).then_some(Position::Intervals(quarter, from));
     Ok((targets.into_iter().flatten().collect(), next))
 }
 
-async fn target(
+async fn target_if_unaccounted(
     rows: &dyn Rows,
     days: Days,
     id: JournalId,

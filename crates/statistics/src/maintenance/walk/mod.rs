@@ -38,7 +38,7 @@ pub struct Days {
 }
 
 impl Days {
-    pub(crate) const fn one(day: Day) -> Self {
+    pub(crate) const fn single(day: Day) -> Self {
         Self { first: day, last: day }
     }
 
@@ -102,8 +102,7 @@ pub(crate) enum StepWork {
 /// How far a backfill, rebuild or check has come.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WalkProgress {
-    /// How many journals were visited.
-    pub journals: u64,
+    pub visited_journals: u64,
     /// The current phase and position, for people to read.
     pub activity: String,
 }
@@ -112,12 +111,12 @@ impl Walk {
     /// A walk before its first step.
     pub fn new(purpose: WalkPurpose, days: Days) -> Self {
         let conversations = ListWalk::between(MonthlyList::Records, days.start(), days.end().shifted(-1));
-        let (position, summed) = match purpose {
+        let (position, days_to_sum) = match purpose {
             WalkPurpose::Nightly => (Position::Feed(FeedScan::new(days.start(), days.end())), days),
-            WalkPurpose::Backfill => (Position::Conversations(conversations), Days::one(days.last)),
+            WalkPurpose::Backfill => (Position::Conversations(conversations), Days::single(days.last)),
             WalkPurpose::Rebuild(_) | WalkPurpose::Check => (Position::Conversations(conversations), days),
         };
-        Self { purpose, days, days_to_sum: summed, position, visited_journals: 0 }
+        Self { purpose, days, days_to_sum, position, visited_journals: 0 }
     }
 
     /// Whether this step leaves the rollups to the last phase. Agents are walked one after another, so summing
@@ -155,14 +154,14 @@ impl Walk {
             Position::Rollups(quarter) => format!("summing the rollups of {}", date(quarter.day())),
             Position::Finished => "finished".to_owned(),
         };
-        WalkProgress { journals: self.visited_journals, activity }
+        WalkProgress { visited_journals: self.visited_journals, activity }
     }
 
     /// The work of the next step, and the walk after it.
     pub async fn step(&self, source: &dyn JournalSource) -> Result<(StepWork, Self), SourceError> {
         let rows = &*source.rows();
         let (targets, position) = match &self.position {
-            Position::Conversations(list) => self.conversations(rows, list.clone()).await?,
+            Position::Conversations(list) => self.next_sessions(rows, list.clone()).await?,
             Position::Agents(agent, run) => {
                 let (journals, next) = agents::next_agent_days(source, self.days, agent, *run).await?;
                 let targets =
@@ -172,9 +171,9 @@ impl Walk {
             Position::Intervals(quarter, from) => {
                 let (targets, next) =
                     intervals::next_unaccounted(rows, self.days, *quarter, from.clone()).await?;
-                (targets, next.unwrap_or_else(|| self.rollups()))
+                (targets, next.unwrap_or_else(|| self.rollups_start()))
             }
-            Position::Feed(scan) => self.changes(rows, scan.clone()).await?,
+            Position::Feed(scan) => self.next_changes(rows, scan.clone()).await?,
             Position::Rollups(quarter) => return self.sum_quarters(source, *quarter).await,
             Position::Finished => (Vec::new(), Position::Finished),
         };
@@ -191,20 +190,20 @@ impl Walk {
         }
     }
 
-    const fn rollups(&self) -> Position {
+    const fn rollups_start(&self) -> Position {
         Position::Rollups(self.days_to_sum.first.quarter(0))
     }
 
     const fn after_agents(&self) -> Position {
         match self.purpose {
-            WalkPurpose::Backfill | WalkPurpose::Nightly => self.rollups(),
+            WalkPurpose::Backfill | WalkPurpose::Nightly => self.rollups_start(),
             WalkPurpose::Rebuild(_) | WalkPurpose::Check => {
                 Position::Intervals(self.days.first.quarter(0), Bytes::new())
             }
         }
     }
 
-    async fn conversations(
+    async fn next_sessions(
         &self,
         rows: &dyn Rows,
         mut list: ListWalk,
@@ -218,7 +217,7 @@ impl Walk {
         Ok((targets.collect(), if list.is_finished() { first_agent } else { Position::Conversations(list) }))
     }
 
-    async fn changes(
+    async fn next_changes(
         &self,
         rows: &dyn Rows,
         mut scan: FeedScan,
@@ -231,7 +230,7 @@ impl Walk {
             }
         }
         let targets = merged.into_values().filter_map(TargetJournal::from_change).collect();
-        Ok((targets, if scan.is_finished() { self.rollups() } else { Position::Feed(scan) }))
+        Ok((targets, if scan.is_finished() { self.rollups_start() } else { Position::Feed(scan) }))
     }
 
     /// Sums quarter hours from `first` to the end of its day, or as many as the time allows.
@@ -248,9 +247,9 @@ impl Walk {
         let quarters: Vec<_> = day.quarters().filter(|quarter| *quarter >= first).collect();
         let mut undecodable = Vec::new();
         let mut next = first;
-        for some in quarters.chunks(QUARTERS_PER_BATCH) {
-            undecodable.extend(rollups.refresh(rows, some).await?);
-            next = some.last().map_or(next, |last| last.next());
+        for batch in quarters.chunks(QUARTERS_PER_BATCH) {
+            undecodable.extend(rollups.refresh(rows, batch).await?);
+            next = batch.last().map_or(next, |last| last.next());
             if runtime.monotonic_nanos() >= deadline {
                 break;
             }

@@ -15,19 +15,32 @@ const SURVEYED: Sum = Sum(&[Closed], &[ClosedWithoutSurvey]);
 
 type Text = &'static str;
 
-const fn total(name: Text, title: Text, unit: Unit, of: &'static [Measure], definition: Text) -> Metric {
+const fn total(
+    name: Text,
+    title: Text,
+    unit: Unit,
+    numerator: &'static [Measure],
+    definition: Text,
+) -> Metric {
     Metric {
         description: Description { name, title, unit, definition },
-        numerator: sum(of),
+        numerator: sum(numerator),
         denominator: None,
     }
 }
 
-const fn quotient(name: Text, title: Text, unit: Unit, of: Sum, per: Sum, definition: Text) -> Metric {
+const fn quotient(
+    name: Text,
+    title: Text,
+    unit: Unit,
+    numerator: Sum,
+    denominator: Sum,
+    definition: Text,
+) -> Metric {
     Metric {
         description: Description { name, title, unit, definition },
-        numerator: of,
-        denominator: Some(per),
+        numerator,
+        denominator: Some(denominator),
     }
 }
 

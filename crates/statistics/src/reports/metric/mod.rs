@@ -30,7 +30,7 @@ impl Threshold {
 
     /// The longest wait that is in time.
     #[must_use]
-    pub const fn millis(self) -> u64 {
+    pub const fn as_millis(self) -> u64 {
         self.0 * 1000
     }
 }
@@ -230,13 +230,13 @@ impl Breakdown {
 
 /// The figure whose conversations a drill-down lists.
 #[derive(Clone, Debug)]
-pub enum Subject {
+pub enum FigureSource {
     Metric(&'static Metric),
     /// One label of a breakdown, or all of them.
     Breakdown(&'static Breakdown, Option<String>),
 }
 
-impl Subject {
+impl FigureSource {
     /// The figure of summed measures.
     #[must_use]
     pub fn evaluate(&self, vector: &Vector, options: Options) -> Figure {

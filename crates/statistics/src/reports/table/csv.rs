@@ -34,7 +34,7 @@ pub(super) struct CsvWriter {
 impl CsvWriter {
     pub(super) fn new(columns: &[Column], options: CsvOptions) -> Result<Self, TableError> {
         let start = if options.has_bom { BYTE_ORDER_MARK.to_vec() } else { Vec::new() };
-        let mut out = Box::new(lines(options.separator, start));
+        let mut out = Box::new(new_csv_writer(options.separator, start));
         out.write_record(columns.iter().map(|column| escape_formulas(&column.name).into_owned()))?;
         Ok(Self { separator: options.separator, out })
     }
@@ -44,13 +44,13 @@ impl CsvWriter {
         Ok(self.out.write_record(fields)?)
     }
 
-    pub(super) fn take(&mut self) -> Result<Vec<u8>, TableError> {
-        let written = std::mem::replace(&mut *self.out, lines(self.separator, Vec::new()));
+    pub(super) fn take_bytes(&mut self) -> Result<Vec<u8>, TableError> {
+        let written = std::mem::replace(&mut *self.out, new_csv_writer(self.separator, Vec::new()));
         written.into_inner().map_err(|error| csv::Error::from(error.into_error()).into())
     }
 }
 
-fn lines(separator: u8, start: Vec<u8>) -> csv::Writer<Vec<u8>> {
+fn new_csv_writer(separator: u8, start: Vec<u8>) -> csv::Writer<Vec<u8>> {
     csv::WriterBuilder::new().delimiter(separator).from_writer(start)
 }
 
@@ -84,9 +84,10 @@ pub fn escape_formulas(cell: &str) -> Cow<'_, str> {
 /// Asian spreadsheets also accept the full-width characters.
 #[must_use]
 pub fn formula_starts(cell: &str) -> Vec<(usize, char)> {
-    let ends = |c: char| matches!(c, ',' | ';' | '\t' | '\r' | '\n');
-    let begins = |at: usize| cell[..at].trim_end_matches([' ', '"']).chars().next_back().is_none_or(ends);
+    let is_separator = |c: char| matches!(c, ',' | ';' | '\t' | '\r' | '\n');
+    let is_field_start =
+        |at: usize| cell[..at].trim_end_matches([' ', '"']).chars().next_back().is_none_or(is_separator);
     let signs =
         cell.char_indices().filter(|(_, c)| matches!(c, '=' | '+' | '-' | '@' | '＝' | '＋' | '－' | '＠'));
-    signs.filter(|(at, _)| begins(*at)).collect()
+    signs.filter(|(at, _)| is_field_start(*at)).collect()
 }

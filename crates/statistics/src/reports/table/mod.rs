@@ -185,7 +185,7 @@ impl TableWriter {
     /// Removes the bytes that are ready. Parquet has none until a row group is full.
     pub fn take_bytes(&mut self) -> Result<Vec<u8>, TableError> {
         match &mut self.encoder {
-            Encoder::Csv(writer) => writer.take(),
+            Encoder::Csv(writer) => writer.take_bytes(),
             Encoder::Parquet(writer) => Ok(writer.take_bytes()),
         }
     }
@@ -193,7 +193,7 @@ impl TableWriter {
     /// Ends the file and returns its remaining bytes.
     pub fn finish(self) -> Result<Vec<u8>, TableError> {
         match self.encoder {
-            Encoder::Csv(mut writer) => writer.take(),
+            Encoder::Csv(mut writer) => writer.take_bytes(),
             Encoder::Parquet(writer) => writer.finish(),
         }
     }

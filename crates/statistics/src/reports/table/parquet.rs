@@ -20,12 +20,12 @@ const GROUP_ROWS_MAX: usize = 50_000;
 pub(super) struct ParquetWriter {
     file: SerializedFileWriter<Vec<u8>>,
     buffers: Vec<ColumnBuffer>,
-    rows: usize,
+    buffered_rows: usize,
 }
 
 impl ParquetWriter {
     pub(super) fn new(columns: &[Column]) -> Result<Self, TableError> {
-        let fields = columns.iter().map(field).collect::<Result<_, _>>()?;
+        let fields = columns.iter().map(schema_field).collect::<Result<_, _>>()?;
         let schema = Type::group_type_builder("schema").with_fields(fields).build()?;
         let properties = WriterProperties::builder()
             .set_compression(Compression::SNAPPY)
@@ -35,7 +35,7 @@ impl ParquetWriter {
         Ok(Self {
             file,
             buffers: columns.iter().map(|column| ColumnBuffer::new(column.kind)).collect(),
-            rows: 0,
+            buffered_rows: 0,
         })
     }
 
@@ -43,8 +43,9 @@ impl ParquetWriter {
         for (buffer, cell) in self.buffers.iter_mut().zip(row) {
             buffer.push(cell)?;
         }
-        self.rows += 1;
-        if self.rows >= GROUP_ROWS_MAX || self.rows * self.buffers.len() >= GROUP_CELLS_MAX {
+        self.buffered_rows += 1;
+        if self.buffered_rows >= GROUP_ROWS_MAX || self.buffered_rows * self.buffers.len() >= GROUP_CELLS_MAX
+        {
             self.write_group()?;
         }
         Ok(())
@@ -56,7 +57,7 @@ impl ParquetWriter {
     }
 
     pub(super) fn finish(mut self) -> Result<Vec<u8>, TableError> {
-        if self.rows > 0 {
+        if self.buffered_rows > 0 {
             self.write_group()?;
         }
         Ok(self.file.into_inner()?)
@@ -71,12 +72,12 @@ impl ParquetWriter {
             column.close()?;
         }
         group.close()?;
-        self.rows = 0;
+        self.buffered_rows = 0;
         Ok(())
     }
 }
 
-fn field(column: &Column) -> Result<TypePtr, ParquetError> {
+fn schema_field(column: &Column) -> Result<TypePtr, ParquetError> {
     let (physical, logical) = match column.kind {
         Kind::Text => (Physical::BYTE_ARRAY, Some(LogicalType::String)),
         Kind::Integer => (Physical::INT64, None),

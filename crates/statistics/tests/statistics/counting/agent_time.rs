@@ -4,7 +4,7 @@ use holdfast_base::types::{AgentId, MessageId, ReservationId, ReservationTerms, 
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentInput};
 use holdfast_domain::agent::{AgentDay, CarriedOver, DevicePresence};
 use holdfast_domain::session::event::ReservationCommand;
-use holdfast_statistics::aggregate::{AgentContext, agent_day};
+use holdfast_statistics::aggregate::{AgentContext, aggregate_agent_day};
 use holdfast_statistics::reports::Dimension::{Agent, Unit};
 use holdfast_statistics::reports::{Measure, TimeBasis};
 
@@ -19,7 +19,7 @@ pub fn scripted_journal(agent: &str, script: &str) -> Vec<AgentEvent> {
         seq: day.seq().next(),
         at: START_TIME,
         request_id: None,
-        what: day.open_event(CarriedOver::default()),
+        kind: day.open_event(CarriedOver::default()),
     };
     day.apply(&opened);
     let mut events = vec![opened];
@@ -39,9 +39,11 @@ pub fn scripted_journal(agent: &str, script: &str) -> Vec<AgentEvent> {
             "out" => request(AgentAct::SignOut { device }),
             "ready" => request(AgentAct::SetReady { ready: true, reason: None }),
             "pause" => request(AgentAct::SetReady { ready: false, reason: argument.map(str::to_owned) }),
-            "call" => {
-                request(AgentAct::SetBusy { work: "call".into(), weight: Some(number.into()), ttl: 600_000 })
-            }
+            "call" => request(AgentAct::SetBusy {
+                work: "call".into(),
+                weight: Some(number.into()),
+                ttl_ms: 600_000,
+            }),
             "hang-up" => request(AgentAct::EndBusy { work: "call".into() }),
             "offer" => AgentInput::Reserve {
                 reservation,
@@ -62,7 +64,7 @@ pub fn scripted_journal(agent: &str, script: &str) -> Vec<AgentEvent> {
         };
         for draft in day.decide(&mut presence, &input, &center, at).unwrap().drafts {
             let event =
-                AgentEvent { seq: day.seq().next(), at, request_id: draft.request_id, what: draft.what };
+                AgentEvent { seq: day.seq().next(), at, request_id: draft.request_id, kind: draft.kind };
             day.apply(&event);
             events.push(event);
         }
@@ -76,7 +78,7 @@ pub fn figures(script: &str, until_seconds: u64) -> Figures {
         previous_unit: None,
         until: START_TIME.plus(until_seconds * 1000),
     };
-    Figures(agent_day(&scripted_journal("eve", script), context).unwrap())
+    Figures(aggregate_agent_day(&scripted_journal("eve", script), context).unwrap())
 }
 
 #[test]
@@ -124,8 +126,8 @@ fn a_day_that_outlasts_an_outage_is_cut_off() {
 fn the_first_home_unit_stays_and_bots_have_no_agent_time() {
     let context =
         AgentContext { center: &center(""), previous_unit: Some("former"), until: START_TIME.plus(5_000) };
-    Figures(agent_day(&scripted_journal("eve", "0 in"), context).unwrap())
+    Figures(aggregate_agent_day(&scripted_journal("eve", "0 in"), context).unwrap())
         .expect_of(Unit, "former", "not_ready=5")
         .expect("not_ready=0");
-    assert_eq!(agent_day(&scripted_journal("max", "0 in"), context), None);
+    assert_eq!(aggregate_agent_day(&scripted_journal("max", "0 in"), context), None);
 }

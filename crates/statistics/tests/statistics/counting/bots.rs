@@ -11,13 +11,13 @@ main = [
   { step = "agent", queue = "support" },
   { step = "bye", close = "Goodbye" },
 ]"#;
-const ASKED: &str = "0 customer starts; 1 robin replies; 5 customer says";
+const BOT_ASKED_SCRIPT: &str = "0 customer starts; 1 robin replies; 5 customer says";
 
 #[test]
 fn a_bot_contains_a_conversation_only_with_a_confirmed_answer() {
     let figures = run_script(
         FLOW,
-        &format!("{ASKED}; 5 robin replies; 6 customer says Thanks; 6 robin replies shipped"),
+        &format!("{BOT_ASKED_SCRIPT}; 5 robin replies; 6 customer says Thanks; 6 robin replies shipped"),
     );
     figures
         .expect_of(Bot, "robin", "bot_conversations=1 bot_contained=1 bot_results.shipped=1 bot_messages=3")
@@ -26,7 +26,7 @@ fn a_bot_contains_a_conversation_only_with_a_confirmed_answer() {
         (figures.outcome(), figures.engagements()),
         ("contained", vec!["bot robin 6+0 shipped".into()])
     );
-    run_script(FLOW, &format!("{ASKED}; 6 robin replies; 9 customer leaves"))
+    run_script(FLOW, &format!("{BOT_ASKED_SCRIPT}; 6 robin replies; 9 customer leaves"))
         .expect("bot_conversations=1 bot_contained=0 bot_handovers=0 bot_results.closed=1");
 }
 
@@ -39,7 +39,7 @@ fn a_customer_who_never_writes_is_not_contained() {
 
 #[test]
 fn a_handover_counts_even_if_no_agent_answers() {
-    run_script(FLOW, &format!("{ASKED}; 6 robin replies agent; 20 customer leaves"))
+    run_script(FLOW, &format!("{BOT_ASKED_SCRIPT}; 6 robin replies agent; 20 customer leaves"))
         .expect_of(Bot, "robin", "bot_conversations=1 bot_contained=0 bot_handovers=1 bot_results.agent=1")
         .expect("offered=1 abandoned_wait=14");
 }
@@ -49,23 +49,23 @@ fn a_bot_that_gives_up_has_not_contained_a_conversation_that_then_closes() {
     let flow =
         "flow = 'main'\n[flow]\nmain = [{ step = 'bot', bot = 'robin' }, { step = 'bye', close = 'Closed' }]";
     for result in ["agent", "failed"] {
-        run_script(flow, &format!("{ASKED}; 6 robin replies {result}"))
+        run_script(flow, &format!("{BOT_ASKED_SCRIPT}; 6 robin replies {result}"))
             .expect("closed=1 bot_contained=0 bot_handovers=1");
     }
 }
 
 #[test]
 fn a_result_that_the_step_does_not_name_is_other() {
-    run_script(FLOW, &format!("{ASKED}; 6 robin replies cleo@example.com"))
+    run_script(FLOW, &format!("{BOT_ASKED_SCRIPT}; 6 robin replies cleo@example.com"))
         .expect("bot_results=1 bot_results.other=1");
-    run_script(FLOW, &format!("{ASKED}; 100")).expect("bot_results=1 bot_results.failed=1");
+    run_script(FLOW, &format!("{BOT_ASKED_SCRIPT}; 100")).expect("bot_results=1 bot_results.failed=1");
 }
 
 #[test]
 fn a_transfer_to_a_bot_step_and_back_is_a_new_entry() {
     let script =
         "6 robin replies agent; 8 eve answers; 20 eve sends bot; 21 robin replies agent; 25 adam answers";
-    run_script(FLOW, &format!("{ASKED}; {script}"))
+    run_script(FLOW, &format!("{BOT_ASKED_SCRIPT}; {script}"))
         .expect("offered=2 requeued_after_transfer=1 answered_wait=6 transfers=1 transfers_received=1")
         .expect("bot_results.agent=2");
 }

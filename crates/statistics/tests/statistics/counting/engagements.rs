@@ -39,7 +39,7 @@ fn parked_time_counts_for_resolution_but_not_for_handling() {
     assert_eq!(figures.engagements(), ["assignment eve 20+0 parked", "assignment eve 10+0 done"]);
     let facts = &figures.summary().facts;
     assert_eq!(
-        (facts.park_count, facts.parked_time, facts.served_time, facts.agents),
+        (facts.park_count, facts.parked_time, facts.served_time, facts.agent_count),
         (1, 1_000_000, 30_000, 1)
     );
 }
@@ -91,5 +91,5 @@ fn a_promoted_conference_participant_starts_an_assignment() {
 fn a_silent_supervisor_is_no_engagement() {
     let figures = run_script("", &format!("{ANSWERED}; 20 sam monitors; 30 eve concludes"));
     assert_eq!(figures.engagements(), ["assignment eve 20+0 done"]);
-    assert_eq!(figures.summary().facts.agents, 1);
+    assert_eq!(figures.summary().facts.agent_count, 1);
 }

@@ -165,8 +165,8 @@ fn contact_tags_never_enter_statistics() {
     let mut chat = Chat::new(&center, START_TIME);
     chat.run(ANSWERED).run("12 eve tags vip; 20 eve concludes");
     for event in &mut chat.events {
-        if let EventKind::TagsChanged(change) = &mut event.what {
-            change.of = TagScope::Contact;
+        if let EventKind::TagsChanged(change) = &mut event.kind {
+            change.scope = TagScope::Contact;
         }
     }
     chat.figures().expect("closed=1").expect_of(Tag, "vip", "closed=0");

@@ -51,10 +51,10 @@ fn check(chat: &Chat<'_>, figures: &Figures) {
     let concluded = chat
         .events
         .iter()
-        .filter(|event| matches!(&event.what, EventKind::Concluded { agent, .. } if agent.0 != "max"));
+        .filter(|event| matches!(&event.kind, EventKind::Concluded { agent, .. } if agent.0 != "max"));
     assert_eq!(count(&[Handled]), concluded.count() as u64);
     let messages = count(&[CustomerMessages, AgentMessages, BotMessages, SystemMessages]);
-    assert_eq!(messages, chat.session.head().messages);
+    assert_eq!(messages, chat.session.head().message_count);
     if !is_open {
         assert_eq!(count(&[FirstResponses, NoResponse]), count(&[Offered]).min(1));
     }
@@ -74,7 +74,7 @@ fn offered_equals_the_ended_entries_plus_those_that_wait() {
         chat.run("0 customer starts");
         for (pause, act) in steps {
             seconds += pause;
-            if chat.line(&format!("{seconds} {act}")).is_ok() {
+            if chat.run_line(&format!("{seconds} {act}")).is_ok() {
                 check(&chat, &chat.figures());
             }
         }

@@ -20,7 +20,7 @@ fn at_level(level: u32, service: &str) -> Center {
 }
 
 #[track_caller]
-fn play(service: &str, script: &str) -> Figures {
+fn run_at_level_6(service: &str, script: &str) -> Figures {
     Chat::new(&at_level(6, service), START_TIME).run(script).figures()
 }
 
@@ -42,14 +42,14 @@ fn reopen<'a>(center: &'a Center, closed: &Chat<'_>, at: Time) -> Chat<'a> {
 fn mark_as_reopened(closed: &mut Chat<'_>) {
     let mut resolved = closed.events.last().unwrap().clone();
     resolved.seq = resolved.seq.next();
-    resolved.what =
+    resolved.kind =
         EventKind::FollowUpResolved(FollowUpResolved { replied_in: Some(ID), is_other_thread: false });
     closed.events.push(resolved);
 }
 
 #[test]
 fn the_first_and_the_last_answer_count_for_their_authors() {
-    play(
+    run_at_level_6(
         "",
         "0 customer starts; 10 customer says Where is my parcel?; 20 eve answers; 25 eve says Let me check;
          40 eve says It has left.; 50 sam transfers billing; 60 adam answers; 70 adam says It arrives today.;
@@ -63,8 +63,11 @@ fn the_first_and_the_last_answer_count_for_their_authors() {
 
 #[test]
 fn only_a_request_is_received() {
-    play("", "0 customer starts; 5 eve answers; 6 eve says We are open until five.; 9 customer closes")
-        .expect("received=0 resolved=0 first_replies=0 classified=2");
+    run_at_level_6(
+        "",
+        "0 customer starts; 5 eve answers; 6 eve says We are open until five.; 9 customer closes",
+    )
+    .expect("received=0 resolved=0 first_replies=0 classified=2");
     let center = at_level(6, "");
     let mut chat = Chat::new(&center, START_TIME);
     chat.init.data.insert("customer.question".into(), "Where is my parcel?".into());
@@ -75,11 +78,11 @@ fn only_a_request_is_received() {
 #[test]
 fn a_canceled_or_failed_answer_counts_in_no_figure() {
     let canceled = "0 phone texts Where?; 60 eve says Today.; 70 eve cancels";
-    play(INBOX, &format!("{canceled}; 80 eve concludes"))
+    run_at_level_6(INBOX, &format!("{canceled}; 80 eve concludes"))
         .expect("received=1 first_replies=0 resolved=0 inbox_replies=0 inbox_in_time=0");
-    play(INBOX, "0 phone texts Where?; 60 eve says Today.; 65 eve concludes; 70 phone fails")
+    run_at_level_6(INBOX, "0 phone texts Where?; 60 eve says Today.; 65 eve concludes; 70 phone fails")
         .expect("received=1 first_replies=0 resolved=0 inbox_replies=0 inbox_in_time=0");
-    play(INBOX, &format!("{canceled}; 100 adam says Tomorrow.; 110 adam concludes")).expect_of(
+    run_at_level_6(INBOX, &format!("{canceled}; 100 adam says Tomorrow.; 110 adam concludes")).expect_of(
         Agent,
         "adam",
         "first_replies=1 first_reply=100 resolved=1",
@@ -88,10 +91,13 @@ fn a_canceled_or_failed_answer_counts_in_no_figure() {
 
 #[test]
 fn spam_does_not_count_and_an_open_question_is_not_resolved() {
-    play(INBOX, "0 phone texts Interested?; 5 eve says No.; 9 eve discards")
+    run_at_level_6(INBOX, "0 phone texts Interested?; 5 eve says No.; 9 eve discards")
         .expect("received=0 resolved=0 first_replies=0 classified=2");
-    play(INBOX, "0 phone texts Where?; 5 eve says Today.; 7 phone texts When exactly?; 9 eve concludes")
-        .expect("received=1 resolved=0 first_replies=1");
+    run_at_level_6(
+        INBOX,
+        "0 phone texts Where?; 5 eve says Today.; 7 phone texts When exactly?; 9 eve concludes",
+    )
+    .expect("received=1 resolved=0 first_replies=1");
 }
 
 #[test]
@@ -99,16 +105,16 @@ fn a_forward_does_not_count() {
     let center = at_level(6, INBOX);
     let mut chat = Chat::new(&center, START_TIME);
     chat.run("0 phone texts Which parcel?; 5 eve says Number 4711.; 9 eve concludes");
-    let EventKind::Created(init) = &mut chat.events[0].what else { panic!("not the first event") };
+    let EventKind::Created(init) = &mut chat.events[0].kind else { panic!("not the first event") };
     init.channel.as_mut().unwrap().forwarded_from = Some(ID);
     chat.figures().expect("received=0 resolved=0 first_replies=0 classified=2 inbox_in_time=0");
 }
 
 #[test]
 fn a_bots_answer_resolves_but_is_no_first_reply() {
-    play(BOT, "0 customer starts Where is my parcel?; 1 robin replies solved; 9")
+    run_at_level_6(BOT, "0 customer starts Where is my parcel?; 1 robin replies solved; 9")
         .expect("received=1 first_replies=0");
-    play(BOT, "0 customer starts Where is my parcel?; 1 robin replies agent; 9 customer closes")
+    run_at_level_6(BOT, "0 customer starts Where is my parcel?; 1 robin replies agent; 9 customer closes")
         .expect("received=1 resolved=0");
 }
 
@@ -178,7 +184,7 @@ fn reopening_does_not_repeat_the_question_of_a_form() {
 
 #[test]
 fn an_unanswered_conversation_is_received_for_its_assignee() {
-    play(INBOX, "0 phone texts Where?; 90 sam hands adam").expect_of(Agent, "adam", "received=1");
+    run_at_level_6(INBOX, "0 phone texts Where?; 90 sam hands adam").expect_of(Agent, "adam", "received=1");
 }
 
 #[test]
@@ -186,7 +192,7 @@ fn the_first_reply_outlasts_what_the_session_remembers() {
     let turns = (1..50).map(|turn| format!("{turn}0 phone texts Why?; {turn}5 adam says Because.;"));
     let script =
         format!("0 phone texts Where?; 3 eve says Today.; {} 900 adam concludes", String::from_iter(turns));
-    play(INBOX, &script).expect("received=1 resolved=1").expect_of(Agent, "eve", "first_reply=3");
+    run_at_level_6(INBOX, &script).expect("received=1 resolved=1").expect_of(Agent, "eve", "first_reply=3");
 }
 
 #[test]

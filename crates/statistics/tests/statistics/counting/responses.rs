@@ -33,7 +33,7 @@ fn a_response_counts_from_the_oldest_unanswered_message_or_from_accepting() {
     let figures = run_script("", script);
     figures.expect_of(Agent, "eve", "responses=2 response=23 longest_response=20");
     let facts = SessionFacts {
-        agents: 1,
+        agent_count: 1,
         served_time: 40_000,
         until_first_agent: Some(10_000),
         until_first_reply: Some(13_000),

@@ -13,7 +13,7 @@ use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Consult, ConsultTarget,
     Correction, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Notice, Park, Pull, PullReservation,
-    SessionInit, StartOnChannel, TagChange, TagScope, Target,
+    SessionInit, StartOnChannel, TagChange, TagScope, TransferTarget,
 };
 use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_domain::session::{DecisionContext, Effect, Presence, QueueLookup, Rejection, Session};
@@ -139,7 +139,7 @@ impl<'a> Chat<'a> {
     #[track_caller]
     pub fn run(&mut self, script: &str) -> &mut Self {
         for line in script.split(';').map(str::trim).filter(|line| !line.is_empty()) {
-            if let Err(rejection) = self.line(line) {
+            if let Err(rejection) = self.run_line(line) {
                 panic!("`{line}` was rejected: {rejection}");
             }
         }
@@ -158,11 +158,11 @@ impl<'a> Chat<'a> {
         )
     }
 
-    pub fn line(&mut self, line: &str) -> Result<(), Rejection> {
+    pub fn run_line(&mut self, line: &str) -> Result<(), Rejection> {
         let mut words = line.splitn(4, ' ');
-        let [seconds, who, verb, argument] = [(); 4].map(|()| words.next().unwrap_or_default());
-        self.pass(self.start.plus((seconds.parse::<f64>().unwrap() * 1000.0).round() as u64));
-        let agent = AgentId(who.into());
+        let [seconds, actor, verb, argument] = [(); 4].map(|()| words.next().unwrap_or_default());
+        self.advance_to(self.start.plus((seconds.parse::<f64>().unwrap() * 1000.0).round() as u64));
+        let agent = AgentId(actor.into());
         let deadline = self.now.plus(30_000);
         match verb {
             "" => {}
@@ -175,26 +175,38 @@ impl<'a> Chat<'a> {
                 let queue = queue.unwrap_or_default().to_owned();
                 let terms = ReservationTerms::default();
                 let reservation = self.fresh_reservation();
-                self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
+                self.apply_input(&Input::Agent(FromAgent::Reserved {
+                    reservation,
+                    agent,
+                    queue,
+                    deadline,
+                    terms,
+                }))?;
             }
             "answers" => {
-                self.line(&format!("{seconds} {who} offered {argument}"))?;
-                self.line(&format!("{seconds} {who} accepts"))?;
+                self.run_line(&format!("{seconds} {actor} offered {argument}"))?;
+                self.run_line(&format!("{seconds} {actor} accepts"))?;
             }
             "helps" => {
                 let consult = self.session.consults().last().ok_or(Rejection::NoConsult)?.request_seq;
                 let queue = "support".to_owned();
                 let terms = ReservationTerms::new(0, ReservationPurpose::Consult(consult));
                 let reservation = self.fresh_reservation();
-                self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
-                self.request(who, Act::Accept { reservation })?;
+                self.apply_input(&Input::Agent(FromAgent::Reserved {
+                    reservation,
+                    agent,
+                    queue,
+                    deadline,
+                    terms,
+                }))?;
+                self.request(actor, Act::Accept { reservation })?;
             }
-            _ => self.request(who, self.act(who, verb, argument))?,
+            _ => self.request(actor, self.act(actor, verb, argument))?,
         }
         Ok(())
     }
 
-    fn act(&self, who: &str, verb: &str, argument: &str) -> Act {
+    fn act(&self, actor: &str, verb: &str, argument: &str) -> Act {
         let text = argument.to_owned();
         let named = AgentId(argument.into());
         let given = Some(text.clone()).filter(|text| !text.is_empty());
@@ -210,8 +222,8 @@ impl<'a> Chat<'a> {
         };
         let join = |audience| {
             let role = Role::Supervisor;
-            let agent = Some(AgentId(who.into()));
-            Act::Join { role, nick: who.into(), agent, audience, invitation_holder: None }
+            let agent = Some(AgentId(actor.into()));
+            Act::Join { role, nick: actor.into(), agent, audience, invitation_holder: None }
         };
         let (party, seq) = self.bot_turn;
         match verb {
@@ -227,7 +239,7 @@ impl<'a> Chat<'a> {
                 let file = "f1".into();
                 let name = "bill.pdf".into();
                 let mime = "application/pdf".into();
-                let notice = Notice::File { file, name, bytes: 9, mime, meta: None };
+                let notice = Notice::File { file_id: file, name, bytes: 9, mime, meta: None };
                 Act::Notice { notice, audience: Audience::All }
             }
             "rates" => {
@@ -242,23 +254,31 @@ impl<'a> Chat<'a> {
             "declines" => Act::Decline { reservation },
             "concludes" => Act::Conclude { disposition: given, note: None },
             "discards" => Act::Dismiss { disposition: None, note: None, is_spam: true },
-            "transfers" => Act::Transfer { target: Target::Queue(text) },
-            "hands" => Act::Transfer { target: Target::Agent(named) },
-            "sends" => Act::Transfer { target: Target::Step { step: text, returns_to_agent: false } },
+            "transfers" => Act::Transfer { target: TransferTarget::Queue(text) },
+            "hands" => Act::Transfer { target: TransferTarget::Agent(named) },
+            "sends" => Act::Transfer { target: TransferTarget::Step { step: text, returns_to_agent: false } },
             "pulls" => Act::Pull(Pull { expected_agent: given.map(AgentId), ..Pull::default() }),
             "consults" => consult(ConsultMode::Consult),
             "confers" => consult(ConsultMode::Conference),
             "joins" => join(Audience::All),
             "monitors" => join(Audience::Supervisors),
             "parks" => Act::Park(Park::default()),
-            "cancels" => Act::Retract { seq: self.session.next_send().expect("a queued message").message },
+            "cancels" => {
+                Act::Retract { seq: self.session.next_send().expect("a queued message").message_seq }
+            }
             "fails" => {
                 let next = self.session.next_send().expect("a queued message");
-                Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Failed))
+                Act::RecordDelivery(DeliveryRecorded::new(
+                    next.target,
+                    next.message_seq,
+                    DeliveryOutcome::Failed,
+                ))
             }
-            "tags" => {
-                Act::ChangeTags(TagChange { of: TagScope::Conversation, add: vec![text], remove: Vec::new() })
-            }
+            "tags" => Act::ChangeTags(TagChange {
+                scope: TagScope::Conversation,
+                add: vec![text],
+                remove: Vec::new(),
+            }),
             "replies" => {
                 Act::BotTurn { party, seq, step_result: given, acts: vec![BotAct::SendText("Beep".into())] }
             }
@@ -300,26 +320,26 @@ impl<'a> Chat<'a> {
     }
 
     /// Sends an act, and again with a reservation if it needs capacity.
-    fn request(&mut self, who: &str, act: Act) -> Result<(), Rejection> {
+    fn request(&mut self, actor: &str, act: Act) -> Result<(), Rejection> {
         self.requests += 1;
-        let by = match who {
+        let by = match actor {
             "customer" => Actor::Party(CUSTOMER),
             "robin" | "phone" => Actor::System,
             agent => Actor::Staff(AgentId(agent.into())),
         };
         let request = ActRequest { by, id: MessageId(format!("m{}", self.requests)), known_seq: None, act };
-        match self.feed(&Input::Request(request.clone())) {
+        match self.apply_input(&Input::Request(request.clone())) {
             Err(Rejection::NeedsCapacity(_)) => {
                 let reserved =
                     PullReservation { id: self.fresh_reservation(), deadline: self.now.plus(1_000) };
                 let act = request.act.with_capacity(Some(reserved));
-                self.feed(&Input::Request(ActRequest { act, ..request }))
+                self.apply_input(&Input::Request(ActRequest { act, ..request }))
             }
             result => result,
         }
     }
 
-    fn rules<'m>(&self, masks: &'m Masks, backlog: &'m QueueLengths) -> DecisionContext<'m>
+    fn decision_context<'m>(&self, masks: &'m Masks, backlog: &'m QueueLengths) -> DecisionContext<'m>
     where
         'a: 'm,
     {
@@ -339,27 +359,29 @@ impl<'a> Chat<'a> {
         }
     }
 
-    fn pass(&mut self, until: Time) {
-        while let Some(at) = self.session.next_wake(&self.presence, &self.rules(&self.masks, &self.backlog)) {
+    fn advance_to(&mut self, until: Time) {
+        while let Some(at) =
+            self.session.next_wake(&self.presence, &self.decision_context(&self.masks, &self.backlog))
+        {
             if at > until {
                 break;
             }
             let before = self.session.seq();
             self.now = self.now.max(at);
-            self.feed(&Input::Clock).unwrap();
+            self.apply_input(&Input::Clock).unwrap();
             assert!(self.session.seq() > before, "a timer caused no event");
         }
         self.now = self.now.max(until);
         // The opening hours may have ended.
-        self.feed(&Input::Clock).unwrap();
+        self.apply_input(&Input::Clock).unwrap();
     }
 
-    fn feed(&mut self, input: &Input) -> Result<(), Rejection> {
-        let rules = self.rules(&self.masks, &self.backlog);
-        for draft in self.session.decide(&mut self.presence, input, &rules, self.now)?.drafts {
+    fn apply_input(&mut self, input: &Input) -> Result<(), Rejection> {
+        let context = self.decision_context(&self.masks, &self.backlog);
+        for draft in self.session.decide(&mut self.presence, input, &context, self.now)?.drafts {
             let event = draft.into_event(self.session.seq().next(), self.now);
             self.session.apply(&event);
-            match &event.what {
+            match &event.kind {
                 EventKind::Joined(party) if party.role == Role::Bot && party.agent.is_none() => {
                     self.bot_turn = (party.id, event.seq);
                 }
@@ -371,13 +393,13 @@ impl<'a> Chat<'a> {
             }
             self.events.push(event);
         }
-        let acknowledgement = self.session.effects().into_iter().find_map(|effect| match effect.what {
-            Effect::Reservation { reservation, command, .. } => {
+        let acknowledgement = self.session.effects().into_iter().find_map(|effect| match effect.effect {
+            Effect::ReservationCommand { reservation, command, .. } => {
                 Some(FromAgent::CommandDone { reservation, command })
             }
             _ => None,
         });
-        acknowledgement.map_or(Ok(()), |done| self.feed(&Input::Agent(done)))
+        acknowledgement.map_or(Ok(()), |done| self.apply_input(&Input::Agent(done)))
     }
 }
 

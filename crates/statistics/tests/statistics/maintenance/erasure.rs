@@ -27,16 +27,19 @@ async fn journals_that_the_task_has_not_reached_are_counted_before_they_are_eras
     assert!(world.statistics_rows() != expected.statistics_rows());
     let journals = world.archived_journals();
     let unreachable = world.sessions()[0];
-    world.views.lock().insert(unreachable, JournalOverride::Unreachable);
+    world.overrides.lock().insert(unreachable, JournalOverride::Unreachable);
     let finalize = async || task.finalizer.clone().finalize(journals.iter().cloned().collect()).await;
     assert_eq!(&journals - &finalize().await, [JournalId::Session(unreachable)].into());
-    world.views.lock().insert(unreachable, JournalOverride::OpenFirstHalf);
+    world.overrides.lock().insert(unreachable, JournalOverride::OpenFirstHalf);
     assert_eq!(&journals - &finalize().await, [JournalId::Session(unreachable)].into());
-    world.views.lock().clear();
+    world.overrides.lock().clear();
     assert_eq!(finalize().await, journals);
     assert!(world.statistics_rows() == expected.statistics_rows());
 
-    world.views.lock().extend(world.sessions().into_iter().map(|session| (session, JournalOverride::Erased)));
+    world
+        .overrides
+        .lock()
+        .extend(world.sessions().into_iter().map(|session| (session, JournalOverride::Erased)));
     assert_eq!(finalize().await, journals);
     world.rebuild(history_days()).await;
     assert!(world.statistics_rows() == expected.statistics_rows());

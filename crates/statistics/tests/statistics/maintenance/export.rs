@@ -97,7 +97,7 @@ async fn the_nightly_export_catches_up_and_rewrites_only_changed_days() {
     let age = || holdfast_metrics::reports().export_age.get();
     let is_current = || (1..60).contains(&age());
     let late = world.sessions()[0];
-    world.views.lock().insert(late, JournalOverride::OpenFirstHalf);
+    world.overrides.lock().insert(late, JournalOverride::OpenFirstHalf);
 
     // It is 00:50 on 5 March in Berlin, so 4 March is not due yet. A day without rows has files too.
     advance_and_catch_up(&mut world, 0).await;
@@ -126,7 +126,7 @@ async fn the_nightly_export_catches_up_and_rewrites_only_changed_days() {
     // A conversation of 4 March is counted late.
     let conversations = || folder.files.lock()["conversations/date=2026-03-04/part-0.parquet"].clone();
     let before = conversations();
-    world.views.lock().clear();
+    world.overrides.lock().clear();
     world.announce(late, ChangeState::Archived, world.clock.now()).await;
     advance_and_catch_up(&mut world, 51).await;
     let written = run_export(&world, &folder, is_current).await;

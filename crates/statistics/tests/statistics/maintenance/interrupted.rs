@@ -17,13 +17,16 @@ use super::world::{CONVERSATIONS, HISTORY_END, History, JournalOverride, Running
 /// Backfills half of each conversation and then follows their ends, until a write is held. Half of it is stored.
 async fn run_until_held(
     history: &History,
-    passing: usize,
+    passing_writes: usize,
 ) -> (World, Arc<FaultyRows<MemoryRows>>, RunningTask) {
     let world = history.world();
-    world.views.lock().extend(world.sessions().into_iter().map(|id| (id, JournalOverride::OpenFirstHalf)));
+    world
+        .overrides
+        .lock()
+        .extend(world.sessions().into_iter().map(|id| (id, JournalOverride::OpenFirstHalf)));
     let gate = Arc::new(FaultyRows::new(world.store.clone()));
     let mut gated = world.clone();
-    gate.fault_after_writes(passing, Fault::Hold);
+    gate.fault_after_writes(passing_writes, Fault::Hold);
     gated.rows = gate.clone();
     let task = gated.start(1);
     world
@@ -32,7 +35,7 @@ async fn run_until_held(
             !gate.held_writes().is_empty() || world.has_passed(HISTORY_END.shifted(-1)).await
         })
         .await;
-    world.views.lock().clear();
+    world.overrides.lock().clear();
     let now = world.clock.now();
     for id in world.sessions() {
         world.announce(id, ChangeState::Archived, now).await;
@@ -46,7 +49,7 @@ async fn run_until_held(
     (world, gate, task)
 }
 
-async fn undisturbed(history: &History) -> World {
+async fn undisturbed_world(history: &History) -> World {
     let world = history.world();
     let _task = world.start(1);
     world.catch_up().await;
@@ -56,11 +59,11 @@ async fn undisturbed(history: &History) -> World {
 #[tokio::test(start_paused = true)]
 async fn a_successor_completes_a_task_that_was_dropped_or_evicted_at_any_write() {
     let history = History::generate().await;
-    let expected = undisturbed(&history).await;
+    let expected = undisturbed_world(&history).await;
     assert_eq!(expected.sessions().len(), CONVERSATIONS);
     assert!(expected.summaries().await.iter().flatten().count() > CONVERSATIONS, "working days count too");
-    for passing in 0.. {
-        let (world, gate, evicted) = run_until_held(&history, passing).await;
+    for passing_writes in 0.. {
+        let (world, gate, evicted) = run_until_held(&history, passing_writes).await;
         let was_held = !gate.held_writes().is_empty();
         evicted.fence();
         let _successor = world.start(2);
@@ -69,18 +72,21 @@ async fn a_successor_completes_a_task_that_was_dropped_or_evicted_at_any_write()
         for when in ["without", "with"] {
             assert!(
                 world.statistics_rows() == expected.statistics_rows(),
-                "{when} the late writes after write {passing}"
+                "{when} the late writes after write {passing_writes}"
             );
             assert_eq!(
                 world.summaries().await,
                 expected.summaries().await,
-                "{when} them after write {passing}"
+                "{when} them after write {passing_writes}"
             );
             gate.release().await;
             world.catch_up().await;
         }
         if !was_held {
-            assert!(passing > 12, "the scenario has three passes with rows, but only {passing} writes");
+            assert!(
+                passing_writes > 12,
+                "the scenario has three passes with rows, but only {passing_writes} writes"
+            );
             break;
         }
     }
@@ -111,7 +117,7 @@ async fn an_evicted_task_stores_no_summary_and_no_progress() {
 #[tokio::test(start_paused = true)]
 async fn repeated_changes_and_restarts_rewrite_nothing() {
     let history = History::generate().await;
-    let world = undisturbed(&history).await;
+    let world = undisturbed_world(&history).await;
     let rows = || {
         let mut rows = world.store.table(Table::Statistics);
         rows.retain(|(partition, _), _| partition[0] != b'p');
@@ -131,20 +137,20 @@ async fn repeated_changes_and_restarts_rewrite_nothing() {
 #[tokio::test(start_paused = true)]
 async fn an_unreachable_journal_or_store_delays_the_figures_and_loses_nothing() {
     let history = History::generate().await;
-    let expected = undisturbed(&history).await;
+    let expected = undisturbed_world(&history).await;
     let world = history.world();
     let id = world.sessions()[0];
-    world.views.lock().insert(id, JournalOverride::OpenFirstHalf);
+    world.overrides.lock().insert(id, JournalOverride::OpenFirstHalf);
     let first = world.start(1);
     world.catch_up().await;
-    world.views.lock().insert(id, JournalOverride::Unreachable);
+    world.overrides.lock().insert(id, JournalOverride::Unreachable);
     let announced = world.clock.now();
     world.announce(id, ChangeState::Archived, announced).await;
     world.clock.sleep(Duration::from_secs(300)).await;
     assert!(!world.has_passed(announced).await, "`as_of` stays before the change");
     drop(first);
     world.store.is_down.store(true, SeqCst);
-    world.views.lock().clear();
+    world.overrides.lock().clear();
     let _second = world.start(2);
     world.clock.sleep(Duration::from_secs(30)).await;
     world.store.is_down.store(false, SeqCst);

@@ -22,14 +22,14 @@ use holdfast_store::rows::{Mutation, Table};
 
 use super::world::{HISTORY_END, History};
 
-const LIMIT: u64 = 100_000_000;
+const PARTITION_BYTES_MAX: u64 = 100_000_000;
 /// What an uncompressed SSTable adds to a row: flags, lengths and a timestamp of up to nine bytes.
 const ROW_OVERHEAD_BYTES: u64 = 18;
 
 const AGENTS: u64 = 10_000;
 const SESSIONS_PER_DAY: u64 = 1_000_000;
 const CONTACTS: u64 = 200_000_000;
-const PARKED: u64 = 7 * SESSIONS_PER_DAY;
+const PARKED_SESSIONS: u64 = 7 * SESSIONS_PER_DAY;
 const NODE_STARTS_PER_MONTH: u64 = 5;
 const LIST_WRITES_PER_SESSION: u64 = 30;
 
@@ -81,7 +81,7 @@ fn record_list_bytes(nodes: u64) -> (u64, u64) {
     let writer = ListWriter::default();
     let mut own = PartitionBytes::default();
     let mut buckets = PartitionBytes::default();
-    writer.set_nodes(nodes as usize);
+    writer.set_node_count(nodes as usize);
     for day in 0..31 {
         let entries =
             vec![list_entry(MONTH_START.plus(day * 96 * Quarter::MILLIS)); BUSY_WRITES_PER_DAY as usize];
@@ -112,7 +112,7 @@ fn change_feed_bytes() -> u64 {
     }))
 }
 
-async fn audit(class: Class, daily: u64) -> u64 {
+async fn audit_bytes(class: Class, daily: u64) -> u64 {
     let mut sizes = PartitionBytes::default();
     for (at, count) in spread_over_month(daily) {
         let entry = Entry {
@@ -166,14 +166,14 @@ fn contact_list_bytes() -> (u64, u64) {
     (all.largest(), named.largest())
 }
 
-fn workbin() -> u64 {
+fn workbin_bytes() -> u64 {
     let entry = WorkbinEntry {
         workbin: WorkbinId::Group("all".into()),
         due: MONTH_START,
         seq: Seq(9),
         is_unread: false,
     };
-    largest(spread_over_ids(PARKED).map(|(id, count)| {
+    largest(spread_over_ids(PARKED_SESSIONS).map(|(id, count)| {
         (dated_workbin_rows(SessionId(id), None, Some(&entry), entry.due).remove(0), count)
     }))
 }
@@ -181,7 +181,7 @@ fn workbin() -> u64 {
 /// Each parked conversation has a current wake-up and an outdated one.
 fn wakeup_bytes() -> u64 {
     largest(
-        spread_over_ids(2 * PARKED)
+        spread_over_ids(2 * PARKED_SESSIONS)
             .map(|(id, count)| (lists::put_wakeup(id[0].into(), MONTH_START, &SESSION, 1), count)),
     )
 }
@@ -238,11 +238,11 @@ async fn no_partition_passes_100_mb_at_a_million_conversations_a_day() {
         ("interval rows", intervals),
         ("agents' quarter-hour rollups", quarter_rollups),
         ("agents' daily rollups", daily_rollups),
-        ("audit log, access", audit(Class::Access, 5 * SESSIONS_PER_DAY).await),
-        ("audit log, changes", audit(Class::Change, SESSIONS_PER_DAY / 10).await),
+        ("audit log, access", audit_bytes(Class::Access, 5 * SESSIONS_PER_DAY).await),
+        ("audit log, changes", audit_bytes(Class::Change, SESSIONS_PER_DAY / 10).await),
         ("list of all contacts", all_contacts),
         ("contacts with one name", name),
-        ("group workbin", workbin()),
+        ("group workbin", workbin_bytes()),
         ("wake-ups", wakeup_bytes()),
     ];
     let without_buckets =
@@ -250,6 +250,6 @@ async fn no_partition_passes_100_mb_at_a_million_conversations_a_day() {
     for (kind, bytes) in sizes.into_iter().chain([("record list below level 3", without_buckets)]) {
         println!("{kind}: {:.1} MB", bytes as f64 / 1e6);
     }
-    assert!(sizes.iter().all(|(_, bytes)| *bytes <= LIMIT), "{sizes:#?}");
-    assert!(without_buckets > LIMIT);
+    assert!(sizes.iter().all(|(_, bytes)| *bytes <= PARTITION_BYTES_MAX), "{sizes:#?}");
+    assert!(without_buckets > PARTITION_BYTES_MAX);
 }

@@ -25,7 +25,7 @@ use parking_lot::Mutex;
 use super::world::HISTORY_END;
 
 const SESSION: SessionId = SessionId([7; 16]);
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 
 const CENTER: &str = r#"
 [service_defaults]
@@ -52,7 +52,7 @@ fn ann() -> AgentId {
     AgentId("ann".into())
 }
 
-async fn node(clock: &Arc<PausedClock>, store: &Arc<MemoryRows>) -> Shards {
+async fn start_node(clock: &Arc<PausedClock>, store: &Arc<MemoryRows>) -> Shards {
     let shards = start(clock.clone(), store.clone(), 1).await.unwrap();
     if shards.router.center().version == 0 {
         shards.router.apply_center(0, with_agent("ann")).await.unwrap();
@@ -61,10 +61,10 @@ async fn node(clock: &Arc<PausedClock>, store: &Arc<MemoryRows>) -> Shards {
 }
 
 async fn act(router: &dyn StaffRouter, by: Actor, id: &str, act: Act) -> Seq {
-    let who =
+    let principal =
         Principal { by: by.clone(), roles: Vec::new(), units: vec!["demo".into()], is_in_background: false };
     router
-        .act(who, SESSION, ActRequest { by, id: MessageId(id.into()), known_seq: None, act })
+        .act(principal, SESSION, ActRequest { by, id: MessageId(id.into()), known_seq: None, act })
         .await
         .unwrap()
         .seq
@@ -109,7 +109,7 @@ async fn create_with_message(router: &dyn StaffRouter) -> Seq {
 async fn the_source_has_every_published_event_before_and_right_after_a_takeover() {
     let clock = PausedClock::starting_at(HISTORY_END);
     let store = Arc::<MemoryRows>::default();
-    let first = node(&clock, &store).await;
+    let first = start_node(&clock, &store).await;
     let source = first.router.journals();
     assert_eq!(source.session_journal(SESSION).await, Ok(None));
     let acknowledged = create_with_message(&*first.router).await;
@@ -118,9 +118,9 @@ async fn the_source_has_every_published_event_before_and_right_after_a_takeover(
     let ready = sign_in(&*first.router).await;
     assert!(source.agent_day(ann(), 1).await.unwrap().unwrap().events.len() as u64 >= ready.0);
     assert_eq!(source.agent_day(ann(), 2).await, Ok(None));
-    first.stop(PATIENCE).await;
+    first.stop(TIMEOUT).await;
 
-    let source = node(&clock, &store).await.router.journals();
+    let source = start_node(&clock, &store).await.router.journals();
     assert!(source.session_journal(SESSION).await.unwrap().unwrap().events.starts_with(&journal.events));
     assert!(source.agent_day(ann(), 1).await.unwrap().unwrap().events.len() as u64 >= ready.0);
 }
@@ -129,27 +129,27 @@ async fn the_source_has_every_published_event_before_and_right_after_a_takeover(
 async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
     let clock = PausedClock::starting_at(HISTORY_END);
     let store = Arc::<MemoryRows>::default();
-    let first = node(&clock, &store).await;
+    let first = start_node(&clock, &store).await;
     let router = &*first.router;
     let source = first.router.journals();
     sign_in(router).await;
     create_with_message(router).await;
-    let held = async || router.agent_summary(ann()).await.unwrap().held.into_keys().next();
+    let held = async || router.agent_summary(ann()).await.unwrap().reservations.into_keys().next();
     clock.wait_until("an offer", async || held().await.is_some()).await;
     act(router, Actor::Staff(ann()), "take", Act::Accept { reservation: held().await.unwrap() }).await;
     let is_dormant = async || {
         source.session_journal(SESSION).await.unwrap().unwrap();
-        reading::active(&*store, 0).await.unwrap().session_count() == 0
+        reading::active_list(&*store, 0).await.unwrap().session_count() == 0
     };
     clock.wait_until("dormancy", is_dormant).await;
     let journal = source.session_journal(SESSION).await.unwrap();
-    first.stop(PATIENCE).await;
+    first.stop(TIMEOUT).await;
 
     // A new owner that loaded it would claim it before unloading it, which adds a row to `heads`.
     let heads =
         || store.table(Table::Heads).into_keys().filter(|(partition, _)| partition[0] == b's').count();
     let before = heads();
-    let second = node(&clock, &store).await;
+    let second = start_node(&clock, &store).await;
     assert_eq!(second.router.journals().session_journal(SESSION).await.unwrap(), journal);
     clock.sleep(Duration::from_secs(45)).await;
     assert_eq!(heads(), before);
@@ -159,16 +159,16 @@ async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
 async fn the_backfill_counts_the_time_of_an_agent_who_is_no_longer_configured() {
     let clock = PausedClock::starting_at(HISTORY_END);
     let store = Arc::<MemoryRows>::default();
-    let first = node(&clock, &store).await;
+    let first = start_node(&clock, &store).await;
     sign_in(&*first.router).await;
     clock.sleep(Duration::from_secs(5)).await;
     agent_act(&*first.router, "out", AgentAct::SignOut { device: "d".into() }).await;
     first.router.apply_center(1, with_agent("ben")).await.unwrap();
     // The change rows are then too old for a new task to read.
     clock.sleep(Duration::from_secs(900)).await;
-    first.stop(PATIENCE).await;
+    first.stop(TIMEOUT).await;
 
-    let router = node(&clock, &store).await.router;
+    let router = start_node(&clock, &store).await.router;
     let source = router.journals();
     assert_eq!(source.agents().await, Ok([ann(), AgentId("ben".into())].into()));
     assert_eq!(source.center_version(3).await.map(|center| center.is_some()), Ok(false));
@@ -214,7 +214,7 @@ impl MaintenanceJob for FailingJob {
 async fn a_job_survives_a_panic_and_the_end_of_its_timestamps_and_ends_before_its_shard() {
     let clock = PausedClock::starting_at(HISTORY_END);
     let store = Arc::<MemoryRows>::default();
-    let shards = node(&clock, &store).await;
+    let shards = start_node(&clock, &store).await;
     let job = Arc::<FailingJob>::default();
     shards.router.register_job(job.clone());
     clock.wait_until("the panic", async || job.first_stamps.lock().len() == 1).await;
@@ -227,6 +227,6 @@ async fn a_job_survives_a_panic_and_the_end_of_its_timestamps_and_ends_before_it
             > acknowledged
     );
     assert_eq!(Arc::strong_count(&job.run_token), 2);
-    shards.stop(PATIENCE).await;
+    shards.stop(TIMEOUT).await;
     assert_eq!(Arc::strong_count(&job.run_token), 1);
 }

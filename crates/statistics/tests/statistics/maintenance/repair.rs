@@ -124,7 +124,7 @@ async fn the_rows_of_an_erased_conversation_stay() {
     let sessions = world.sessions();
     // The change row of the second has not been written yet.
     world
-        .views
+        .overrides
         .lock()
         .extend([(sessions[0], JournalOverride::Erased), (sessions[1], JournalOverride::Erased)]);
     world.announce(sessions[0], ChangeState::Erased, world.clock.now()).await;
@@ -142,12 +142,12 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
     let expected = history.world();
     let world = history.world();
     let id = world.sessions()[0];
-    world.views.lock().insert(id, JournalOverride::OpenFirstHalf);
+    world.overrides.lock().insert(id, JournalOverride::OpenFirstHalf);
     let tasks = (expected.start(1), world.start(1));
     world.clock.wait_until("the backfill", async || world.has_passed(HISTORY_END.plus(180_000)).await).await;
     drop(tasks);
     // A node whose clock is an hour behind announces the end, so the task has passed that time.
-    world.views.lock().clear();
+    world.overrides.lock().clear();
     world.announce(id, ChangeState::Archived, HISTORY_END.shifted(-3_600_000)).await;
     let today = Quarter::containing(HISTORY_END.0).day().0.to_be_bytes();
     let is_todays =

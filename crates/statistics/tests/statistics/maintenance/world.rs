@@ -15,7 +15,7 @@ use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::PausedClock;
-use holdfast_sample_data::{Plan, fill};
+use holdfast_sample_data::{Plan, fill_history};
 use holdfast_shard::start;
 use holdfast_shard_api::background::{
     Journal, JournalSource, Lease, MaintenanceJob, SourceError, SourceResult,
@@ -60,7 +60,7 @@ impl History {
         let store = Arc::<MemoryRows>::default();
         let router = start(clock.clone(), store.clone(), 1).await.unwrap().router;
         let plan = Plan::new(CONVERSATIONS as u64, 1, HISTORY_END).unwrap();
-        let filled = fill(&*store, &*clock, &router.secret(), plan, |_| {}).await.unwrap();
+        let filled = fill_history(&*store, &*clock, &router.secret(), plan, |_| {}).await.unwrap();
         router.apply_center(0, filled.center_toml).await.unwrap();
         Self { clock, store, router }
     }
@@ -70,7 +70,7 @@ impl History {
         let store = self.store.copy();
         let clock = self.clock.clone();
         let journals = self.router.journals();
-        World { clock, journals, rows: store.clone(), store, views: Arc::default() }
+        World { clock, journals, rows: store.clone(), store, overrides: Arc::default() }
     }
 }
 
@@ -88,7 +88,7 @@ pub struct World {
     pub store: Arc<MemoryRows>,
     /// What a task uses to reach `store`.
     pub rows: Arc<dyn Rows>,
-    pub views: Arc<Mutex<BTreeMap<SessionId, JournalOverride>>>,
+    pub overrides: Arc<Mutex<BTreeMap<SessionId, JournalOverride>>>,
     journals: Arc<dyn JournalSource>,
 }
 
@@ -114,7 +114,7 @@ impl JournalSource for World {
     }
 
     fn session_journal(&self, id: SessionId) -> SourceResult<Journal<Event>> {
-        let (view, read) = (self.views.lock().get(&id).copied(), self.journals.session_journal(id));
+        let (view, read) = (self.overrides.lock().get(&id).copied(), self.journals.session_journal(id));
         Box::pin(async move {
             match (view, read.await?) {
                 (None, journal) => Ok(journal),

@@ -7,17 +7,17 @@ use holdfast_statistics::query::{
     DrillDown, INTERVAL_ROWS_MAX, QueryError, ROLLUP_BYTES_MAX, Selection, report,
 };
 use holdfast_statistics::reports::local::Step;
-use holdfast_statistics::reports::metric::{Metric, Options, Subject};
+use holdfast_statistics::reports::metric::{FigureSource, Metric, Options};
 use holdfast_statistics::reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::rows::interval_mutation;
 use holdfast_store::rows::Mutation;
 
-use super::store::{Statistics as _, Store, paged};
+use super::store::{Statistics as _, Store, paged_store};
 use super::{FIRST_DAY, period, session, set};
 
 /// One conversation in the first quarter hour of [`FIRST_DAY`], and the write of its unit's quarter-hour rollup.
 async fn one_conversation() -> (Store, Mutation) {
-    let store = paged(usize::MAX);
+    let store = paged_store(usize::MAX);
     let mut row = IntervalRow::default();
     let queue = Some("q".into());
     let agent = Some("ann".into());
@@ -29,14 +29,14 @@ async fn one_conversation() -> (Store, Mutation) {
     (store, rollup)
 }
 
-fn grouped(of: Option<Dimension>) -> Selection {
-    Selection { units: set(&["u"]), group_by: of, ..Selection::default() }
+fn grouped_by(dimension: Option<Dimension>) -> Selection {
+    Selection { units: set(&["u"]), group_by: dimension, ..Selection::default() }
 }
 
 fn agents_of_a_queue() -> Selection {
     Selection {
         filters: BTreeMap::from([(Dimension::Queue, set(&["q"]))]),
-        ..grouped(Some(Dimension::Agent))
+        ..grouped_by(Some(Dimension::Agent))
     }
 }
 
@@ -44,10 +44,10 @@ fn agents_of_a_queue() -> Selection {
 async fn a_year_takes_about_one_read_per_week() {
     let (store, _) = one_conversation().await;
     let year = period("Europe/Berlin", "2026-01-01", "2026-12-31");
-    report(&store, &grouped(None), &year, Some(Step::WeekdayHour)).await.unwrap();
+    report(&store, &grouped_by(None), &year, Some(Step::WeekdayHour)).await.unwrap();
     assert_eq!(store.take_reads().len(), 54);
     // The two partial UTC days at the ends take one read for each bucket of agents.
-    report(&store, &grouped(Some(Dimension::Agent)), &year, None).await.unwrap();
+    report(&store, &grouped_by(Some(Dimension::Agent)), &year, None).await.unwrap();
     assert_eq!(store.take_reads().len(), 52 + 2 * 8);
     // A second dimension reads one rollup per day, and only the quarter hours that have figures.
     report(&store, &agents_of_a_queue(), &year, None).await.unwrap();
@@ -68,7 +68,7 @@ async fn any_failed_read_fails_the_report() {
 async fn a_report_stops_at_its_limits_and_a_drill_down_continues() {
     let (store, rollup) = one_conversation().await;
     let years = period("UTC", "2024-01-01", "2026-12-31");
-    let too_fine = report(&store, &grouped(None), &years, Some(Step::QuarterHour)).await;
+    let too_fine = report(&store, &grouped_by(None), &years, Some(Step::QuarterHour)).await;
     assert_eq!(too_fine.unwrap_err(), QueryError::TooManyRows);
 
     let day = period("UTC", "2026-03-27", "2026-03-27");
@@ -78,9 +78,9 @@ async fn a_report_stops_at_its_limits_and_a_drill_down_continues() {
     }
     let too_many = report(&store, &agents_of_a_queue(), &day, None).await;
     assert_eq!(too_many.unwrap_err(), QueryError::TooManyIntervalRows);
-    let subject = Subject::Metric(Metric::named("handled").unwrap());
+    let subject = FigureSource::Metric(Metric::named("handled").unwrap());
     let options = Options::default();
-    let query = DrillDown { selection: grouped(None), period: day.clone(), subject, options, limit: 10 };
+    let query = DrillDown { selection: grouped_by(None), period: day.clone(), subject, options, limit: 10 };
     let first = query.page(&store, None).await.unwrap();
     assert_eq!((first.contributions.len(), first.cursor.is_some()), (1, true));
     let second = query.page(&store, first.cursor).await.unwrap();
@@ -94,6 +94,6 @@ async fn a_report_stops_at_its_limits_and_a_drill_down_continues() {
         value: vec![0; ROLLUP_BYTES_MAX].into(),
         timestamp: 2,
     });
-    let too_large = report(&store, &grouped(None), &day, Some(Step::Hour)).await;
+    let too_large = report(&store, &grouped_by(None), &day, Some(Step::Hour)).await;
     assert_eq!(too_large.unwrap_err(), QueryError::TooManyRollups);
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::types::JournalId;
 use holdfast_statistics::query::{Cursor, DrillDown, Selection, report, totals_by_unit};
 use holdfast_statistics::reports::local::{Intervals, Period, Step};
-use holdfast_statistics::reports::metric::{Metric, Options, Subject};
+use holdfast_statistics::reports::metric::{FigureSource, Metric, Options};
 use holdfast_statistics::reports::{
     Day, Dimension, Dimensions, IntervalRow, Measure, Quarter, TimeBasis, Vector,
 };
@@ -14,7 +14,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-use super::store::{Statistics as _, Store, paged};
+use super::store::{Statistics as _, Store, paged_store};
 use super::{FIRST_DAY, period, session};
 
 /// Spans two of the seven-day periods of daily rollups.
@@ -56,12 +56,12 @@ fn selection() -> impl Strategy<Value = Selection> {
     let values = || prop_oneof![3 => btree_set(name(), 1), 2 => btree_set(name(), 2..6)];
     let ids = prop_oneof![Just(BTreeSet::new()), values()];
     let filters = btree_map(dimension(), values(), 0..3);
-    let of = proptest::option::weighted(0.7, dimension());
-    (btree_set(name(), 2..5), filters, of, ids).prop_map(|(units, filters, of, ids)| Selection {
+    let group_by = proptest::option::weighted(0.7, dimension());
+    (btree_set(name(), 2..5), filters, group_by, ids).prop_map(|(units, filters, group_by, ids)| Selection {
         units,
         filters,
-        group_by: of,
-        group_ids: if of.is_some() { ids } else { BTreeSet::new() },
+        group_by,
+        group_ids: if group_by.is_some() { ids } else { BTreeSet::new() },
     })
 }
 
@@ -72,8 +72,8 @@ fn any_period() -> impl Strategy<Value = Period> {
     (zone, from, to).prop_map(|(zone, from, to)| period(zone, from, to))
 }
 
-async fn stored(facts: &[Fact]) -> Store {
-    let store = paged(3);
+async fn store_with(facts: &[Fact]) -> Store {
+    let store = paged_store(3);
     let mut rows = BTreeMap::<(Quarter, u32), IntervalRow>::new();
     for fact in facts {
         rows.entry((fact.quarter, fact.session)).or_default().vector(&fact.dimensions).merge(&fact.vector);
@@ -99,8 +99,8 @@ fn group_ids(selection: &Selection, period: &Period, fact: &Fact) -> Vec<Option<
     if !(passes && is_in_period && is_allowed && wants_totals == fact.dimensions.is_conversation_total()) {
         return Vec::new();
     }
-    let Some(of) = selection.group_by else { return vec![None] };
-    values(of)
+    let Some(group_by) = selection.group_by else { return vec![None] };
+    values(group_by)
         .into_iter()
         .filter(|id| selection.group_ids.is_empty() || selection.group_ids.contains(id))
         .map(Some)
@@ -143,7 +143,7 @@ async fn check_drill_down(store: &Store, facts: &[Fact], selection: Selection, p
             fact.vector.get(Measure::Offered, TimeBasis::Clock);
     }
     expected.retain(|_, offered| *offered > 0);
-    let subject = Subject::Metric(Metric::named("offered").unwrap());
+    let subject = FigureSource::Metric(Metric::named("offered").unwrap());
     let query = DrillDown { selection, period, subject, options: Options::default(), limit: 3 };
     let mut found = BTreeMap::<JournalId, u64>::new();
     let mut cursor = None;
@@ -195,7 +195,7 @@ proptest! {
         queries in vec((selection(), any_period(), proptest::option::of(select(&Step::NAMES[..]))), 30),
     ) {
         tokio::runtime::Builder::new_current_thread().build().unwrap().block_on(async {
-            let store = stored(&facts).await;
+            let store = store_with(&facts).await;
             check_totals_by_unit(&store, &facts, queries[0].0.units.clone(), &queries[0].1).await;
             for (selection, period, step) in queries {
                 check_report(&store, &facts, &selection, &period, step.map(|(_, step)| step)).await;

@@ -7,7 +7,7 @@ use holdfast_statistics::reports::{Dimension, Dimensions, IntervalRow, Measure};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation};
 use holdfast_store::rows::Mutation;
 
-use super::store::{Statistics as _, paged};
+use super::store::{Statistics as _, paged_store};
 use super::{FIRST_DAY, period, session, set};
 
 fn handled_by(agent: &str) -> IntervalRow {
@@ -30,7 +30,7 @@ fn values(changes: &[RollupChange]) -> Vec<&str> {
 
 #[tokio::test]
 async fn rows_match_their_golden_lines() {
-    let store = paged(100);
+    let store = paged_store(100);
     let quarters = [FIRST_DAY.quarter(2), FIRST_DAY.quarter(95)];
     quarters.iter().for_each(|quarter| store.put(*quarter, &session(1), &handled_by("ann")));
     let mut totals = IntervalRow::default();
@@ -50,7 +50,7 @@ async fn rows_match_their_golden_lines() {
 
 #[tokio::test]
 async fn only_changed_rollups_are_written_and_vanished_ones_are_emptied() {
-    let store = paged(2);
+    let store = paged_store(2);
     let quarter = FIRST_DAY.quarter(40);
     store.put(quarter, &session(1), &handled_by("ann"));
     assert_eq!(values(&store.roll_up(&[quarter]).await), ["u", "u", "ann", "ann"]);
@@ -67,7 +67,7 @@ async fn only_changed_rollups_are_written_and_vanished_ones_are_emptied() {
 #[tokio::test]
 async fn the_next_pass_completes_an_interrupted_one() {
     for stored in [Resolution::QuarterHour, Resolution::Daily] {
-        let store = paged(2);
+        let store = paged_store(2);
         let quarter = FIRST_DAY.quarter(40);
         store.put(quarter, &session(1), &handled_by("ann"));
         let changes = store.rollup_changes(&[quarter]).await;
@@ -80,7 +80,7 @@ async fn the_next_pass_completes_an_interrupted_one() {
 
 #[tokio::test]
 async fn a_damaged_rollup_fails_reports_until_its_whole_day_is_summed_again() {
-    let store = paged(2);
+    let store = paged_store(2);
     let quarters = [FIRST_DAY.quarter(1), FIRST_DAY.quarter(2)];
     quarters.iter().for_each(|quarter| store.put(*quarter, &session(1), &handled_by("ann")));
     let intact = store.roll_up(&quarters).await.remove(0);

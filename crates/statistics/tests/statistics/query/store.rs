@@ -10,7 +10,7 @@ use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 
 pub type Store = FaultyRows<MemoryRows>;
 
-pub fn paged(page_rows: usize) -> Store {
+pub fn paged_store(page_rows: usize) -> Store {
     FaultyRows::new(Arc::new(MemoryRows::with_page_rows(page_rows)))
 }
 

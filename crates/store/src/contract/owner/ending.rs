@@ -12,11 +12,11 @@ use crate::rows::{Mutation, ReadError};
 const READ_RETRIES_MAX: usize = 20;
 
 impl Owner {
-    /// Deletes the active-list rows that the new row at `place` replaces. The new row must be stored and
+    /// Deletes the active-list rows that the new row at `position` replaces. The new row must be stored and
     /// covered by a fence check.
-    pub(super) async fn delete_replaced_rows(&mut self, id: &JournalId, place: ListPosition) {
-        let old = self.listing.remove_replaced(id, place);
-        let deletes = self.unlists(id, old);
+    pub(super) async fn delete_replaced_rows(&mut self, id: &JournalId, position: ListPosition) {
+        let old = self.active_list.remove_replaced(id, position);
+        let deletes = self.unlist_mutations(id, old);
         self.try_write(deletes).await;
     }
 
@@ -35,10 +35,10 @@ impl Owner {
         }
         let mark = self.wake_mark.unwrap_or_default();
         let due = due.max(mark);
-        let mut rows = vec![lists::put_wakeup(self.shard, due, id, self.stamps.next_stamp())];
-        if !self.wake_marked {
-            rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.next_stamp()));
-            self.wake_marked = true;
+        let mut rows = vec![lists::put_wakeup(self.shard, due, id, self.list_clock.next_stamp())];
+        if !self.has_written_wake_mark {
+            rows.push(lists::mark_wakeups(self.shard, mark, self.list_clock.next_stamp()));
+            self.has_written_wake_mark = true;
         }
         Ok((due, rows))
     }
@@ -47,8 +47,8 @@ impl Owner {
     /// by a fence check.
     pub fn unlist(&mut self, id: &JournalId) -> Vec<Mutation> {
         self.journal_mut(id).window.mark_unlisted();
-        let places = self.listing.remove_all(id);
-        self.unlists(id, places)
+        let positions = self.active_list.remove_all(id);
+        self.unlist_mutations(id, positions)
     }
 
     /// Runs all steps of dormancy and unloads the journal. Returns whether they succeeded.
@@ -72,40 +72,40 @@ impl Owner {
     /// The delete of a wake-up. The journal's active-list row for this epoch must be stored and covered by a
     /// fence check.
     pub fn delete_wakeup(&mut self, due: Time, id: &JournalId) -> Mutation {
-        lists::delete_wakeup(self.shard, due, id, self.stamps.next_stamp())
+        lists::delete_wakeup(self.shard, due, id, self.list_clock.next_stamp())
     }
 
     /// Advances the wake-up mark. All earlier wake-ups must have been handled.
     pub fn mark_wakeups(&mut self, from: Time) -> Mutation {
         self.wake_mark = Some(from);
-        self.wake_marked = true;
-        lists::mark_wakeups(self.shard, from, self.stamps.next_stamp())
+        self.has_written_wake_mark = true;
+        lists::mark_wakeups(self.shard, from, self.list_clock.next_stamp())
     }
 
     /// Adds the oldest journals to the end of the active list again, so that reads can start at a later
     /// position and skip tombstones. Returns their new positions and the writes.
     pub fn relist_oldest(&mut self) -> (Vec<(JournalId, ListPosition)>, Vec<Mutation>) {
-        let mut anew = Vec::new();
+        let mut relisted = Vec::new();
         let mut writes = Vec::new();
-        for id in self.listing.entries_to_relist(limits::RELISTS_PER_DELETE) {
-            let at = self.stamps.allocate_position();
-            self.listing.insert(at.0, &id);
+        for id in self.active_list.entries_to_relist(limits::RELISTS_PER_DELETE) {
+            let at = self.list_clock.allocate_position();
+            self.active_list.insert(at.0, &id);
             writes.push(lists::list(self.shard, &id, at));
-            anew.push((id, at.0));
+            relisted.push((id, at.0));
         }
-        (anew, writes)
+        (relisted, writes)
     }
 
     /// The write of a new active-list mark, if it would skip enough tombstones.
     pub fn mark_active(&mut self) -> Option<Mutation> {
-        let mark = self.listing.advance_mark(self.stamps.next())?;
-        Some(lists::mark_active(self.shard, mark, self.stamps.next_stamp()))
+        let mark = self.active_list.advance_mark(self.list_clock.next_position())?;
+        Some(lists::mark_active(self.shard, mark, self.list_clock.next_stamp()))
     }
 
     /// Deletes the old rows of relisted journals, once the new ones are stored and covered by a fence check.
-    pub async fn finish_relisting(&mut self, anew: Vec<(JournalId, ListPosition)>) {
-        for (id, place) in anew {
-            self.delete_replaced_rows(&id, place).await;
+    pub async fn finish_relisting(&mut self, relisted: Vec<(JournalId, ListPosition)>) {
+        for (id, position) in relisted {
+            self.delete_replaced_rows(&id, position).await;
         }
     }
 
@@ -165,8 +165,8 @@ impl Owner {
 
     /// Archiving, step 3: unlists the journal. Until then, a successor finds it and completes the work.
     pub async fn unlist_archived(&mut self, id: &JournalId) -> bool {
-        let places = self.listing.remove_all(id);
-        let deletes = self.unlists(id, places);
+        let positions = self.active_list.remove_all(id);
+        let deletes = self.unlist_mutations(id, positions);
         self.try_write(deletes).await
     }
 
@@ -174,23 +174,23 @@ impl Owner {
     pub async fn leave_tombstones(&mut self, ids: &[JournalId]) {
         let mut active_rows = Vec::new();
         for id in ids {
-            let at = self.stamps.allocate_position();
-            self.listing.insert(at.0, id);
+            let at = self.list_clock.allocate_position();
+            self.active_list.insert(at.0, id);
             active_rows.push(lists::list(self.shard, id, at));
         }
         assert!(try_deliver(&*self.rows, active_rows).await, "the active-list rows should be stored");
-        let mut ends = Vec::new();
+        let mut deletes = Vec::new();
         for id in ids {
-            let places = self.listing.remove_all(id);
-            ends.extend(self.unlists(id, places));
+            let positions = self.active_list.remove_all(id);
+            deletes.extend(self.unlist_mutations(id, positions));
         }
-        assert!(try_deliver(&*self.rows, ends).await, "the active-list rows should be deleted");
+        assert!(try_deliver(&*self.rows, deletes).await, "the active-list rows should be deleted");
     }
 
-    fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {
-        places
+    fn unlist_mutations(&mut self, id: &JournalId, positions: Vec<ListPosition>) -> Vec<Mutation> {
+        positions
             .into_iter()
-            .map(|place| lists::unlist(self.shard, id, place, self.stamps.next_stamp()))
+            .map(|position| lists::unlist(self.shard, id, position, self.list_clock.next_stamp()))
             .collect()
     }
 }

@@ -76,7 +76,7 @@ pub enum WriteKind {
 /// A prepared write. Every retry sends the same bytes.
 #[derive(Clone, Debug)]
 pub struct Write {
-    pub what: WriteKind,
+    pub kind: WriteKind,
     pub mutations: Vec<Mutation>,
     pub is_stored: bool,
 }
@@ -96,17 +96,17 @@ pub struct Journal {
 /// An owner of one shard in one epoch.
 pub struct Owner {
     rows: Arc<dyn Rows>,
-    of: FenceKey,
+    fence_key: FenceKey,
     epoch: Epoch,
     shard: u16,
     pub rules: Rules,
-    stamps: ListClock,
-    listing: ActiveList,
+    list_clock: ListClock,
+    active_list: ActiveList,
     journals: BTreeMap<JournalId, Journal>,
     /// The stored time from which wake-ups are read; `None` until this owner has loaded it.
     wake_mark: Option<Time>,
-    wake_marked: bool,
-    fenced: bool,
+    has_written_wake_mark: bool,
+    is_fenced: bool,
 }
 
 impl std::fmt::Debug for Owner {
@@ -125,16 +125,16 @@ impl Owner {
         let epoch = Epoch::new(generation, number);
         Self {
             rows,
-            of: FenceKey { generation, number: u64::from(number) },
+            fence_key: FenceKey { generation, number: u64::from(number) },
             epoch,
             shard,
             rules: Rules::default(),
-            stamps: ListClock::new(epoch),
-            listing: ActiveList::new(epoch),
+            list_clock: ListClock::new(epoch),
+            active_list: ActiveList::new(epoch),
             journals: BTreeMap::new(),
             wake_mark: None,
-            wake_marked: false,
-            fenced: false,
+            has_written_wake_mark: false,
+            is_fenced: false,
         }
     }
 
@@ -154,13 +154,13 @@ impl Owner {
     /// Its incarnation.
     #[must_use]
     pub fn incarnation(&self) -> FenceKey {
-        self.of
+        self.fence_key
     }
 
     /// Whether it has found its fence, after which it publishes nothing.
     #[must_use]
     pub fn is_fenced(&self) -> bool {
-        self.fenced
+        self.is_fenced
     }
 
     /// A journal's published events after its checkpoint.
@@ -188,7 +188,7 @@ impl Owner {
         let journal = self.journal_mut(id);
         let published = journal.window.published();
         journal.events = journal.events.split_off(&published.next());
-        journal.writes.retain(|write| !matches!(write.what, WriteKind::Events(_, last) if last <= published));
+        journal.writes.retain(|write| !matches!(write.kind, WriteKind::Events(_, last) if last <= published));
     }
 
     /// A journal's prepared writes, in order.
@@ -200,7 +200,7 @@ impl Owner {
     /// The journal's active-list positions, as far as this owner knows.
     #[must_use]
     pub fn positions(&self, id: &JournalId) -> &[ListPosition] {
-        self.listing.positions(id)
+        self.active_list.positions(id)
     }
 
     fn journal(&self, id: &JournalId) -> &Journal {

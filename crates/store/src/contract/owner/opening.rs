@@ -30,11 +30,11 @@ impl Owner {
     ///
     /// # Errors
     /// The fence might not be stored, so the caller must not read yet.
-    pub async fn fence(&self, of: FenceKey) -> Result<(), String> {
+    pub async fn fence(&self, fence_key: FenceKey) -> Result<(), String> {
         if !self.rules.fence_first {
             return Ok(());
         }
-        self.rows.fence(of).await.map_err(|error| error.to_string())
+        self.rows.fence(fence_key).await.map_err(|error| error.to_string())
     }
 
     /// Reads the `heads` partition, the segments and then the record (rule 5), and adopts the result (rule
@@ -44,13 +44,13 @@ impl Owner {
     /// The store does not respond.
     pub async fn open(&mut self, id: &JournalId) -> Result<Opened, ReadError> {
         let early = if self.rules.record_last { None } else { Some(self.read_record(id).await?) };
-        let mut read = self.read_heads(id).await?;
-        self.read_segments(id, &mut read).await?;
+        let mut journal_rows = self.read_heads(id).await?;
+        self.read_segments(id, &mut journal_rows).await?;
         let record = match early {
             Some(record) => record,
             None => self.read_record(id).await?,
         };
-        Ok(self.adopt(id, read, record))
+        Ok(self.adopt(id, journal_rows, record))
     }
 
     /// Rule 5, first read: the epoch starts and the checkpoint.
@@ -65,8 +65,12 @@ impl Owner {
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn read_segments(&self, id: &JournalId, read: &mut JournalRows) -> Result<(), ReadError> {
-        reading::segments(&*self.rows, id, read).await
+    pub async fn read_segments(
+        &self,
+        id: &JournalId,
+        journal_rows: &mut JournalRows,
+    ) -> Result<(), ReadError> {
+        reading::segments(&*self.rows, id, journal_rows).await
     }
 
     /// Rule 5, last read: the record or marker.
@@ -78,7 +82,7 @@ impl Owner {
     }
 
     /// Rule 6: adopts the rows that were read.
-    pub fn adopt(&mut self, id: &JournalId, read: JournalRows, record: Option<EndProof>) -> Opened {
+    pub fn adopt(&mut self, id: &JournalId, journal_rows: JournalRows, record: Option<EndProof>) -> Opened {
         match record {
             Some(EndProof::Record(head)) => return Opened::Archived(head),
             Some(EndProof::Erased(marker)) => return Opened::Erased(marker),
@@ -90,7 +94,7 @@ impl Owner {
             chain: Vec::new(),
             events: std::collections::BTreeMap::new(),
             writes: Vec::new(),
-            opening_rows: read,
+            opening_rows: journal_rows,
         };
         let opened = match adopt(&journal.opening_rows, self.epoch) {
             AdoptOutcome::Evicted => return Opened::Evicted,
@@ -118,12 +122,13 @@ impl Owner {
     /// # Errors
     /// The store does not respond, or a later owner has written to the list.
     pub async fn read_active(&mut self) -> Result<Vec<JournalId>, String> {
-        let active = reading::active(&*self.rows, self.shard).await.map_err(|error| error.to_string())?;
+        let active =
+            reading::active_list(&*self.rows, self.shard).await.map_err(|error| error.to_string())?;
         let later = active.rows.iter().any(|(place, _)| place.epoch > self.epoch);
         if later || active.mark.epoch > self.epoch {
             return Err("deposed".into());
         }
-        self.listing.add_stored_rows(active.mark, &active.rows, active.undecodable_rows == 0);
+        self.active_list.add_stored_rows(active.mark, &active.rows, active.undecodable_rows == 0);
         let mut ids: Vec<_> = active.rows.into_iter().map(|(_, id)| id).collect();
         ids.sort();
         ids.dedup();

@@ -14,8 +14,8 @@ use crate::rows::{FenceState, Mutation, ReadError, Table};
 /// The writes that a fence check covers: those known to be stored when it began (rule 10).
 #[derive(Clone, Debug, Default)]
 pub struct CoveredWrites {
-    publish: Vec<(JournalId, Seq)>,
-    settled: Vec<(JournalId, crate::journal::lists::ListPosition)>,
+    publishable: Vec<(JournalId, Seq)>,
+    active_rows: Vec<(JournalId, crate::journal::lists::ListPosition)>,
 }
 
 impl Owner {
@@ -27,9 +27,9 @@ impl Owner {
         let (epoch_starts, tail): (Vec<_>, Vec<_>) = claim::claim(id, epoch, &adopted)
             .into_iter()
             .partition(|mutation| matches!(mutation, Mutation::Put { table: Table::Heads, .. }));
-        self.decide(id, WriteKind::EpochStart, epoch_starts);
-        self.decide(id, WriteKind::Tail(adopted.last_seq), if rewrites { tail } else { Vec::new() });
-        self.list_it(id);
+        self.prepare_write(id, WriteKind::EpochStart, epoch_starts);
+        self.prepare_write(id, WriteKind::Tail(adopted.last_seq), if rewrites { tail } else { Vec::new() });
+        self.prepare_active_row(id);
         self.journal_mut(id).window.mark_claim_sent();
     }
 
@@ -39,12 +39,12 @@ impl Owner {
         self.prepare_claim(id);
         let epoch = self.epoch;
         if self.journal(id).window.claim_progress() == WriteProgress::Missing {
-            self.decide(id, WriteKind::EpochStart, vec![claim::first_claim(id, epoch)]);
-            self.decide(id, WriteKind::Tail(Seq(0)), Vec::new());
+            self.prepare_write(id, WriteKind::EpochStart, vec![claim::first_claim(id, epoch)]);
+            self.prepare_write(id, WriteKind::Tail(Seq(0)), Vec::new());
             self.journal_mut(id).window.mark_claim_sent();
         }
         if self.journal(id).window.listing_progress() == WriteProgress::Missing {
-            self.list_it(id);
+            self.prepare_active_row(id);
         }
         let journal = self.journal_mut(id);
         let first = journal.window.last_seq().next();
@@ -58,38 +58,38 @@ impl Owner {
             journal.events.insert(seq, Bytes::copy_from_slice(body));
         }
         let last = journal.window.last_seq();
-        self.decide(id, WriteKind::Events(first, last), rows);
+        self.prepare_write(id, WriteKind::Events(first, last), rows);
     }
 
-    fn list_it(&mut self, id: &JournalId) {
-        let at = self.stamps.allocate_position();
-        self.listing.insert(at.0, id);
+    fn prepare_active_row(&mut self, id: &JournalId) {
+        let at = self.list_clock.allocate_position();
+        self.active_list.insert(at.0, id);
         let row = lists::list(self.shard, id, at);
-        self.decide(id, WriteKind::ActiveRow(at.0), vec![row]);
+        self.prepare_write(id, WriteKind::ActiveRow(at.0), vec![row]);
         self.journal_mut(id).window.mark_listing_sent();
     }
 
-    fn decide(&mut self, id: &JournalId, what: WriteKind, mutations: Vec<Mutation>) {
+    fn prepare_write(&mut self, id: &JournalId, kind: WriteKind, mutations: Vec<Mutation>) {
         let stored = mutations.is_empty();
-        self.journal_mut(id).writes.push(Write { what, mutations, is_stored: stored });
+        self.journal_mut(id).writes.push(Write { kind, mutations, is_stored: stored });
         if stored {
-            self.mark_stored(id, what);
+            self.mark_stored(id, kind);
         }
     }
 
-    /// Makes one attempt at each unconfirmed write that `chosen` selects. Returns whether all of those are
+    /// Makes one attempt at each unconfirmed write that `is_selected` selects. Returns whether all of those are
     /// stored.
-    pub async fn send(&mut self, id: &JournalId, chosen: impl Fn(&WriteKind) -> bool) -> bool {
+    pub async fn send(&mut self, id: &JournalId, is_selected: impl Fn(&WriteKind) -> bool) -> bool {
         let open = self.journal(id).writes.iter().enumerate();
         let open: Vec<_> = open
-            .filter(|(_, write)| !write.is_stored && chosen(&write.what))
-            .map(|(at, write)| (at, write.what, write.mutations.clone()))
+            .filter(|(_, write)| !write.is_stored && is_selected(&write.kind))
+            .map(|(at, write)| (at, write.kind, write.mutations.clone()))
             .collect();
         let mut all = true;
-        for (at, what, mutations) in open {
+        for (at, kind, mutations) in open {
             if self.try_write(mutations).await {
                 self.journal_mut(id).writes[at].is_stored = true;
-                self.mark_stored(id, what);
+                self.mark_stored(id, kind);
             } else {
                 all = false;
             }
@@ -107,15 +107,15 @@ impl Owner {
         panic!("the prepared writes failed in every attempt");
     }
 
-    fn mark_stored(&mut self, id: &JournalId, what: WriteKind) {
+    fn mark_stored(&mut self, id: &JournalId, kind: WriteKind) {
         let journal = self.journal_mut(id);
-        match what {
+        match kind {
             WriteKind::ActiveRow(_) => journal.window.mark_listing_stored(),
             WriteKind::Events(first, last) => journal.window.mark_stored(first, last),
             WriteKind::EpochStart | WriteKind::Tail(_) => {
-                let is_claim = |what: &WriteKind| matches!(what, WriteKind::EpochStart | WriteKind::Tail(_));
-                let parts = journal.writes.iter().filter(|write| is_claim(&write.what));
-                let last = journal.writes.iter().find_map(|write| match write.what {
+                let is_claim = |kind: &WriteKind| matches!(kind, WriteKind::EpochStart | WriteKind::Tail(_));
+                let parts = journal.writes.iter().filter(|write| is_claim(&write.kind));
+                let last = journal.writes.iter().find_map(|write| match write.kind {
                     WriteKind::Tail(last) => Some(last),
                     WriteKind::EpochStart | WriteKind::ActiveRow(_) | WriteKind::Events(..) => None,
                 });
@@ -132,7 +132,7 @@ impl Owner {
     /// What a fence check that begins now covers.
     #[must_use]
     pub fn covered_writes(&self) -> CoveredWrites {
-        let mut covers = CoveredWrites::default();
+        let mut covered = CoveredWrites::default();
         for (id, journal) in &self.journals {
             let listed = if self.rules.active_row_before_ack {
                 journal.window.listing_progress()
@@ -143,15 +143,15 @@ impl Owner {
             if listed == WriteProgress::Stored {
                 window.mark_listing_stored();
             }
-            covers.publish.extend(window.publishable().map(|upto| (id.clone(), upto)));
+            covered.publishable.extend(window.publishable().map(|upto| (id.clone(), upto)));
             let stored = journal.writes.iter().filter(|write| write.is_stored);
-            let mut places = stored.filter_map(|write| match write.what {
-                WriteKind::ActiveRow(place) => Some(place),
+            let mut positions = stored.filter_map(|write| match write.kind {
+                WriteKind::ActiveRow(position) => Some(position),
                 WriteKind::EpochStart | WriteKind::Tail(_) | WriteKind::Events(..) => None,
             });
-            covers.settled.extend(places.next_back().map(|place| (id.clone(), place)));
+            covered.active_rows.extend(positions.next_back().map(|position| (id.clone(), position)));
         }
-        covers
+        covered
     }
 
     /// Rules 10 and 11: checks the fence, and publishes what was stored before. Returns whether the check was
@@ -160,26 +160,28 @@ impl Owner {
     /// # Errors
     /// The check failed, so nothing was published.
     pub async fn check_fence(&mut self) -> Result<bool, ReadError> {
-        let covers = self.covered_writes();
-        self.finish_fence_check(covers).await
+        let covered = self.covered_writes();
+        self.finish_fence_check(covered).await
     }
 
-    /// Like `check_fence`, but for a check that began when `covers` was taken.
+    /// Like `check_fence`, but for a check that began when `covered` was taken.
     ///
     /// # Errors
     /// The check failed, so nothing was published.
-    pub async fn finish_fence_check(&mut self, covers: CoveredWrites) -> Result<bool, ReadError> {
-        if self.rules.check_fence_before_ack && self.rows.check_fence(self.of).await? == FenceState::Fenced {
-            self.fenced = true;
+    pub async fn finish_fence_check(&mut self, covered: CoveredWrites) -> Result<bool, ReadError> {
+        if self.rules.check_fence_before_ack
+            && self.rows.check_fence(self.fence_key).await? == FenceState::Fenced
+        {
+            self.is_fenced = true;
         }
-        if self.fenced {
+        if self.is_fenced {
             return Ok(false);
         }
-        for (id, upto) in covers.publish {
+        for (id, upto) in covered.publishable {
             self.journal_mut(&id).window.publish(upto);
         }
-        for (id, place) in covers.settled {
-            self.delete_replaced_rows(&id, place).await;
+        for (id, position) in covered.active_rows {
+            self.delete_replaced_rows(&id, position).await;
         }
         Ok(true)
     }

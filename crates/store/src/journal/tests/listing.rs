@@ -31,9 +31,9 @@ impl Owner {
     }
 
     fn list(&mut self, id: &JournalId) -> ListPosition {
-        let (place, _) = self.stamps.allocate_position();
-        self.listing.insert(place, id);
-        place
+        let (position, _) = self.stamps.allocate_position();
+        self.listing.insert(position, id);
+        position
     }
 
     fn end(&mut self, id: &JournalId) {
@@ -46,8 +46,8 @@ impl Owner {
     fn relist(&mut self) -> usize {
         let relisted = self.listing.entries_to_relist(limits::RELISTS_PER_DELETE);
         for id in &relisted {
-            let place = self.list(id);
-            for _ in self.listing.remove_replaced(id, place) {
+            let position = self.list(id);
+            for _ in self.listing.remove_replaced(id, position) {
                 self.stamps.next_stamp();
             }
         }
@@ -96,9 +96,9 @@ fn rows_of_earlier_epochs_are_relisted_unless_ending_or_already_relisted() {
 #[test]
 fn rows_deleted_during_the_read_of_the_list_are_not_restored() {
     let mut owner = Owner::new(&[]);
-    let place = owner.list(&id(1));
+    let position = owner.list(&id(1));
     owner.end(&id(1));
-    owner.listing.add_stored_rows(ListPosition::default(), &[(place, id(1))], true);
+    owner.listing.add_stored_rows(ListPosition::default(), &[(position, id(1))], true);
     assert_eq!(owner.listing.positions(&id(1)), []);
 }
 
@@ -113,16 +113,16 @@ fn the_mark_never_passes_a_row_and_leaves_few_tombstones_above_it() {
         (BTreeMap::new(), ListPosition::default(), 0, 0);
     for n in 0..30_000 {
         let session = id(1_000_000 + n);
-        let place = owner.list(&session);
+        let position = owner.list(&session);
         owner.end(&session);
-        tombstones.insert(place, ());
+        tombstones.insert(position, ());
         for id in owner.listing.entries_to_relist(limits::RELISTS_PER_DELETE) {
             tombstones.insert(owner.listing.positions(&id)[0], ());
-            let place = owner.list(&id);
-            assert_eq!(owner.listing.remove_replaced(&id, place).len(), 1);
+            let position = owner.list(&id);
+            assert_eq!(owner.listing.remove_replaced(&id, position).len(), 1);
             relisted += 1;
         }
-        if let Some(next) = owner.listing.advance_mark(owner.stamps.next()) {
+        if let Some(next) = owner.listing.advance_mark(owner.stamps.next_position()) {
             assert!(next > mark, "the mark must only advance");
             (mark, marks) = (next, marks + 1);
             tombstones = tombstones.split_off(&mark);
@@ -149,7 +149,7 @@ fn relisting_costs_less_than_one_row_per_ended_journal() {
         owner.list(&session);
         owner.end(&session);
         relisted += owner.relist();
-        let _ = owner.listing.advance_mark(owner.stamps.next());
+        let _ = owner.listing.advance_mark(owner.stamps.next_position());
     }
     assert!(relisted > 0 && relisted <= 15_000, "{relisted} journals were relisted");
 }
@@ -162,24 +162,26 @@ fn the_mark_advances_when_the_oldest_journal_ends_last() {
     }
     for n in (0..300).rev() {
         owner.end(&id(n));
-        assert_eq!(owner.listing.advance_mark(owner.stamps.next()).is_some(), n == 0);
+        assert_eq!(owner.listing.advance_mark(owner.stamps.next_position()).is_some(), n == 0);
     }
 }
 
 #[test]
 fn marks_round_trip() {
-    let place = ListPosition { epoch: Epoch::new(7, 9), counter: 70_000 };
-    let Mutation::Put { value, clustering, .. } = mark_active(3, place, 5) else { panic!("expected a put") };
+    let position = ListPosition { epoch: Epoch::new(7, 9), counter: 70_000 };
+    let Mutation::Put { value, clustering, .. } = mark_active(3, position, 5) else {
+        panic!("expected a put")
+    };
     assert!(clustering.is_empty(), "the mark sorts before all other rows");
-    assert_eq!(keys::parse_position(&read_mark(&value).unwrap()).unwrap(), place);
+    assert_eq!(keys::parse_position(&read_mark(&value).unwrap()).unwrap(), position);
     let Mutation::Put { value, .. } = mark_wakeups(3, Time(1 << 40), 5) else { panic!("expected a put") };
     assert_eq!(keys::wakeup_time(&read_mark(&value).unwrap()), Time(1 << 40));
     assert!(read_mark(&[1, 0xa0]).is_err() && read_mark(&[2]).is_err() && read_mark(&[]).is_err());
-    let key = keys::active(place, &id(5));
-    assert_eq!(keys::parse_active(&key).unwrap(), (place, id(5)));
+    let key = keys::active(position, &id(5));
+    assert_eq!(keys::parse_active(&key).unwrap(), (position, id(5)));
     assert!(
-        key > keys::position(place)
-            && key < keys::position(ListPosition { counter: place.counter + 1, ..place })
+        key > keys::position(position)
+            && key < keys::position(ListPosition { counter: position.counter + 1, ..position })
     );
     assert!(keys::parse_active(&key[..11]).is_err());
 }

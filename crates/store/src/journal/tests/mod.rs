@@ -37,8 +37,8 @@ fn journal_rows(epoch_starts: &[(u32, &[(u32, u64)])], rows: &[(u32, u64, &str, 
     read
 }
 
-fn texts(verdict: &AdoptOutcome) -> String {
-    let AdoptOutcome::Adopted(adopted) = verdict else { return format!("{verdict:?}") };
+fn texts(outcome: &AdoptOutcome) -> String {
+    let AdoptOutcome::Adopted(adopted) = outcome else { return format!("{outcome:?}") };
     let texts = adopted.rows.iter().map(|(_, _, s)| String::from_utf8_lossy(&s.body).into_owned());
     texts.collect::<Vec<_>>().join(" ")
 }
@@ -181,14 +181,14 @@ fn an_incomplete_decision_of_the_current_epoch_is_kept() {
 #[test]
 fn adopted_rows_count_in_the_window() {
     let mut window = PublishWindow::open(Seq(0), Seq(32), false);
-    assert!(!window.has_room());
+    assert!(!window.has_capacity());
     window.mark_claim_sent();
     window.mark_listing_sent();
     window.mark_listing_stored();
     window.mark_claim_stored(Seq(32));
     assert_eq!(window.publishable(), Some(Seq(32)));
     window.publish(Seq(32));
-    assert!(window.has_room() && window.is_idle());
+    assert!(window.has_capacity() && window.is_idle());
 }
 
 #[test]
@@ -197,10 +197,10 @@ fn an_oversized_input_blocks_the_window_only_until_it_is_published() {
     window.mark_listing_sent();
     window.mark_listing_stored();
     window.push(super::window::UNPUBLISHED_BYTES_MAX + 1, true);
-    assert!(!window.has_room());
+    assert!(!window.has_capacity());
     window.mark_stored(Seq(1), Seq(1));
     window.publish(Seq(1));
-    assert!(window.has_room());
+    assert!(window.has_capacity());
 }
 
 #[test]

@@ -43,14 +43,14 @@ pub async fn swap_needs_expected_value(fixture: &Fixture) {
 pub async fn one_swap_wins(fixture: &Fixture) {
     let key = || (fixture.partition("one-of-many"), Bytes::new());
     let claims = (0_u8..20).map(|i| fixture.rows.compare_and_set(Table::Config, key(), None, vec![i].into()));
-    let answers = join_all(claims).await;
-    let won: Vec<usize> = (0..20).filter(|i| answers[*i] == Ok(SwapOutcome::Won)).collect();
-    assert_eq!(won.len(), 1, "exactly one compare-and-set should succeed: {answers:?}");
+    let outcomes = join_all(claims).await;
+    let won: Vec<usize> = (0..20).filter(|i| outcomes[*i] == Ok(SwapOutcome::Won)).collect();
+    assert_eq!(won.len(), 1, "exactly one compare-and-set should succeed: {outcomes:?}");
     let winner = Bytes::from(vec![u8::try_from(won[0]).expect("the index is below 20")]);
     let lost = Ok(SwapOutcome::Lost(Some(winner)));
     assert!(
-        answers.iter().all(|a| *a == Ok(SwapOutcome::Won) || *a == lost),
-        "the losers should get the winner's value: {answers:?}"
+        outcomes.iter().all(|a| *a == Ok(SwapOutcome::Won) || *a == lost),
+        "the losers should get the winner's value: {outcomes:?}"
     );
 }
 
@@ -59,13 +59,13 @@ pub async fn one_swap_wins(fixture: &Fixture) {
 pub async fn fences(fixture: &Fixture) {
     let generation = u32::try_from(xxhash_rust::xxh3::xxh3_64(fixture.key_prefix.as_bytes()) >> 33)
         .expect("31 bits fit in u32");
-    let of = |number| FenceKey { generation, number };
-    let check_fence = |number| fixture.rows.check_fence(of(number));
+    let fence_key = |number| FenceKey { generation, number };
+    let check_fence = |number| fixture.rows.check_fence(fence_key(number));
     for number in [1, 16, 17, 33] {
         assert_eq!(check_fence(number).await, Ok(FenceState::Clean), "nothing is fenced yet");
     }
     for _ in 0..2 {
-        assert_eq!(fixture.rows.fence(of(17)).await, Ok(()), "storing a fence is idempotent");
+        assert_eq!(fixture.rows.fence(fence_key(17)).await, Ok(()), "storing a fence is idempotent");
     }
     assert_eq!(check_fence(17).await, Ok(FenceState::Fenced), "the check should find the stored fence");
     for number in [1, 33, 16] {
@@ -75,9 +75,9 @@ pub async fn fences(fixture: &Fixture) {
             "the fence of 17 must not apply to {number}"
         );
     }
-    let rows = fixture.rows_of(Table::Fences, &fences::partition(of(1))).await;
+    let rows = fixture.rows_of(Table::Fences, &fences::partition(fence_key(1))).await;
     assert_eq!(keys(&rows), [fences::clustering(17)], "the fence of 17 is in bucket 17 % 16");
-    assert_eq!(fixture.rows.fence(of(0)).await, Ok(()), "a whole generation is fenced");
+    assert_eq!(fixture.rows.fence(fence_key(0)).await, Ok(()), "a whole generation is fenced");
     for number in [1, 16, 17, 33, 1 << 40] {
         assert_eq!(
             check_fence(number).await,
@@ -85,7 +85,7 @@ pub async fn fences(fixture: &Fixture) {
             "the generation's fence applies to {number}"
         );
     }
-    let rows = fixture.rows_of(Table::Fences, &fences::partition(of(17))).await;
+    let rows = fixture.rows_of(Table::Fences, &fences::partition(fence_key(17))).await;
     assert_eq!(
         keys(&rows),
         [fences::clustering(0), fences::clustering(17)],

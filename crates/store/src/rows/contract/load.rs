@@ -31,7 +31,7 @@ pub async fn many_writers(fixture: &Fixture) {
     join_all((0..WRITERS).map(|writer| write_and_read(fixture, writer))).await;
     let mut total = 0;
     for i in 0..10 {
-        total += fixture.rows_of(Table::Journal, &place(fixture, i)).await.len();
+        total += fixture.rows_of(Table::Journal, &numbered_partition(fixture, i)).await.len();
     }
     assert_eq!(total, usize::from(ROWS_PER_WRITER * WRITERS), "every writer's rows are stored");
 }
@@ -53,7 +53,7 @@ pub async fn many_readers(fixture: &Fixture) {
 }
 
 async fn write_and_read(fixture: &Fixture, writer: u16) {
-    let partition = place(fixture, writer % 10);
+    let partition = numbered_partition(fixture, writer % 10);
     for i in 0..ROWS_PER_WRITER {
         let key = [writer.to_be_bytes(), i.to_be_bytes()].concat();
         fixture.write(vec![put(Table::Journal, &partition, &key, &key)]).await;
@@ -63,6 +63,6 @@ async fn write_and_read(fixture: &Fixture, writer: u16) {
     }
 }
 
-fn place(fixture: &Fixture, number: u16) -> Bytes {
+fn numbered_partition(fixture: &Fixture, number: u16) -> Bytes {
     fixture.partition(&format!("many {number}"))
 }

@@ -32,7 +32,7 @@ struct State {
     reads: Vec<Slice>,
     written: Vec<Mutation>,
     fence_checks: usize,
-    swaps: usize,
+    swap_count: usize,
     committed_reads: usize,
     /// The number of the compare-and-set whose response never arrives.
     hanging_swap: Option<usize>,
@@ -56,8 +56,8 @@ impl<R: Rows + ?Sized> FaultyRows<R> {
 
     /// Restricts faults to some writes. The others are always forwarded, and are not counted.
     #[must_use]
-    pub fn with_fault_filter(self, affects: fn(&Mutation) -> bool) -> Self {
-        Self { fault_filter: affects, ..self }
+    pub fn with_fault_filter(self, filter: fn(&Mutation) -> bool) -> Self {
+        Self { fault_filter: filter, ..self }
     }
 
     /// Lets `passing` more writes succeed, and applies the fault to all later ones.
@@ -74,7 +74,7 @@ impl<R: Rows + ?Sized> FaultyRows<R> {
     /// if its writer were killed.
     pub fn hang_swap_after(&self, passing: usize) {
         let mut state = self.state.lock();
-        state.hanging_swap = Some(state.swaps + passing);
+        state.hanging_swap = Some(state.swap_count + passing);
     }
 
     /// Delays every read. On a paused clock, a test can then derive the number of sequential reads from the
@@ -95,7 +95,7 @@ impl<R: Rows + ?Sized> FaultyRows<R> {
 
     /// The number of compare-and-set operations so far.
     pub fn swaps(&self) -> usize {
-        self.state.lock().swaps
+        self.state.lock().swap_count
     }
 
     /// Simulates a full store, which rejects new input. Writes still succeed, because a full store has space
@@ -195,13 +195,13 @@ impl<R: Rows + ?Sized> Rows for FaultyRows<R> {
         self.read(slice)
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+    fn check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.state.lock().fence_checks += 1;
-        self.inner.check_fence(of)
+        self.inner.check_fence(key)
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.inner.fence(of)
+    fn fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.inner.fence(key)
     }
 
     fn compare_and_set(
@@ -212,8 +212,8 @@ impl<R: Rows + ?Sized> Rows for FaultyRows<R> {
         value: Bytes,
     ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let mut state = self.state.lock();
-        let hangs = state.hanging_swap == Some(state.swaps);
-        state.swaps += 1;
+        let hangs = state.hanging_swap == Some(state.swap_count);
+        state.swap_count += 1;
         drop(state);
         let swap = self.inner.compare_and_set(table, key, expected, value);
         Box::pin(async move {

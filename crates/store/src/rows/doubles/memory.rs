@@ -23,14 +23,14 @@ type Partition = BTreeMap<Bytes, (i64, Option<Bytes>)>;
 pub struct MemoryRows {
     partitions: Mutex<BTreeMap<(Table, Bytes), Partition>>,
     fences: Mutex<BTreeSet<FenceKey>>,
-    page_rows: Option<usize>,
+    page_rows_max: Option<usize>,
     pub is_down: AtomicBool,
 }
 
 impl MemoryRows {
     /// A store that returns at most `rows` rows per page.
     pub fn with_page_rows(rows: usize) -> Self {
-        Self { page_rows: Some(rows), ..Self::default() }
+        Self { page_rows_max: Some(rows), ..Self::default() }
     }
 
     /// Copies the rows into a new store, to simulate a backup.
@@ -106,7 +106,7 @@ impl Rows for MemoryRows {
         let row = |(key, (_, value)): (&Bytes, &(i64, Option<Bytes>))| {
             Some(Row { clustering: key.clone(), value: value.clone()? })
         };
-        let limit = slice.limit.min(self.page_rows.unwrap_or(usize::MAX));
+        let limit = slice.limit.min(self.page_rows_max.unwrap_or(usize::MAX));
         let live = wanted.filter_map(row);
         let one_more = limit.saturating_add(1);
         let mut rows: Vec<_> =
@@ -116,14 +116,14 @@ impl Rows for MemoryRows {
         Box::pin(ready(Ok(Page { rows, has_more: more })))
     }
 
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+    fn check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let fences = self.fences.lock();
-        let is_fenced = fences.contains(&of) || fences.contains(&FenceKey { number: 0, ..of });
+        let is_fenced = fences.contains(&key) || fences.contains(&FenceKey { number: 0, ..key });
         Box::pin(ready(Ok(if is_fenced { FenceState::Fenced } else { FenceState::Clean })))
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.fences.lock().insert(of);
+    fn fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.fences.lock().insert(key);
         Box::pin(ready(Ok(())))
     }
 

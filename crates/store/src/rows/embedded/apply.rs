@@ -6,17 +6,17 @@
 use bytes::Bytes;
 use redb::{Error, ReadableTable as _, StorageError};
 
-use super::memory::{Changes, Layers, Range, Snapshot, WalkControl, overlay, visit_live_rows};
+use super::memory::{Changes, KeyRange, Layers, Snapshot, WalkControl, overlay, visit_live_rows};
 use super::{key, reader};
 use crate::rows::{Mutation, SwapOutcome, Table, tie_break};
 
 /// How many more rows this commit may remove for partition deletes.
 #[derive(Debug)]
-pub(super) struct Budget(pub(super) usize);
+pub(super) struct DeleteBudget(pub(super) usize);
 
 /// A group's uncommitted changes on top of the durable rows. Readers do not see them yet.
 pub(super) struct View<'a> {
-    pub(super) own: Changes,
+    pub(super) uncommitted: Changes,
     layers: &'a Layers,
     database: Option<&'a redb::Database>,
     base: Option<Snapshot>,
@@ -25,14 +25,14 @@ pub(super) struct View<'a> {
 
 impl<'a> View<'a> {
     pub(super) fn new(layers: &'a Layers, database: Option<&'a redb::Database>) -> Self {
-        Self { own: Changes::new(), layers, database, base: None, key: Vec::new() }
+        Self { uncommitted: Changes::new(), layers, database, base: None, key: Vec::new() }
     }
 
     /// Applies a mutation. If a partition delete exceeds the budget, returns the partition's prefix.
     pub(super) fn apply_mutation(
         &mut self,
         change: &Mutation,
-        budget: &mut Budget,
+        budget: &mut DeleteBudget,
     ) -> Result<Option<Vec<u8>>, Error> {
         match change {
             Mutation::Put { table, partition, clustering, value, timestamp } => {
@@ -55,21 +55,25 @@ impl<'a> View<'a> {
     }
 
     /// Deletes rows of a partition until it is empty (true) or the budget is spent (false).
-    pub(super) fn delete_partition(&mut self, prefix: &[u8], budget: &mut Budget) -> Result<bool, Error> {
+    pub(super) fn delete_partition(
+        &mut self,
+        prefix: &[u8],
+        budget: &mut DeleteBudget,
+    ) -> Result<bool, Error> {
         if budget.0 == 0 {
             return Ok(false);
         }
         let limit = budget.0;
-        let range = Range { from: prefix, to: &key::prefix_end(prefix), reverse: false };
+        let range = KeyRange { from: prefix, to: &key::prefix_end(prefix), reverse: false };
         let older = self.layers.flushing.as_ref().map(|frozen| &frozen.changes);
-        let changes = overlay([Some(&self.own), Some(&self.layers.active), older], range, limit);
-        let mut gone = Vec::new();
+        let changes = overlay([Some(&self.uncommitted), Some(&self.layers.active), older], range, limit);
+        let mut deleted = Vec::new();
         visit_live_rows(changes, self.base()?, range, |key, _| {
-            gone.push(Bytes::copy_from_slice(key));
-            Ok(if gone.len() == limit { WalkControl::Stop } else { WalkControl::On })
+            deleted.push(Bytes::copy_from_slice(key));
+            Ok(if deleted.len() == limit { WalkControl::Stop } else { WalkControl::Continue })
         })?;
-        budget.0 -= gone.len();
-        self.own.extend(gone.into_iter().map(|key| (key, None)));
+        budget.0 -= deleted.len();
+        self.uncommitted.extend(deleted.into_iter().map(|key| (key, None)));
         // If the budget is spent, rows may remain; the next commit checks.
         Ok(budget.0 > 0)
     }
@@ -84,7 +88,7 @@ impl<'a> View<'a> {
         let (content, timestamp) = match &current {
             None => (None, 0),
             Some(stored) => {
-                let (content, timestamp) = unstamp(table, stored)?;
+                let (content, timestamp) = split_timestamp(table, stored)?;
                 (Some(content), timestamp)
             }
         };
@@ -99,8 +103,8 @@ impl<'a> View<'a> {
         if table.is_overwritable()
             && let Some(stored) = self.current()?
         {
-            let (content, stands) = unstamp(table, &stored)?;
-            if stands.cmp(&timestamp).then_with(|| tie_break(content, value)).is_ge() {
+            let (content, stored_timestamp) = split_timestamp(table, &stored)?;
+            if stored_timestamp.cmp(&timestamp).then_with(|| tie_break(content, value)).is_ge() {
                 return Ok(());
             }
         }
@@ -111,11 +115,11 @@ impl<'a> View<'a> {
     fn delete(&mut self, table: Table, timestamp: i64) -> Result<(), Error> {
         if table.is_overwritable() {
             let Some(stored) = self.current()? else { return Ok(()) };
-            if unstamp(table, &stored)?.1 > timestamp {
+            if split_timestamp(table, &stored)?.1 > timestamp {
                 return Ok(());
             }
         }
-        self.own.insert(Bytes::copy_from_slice(&self.key), None);
+        self.uncommitted.insert(Bytes::copy_from_slice(&self.key), None);
         Ok(())
     }
 
@@ -128,11 +132,11 @@ impl<'a> View<'a> {
         } else {
             Bytes::copy_from_slice(value)
         };
-        self.own.insert(Bytes::copy_from_slice(&self.key), Some(stored));
+        self.uncommitted.insert(Bytes::copy_from_slice(&self.key), Some(stored));
     }
 
     fn current(&mut self) -> Result<Option<Bytes>, Error> {
-        if let Some(change) = self.own.get(&self.key[..]).or_else(|| self.layers.get(&self.key)) {
+        if let Some(change) = self.uncommitted.get(&self.key[..]).or_else(|| self.layers.get(&self.key)) {
             return Ok(change.clone());
         }
         self.base()?;
@@ -149,6 +153,6 @@ impl<'a> View<'a> {
     }
 }
 
-fn unstamp(table: Table, stored: &[u8]) -> Result<(&[u8], i64), StorageError> {
+fn split_timestamp(table: Table, stored: &[u8]) -> Result<(&[u8], i64), StorageError> {
     key::decode_value(table, stored).ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))
 }

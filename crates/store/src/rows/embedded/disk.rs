@@ -52,14 +52,14 @@ enum Write {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Bytes {
+struct FileContent {
     durable: Vec<u8>,
     cached: Vec<u8>,
     pending: Vec<Write>,
-    lies: bool,
+    ignores_syncs: bool,
 }
 
-impl Bytes {
+impl FileContent {
     fn apply(bytes: &mut Vec<u8>, write: &Write) {
         match write {
             Write::Length(length) => bytes.resize(*length, 0),
@@ -79,14 +79,14 @@ impl Bytes {
     }
 
     fn sync(&mut self) {
-        if !self.lies {
+        if !self.ignores_syncs {
             for write in self.pending.drain(..) {
                 Self::apply(&mut self.durable, &write);
             }
         }
     }
 
-    fn cut(&mut self, rng: &mut SeededRng) {
+    fn cut_power(&mut self, rng: &mut SeededRng) {
         for write in std::mem::take(&mut self.pending) {
             match (rng.below(3), write) {
                 (0, _) => {}
@@ -111,11 +111,11 @@ pub type LogHook = Box<dyn FnMut() + Send>;
 #[derive(Default)]
 struct State {
     /// The database and the draft of a rewrite, which swap their roles.
-    stores: [Bytes; 2],
-    database: usize,
+    stores: [FileContent; 2],
+    database_index: usize,
     /// The index into `stores` whose syncs fail.
     failing_sync_store: Option<usize>,
-    log: Bytes,
+    log: FileContent,
     accesses_until_death: u64,
     /// The number of the current process. Earlier ones may not write.
     current_process: u64,
@@ -125,11 +125,11 @@ struct State {
 }
 
 impl State {
-    fn file(&mut self, store: Option<usize>) -> &mut Bytes {
+    fn file(&mut self, store: Option<usize>) -> &mut FileContent {
         store.map_or(&mut self.log, |store| &mut self.stores[store])
     }
 
-    fn used(&self) -> usize {
+    fn used_bytes(&self) -> usize {
         self.stores.iter().chain([&self.log]).map(|file| file.cached.len()).sum()
     }
 }
@@ -138,7 +138,7 @@ impl State {
 #[derive(Clone, Default)]
 pub struct Disk {
     state: Arc<Mutex<State>>,
-    peek: Arc<Mutex<Option<LogHook>>>,
+    log_hook: Arc<Mutex<Option<LogHook>>>,
 }
 
 impl std::fmt::Debug for Disk {
@@ -179,33 +179,37 @@ impl Disk {
     }
 
     /// Sets or removes the hook.
-    pub fn set_log_hook(&self, peek: Option<LogHook>) {
-        *self.peek.lock() = peek;
+    pub fn set_log_hook(&self, hook: Option<LogHook>) {
+        *self.log_hook.lock() = hook;
     }
 
     /// Makes syncs report success without taking effect. This applies to the log if `log` is true, and
     /// otherwise to the database.
     pub fn ignore_syncs(&self, log: bool) {
         let mut state = self.state.lock();
-        if log { state.log.lies = true } else { state.stores.iter_mut().for_each(|store| store.lies = true) }
+        if log {
+            state.log.ignores_syncs = true
+        } else {
+            state.stores.iter_mut().for_each(|store| store.ignores_syncs = true)
+        }
     }
 
     /// Makes the syncs of the file that is now the draft fail, or work again.
     pub fn fail_draft_syncs(&self, fails: bool) {
         let mut state = self.state.lock();
-        state.failing_sync_store = fails.then_some(1 - state.database);
+        state.failing_sync_store = fails.then_some(1 - state.database_index);
     }
 
     /// Limits the available space, in bytes.
-    pub fn set_capacity(&self, room: Option<usize>) {
-        self.state.lock().capacity_bytes = room;
+    pub fn set_capacity(&self, capacity: Option<usize>) {
+        self.state.lock().capacity_bytes = capacity;
     }
 
     /// Simulates a power failure, which keeps all synced data and a random subset of the unsynced data.
     pub fn cut_power(&self, rng: &mut SeededRng) {
         let mut state = self.state.lock();
-        state.stores.iter_mut().for_each(|store| store.cut(rng));
-        state.log.cut(rng);
+        state.stores.iter_mut().for_each(|store| store.cut_power(rng));
+        state.log.cut_power(rng);
         state.accesses_until_death = u64::MAX;
         state.current_process += 1;
     }
@@ -220,7 +224,7 @@ impl Disk {
 
 impl StoreFiles for Disk {
     fn database(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
-        let database = self.state.lock().database;
+        let database = self.state.lock().database_index;
         Ok(Box::new(self.file(Some(database))))
     }
 
@@ -230,7 +234,9 @@ impl StoreFiles for Disk {
 
     fn free_bytes(&self) -> io::Result<u64> {
         let state = self.state.lock();
-        Ok(state.capacity_bytes.map_or(u64::MAX, |room| room.saturating_sub(state.used()) as u64))
+        Ok(state
+            .capacity_bytes
+            .map_or(u64::MAX, |capacity| capacity.saturating_sub(state.used_bytes()) as u64))
     }
 
     fn name(&self) -> String {
@@ -239,20 +245,20 @@ impl StoreFiles for Disk {
 
     fn database_bytes(&self) -> io::Result<u64> {
         let state = self.state.lock();
-        Ok(state.stores[state.database].cached.len() as u64)
+        Ok(state.stores[state.database_index].cached.len() as u64)
     }
 
     fn create_draft(&self) -> io::Result<Box<dyn StorageBackend>> {
-        let draft = 1 - self.state.lock().database;
+        let draft = 1 - self.state.lock().database_index;
         let file = self.file(Some(draft));
-        file.access(|bytes| *bytes = Bytes::default())?;
+        file.access(|bytes| *bytes = FileContent::default())?;
         Ok(Box::new(file))
     }
 
     fn install_draft(&self) -> io::Result<()> {
         let directory = self.file(None);
         directory.access(|_| ())?;
-        self.state.lock().database ^= 1;
+        self.state.lock().database_index ^= 1;
         directory.access(|_| ())
     }
 }
@@ -266,7 +272,7 @@ struct File {
 }
 
 impl File {
-    fn access<T>(&self, act: impl FnOnce(&mut Bytes) -> T) -> io::Result<T> {
+    fn access<T>(&self, operation: impl FnOnce(&mut FileContent) -> T) -> io::Result<T> {
         let mut state = self.disk.state.lock();
         if state.current_process != self.process || state.accesses_until_death == 0 {
             return Err(io::Error::other("this process is dead"));
@@ -276,24 +282,24 @@ impl File {
             state.on_death.iter().for_each(|notify| notify.notify_one());
             return Err(io::Error::other("this process has just died"));
         }
-        Ok(act(state.file(self.store_index)))
+        Ok(operation(state.file(self.store_index)))
     }
 
     /// Runs the hook without the disk's lock, because the hook reads from the disk.
     fn run_log_hook(&self) {
         if self.store_index.is_none() {
-            let peek = self.disk.peek.lock().take();
-            if let Some(mut peek) = peek {
-                peek();
-                self.disk.peek.lock().get_or_insert(peek);
+            let hook = self.disk.log_hook.lock().take();
+            if let Some(mut hook) = hook {
+                hook();
+                self.disk.log_hook.lock().get_or_insert(hook);
             }
         }
     }
 
-    fn room_for(&self, end: usize) -> io::Result<()> {
+    fn check_capacity(&self, end: usize) -> io::Result<()> {
         let mut state = self.disk.state.lock();
         let growth = end.saturating_sub(state.file(self.store_index).cached.len());
-        if state.capacity_bytes.is_some_and(|room| growth > 0 && state.used() + growth > room) {
+        if state.capacity_bytes.is_some_and(|capacity| growth > 0 && state.used_bytes() + growth > capacity) {
             return Err(io::Error::from(io::ErrorKind::StorageFull));
         }
         Ok(())
@@ -319,7 +325,7 @@ impl StorageBackend for File {
 
     fn set_len(&self, len: u64) -> Result<(), BackendError> {
         let len = usize::try_from(len).expect("the value fits in usize");
-        self.room_for(len)?;
+        self.check_capacity(len)?;
         Ok(self.access(|bytes| bytes.write(Write::Length(len)))?)
     }
 
@@ -328,12 +334,12 @@ impl StorageBackend for File {
         if self.store_index.is_some() && self.store_index == self.disk.state.lock().failing_sync_store {
             return Err(io::Error::other("the sync failed").into());
         }
-        Ok(self.access(Bytes::sync)?)
+        Ok(self.access(FileContent::sync)?)
     }
 
     fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         self.run_log_hook();
-        self.room_for(usize::try_from(offset).expect("the value fits in usize") + data.len())?;
+        self.check_capacity(usize::try_from(offset).expect("the value fits in usize") + data.len())?;
         Ok(self.access(|bytes| bytes.write(Write::Data(offset, data.to_vec())))?)
     }
 }

@@ -81,7 +81,7 @@ impl LapHandover {
         }
     }
 
-    fn flushed(&self) {
+    fn mark_flushed(&self) {
         self.state.lock().lap = None;
         self.changed.notify_all();
     }
@@ -101,16 +101,16 @@ pub(super) fn run(shared: &Shared) {
 pub(super) fn step_or_close(shared: &Shared) -> bool {
     let task = shared.handover.next();
     let mut draft = shared.draft.lock();
-    let on = match task {
+    let should_continue = match task {
         None => false,
         Some(Task::Reopen) => reopen(shared, &mut draft),
         Some(Task::Flush(lap)) => flush_until_stored(shared, &lap, &mut draft),
     };
-    if !on {
+    if !should_continue {
         *draft = None;
         shared.handover.close();
     }
-    on
+    should_continue
 }
 
 fn flush_until_stored(shared: &Shared, lap: &FrozenLap, draft: &mut DraftSlot) -> bool {
@@ -131,8 +131,8 @@ fn flush_until_stored(shared: &Shared, lap: &FrozenLap, draft: &mut DraftSlot) -
     // lock while it takes a snapshot and reads the in-memory changes, so it finds the lap in at least one of
     // them.
     shared.layers.write().flushing = None;
-    shared.stats.checkpointed(now() - began);
-    shared.handover.flushed();
+    shared.stats.record_checkpoint(now() - began);
+    shared.handover.mark_flushed();
     true
 }
 

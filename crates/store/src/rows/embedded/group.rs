@@ -6,7 +6,7 @@ use bytes::Bytes;
 use redb::Error;
 use tokio::sync::oneshot;
 
-use super::apply::{Budget, View};
+use super::apply::{DeleteBudget, View};
 use super::queue::Weight;
 use crate::rows::{Batch, Mutation, SwapOutcome, Table, WriteError, WriteRejection};
 
@@ -35,8 +35,8 @@ impl Job {
         }
     }
 
-    pub(super) fn reject(self, why: WriteRejection) {
-        self.fail(WriteError::Rejected(why));
+    pub(super) fn reject(self, reason: WriteRejection) {
+        self.fail(WriteError::Rejected(reason));
     }
 }
 
@@ -94,42 +94,42 @@ impl Group {
     pub(super) fn apply(
         &self,
         view: &mut View<'_>,
-        mut budget: Budget,
-        progress: &mut GroupResults,
+        mut budget: DeleteBudget,
+        results: &mut GroupResults,
     ) -> Result<(), Error> {
-        progress.outcomes.clear();
-        progress.deleted_partitions.clear();
+        results.outcomes.clear();
+        results.deleted_partitions.clear();
         for deletion in &self.deletions {
-            let mut gone = 0;
+            let mut deleted = 0;
             for prefix in &deletion.prefixes {
                 if !view.delete_partition(prefix, &mut budget)? {
                     break;
                 }
-                gone += 1;
+                deleted += 1;
             }
-            progress.deleted_partitions.push(gone);
+            results.deleted_partitions.push(deleted);
         }
         for job in &self.jobs {
             let outcome = match job {
                 Job::Write { batch, .. } => write(view, batch, &mut budget)?,
-                Job::CompareAndSet { row_key: at, expected_and_new: values, .. } => {
-                    let at = (at.0, &at.1[..], &at.2[..]);
+                Job::CompareAndSet { row_key, expected_and_new: values, .. } => {
+                    let row_key = (row_key.0, &row_key.1[..], &row_key.2[..]);
                     let values = (values.0.as_deref(), &values.1[..]);
-                    Outcome::CompareAndSet(view.compare_and_set(at, values)?)
+                    Outcome::CompareAndSet(view.compare_and_set(row_key, values)?)
                 }
             };
-            progress.outcomes.push(outcome);
+            results.outcomes.push(outcome);
         }
         Ok(())
     }
 
     /// Acknowledges the finished jobs, and keeps unfinished deletions for the next commit.
-    pub(super) fn complete(&mut self, progress: &mut GroupResults) {
+    pub(super) fn complete(&mut self, results: &mut GroupResults) {
         let mut open = VecDeque::new();
-        for (mut deletion, gone) in
-            std::mem::take(&mut self.deletions).into_iter().zip(&progress.deleted_partitions)
+        for (mut deletion, deleted) in
+            std::mem::take(&mut self.deletions).into_iter().zip(&results.deleted_partitions)
         {
-            deletion.prefixes.drain(..gone);
+            deletion.prefixes.drain(..deleted);
             if deletion.prefixes.is_empty() {
                 let _ = deletion.reply.send(Ok(()));
             } else {
@@ -137,7 +137,7 @@ impl Group {
             }
         }
         self.deletions = open;
-        for (job, outcome) in self.jobs.drain(..).zip(progress.outcomes.drain(..)) {
+        for (job, outcome) in self.jobs.drain(..).zip(results.outcomes.drain(..)) {
             match (job, outcome) {
                 (Job::Write { reply, .. }, Outcome::Unfinished(prefixes)) => {
                     self.deletions.push_back(PartitionDelete { prefixes, reply });
@@ -152,17 +152,17 @@ impl Group {
     }
 
     /// Reports an unknown outcome for all jobs.
-    pub(super) fn fail(&mut self, why: &str) {
+    pub(super) fn fail(&mut self, reason: &str) {
         for job in self.jobs.drain(..) {
-            job.fail(WriteError::Unknown(why.into()));
+            job.fail(WriteError::Unknown(reason.into()));
         }
         for deletion in self.deletions.drain(..) {
-            let _ = deletion.reply.send(Err(WriteError::Unknown(why.into())));
+            let _ = deletion.reply.send(Err(WriteError::Unknown(reason.into())));
         }
     }
 }
 
-fn write(view: &mut View<'_>, batch: &Batch, budget: &mut Budget) -> Result<Outcome, Error> {
+fn write(view: &mut View<'_>, batch: &Batch, budget: &mut DeleteBudget) -> Result<Outcome, Error> {
     let mut unfinished = VecDeque::new();
     for change in &batch.mutations {
         unfinished.extend(view.apply_mutation(change, budget)?);

@@ -38,7 +38,7 @@ type Pair<'a> = (AccessGuard<'a, &'static [u8]>, AccessGuard<'a, &'static [u8]>)
 
 /// A range of keys, and the direction in which it is read.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Range<'a> {
+pub(super) struct KeyRange<'a> {
     pub(super) from: &'a [u8],
     pub(super) to: &'a [u8],
     pub(super) reverse: bool,
@@ -46,7 +46,7 @@ pub(super) struct Range<'a> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum WalkControl {
-    On,
+    Continue,
     Stop,
 }
 
@@ -56,7 +56,7 @@ impl Layers {
     }
 
     /// The changes in a range that can affect its first `limit` rows, in the range's direction.
-    pub(super) fn changes_in(&self, range: Range<'_>, limit: usize) -> Vec<(Bytes, Option<Bytes>)> {
+    pub(super) fn changes_in(&self, range: KeyRange<'_>, limit: usize) -> Vec<(Bytes, Option<Bytes>)> {
         let older = self.flushing.as_ref().map(|frozen| &frozen.changes);
         overlay([Some(&self.active), older], range, limit)
     }
@@ -66,7 +66,7 @@ impl Layers {
 /// rows, later keys cannot be on the reader's page and are skipped.
 pub(super) fn overlay<'a>(
     layers: impl IntoIterator<Item = Option<&'a Changes>>,
-    range: Range<'_>,
+    range: KeyRange<'_>,
     limit: usize,
 ) -> Vec<(Bytes, Option<Bytes>)> {
     let mut found = Changes::new();
@@ -87,7 +87,7 @@ pub(super) fn overlay<'a>(
                 last = Some(key.clone());
                 return WalkControl::Stop;
             }
-            WalkControl::On
+            WalkControl::Continue
         };
         let mut entries = layer.range::<[u8], _>((Bound::Included(range.from), Bound::Excluded(range.to)));
         while let Some(entry) = if range.reverse { entries.next_back() } else { entries.next() } {
@@ -103,18 +103,18 @@ pub(super) fn overlay<'a>(
 pub(super) fn visit_live_rows(
     changes: Vec<(Bytes, Option<Bytes>)>,
     base: &Snapshot,
-    range: Range<'_>,
-    each: impl FnMut(&[u8], &[u8]) -> Result<WalkControl, StorageError>,
+    range: KeyRange<'_>,
+    visit: impl FnMut(&[u8], &[u8]) -> Result<WalkControl, StorageError>,
 ) -> Result<(), StorageError> {
     let rows = base.range((Bound::Included(range.from), Bound::Excluded(range.to)))?;
-    if range.reverse { merge(changes, rows.rev(), true, each) } else { merge(changes, rows, false, each) }
+    if range.reverse { merge(changes, rows.rev(), true, visit) } else { merge(changes, rows, false, visit) }
 }
 
 fn merge<'a>(
     changes: Vec<(Bytes, Option<Bytes>)>,
     rows: impl Iterator<Item = Result<Pair<'a>, StorageError>>,
     reverse: bool,
-    mut each: impl FnMut(&[u8], &[u8]) -> Result<WalkControl, StorageError>,
+    mut visit: impl FnMut(&[u8], &[u8]) -> Result<WalkControl, StorageError>,
 ) -> Result<(), StorageError> {
     let mut rows = rows;
     let mut row = rows.next().transpose()?;
@@ -128,10 +128,10 @@ fn merge<'a>(
             (Some((key, _)), Some((at, _))) => key[..].cmp(at.value()),
         };
         let step = match (&row, order) {
-            (Some((key, value)), Ordering::Greater) => each(key.value(), value.value())?,
+            (Some((key, value)), Ordering::Greater) => visit(key.value(), value.value())?,
             _ => match changes.next() {
-                Some((key, Some(value))) => each(&key, &value)?,
-                _ => WalkControl::On,
+                Some((key, Some(value))) => visit(&key, &value)?,
+                _ => WalkControl::Continue,
             },
         };
         if step == WalkControl::Stop {

@@ -154,7 +154,7 @@ pub struct Embedded {
 #[derive(Debug)]
 struct Shared {
     options: Options,
-    place: Box<dyn StoreFiles>,
+    files: Box<dyn StoreFiles>,
     /// `None` while the file is being opened again.
     database: RwLock<Option<Database>>,
     /// The unflushed changes. Lock `database` first if both are needed.
@@ -179,24 +179,24 @@ struct Shared {
 /// # Errors
 /// The store is locked or damaged, or a file operation failed.
 pub fn open(options: Options) -> Result<Arc<Embedded>, OpenError> {
-    let place = LockedDirectory::take(&options.dir)?;
-    open_at(Box::new(place), options)
+    let files = LockedDirectory::acquire(&options.dir)?;
+    open_at(Box::new(files), options)
 }
 
 /// Opens the store on the given files, ignoring `options.dir`.
 ///
 /// # Errors
 /// The files cannot be opened, or are damaged.
-pub fn open_at(place: Box<dyn StoreFiles>, options: Options) -> Result<Arc<Embedded>, OpenError> {
-    let (shared, wal) = Shared::open(place, options)?;
+pub fn open_at(files: Box<dyn StoreFiles>, options: Options) -> Result<Arc<Embedded>, OpenError> {
+    let (shared, wal) = Shared::open(files, options)?;
     Embedded::start(shared, wal)
 }
 
 impl Shared {
     /// Opens and recovers the files, without starting any threads.
-    fn open(place: Box<dyn StoreFiles>, options: Options) -> Result<(Arc<Self>, Wal), OpenError> {
+    fn open(files: Box<dyn StoreFiles>, options: Options) -> Result<(Arc<Self>, Wal), OpenError> {
         let shared = Self {
-            place,
+            files,
             database: RwLock::new(None),
             fences: RwLock::default(),
             writes: Queue::new(Weight { ops: limits::STORE_QUEUE_OPS, bytes: limits::STORE_QUEUE_BYTES }),
@@ -212,21 +212,21 @@ impl Shared {
         };
         let database = shared.open_database()?;
         let wal = shared.open_log(&database)?;
-        let known = reader::all_fences(&database);
-        let known = known.map_err(|e| database::explain_any(&shared.place.name(), &e))?;
-        shared.fences.write().extend(known);
+        let fences = reader::all_fences(&database);
+        let fences = fences.map_err(|e| database::explain_any(&shared.files.name(), &e))?;
+        shared.fences.write().extend(fences);
         *shared.database.write() = Some(database);
         Ok((Arc::new(shared), wal))
     }
 
     fn open_database(&self) -> Result<Database, OpenError> {
-        let backend = self.guarded(self.place.database()?);
-        database::open(backend, &self.place.name(), self.options.cache_bytes)
+        let backend = self.fail_stop(self.files.database()?);
+        database::open(backend, &self.files.name(), self.options.cache_bytes)
     }
 
     /// Replays the log into the database, and starts a new *lap* (one pass over half of the log).
     fn open_log(&self, database: &Database) -> Result<Wal, OpenError> {
-        let log = self.guarded(self.place.log()?);
+        let log = self.fail_stop(self.files.log()?);
         let catch_up = || {
             let applied = database::applied_lap(database)?;
             let mut wal = Wal::open(Arc::new(log), applied)?;
@@ -240,11 +240,11 @@ impl Shared {
             wal.begin_lap();
             Ok(wal)
         };
-        catch_up().map_err(|e| database::explain_any(&self.place.name(), &e))
+        catch_up().map_err(|e| database::explain_any(&self.files.name(), &e))
     }
 
-    fn guarded(&self, inner: Box<dyn StorageBackend>) -> FailStopBackend {
-        FailStopBackend { inner, die: self.options.on_fatal.clone() }
+    fn fail_stop(&self, inner: Box<dyn StorageBackend>) -> FailStopBackend {
+        FailStopBackend { inner, on_fatal: self.options.on_fatal.clone() }
     }
 
     /// Asks the flusher to reopen the database, which redb requires after a failed read.
@@ -257,7 +257,7 @@ impl Shared {
         let is_transient =
             matches!(error, redb::Error::Io(_) | redb::Error::PreviousIo | redb::Error::DatabaseClosed);
         if !is_transient {
-            let name = self.place.name();
+            let name = self.files.name();
             (self.options.on_fatal)(&format!(
                 "{name} is damaged: {error}. Restore a backup; the file was left unchanged."
             ));
@@ -272,18 +272,18 @@ impl Shared {
         OutageGuard(&self.stats)
     }
 
-    /// Waits up to `time`, and returns whether the store is closing.
-    fn wait_for_close(&self, time: Duration) -> bool {
+    /// Waits up to `timeout`, and returns whether the store is closing.
+    fn wait_for_close(&self, timeout: Duration) -> bool {
         let mut closing = self.closing.0.lock();
         if !*closing {
-            self.closing.1.wait_for(&mut closing, time);
+            self.closing.1.wait_for(&mut closing, timeout);
         }
         *closing
     }
 
     fn enqueue(&self, job: Job, weight: Weight) -> Result<(), WriteRejection> {
-        self.writes.push(job, weight).inspect_err(|why| {
-            if *why == WriteRejection::Busy {
+        self.writes.push(job, weight).inspect_err(|rejection| {
+            if *rejection == WriteRejection::Busy {
                 self.stats.rejected_busy.fetch_add(1, Ordering::Relaxed);
             }
         })
@@ -372,7 +372,7 @@ fn guard_against_panic(shared: &Shared, run: impl FnOnce()) {
 
 impl Rows for Embedded {
     fn input_rejection(&self) -> Option<WriteRejection> {
-        let is_full = self.shared.stats.refuses_input();
+        let is_full = self.shared.stats.rejects_input();
         self.shared.stats.rejected_full.fetch_add(u64::from(is_full), Ordering::Relaxed);
         is_full.then_some(WriteRejection::Full)
     }
@@ -384,36 +384,36 @@ impl Rows for Embedded {
             | Mutation::DeletePartition { partition, .. } => key::partition_fits(partition),
         };
         assert!(batch.mutations.iter().all(fits), "a partition key must be shorter than 64 KiB");
-        let (reply, answer) = oneshot::channel();
+        let (reply, response) = oneshot::channel();
         let weight = batch_weight(&batch.mutations);
         assert!(weight.bytes <= limits::STORE_QUEUE_BYTES, "a batch must fit in the write queue");
         let queued = self.shared.enqueue(Job::Write { batch, reply }, weight);
         Box::pin(async move {
             queued.map_err(WriteError::Rejected)?;
-            answer.await.unwrap_or_else(|_| Err(lost()))
+            response.await.unwrap_or_else(|_| Err(shutdown_error()))
         })
     }
 
     fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         assert!(key::partition_fits(&slice.partition), "a partition key must be shorter than 64 KiB");
-        let (reply, answer) = oneshot::channel();
+        let (reply, response) = oneshot::channel();
         self.shared.stats.reads.fetch_add(1, Ordering::Relaxed);
         let queued = self.shared.reads.push(QueuedRead { slice, reply }, Weight { ops: 1, bytes: 0 });
         Box::pin(async move {
-            queued.map_err(|why| ReadError(why.to_string()))?;
-            answer.await.unwrap_or_else(|_| Err(ReadError("the store has shut down".into())))
+            queued.map_err(|rejection| ReadError(rejection.to_string()))?;
+            response.await.unwrap_or_else(|_| Err(ReadError("the store has shut down".into())))
         })
     }
 
     /// Served from memory, because no other process can write a fence to this store.
-    fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
+    fn check_fence(&self, key: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let fences = self.shared.fences.read();
-        let fenced = fences.contains(&of) || fences.contains(&FenceKey { number: 0, ..of });
+        let fenced = fences.contains(&key) || fences.contains(&FenceKey { number: 0, ..key });
         Box::pin(std::future::ready(Ok(if fenced { FenceState::Fenced } else { FenceState::Clean })))
     }
 
-    fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
-        self.write(Batch { mutations: fences::mutations(of) })
+    fn fence(&self, key: FenceKey) -> BoxFuture<Result<(), WriteError>> {
+        self.write(Batch { mutations: fences::mutations(key) })
     }
 
     fn compare_and_set(
@@ -423,22 +423,22 @@ impl Rows for Embedded {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
-        let is_claimed =
+        let supports_cas =
             matches!(table, Table::Cluster | Table::Config | Table::ChannelAddresses | Table::Privacy);
-        assert!(is_claimed, "this table does not support compare-and-set");
+        assert!(supports_cas, "this table does not support compare-and-set");
         assert!(key::partition_fits(&key.0), "a partition key must be shorter than 64 KiB");
-        let (reply, answer) = oneshot::channel();
+        let (reply, response) = oneshot::channel();
         let weight = Weight { ops: 1, bytes: value.len() };
         let job =
             Job::CompareAndSet { row_key: (table, key.0, key.1), expected_and_new: (expected, value), reply };
         let queued = self.shared.enqueue(job, weight);
         Box::pin(async move {
             queued.map_err(WriteError::Rejected)?;
-            answer.await.unwrap_or_else(|_| Err(lost()))
+            response.await.unwrap_or_else(|_| Err(shutdown_error()))
         })
     }
 }
 
-fn lost() -> WriteError {
+fn shutdown_error() -> WriteError {
     WriteError::Unknown("the store has shut down".into())
 }

@@ -28,7 +28,7 @@ impl Weight {
 pub(super) struct Queue<T> {
     state: Mutex<State<T>>,
     filled: Condvar,
-    bound: Weight,
+    capacity: Weight,
 }
 
 #[derive(Debug)]
@@ -51,11 +51,11 @@ pub(super) enum Taken<T> {
 }
 
 impl<T> Queue<T> {
-    pub(super) fn new(bound: Weight) -> Self {
+    pub(super) fn new(capacity: Weight) -> Self {
         let entries = VecDeque::new();
         let weight = Weight::default();
         let state = State { entries, weight, waiters: 0, wake_threshold: 1, closed: false };
-        Self { state: Mutex::new(state), filled: Condvar::new(), bound }
+        Self { state: Mutex::new(state), filled: Condvar::new(), capacity }
     }
 
     /// Adds an entry. An empty queue accepts even one that exceeds the bound.
@@ -65,7 +65,7 @@ impl<T> Queue<T> {
             return Err(WriteRejection::Closing);
         }
         let after = state.weight.plus(weight);
-        if !state.entries.is_empty() && !after.within(self.bound) {
+        if !state.entries.is_empty() && !after.within(self.capacity) {
             return Err(WriteRejection::Busy);
         }
         state.entries.push_back((entry, weight));
@@ -78,13 +78,13 @@ impl<T> Queue<T> {
         Ok(())
     }
 
-    /// Waits until `wanted` entries are queued, but no longer than `within`. The queue must have only one
+    /// Waits until `wanted` entries are queued, but no longer than `timeout`. The queue must have only one
     /// consumer.
-    pub(super) fn wait_for_entries(&self, wanted: usize, within: Duration) {
+    pub(super) fn wait_for_entries(&self, wanted: usize, timeout: Duration) {
         let mut state = self.state.lock();
         if state.entries.len() < wanted && !state.closed {
             (state.waiters, state.wake_threshold) = (1, wanted);
-            self.filled.wait_for(&mut state, within);
+            self.filled.wait_for(&mut state, timeout);
             (state.waiters, state.wake_threshold) = (0, 1);
         }
     }
@@ -93,9 +93,9 @@ impl<T> Queue<T> {
         self.state.lock().entries.len()
     }
 
-    /// Takes entries up to the weight `most`, but at least one. If the queue is empty, waits for `max_wait`,
+    /// Takes entries up to the weight `max_weight`, but at least one. If the queue is empty, waits for `max_wait`,
     /// or indefinitely if that is `None`.
-    pub(super) fn take(&self, most: Weight, max_wait: Option<Duration>) -> Taken<T> {
+    pub(super) fn take(&self, max_weight: Weight, max_wait: Option<Duration>) -> Taken<T> {
         let mut state = self.state.lock();
         if state.entries.is_empty() && !state.closed {
             state.waiters += 1;
@@ -107,11 +107,11 @@ impl<T> Queue<T> {
             }
             state.waiters -= 1;
         }
-        let mut taken = Vec::with_capacity(state.entries.len().min(most.ops));
+        let mut taken = Vec::with_capacity(state.entries.len().min(max_weight.ops));
         let mut weight = Weight::default();
         while let Some((_, next)) = state.entries.front() {
             let after = weight.plus(*next);
-            if !taken.is_empty() && !after.within(most) {
+            if !taken.is_empty() && !after.within(max_weight) {
                 break;
             }
             weight = after;
@@ -126,11 +126,11 @@ impl<T> Queue<T> {
         }
     }
 
-    pub(super) fn remove_matching(&self, which: impl Fn(&T) -> bool) -> Vec<T> {
+    pub(super) fn remove_matching(&self, predicate: impl Fn(&T) -> bool) -> Vec<T> {
         let mut state = self.state.lock();
         let mut out = Vec::new();
         for (entry, weight) in std::mem::take(&mut state.entries) {
-            if which(&entry) {
+            if predicate(&entry) {
                 state.weight.ops -= weight.ops;
                 state.weight.bytes -= weight.bytes;
                 out.push(entry);

@@ -8,7 +8,7 @@ use redb::{Error, ReadableDatabase, ReadableTable as _, StorageError};
 use tokio::sync::oneshot;
 
 use super::file::database;
-use super::memory::{Range, Snapshot, WalkControl, visit_live_rows};
+use super::memory::{KeyRange, Snapshot, WalkControl, visit_live_rows};
 use super::queue::{Taken, Weight};
 use super::{Shared, key};
 use crate::rows::{FenceKey, Page, ReadError, Row, Slice, Table, fences};
@@ -26,16 +26,16 @@ pub(super) fn run(shared: &Shared) {
 
 /// Serves one batch of reads. Returns false when the queue is closed.
 pub(super) fn step(shared: &Shared, max_wait: Option<Duration>) -> bool {
-    let most = Weight { ops: limits::STORE_READS_PER_SNAPSHOT, bytes: usize::MAX };
-    match shared.reads.take(most, max_wait) {
-        Taken::Entries(reads) => answer(shared, reads),
+    let max_weight = Weight { ops: limits::STORE_READS_PER_SNAPSHOT, bytes: usize::MAX };
+    match shared.reads.take(max_weight, max_wait) {
+        Taken::Entries(reads) => serve(shared, reads),
         Taken::TimedOut => {}
         Taken::Closed => return false,
     }
     true
 }
 
-fn answer(shared: &Shared, reads: Vec<QueuedRead>) {
+fn serve(shared: &Shared, reads: Vec<QueuedRead>) {
     let guard = shared.database.read();
     let Some(database) = guard.as_ref() else {
         return reject(reads, &ReadError("the store is being reopened".into()));
@@ -46,7 +46,7 @@ fn answer(shared: &Shared, reads: Vec<QueuedRead>) {
     let layers = shared.layers.read();
     let view = snapshot(database);
     let ranges: Vec<_> = reads.iter().map(|read| SliceKeys::of(&read.slice)).collect();
-    let over: Vec<_> = reads
+    let changes: Vec<_> = reads
         .iter()
         .zip(&ranges)
         .map(|(read, keys)| layers.changes_in(keys.range(), limit(&read.slice)))
@@ -59,8 +59,8 @@ fn answer(shared: &Shared, reads: Vec<QueuedRead>) {
             return reject(reads, &ReadError(e.to_string()));
         }
     };
-    for ((read, keys), over) in reads.into_iter().zip(ranges).zip(over) {
-        let page = page(&view, &read.slice, &keys, over).map_err(|e| {
+    for ((read, keys), changes) in reads.into_iter().zip(ranges).zip(changes) {
+        let page = read_page(&view, &read.slice, &keys, changes).map_err(|e| {
             // An I/O error makes redb unusable, whereas a corrupt row affects only this read.
             if !matches!(e, StorageError::Corrupted(_)) {
                 shared.request_reopen();
@@ -72,9 +72,9 @@ fn answer(shared: &Shared, reads: Vec<QueuedRead>) {
     }
 }
 
-fn reject(reads: Vec<QueuedRead>, why: &ReadError) {
+fn reject(reads: Vec<QueuedRead>, error: &ReadError) {
     for read in reads {
-        let _ = read.reply.send(Err(why.clone()));
+        let _ = read.reply.send(Err(error.clone()));
     }
 }
 
@@ -96,7 +96,7 @@ pub(super) fn all_fences(database: &redb::Database) -> Result<Vec<FenceKey>, Err
 }
 
 struct SliceKeys {
-    prefix: usize,
+    prefix_len: usize,
     from: Vec<u8>,
     to: Vec<u8>,
     reverse: bool,
@@ -109,11 +109,11 @@ impl SliceKeys {
         let from = [&prefix[..], &slice.from].concat();
         let to = slice.to.as_ref().map_or_else(|| key::prefix_end(&prefix), |to| [&prefix[..], to].concat());
         // A slice that ends before it begins is empty.
-        Self { prefix: prefix.len(), to: to.max(from.clone()), from, reverse: slice.reverse }
+        Self { prefix_len: prefix.len(), to: to.max(from.clone()), from, reverse: slice.reverse }
     }
 
-    fn range(&self) -> Range<'_> {
-        Range { from: &self.from, to: &self.to, reverse: self.reverse }
+    fn range(&self) -> KeyRange<'_> {
+        KeyRange { from: &self.from, to: &self.to, reverse: self.reverse }
     }
 }
 
@@ -121,18 +121,18 @@ fn limit(slice: &Slice) -> usize {
     slice.limit.clamp(1, limits::STORE_PAGE_ROWS)
 }
 
-fn page(
+fn read_page(
     view: &Snapshot,
     slice: &Slice,
     keys: &SliceKeys,
-    over: Vec<(Bytes, Option<Bytes>)>,
+    changes: Vec<(Bytes, Option<Bytes>)>,
 ) -> Result<Page, StorageError> {
     let mut page = Page::default();
     let mut bytes = 0;
-    visit_live_rows(over, view, keys.range(), |at, stored| {
+    visit_live_rows(changes, view, keys.range(), |at, stored| {
         let (value, _) = key::decode_value(slice.table, stored)
             .ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))?;
-        let clustering = &at[keys.prefix..];
+        let clustering = &at[keys.prefix_len..];
         bytes += clustering.len() + value.len();
         if page.rows.len() == limit(slice) || (!page.rows.is_empty() && bytes > slice.bytes_max) {
             page.has_more = true;
@@ -141,7 +141,7 @@ fn page(
         let clustering = Bytes::copy_from_slice(clustering);
         let value = Bytes::copy_from_slice(value);
         page.rows.push(Row { clustering, value });
-        Ok(WalkControl::On)
+        Ok(WalkControl::Continue)
     })?;
     Ok(page)
 }

@@ -91,11 +91,11 @@ impl Embedded {
     /// A second database would not fit beside the reserve, a file operation failed, or the store has closed.
     pub fn rewrite(&self) -> Result<(), RewriteError> {
         let _alone = self.shared.rewrite_lock.lock();
-        let place = &self.shared.place;
-        let free = place.free_bytes().map_err(Error::from)?;
+        let files = &self.shared.files;
+        let free = files.free_bytes().map_err(Error::from)?;
         // A store that is already in its reserve must still be able to erase.
         let usable = free - self.shared.options.reserve_bytes.min(free / 2);
-        match place.database_bytes().map_err(Error::from)?.saturating_sub(usable) {
+        match files.database_bytes().map_err(Error::from)?.saturating_sub(usable) {
             0 => self.replace_files(&mut |_, _| ()),
             missing => Err(RewriteError::NoSpace(missing)),
         }
@@ -105,25 +105,28 @@ impl Embedded {
     pub(super) fn replace_files(&self, progress: &mut dyn FnMut(u64, u64)) -> Result<(), RewriteError> {
         let shared = &self.shared;
         // A failed sync ends only the rewrite, until the draft is the database.
-        let armed = Arc::new(OnceLock::<FatalHandler>::new());
-        let result = self.begin_draft(armed.clone()).and_then(|()| Ok(self.fill_draft(&armed, progress)?));
+        let fatal_handler = Arc::new(OnceLock::<FatalHandler>::new());
+        let result = self
+            .begin_draft(fatal_handler.clone())
+            .and_then(|()| Ok(self.fill_draft(&fatal_handler, progress)?));
         if result.is_err() {
             let mut draft = shared.draft.lock();
             *draft = None;
             shared.laps_to_wipe.store(0, Ordering::SeqCst);
             drop(draft);
             // If this fails too, the next start removes the file.
-            let _ = shared.place.remove_draft();
+            let _ = shared.files.remove_draft();
         }
         result
     }
 
-    fn begin_draft(&self, armed: Arc<OnceLock<FatalHandler>>) -> Result<(), RewriteError> {
+    fn begin_draft(&self, fatal_handler: Arc<OnceLock<FatalHandler>>) -> Result<(), RewriteError> {
         let shared = &self.shared;
         let mut draft = shared.draft.lock();
-        let die: FatalHandler = Arc::new(move |message| armed.get().into_iter().for_each(|die| die(message)));
-        let file = FailStopBackend { inner: shared.place.create_draft().map_err(Error::from)?, die };
-        let database = database::open(file, &shared.place.name(), shared.options.cache_bytes)?;
+        let on_fatal: FatalHandler =
+            Arc::new(move |message| fatal_handler.get().into_iter().for_each(|on_fatal| on_fatal(message)));
+        let file = FailStopBackend { inner: shared.files.create_draft().map_err(Error::from)?, on_fatal };
+        let database = database::open(file, &shared.files.name(), shared.options.cache_bytes)?;
         *draft = Some(Ok(Draft { database, last_copied_key: Bytes::new() }));
         // Two successive laps cover the whole log, and include every write so far.
         shared.laps_to_wipe.store(2, Ordering::SeqCst);
@@ -132,7 +135,7 @@ impl Embedded {
 
     fn fill_draft(
         &self,
-        armed: &OnceLock<FatalHandler>,
+        fatal_handler: &OnceLock<FatalHandler>,
         progress: &mut dyn FnMut(u64, u64),
     ) -> Result<(), Error> {
         let shared = &self.shared;
@@ -150,10 +153,10 @@ impl Embedded {
                 *slot = Some(Ok(draft));
                 continue;
             }
-            let die = armed.get_or_init(|| shared.options.on_fatal.clone());
+            let on_fatal = fatal_handler.get_or_init(|| shared.options.on_fatal.clone());
             // After a failure, it is unknown which database a restart would open.
-            let installed = shared.place.install_draft();
-            installed.inspect_err(|error| die(&format!("cannot replace the database: {error}")))?;
+            let installed = shared.files.install_draft();
+            installed.inspect_err(|error| on_fatal(&format!("cannot replace the database: {error}")))?;
             let old = shared.database.write().replace(draft.database);
             // Freeing a large file takes time, for which the flusher must not wait.
             drop(slot);

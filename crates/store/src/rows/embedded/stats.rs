@@ -40,7 +40,7 @@ pub struct Stats {
 }
 
 impl Stats {
-    pub(super) fn committed(&self, rows: u64, bytes: u64, took: Duration) {
+    pub(super) fn record_commit(&self, rows: u64, bytes: u64, took: Duration) {
         let micros = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
         let bucket = COMMIT_BUCKETS_MICROS.iter().position(|bound| micros <= *bound);
         let bucket = bucket.unwrap_or(COMMIT_BUCKETS_MICROS.len());
@@ -51,13 +51,13 @@ impl Stats {
         self.commit_micros.fetch_add(micros, Ordering::Relaxed);
     }
 
-    pub(super) fn checkpointed(&self, took: Duration) {
+    pub(super) fn record_checkpoint(&self, took: Duration) {
         self.checkpoints.fetch_add(1, Ordering::Relaxed);
         let micros = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
         self.checkpoint_micros.fetch_add(micros, Ordering::Relaxed);
     }
 
-    pub(super) fn refuses_input(&self) -> bool {
+    pub(super) fn rejects_input(&self) -> bool {
         self.is_full.load(Ordering::Relaxed) || self.outages.load(Ordering::Relaxed) > 0
     }
 }

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use holdfast_base::limits;
 use redb::Error;
 
-use super::apply::{Budget, View};
+use super::apply::{DeleteBudget, View};
 use super::file::space::SpaceMonitor;
 use super::file::wal::{LapFit, Wal};
 use super::group::{Group, GroupResults, Job};
@@ -17,13 +17,13 @@ use super::queue::{Taken, Weight};
 use super::{Shared, now, pace};
 use crate::rows::{FenceKey, Mutation, Table, WriteRejection, fences};
 
-const MOST: Weight = Weight { ops: limits::STORE_COMMIT_OPS, bytes: limits::STORE_COMMIT_BYTES };
+const COMMIT_WEIGHT_MAX: Weight = Weight { ops: limits::STORE_COMMIT_OPS, bytes: limits::STORE_COMMIT_BYTES };
 
 #[derive(Debug)]
 pub(super) struct Writer {
     shared: Arc<Shared>,
     group: Group,
-    progress: GroupResults,
+    results: GroupResults,
     space: SpaceMonitor,
     wal: Wal,
     writes_to_await: usize,
@@ -44,7 +44,7 @@ impl Writer {
         Self {
             shared,
             group: Group::default(),
-            progress: GroupResults::default(),
+            results: GroupResults::default(),
             space,
             wal,
             writes_to_await: 0,
@@ -70,7 +70,7 @@ impl Writer {
 
     /// Commits and acknowledges one group.
     pub(super) fn step(&mut self) -> Step {
-        let taken = self.shared.writes.take(MOST, self.max_wait());
+        let taken = self.shared.writes.take(COMMIT_WEIGHT_MAX, self.max_wait());
         let closed = matches!(taken, Taken::Closed);
         if let Taken::Entries(jobs) = taken {
             self.group.jobs = jobs;
@@ -82,7 +82,7 @@ impl Writer {
         let began = now();
         match self.commit_group() {
             Ok(()) => {
-                self.answer(began);
+                self.acknowledge(began);
                 Step::Next
             }
             Err(StoreStopped) => {
@@ -105,7 +105,7 @@ impl Writer {
     }
 
     fn refresh_space(&mut self) {
-        self.space.refresh(&*self.shared.place, &self.shared.stats, now());
+        self.space.refresh(&*self.shared.files, &self.shared.stats, now());
         self.shared.stats.queue_depth.store(self.shared.writes.depth() as u64, Ordering::Relaxed);
     }
 
@@ -115,7 +115,7 @@ impl Writer {
         if self.shared.laps_to_wipe.load(Ordering::SeqCst) > 0 && self.shared.handover.is_flushed() {
             self.rotate_lap()?;
         }
-        let changes = self.decide()?;
+        let changes = self.resolve_changes()?;
         if changes.is_empty() {
             return Ok(());
         }
@@ -129,11 +129,11 @@ impl Writer {
         Ok(())
     }
 
-    fn decide(&mut self) -> Result<Changes, StoreStopped> {
+    fn resolve_changes(&mut self) -> Result<Changes, StoreStopped> {
         let shared = self.shared.clone();
         let mut outage = None;
         loop {
-            let error = match self.try_to_decide() {
+            let error = match self.try_resolve_changes() {
                 Ok(changes) => return Ok(changes),
                 Err(error) => error,
             };
@@ -142,17 +142,17 @@ impl Writer {
             }
             shared.request_reopen();
             outage.get_or_insert_with(|| shared.begin_outage(&error));
-            self.pause()?;
+            self.wait_before_retry()?;
         }
     }
 
-    fn try_to_decide(&mut self) -> Result<Changes, Error> {
+    fn try_resolve_changes(&mut self) -> Result<Changes, Error> {
         // The order of locks is the same everywhere: database, then layers.
         let database = self.shared.database.read();
         let layers = self.shared.layers.read();
         let mut view = View::new(&layers, database.as_ref());
-        self.group.apply(&mut view, Budget(limits::STORE_DELETE_ROWS_PER_COMMIT), &mut self.progress)?;
-        Ok(view.own)
+        self.group.apply(&mut view, DeleteBudget(limits::STORE_DELETE_ROWS_PER_COMMIT), &mut self.results)?;
+        Ok(view.uncommitted)
     }
 
     /// Appends to the log, retrying with the same bytes. Unlike a failed sync, a failed write is recoverable.
@@ -161,7 +161,7 @@ impl Writer {
         let mut outage = None;
         while let Err(error) = self.wal.append(changes) {
             outage.get_or_insert_with(|| shared.begin_outage(&error));
-            self.pause()?;
+            self.wait_before_retry()?;
         }
         Ok(())
     }
@@ -201,31 +201,31 @@ impl Writer {
         if self.shared.handover.wait_until_flushed() { Ok(()) } else { Err(StoreStopped) }
     }
 
-    fn pause(&self) -> Result<(), StoreStopped> {
+    fn wait_before_retry(&self) -> Result<(), StoreStopped> {
         let closing = self.shared.wait_for_close(Duration::from_millis(limits::STORE_RETRY_MS));
         if closing { Err(StoreStopped) } else { Ok(()) }
     }
 
-    fn answer(&mut self, began: Instant) {
+    fn acknowledge(&mut self, began: Instant) {
         let weight = self.group.weight();
-        self.shared.stats.committed(weight.ops as u64, weight.bytes as u64, now() - began);
+        self.shared.stats.record_commit(weight.ops as u64, weight.bytes as u64, now() - began);
         self.cache_fences();
         self.writes_to_await = pace::writes_to_await(self.group.jobs.len(), self.shared.writes.count());
-        self.group.complete(&mut self.progress);
+        self.group.complete(&mut self.results);
     }
 
     /// Updates the in-memory fences before the write is acknowledged, because fence checks read only those.
     fn cache_fences(&self) {
         for job in &self.group.jobs {
             let Job::Write { batch, .. } = job else { continue };
-            for fence in batch.mutations.iter().filter_map(fence) {
+            for fence in batch.mutations.iter().filter_map(fence_key) {
                 self.shared.fences.write().insert(fence);
             }
         }
     }
 }
 
-fn fence(change: &Mutation) -> Option<FenceKey> {
+fn fence_key(change: &Mutation) -> Option<FenceKey> {
     match change {
         Mutation::Put { table: Table::Fences, partition, clustering, .. } => {
             fences::parse(partition, clustering)

@@ -10,14 +10,14 @@ use crate::sites;
 
 const YAML: &str = include_str!("../templates/cassandra.yaml");
 const LOGBACK: &str = include_str!("../templates/logback.xml");
-const MODULES: &str = include_str!("../templates/modules.args");
-const SERVER: &str = include_str!("../templates/server.args");
-const NODETOOL: &str = include_str!("../templates/nodetool.args");
+const MODULE_ARGS: &str = include_str!("../templates/modules.args");
+const SERVER_ARGS: &str = include_str!("../templates/server.args");
+const NODETOOL_ARGS: &str = include_str!("../templates/nodetool.args");
 
 const CONTAINER_JMX_PORT: u16 = 7199;
 
 /// Writes all configuration files of a node. The node's data is not changed.
-pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: &Path) -> anyhow::Result<()> {
+pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, jar_dir: &Path) -> anyhow::Result<()> {
     let folder = std::path::absolute(layout.node_folder(node))?;
     std::fs::create_dir_all(folder.join("tmp"))
         .with_context(|| format!("cannot create {}", folder.display()))?;
@@ -29,19 +29,20 @@ pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: 
     write(&folder.join("cassandra.yaml"), &yaml)?;
     write(&folder.join("logback.xml"), &logback("System.out", "INFO"))?;
     write(&folder.join("nodetool.xml"), &logback("System.err", "WARN"))?;
-    let jars = artifacts::jars(library)?;
-    let jmx = layout.jmx(node).port();
-    let render =
-        |template: &str| jvm_arguments(template, &folder, &jars, jmx, &settings.heap, settings.compilers);
-    write(&folder.join("server.args"), &render(SERVER))?;
-    write(&folder.join("nodetool.args"), &render(NODETOOL))
+    let jars = artifacts::jars(jar_dir)?;
+    let jmx_port = layout.jmx(node).port();
+    let render = |template: &str| {
+        jvm_arguments(template, &folder, &jars, jmx_port, &settings.heap, settings.compilers)
+    };
+    write(&folder.join("server.args"), &render(SERVER_ARGS))?;
+    write(&folder.join("nodetool.args"), &render(NODETOOL_ARGS))
 }
 
 fn jvm_arguments(
     template: &str,
     folder: &Path,
     jars: &[PathBuf],
-    jmx: u16,
+    jmx_port: u16,
     heap: &str,
     compilers: Compilers,
 ) -> String {
@@ -49,30 +50,30 @@ fn jvm_arguments(
         .replace("%FOLDER%", &folder.to_string_lossy())
         .replace("%CLASSPATH%", &classpath(jars))
         .replace("%JAMM%", &jamm_path(jars))
-        .replace("%JMX%", &jmx.to_string())
+        .replace("%JMX%", &jmx_port.to_string())
         .replace("%HEAP%", heap)
         .replace("%LEVEL%", compilers.tiered_stop_level());
-    format!("{MODULES}{filled}")
+    format!("{MODULE_ARGS}{filled}")
 }
 
-/// Generates the files for one server in a cluster of containers. `node` is the server's number, and `nodes`
+/// Generates the files for one server in a cluster of containers. `node` is the server's number, and `node_count`
 /// is the cluster's size. Returns each file's path (relative to `folder`) and content. Hosts are named
 /// `cassandra-0` and so on, like the pods of a StatefulSet, and each server listens on its host's address.
 pub fn container_files(
     folder: &Path,
     jars: &[PathBuf],
     heap: &str,
-    (node, nodes): (u8, u8),
+    (node, node_count): (u8, u8),
 ) -> [(String, String); 3] {
     let own = format!("cassandra-{}", node - 1);
     // The server's own name is the first seed, because that name resolves immediately. The other hosts' names
     // resolve only once those hosts exist.
-    let others = (0..nodes).map(|other| format!("cassandra-{other}.cassandra"));
+    let others = (0..node_count).map(|other| format!("cassandra-{other}.cassandra"));
     let seeds: Vec<_> = std::iter::once(own.clone()).chain(others).collect();
-    let yaml =
-        fill("packed", "", &seeds, node, &Settings::with_nodes(nodes, Version::V5_0)).replace("%TLS%", "");
-    let file = format!("of-{nodes}/{own}");
-    let server = jvm_arguments(SERVER, folder, jars, CONTAINER_JMX_PORT, heap, Compilers::First)
+    let yaml = render_yaml("packed", "", &seeds, node, &Settings::with_nodes(node_count, Version::V5_0))
+        .replace("%TLS%", "");
+    let file = format!("of-{node_count}/{own}");
+    let server = jvm_arguments(SERVER_ARGS, folder, jars, CONTAINER_JMX_PORT, heap, Compilers::First)
         .replace("/cassandra.yaml", &format!("/{file}.yaml"));
     [
         (format!("{file}.yaml"), yaml),
@@ -99,11 +100,11 @@ fn logback(target: &str, level: &str) -> String {
 fn yaml(layout: ClusterLayout, node: u8, settings: &Settings) -> String {
     let seeds: Vec<String> = (1..=settings.nodes).map(|node| layout.ip(node).to_string()).collect();
     let tls = if settings.tls { tls::yaml(layout) } else { String::new() };
-    fill(&layout.first_octet.to_string(), &layout.ip(node).to_string(), &seeds, node, settings)
+    render_yaml(&layout.first_octet.to_string(), &layout.ip(node).to_string(), &seeds, node, settings)
         .replace("%TLS%", &tls)
 }
 
-fn fill(name: &str, address: &str, seeds: &[String], node: u8, settings: &Settings) -> String {
+fn render_yaml(name: &str, address: &str, seeds: &[String], node: u8, settings: &Settings) -> String {
     YAML.replace("%FIRST%", name)
         .replace("%TOKEN%", &initial_token(node, settings.nodes).to_string())
         .replace("%ADDRESS%", address)
@@ -126,9 +127,9 @@ fn commitlog(mode: CommitLog) -> &'static str {
 }
 
 /// A node's initial token. The tokens divide the ring evenly.
-fn initial_token(node: u8, nodes: u8) -> i128 {
+fn initial_token(node: u8, node_count: u8) -> i128 {
     let ring = 1_i128 << 64;
-    i128::from(i64::MIN) + i128::from(node - 1) * (ring / i128::from(nodes))
+    i128::from(i64::MIN) + i128::from(node - 1) * (ring / i128::from(node_count))
 }
 
 #[cfg(test)]

@@ -62,19 +62,19 @@ impl Server {
     }
 
     /// Writes the server's configuration and starts the server. Does nothing if the server is already
-    /// running. If `ours` is true, the server is killed when the calling thread ends.
-    pub fn start(self, settings: &Settings, ours: bool) -> anyhow::Result<()> {
+    /// running. If `dies_with_thread` is true, the server is killed when the calling thread ends.
+    pub fn start(self, settings: &Settings, dies_with_thread: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());
         }
-        let (java, library) = artifacts::ensure_installed(settings.version)?;
+        let (java, jar_dir) = artifacts::ensure_installed(settings.version)?;
         if settings.tls {
-            tls::ensure(self.layout)?;
+            tls::ensure_certificate(self.layout)?;
         }
-        files::write_all(self.layout, self.node, settings, &library)?;
+        files::write_all(self.layout, self.node, settings, &jar_dir)?;
         let log = std::fs::File::options().create(true).append(true).open(self.log_path())?;
         let child = self
-            .command(ours)
+            .command(dies_with_thread)
             .arg(java)
             .arg(format!("@{}", std::path::absolute(self.folder().join("server.args"))?.display()))
             .stdin(Stdio::null())
@@ -88,14 +88,14 @@ impl Server {
     /// Builds the wrapper command that runs Java in a new Unix session. If this process is root, the wrapper
     /// also sets the server's group id and drops the capability to lock memory. Locked memory would double
     /// the server's resident size.
-    fn command(self, ours: bool) -> Command {
+    fn command(self, dies_with_thread: bool) -> Command {
         let mut command = sites::command(self.site(), "setsid");
         command.arg("setpriv");
         if artifacts::is_root() {
             command.args(["--regid", &self.layout.group_id(self.node).to_string(), "--clear-groups"]);
             command.arg("--bounding-set=-ipc_lock");
         }
-        command.args(["--pdeathsig", if ours { "KILL" } else { "clear" }]);
+        command.args(["--pdeathsig", if dies_with_thread { "KILL" } else { "clear" }]);
         command
     }
 
@@ -125,7 +125,7 @@ impl Server {
     pub fn kill(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("KILL")?;
-        ensure!(gone_within(process, SIGNAL_TIMEOUT), "process {} did not exit", process.pid);
+        ensure!(exits_within(process, SIGNAL_TIMEOUT), "process {} did not exit", process.pid);
         std::fs::remove_file(self.pid_file()).context("cannot remove a stale pid file")
     }
 
@@ -139,7 +139,7 @@ impl Server {
 
     /// Waits until the server has stopped. Kills the server if it does not stop in time.
     pub fn wait_until_stopped(self) -> anyhow::Result<()> {
-        if self.process().is_some_and(|process| !gone_within(process, STOP_TIMEOUT)) {
+        if self.process().is_some_and(|process| !exits_within(process, STOP_TIMEOUT)) {
             eprintln!("    node {} did not stop within {STOP_TIMEOUT:?}; killing it", self.node);
         }
         self.kill()
@@ -192,10 +192,10 @@ impl Server {
     }
 }
 
-fn gone_within(process: Process, time: Duration) -> bool {
+fn exits_within(process: Process, timeout: Duration) -> bool {
     let began = now();
     while process.state() != State::Gone {
-        if began.elapsed() > time {
+        if began.elapsed() > timeout {
             return false;
         }
         pause(Duration::from_millis(10));

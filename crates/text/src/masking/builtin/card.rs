@@ -8,8 +8,8 @@ use super::security_code::is_expiry;
 use crate::masking::labels::Label;
 use crate::masking::numbers::{Gap, Scan, has_lengths};
 
-const FEWEST_DIGITS: usize = 12;
-const MOST_DIGITS: usize = 19;
+const DIGITS_MIN: usize = 12;
+const DIGITS_MAX: usize = 19;
 
 /// Groupings that cards are printed in, besides groups of four.
 const PRINTED_GROUPINGS: [&[usize]; 5] = [&[4, 6, 5], &[4, 6, 4], &[4, 5, 6], &[4, 3, 3, 3], &[6, 13]];
@@ -36,13 +36,13 @@ fn best_last_piece(scan: Scan<'_>, first: usize, follows_card: bool, digits: &mu
     for last in first..scan.pieces.len() {
         let more = scan.digits(last);
         if more.is_empty()
-            || digits.len() + more.len() > MOST_DIGITS
+            || digits.len() + more.len() > DIGITS_MAX
             || (last > first && scan.gap_before(last) == Gap::Text)
         {
             break;
         }
         digits.extend_from_slice(more.as_bytes());
-        if digits.len() < FEWEST_DIGITS {
+        if digits.len() < DIGITS_MIN {
             continue;
         }
         let candidate = Candidate { scan, first, last, follows_card, digits, network: classify(digits) };
@@ -71,7 +71,7 @@ impl Candidate<'_> {
             self.is_unbroken_card()
         } else if self.ends_in_other_number() {
             false
-        } else if self.is_printed() {
+        } else if self.has_printed_grouping() {
             self.is_printed_card()
         } else {
             self.is_irregular_card()
@@ -99,7 +99,7 @@ impl Candidate<'_> {
         let first = self.first;
         let is_marked = self.pieces_after_gaps().any(|at| scan.gap_before(at) == Gap::ListMark);
         // Two phone numbers (`2612 3456 / 9123 4567`) or two decimals (`4111.1111 1111.1111`).
-        let is_pair = self.has_form(&[4, 4, 4, 4]) && {
+        let is_pair = self.has_grouping(&[4, 4, 4, 4]) && {
             let outer = scan.text_before(first + 1);
             let middle = scan.text_before(first + 2);
             outer != middle
@@ -110,7 +110,7 @@ impl Candidate<'_> {
         if is_marked || is_pair {
             let is_grouped = scan.text_before(first + 1).len() == 1 || !self.is_list();
             let is_plain = !is_pair && self.is_uniform() && is_grouped && self.network == NetworkClass::Major;
-            return self.stands_alone() && (is_plain || self.has_label_or_expiry());
+            return self.is_isolated() && (is_plain || self.has_label_or_expiry());
         }
         match self.network {
             NetworkClass::Major | NetworkClass::Regional if continues => self.is_card_among_groups(),
@@ -119,7 +119,7 @@ impl Candidate<'_> {
                 let is_usual = (13..=16).contains(&self.digits.len())
                     && self.is_uniform()
                     && self.label() != Label::Reference;
-                !continues && self.stands_alone() && (is_usual || self.has_label_or_expiry())
+                !continues && self.is_isolated() && (is_usual || self.has_label_or_expiry())
             }
             NetworkClass::None => false,
         }
@@ -160,7 +160,7 @@ impl Candidate<'_> {
     fn is_irregular_card(&self) -> bool {
         let scan = self.scan;
         let first = self.first;
-        if self.network < NetworkClass::Regional || !self.stands_alone() || self.has_non_card_grouping() {
+        if self.network < NetworkClass::Regional || !self.is_isolated() || self.has_non_card_grouping() {
             return false;
         }
         let separator = |at: usize| scan.text_before(at).trim();
@@ -198,14 +198,14 @@ impl Candidate<'_> {
                     | [b'0'..=b'3', _, b'0' | b'1', _, b'2', b'0', _, _]
             )
         };
-        is_amount || is_phone || self.has_form(&[3, 7, 7]) || is_date(&self.digits[..8])
+        is_amount || is_phone || self.has_grouping(&[3, 7, 7]) || is_date(&self.digits[..8])
     }
 
-    fn is_printed(&self) -> bool {
+    fn has_printed_grouping(&self) -> bool {
         let size = |at: usize| self.scan.digits(at).len();
         let in_fours = (self.first..self.last).all(|at| size(at) == 4) && size(self.last) <= 4;
         let is_decimal = self.last == self.first + 1 && matches!(self.scan.text_before(self.last), "." | ",");
-        in_fours || (!is_decimal && PRINTED_GROUPINGS.iter().any(|form| self.has_form(form)))
+        in_fours || (!is_decimal && PRINTED_GROUPINGS.iter().any(|form| self.has_grouping(form)))
     }
 
     /// Whether the last piece is the month of an expiry date, or an amount or a time, after the number.
@@ -256,14 +256,14 @@ impl Candidate<'_> {
             return 0;
         }
         let second: Vec<u8> =
-            (next..next + 4).flat_map(|at| scan.digits(at).bytes().take(MOST_DIGITS)).collect();
+            (next..next + 4).flat_map(|at| scan.digits(at).bytes().take(DIGITS_MAX)).collect();
         let lengths = [14, 15, 16].into_iter().filter_map(|length| second.get(..length));
         let is_card = lengths.map(classify).any(|network| network >= NetworkClass::Regional);
         if is_card { 0 } else { 1 + usize::from(matches!(size(next + 1), 2 | 4)) }
     }
 
     /// Whether no other digits belong to the same run, apart from an expiry date or a security code.
-    fn stands_alone(&self) -> bool {
+    fn is_isolated(&self) -> bool {
         let scan = self.scan;
         let next = self.last + 1;
         let is_linked = |at: usize| {
@@ -320,7 +320,7 @@ impl Candidate<'_> {
         self.first + 1..self.last + 1
     }
 
-    fn has_form(&self, form: &[usize]) -> bool {
+    fn has_grouping(&self, form: &[usize]) -> bool {
         has_lengths(&self.scan.pieces[self.first..=self.last], form)
     }
 
@@ -380,10 +380,10 @@ fn classify(digits: &[u8]) -> NetworkClass {
     let row = ISSUER_RANGES
         .iter()
         .find(|(prefixes, lengths, _)| prefixes.contains(&prefix) && lengths.contains(&digits.len()));
-    row.filter(|_| luhn(digits)).map_or(NetworkClass::None, |(_, _, network)| *network)
+    row.filter(|_| passes_luhn(digits)).map_or(NetworkClass::None, |(_, _, network)| *network)
 }
 
-fn luhn(digits: &[u8]) -> bool {
+fn passes_luhn(digits: &[u8]) -> bool {
     let sum = digits.iter().rev().enumerate().fold(0, |sum, (at, digit)| {
         let value = u32::from(digit - b'0') * if at % 2 == 1 { 2 } else { 1 };
         sum + value / 10 + value % 10

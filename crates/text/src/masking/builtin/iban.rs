@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use crate::masking::numbers::{Gap, Scan};
 
-const FEWEST_CHARACTERS: usize = 15;
-const MOST_CHARACTERS: usize = 34;
+const CHARACTERS_MIN: usize = 15;
+const CHARACTERS_MAX: usize = 34;
 
 /// Countries and territories that the `iban` crate's registry lacks, by IBAN length. Brazil is listed because
 /// the crate allows no letters in its bank code.
@@ -26,7 +26,7 @@ pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     let mut first = 0;
     while first < scan.pieces.len() {
         let hit = iban_starting_at(scan, first, &mut characters);
-        found.extend(hit.map(|(start, last)| start..scan.pieces[last].place.end));
+        found.extend(hit.map(|(start, last)| start..scan.pieces[last].range.end));
         first = hit.map_or(first, |(_, last)| last) + 1;
     }
     found
@@ -39,7 +39,7 @@ fn iban_starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Op
     // The country code may be attached to a word: `IBANDE89`.
     let country = &word[word.len().saturating_sub(2)..];
     if piece.is_digits
-        || piece.before == Gap::Joined
+        || piece.gap_before == Gap::Joined
         || (word.len() > 2 && scan.gap_before(first + 1) != Gap::Joined)
     {
         return None;
@@ -49,7 +49,7 @@ fn iban_starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Op
     for last in first + 1..scan.pieces.len() {
         let more = scan.piece(last);
         if matches!(scan.gap_before(last), Gap::Text | Gap::ListMark)
-            || characters.len() + more.len() > MOST_CHARACTERS
+            || characters.len() + more.len() > CHARACTERS_MAX
         {
             return None;
         }
@@ -59,8 +59,8 @@ fn iban_starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Op
         }
         characters.make_ascii_uppercase();
         let is_in_code = scan.gap_before(last + 1) == Gap::Joined && scan.gap_before(last + 2) == Gap::Joined;
-        if characters.len() >= FEWEST_CHARACTERS && !is_in_code && is_iban(characters) {
-            return Some((piece.place.end - country.len(), last));
+        if characters.len() >= CHARACTERS_MIN && !is_in_code && is_iban(characters) {
+            return Some((piece.range.end - country.len(), last));
         }
     }
     None

@@ -7,50 +7,50 @@ use crate::masking::numbers::{CharacterSet, Piece, has_lengths};
 pub(in crate::masking) struct IdFormat {
     /// The name in the configuration.
     pub(in crate::masking) name: &'static str,
-    pub(in crate::masking) made: CharacterSet,
+    pub(in crate::masking) charset: CharacterSet,
     /// The number of digits and letters.
     pub(in crate::masking) length: usize,
     pub(in crate::masking) is_valid: fn(&[u8], &[Piece]) -> bool,
 }
 
 pub(in crate::masking) const ID_FORMATS: [IdFormat; 10] = [
-    IdFormat { name: "id-de", made: CharacterSet::Digits, length: 11, is_valid: is_german_id },
-    IdFormat { name: "id-es", made: CharacterSet::Alphanumeric, length: 9, is_valid: is_spanish_id },
-    IdFormat { name: "id-fr", made: CharacterSet::Alphanumeric, length: 15, is_valid: is_french_id },
-    IdFormat { name: "id-it", made: CharacterSet::Alphanumeric, length: 16, is_valid: is_italian_id },
-    IdFormat { name: "id-nl", made: CharacterSet::Digits, length: 9, is_valid: is_dutch_id },
-    IdFormat { name: "id-pl", made: CharacterSet::Digits, length: 11, is_valid: is_polish_id },
-    IdFormat { name: "id-uk", made: CharacterSet::Alphanumeric, length: 9, is_valid: is_british_id },
-    IdFormat { name: "id-us", made: CharacterSet::Digits, length: 9, is_valid: is_us_id },
-    IdFormat { name: "id-br", made: CharacterSet::Digits, length: 11, is_valid: is_brazilian_id },
-    IdFormat { name: "id-in", made: CharacterSet::Digits, length: 12, is_valid: is_indian_id },
+    IdFormat { name: "id-de", charset: CharacterSet::Digits, length: 11, is_valid: is_german_id },
+    IdFormat { name: "id-es", charset: CharacterSet::Alphanumeric, length: 9, is_valid: is_spanish_id },
+    IdFormat { name: "id-fr", charset: CharacterSet::Alphanumeric, length: 15, is_valid: is_french_id },
+    IdFormat { name: "id-it", charset: CharacterSet::Alphanumeric, length: 16, is_valid: is_italian_id },
+    IdFormat { name: "id-nl", charset: CharacterSet::Digits, length: 9, is_valid: is_dutch_id },
+    IdFormat { name: "id-pl", charset: CharacterSet::Digits, length: 11, is_valid: is_polish_id },
+    IdFormat { name: "id-uk", charset: CharacterSet::Alphanumeric, length: 9, is_valid: is_british_id },
+    IdFormat { name: "id-us", charset: CharacterSet::Digits, length: 9, is_valid: is_us_id },
+    IdFormat { name: "id-br", charset: CharacterSet::Digits, length: 11, is_valid: is_brazilian_id },
+    IdFormat { name: "id-in", charset: CharacterSet::Digits, length: 12, is_valid: is_indian_id },
 ];
 
-fn value(digit: u8) -> u32 {
+fn digit_value(digit: u8) -> u32 {
     u32::from(digit - b'0')
 }
 
 fn weighted_sum(digits: &[u8], weights: impl IntoIterator<Item = u32>) -> u32 {
-    digits.iter().zip(weights).map(|(digit, weight)| value(*digit) * weight).sum()
+    digits.iter().zip(weights).map(|(digit, weight)| digit_value(*digit) * weight).sum()
 }
 
-fn number(digits: &[u8]) -> Option<u64> {
+fn parse_number(digits: &[u8]) -> Option<u64> {
     std::str::from_utf8(digits).ok()?.parse().ok()
 }
 
 /// Steueridentifikationsnummer: one digit occurs two or three times; the check digit is ISO 7064 MOD 11,10.
 fn is_german_id(digits: &[u8], _: &[Piece]) -> bool {
     let mut times = [0; 10];
-    digits[..10].iter().for_each(|digit| times[value(*digit) as usize] += 1);
+    digits[..10].iter().for_each(|digit| times[digit_value(*digit) as usize] += 1);
     let repeated = times.iter().filter(|times| **times > 1).count();
     let product = digits[..10].iter().fold(10, |product, digit| {
-        let sum = (value(*digit) + product) % 10;
+        let sum = (digit_value(*digit) + product) % 10;
         (if sum == 0 { 10 } else { sum }) * 2 % 11
     });
     digits[0] != b'0'
         && repeated == 1
         && times.iter().all(|n| *n < 4)
-        && (11 - product) % 10 == value(digits[10])
+        && (11 - product) % 10 == digit_value(digits[10])
 }
 
 /// DNI and NIE: the last character is a check letter.
@@ -60,7 +60,7 @@ fn is_spanish_id(characters: &[u8], _: &[Piece]) -> bool {
         digits[0] = b'0' + first as u8;
     }
     let letter = |number| b"TRWAGMYFPDXBNJZSQVHLCKE"[(number % 23) as usize];
-    digits.iter().all(u8::is_ascii_digit) && number(&digits).map(letter) == Some(characters[8])
+    digits.iter().all(u8::is_ascii_digit) && parse_number(&digits).map(letter) == Some(characters[8])
 }
 
 /// Numéro de sécurité sociale: two check digits. Corsica's department codes, `2A` and `2B`, count as 19 and
@@ -72,10 +72,10 @@ fn is_french_id(characters: &[u8], _: &[Piece]) -> bool {
         b"2B" => digits[5..7].copy_from_slice(b"18"),
         _ => {}
     }
-    let key = |digits: &[u8]| Some(97 - number(&digits[..13])? % 97);
+    let key = |digits: &[u8]| Some(97 - parse_number(&digits[..13])? % 97);
     b"123478".contains(&digits[0])
         && digits.iter().all(u8::is_ascii_digit)
-        && key(&digits) == number(&digits[13..])
+        && key(&digits) == parse_number(&digits[13..])
 }
 
 /// Codice fiscale: letters and digits at fixed positions, and a check letter.
@@ -98,13 +98,13 @@ fn is_italian_id(characters: &[u8], _: &[Piece]) -> bool {
 /// Burgerservicenummer: a weighted checksum modulo 11.
 fn is_dutch_id(digits: &[u8], _: &[Piece]) -> bool {
     let sum = weighted_sum(&digits[..8], (2..=9).rev());
-    sum > 0 && sum % 11 == value(digits[8])
+    sum > 0 && sum % 11 == digit_value(digits[8])
 }
 
 /// PESEL: a date of birth and a check digit.
 fn is_polish_id(digits: &[u8], _: &[Piece]) -> bool {
-    let month = (value(digits[2]) * 10 + value(digits[3])) % 20;
-    let day = value(digits[4]) * 10 + value(digits[5]);
+    let month = (digit_value(digits[2]) * 10 + digit_value(digits[3])) % 20;
+    let day = digit_value(digits[4]) * 10 + digit_value(digits[5]);
     let sum = weighted_sum(digits, [1, 3, 7, 9, 1, 3, 7, 9, 1, 3, 1]);
     (1..=12).contains(&month) && (1..=31).contains(&day) && sum.is_multiple_of(10)
 }
@@ -129,7 +129,7 @@ fn is_us_id(digits: &[u8], pieces: &[Piece]) -> bool {
 fn is_brazilian_id(digits: &[u8], _: &[Piece]) -> bool {
     let check = |upto: usize| weighted_sum(&digits[..upto], (2..=upto as u32 + 1).rev()) * 10 % 11 % 10;
     let alike = digits.iter().all(|digit| *digit == digits[0]);
-    !alike && check(9) == value(digits[9]) && check(10) == value(digits[10])
+    !alike && check(9) == digit_value(digits[9]) && check(10) == digit_value(digits[10])
 }
 
 /// Aadhaar: Verhoeff's check digit.
@@ -147,6 +147,6 @@ fn is_indian_id(digits: &[u8], _: &[Piece]) -> bool {
         .iter()
         .rev()
         .enumerate()
-        .fold(0, |check, (at, digit)| product(check, permuted(value(*digit) as usize, at % 8)));
+        .fold(0, |check, (at, digit)| product(check, permuted(digit_value(*digit) as usize, at % 8)));
     digits[0] >= b'2' && check == 0
 }

@@ -6,7 +6,7 @@ use std::ops::Range;
 use crate::masking::labels::Label;
 use crate::masking::numbers::{Gap, Scan, has_lengths};
 
-const FEWEST_DIGITS: usize = 7;
+const DIGITS_MIN: usize = 7;
 /// Digits of a national number with its trunk prefix.
 const NATIONAL_DIGITS_MAX: usize = 13;
 /// Digits of an international number, by E.164.
@@ -35,7 +35,7 @@ fn digit_words(scan: Scan<'_>) -> Vec<Range<usize>> {
             && match scan.text_before(at) {
                 "-" | "." | ":" | "_" => true,
                 // Between two complete numbers, a slash or a comma makes a list.
-                "/" => left.len() < FEWEST_DIGITS || right.len() < FEWEST_DIGITS,
+                "/" => left.len() < DIGITS_MIN || right.len() < DIGITS_MIN,
                 "," => left.len() <= 3 && (right.len() <= 3 || left == "0"),
                 _ => false,
             }
@@ -59,12 +59,13 @@ fn digit_words(scan: Scan<'_>) -> Vec<Range<usize>> {
 fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
     let first = word.start;
     let part = |at: usize| if at < word.len() { scan.digits(first + at) } else { "" };
-    let small =
-        |at: usize, most: u32| part(at).len() <= 2 && part(at).parse().is_ok_and(|value: u32| value <= most);
+    let is_at_most =
+        |at: usize, max: u32| part(at).len() <= 2 && part(at).parse().is_ok_and(|value: u32| value <= max);
     let is_year = |text: &str| text.len() == 4 && (text.starts_with("19") || text.starts_with("20"));
-    let day_and_month = (small(0, 31) && small(1, 12)) || (small(0, 12) && small(1, 31));
+    let day_and_month = (is_at_most(0, 31) && is_at_most(1, 12)) || (is_at_most(0, 12) && is_at_most(1, 31));
     let is_hour = |at: usize| part(at).len() == 4 && part(at) <= "2400" && part(at).ends_with(['0', '5']);
-    let is_clock = |at: usize| small(at, 24) && small(at + 1, 59) && scan.text_before(first + at + 1) == ".";
+    let is_clock =
+        |at: usize| is_at_most(at, 24) && is_at_most(at + 1, 59) && scan.text_before(first + at + 1) == ".";
     let follows_country = first > 0
         && scan.text_before(first - 1).ends_with('+')
         && (1..=3).contains(&scan.digits(first - 1).len());
@@ -73,7 +74,7 @@ fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
     }
     (first + 1..word.end).any(|at| scan.text_before(at) == ":")
         || (day_and_month && is_year(part(2)))
-        || (is_year(part(0)) && small(1, 12) && small(2, 31))
+        || (is_year(part(0)) && is_at_most(1, 12) && is_at_most(2, 31))
         || match word.len() {
             1 => {
                 part(0).len() == 8
@@ -82,16 +83,16 @@ fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
                     && &part(0)[..2] <= "31"
             }
             2 => {
-                (small(0, 12) && is_year(part(1)) && scan.text_before(first + 1) != "-")
+                (is_at_most(0, 12) && is_year(part(1)) && scan.text_before(first + 1) != "-")
                     || (day_and_month && scan.text_before(first + 1) != "-")
                     || (is_hour(0) && is_hour(1))
                     || is_clock(0)
             }
-            3 | 6 => day_and_month && (2..word.len()).all(|at| small(at, 99)),
+            3 | 6 => day_and_month && (2..word.len()).all(|at| is_at_most(at, 99)),
             4 => {
                 scan.text_before(first + 2) == "-"
                     && scan.text_before(first + 1) != "-"
-                    && (0..4).all(|at| small(at, 59))
+                    && (0..4).all(|at| is_at_most(at, 59))
             }
             _ => false,
         }
@@ -101,7 +102,7 @@ fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
 fn is_decimal(scan: Scan<'_>, word: &Range<usize>) -> bool {
     let whole = scan.digits(word.start);
     let fraction = scan.digits(word.start + 1);
-    let is_short = !whole.starts_with('0') && fraction.len() <= FEWEST_DIGITS;
+    let is_short = !whole.starts_with('0') && fraction.len() <= DIGITS_MIN;
     (word.start + 1..word.end).any(|at| scan.text_before(at) == ",")
         || (word.len() == 2 && scan.text_before(word.start + 1) == "." && (whole == "0" || is_short))
 }
@@ -136,11 +137,11 @@ fn continues_grouping(scan: Scan<'_>, before: &Range<usize>, word: &Range<usize>
 /// The number of words in the phone number that starts at `words[0]`; `None` if no phone number starts there.
 fn number_word_count(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
     let first = words[0].start;
-    let plus = scan.text_before(first).trim_end_matches([' ', '(']).ends_with('+')
+    let has_plus = scan.text_before(first).trim_end_matches([' ', '(']).ends_with('+')
         && !scan.digits(first).starts_with('0');
-    let most = match scan.digits(first).as_bytes() {
+    let max_digits = match scan.digits(first).as_bytes() {
         [b'0', b'0', ..] | [b'0', b'1', b'1'] => INTERNATIONAL_DIGITS_MAX + 2,
-        _ if plus => INTERNATIONAL_DIGITS_MAX,
+        _ if has_plus => INTERNATIONAL_DIGITS_MAX,
         _ => NATIONAL_DIGITS_MAX,
     };
     let mut digits = 0;
@@ -151,19 +152,19 @@ fn number_word_count(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
             break;
         }
         digits += word.clone().map(|piece| scan.digits(piece).len()).sum::<usize>();
-        if digits > most {
+        if digits > max_digits {
             let in_fours = digits == 16 && (first..word.end).all(|piece| scan.digits(piece).len() == 4);
             best = best.filter(|_| !in_fours);
             break;
         }
-        if digits >= FEWEST_DIGITS {
+        if digits >= DIGITS_MIN {
             let label = *label.get_or_insert_with(|| scan.label_before(first));
             // If two phone numbers are adjacent, prefer to end the first one where the second one's leading 0
             // begins.
             let next = scan.digits(word.end);
             let is_boundary = next.is_empty() || scan.gap_before(word.end) != Gap::Separator;
             let rank = (is_boundary, next.starts_with('0') && digits >= 10, at + 1);
-            best = best.max((plus || is_national(scan, first..word.end, label)).then_some(rank));
+            best = best.max((has_plus || is_national(scan, first..word.end, label)).then_some(rank));
         }
     }
     best.map(|(_, _, count)| count)
@@ -172,16 +173,19 @@ fn number_word_count(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
 fn is_national(scan: Scan<'_>, number: Range<usize>, label: Label) -> bool {
     let start = scan.digits(number.start);
     let pieces = &scan.pieces[number.clone()];
-    let is = |form: &[usize]| has_lengths(pieces, form);
-    let is_date = is(&[2, 2, 4]) && matches!(scan.value(number.end - 1), Some(1900..=2099));
-    let is_zip = is(&[5, 4]) && scan.text_before(number.start + 1) == "-";
+    let has_grouping = |form: &[usize]| has_lengths(pieces, form);
+    let is_date = has_grouping(&[2, 2, 4]) && matches!(scan.value(number.end - 1), Some(1900..=2099));
+    let is_zip = has_grouping(&[5, 4]) && scan.text_before(number.start + 1) == "-";
     let has_prefix = start.starts_with('0') && !start.starts_with("000") && !is_zip;
-    let is_american = is(&[3, 3, 4]) || (is(&[1, 3, 3, 4]) && start == "1");
+    let is_american = has_grouping(&[3, 3, 4]) || (has_grouping(&[1, 3, 3, 4]) && start == "1");
     // Russia, Kazakhstan and Belarus dial 8 first, which is left out before an area code in parentheses.
     let has_prefix_8 = (start == "8"
-        && (is(&[1, 3, 3, 2, 2]) || is(&[1, 4, 2, 2, 2]) || is(&[1, 3, 3, 4]) || is(&[1, 3, 7])))
-        || (is(&[11]) && start.starts_with("89"))
-        || (is(&[3, 3, 2, 2]) && scan.text_before(number.start + 1).starts_with(')'));
+        && (has_grouping(&[1, 3, 3, 2, 2])
+            || has_grouping(&[1, 4, 2, 2, 2])
+            || has_grouping(&[1, 3, 3, 4])
+            || has_grouping(&[1, 3, 7])))
+        || (has_grouping(&[11]) && start.starts_with("89"))
+        || (has_grouping(&[3, 3, 2, 2]) && scan.text_before(number.start + 1).starts_with(')'));
     match label {
         Label::Phone => !is_date,
         Label::Reference => false,

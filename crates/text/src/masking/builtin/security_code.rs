@@ -29,7 +29,7 @@ fn compile(pattern: &str) -> Regex {
     Regex::new(&format!("(?ix){pattern}")).expect("the pattern is a constant")
 }
 
-static NAMED: LazyLock<Regex> = LazyLock::new(|| compile(NAME_PATTERN));
+static CODE_NAME: LazyLock<Regex> = LazyLock::new(|| compile(NAME_PATTERN));
 static NAME_THEN_CODE: LazyLock<Regex> =
     LazyLock::new(|| compile(&format!("{NAME_PATTERN}{CONNECTOR_PATTERN}[0-9]{{3,}}")));
 static CODE_THEN_NAME: LazyLock<Regex> = LazyLock::new(|| {
@@ -37,7 +37,7 @@ static CODE_THEN_NAME: LazyLock<Regex> = LazyLock::new(|| {
 });
 
 pub(in crate::masking) fn mentions_code(text: &str) -> bool {
-    NAMED.is_match(text)
+    CODE_NAME.is_match(text)
 }
 
 /// The ranges of all security codes. `card_end` is where the first card number ends, or 0 if an earlier
@@ -50,13 +50,13 @@ pub(in crate::masking) fn find(scan: Scan<'_>, card_end: Option<usize>) -> Vec<R
     let before: Vec<_> = NAME_THEN_CODE.find_iter(scan.text).collect();
     let after: Vec<_> = CODE_THEN_NAME.find_iter(scan.text).collect();
     let is_code = |at: &usize| {
-        let place = scan.byte_range(*at, *at);
-        let follows_card = card_end.is_some_and(|end| end <= place.start);
-        let by_end = before.binary_search_by_key(&place.end, regex::Match::end).map(|found| before[found]);
-        let by_start = || after.binary_search_by_key(&place.start, regex::Match::start).map(|it| after[it]);
+        let range = scan.byte_range(*at, *at);
+        let follows_card = card_end.is_some_and(|end| end <= range.start);
+        let by_end = before.binary_search_by_key(&range.end, regex::Match::end).map(|found| before[found]);
+        let by_start = || after.binary_search_by_key(&range.start, regex::Match::start).map(|it| after[it]);
         let name = by_end.or_else(|_| by_start()).ok().map(|found| found.as_str());
         let key = || Some(scan.field_name).filter(|key| scan.pieces.len() == 1 && mentions_code(key));
-        name.or_else(key).is_some_and(|name| follows_card || name_suffices(name, place.len()))
+        name.or_else(key).is_some_and(|name| follows_card || name_suffices(name, range.len()))
             || follows_card && is_beside_expiry(scan, *at)
     };
     candidates.filter(is_code).map(|at| scan.byte_range(at, at)).collect()
@@ -90,7 +90,7 @@ pub(in crate::masking) fn is_expiry(scan: Scan<'_>, at: usize) -> bool {
 /// `12/28 737` without a following word, which would make it an amount, or `737 12/28`.
 fn is_beside_expiry(scan: Scan<'_>, at: usize) -> bool {
     let is_near = |at: usize| scan.gap_before(at) != Gap::Text || scan.text_before(at) == "\",\"";
-    let rest = scan.text[scan.pieces[at].place.end..].trim_start_matches(' ');
+    let rest = scan.text[scan.pieces[at].range.end..].trim_start_matches(' ');
     let ends = rest.is_empty() || rest.starts_with(['\n', '\r', '\t', ',', ';', '.', '|', '"']);
     at >= 2 && is_expiry(scan, at - 2) && is_near(at) && ends
         || scan.digits(at).len() == 3 && is_expiry(scan, at + 1) && is_near(at + 1)

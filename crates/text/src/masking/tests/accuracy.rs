@@ -113,11 +113,11 @@ impl Random {
         all[self.below(all.len())]
     }
 
-    fn fill(&mut self, form: &str) -> String {
-        let has_date = form.contains('Y');
-        let one = |c: char| match c {
+    fn fill(&mut self, template: &str) -> String {
+        let has_date = template.contains('Y');
+        let fill_char = |c: char| match c {
             '#' => self.below(10).to_string(),
-            'N' if !form.contains("ISBN") => (1 + self.below(9)).to_string(),
+            'N' if !template.contains("ISBN") => (1 + self.below(9)).to_string(),
             'A' => char::from(b'A' + self.below(26) as u8).to_string(),
             'D' if has_date => format!("{:02}", 1 + self.below(28)),
             'M' if has_date => format!("{:02}", 1 + self.below(12)),
@@ -125,7 +125,7 @@ impl Random {
             'Y' => (2020 + self.below(10)).to_string(),
             c => c.to_string(),
         };
-        form.chars().map(one).collect()
+        template.chars().map(fill_char).collect()
     }
 
     fn card(&mut self) -> String {
@@ -137,8 +137,8 @@ impl Random {
     }
 
     fn iban(&mut self) -> String {
-        let (country, form) = self.pick(&IBAN_TEMPLATES);
-        let account = self.fill(form);
+        let (country, template) = self.pick(&IBAN_TEMPLATES);
+        let account = self.fill(template);
         let append = |rest: u32, value: u32| (rest * if value > 9 { 100 } else { 10 } + value) % 97;
         let rest = format!("{account}{country}00").chars().filter_map(|c| c.to_digit(36)).fold(0, append);
         format!("{country}{:02}{account}", 98 - rest)
@@ -186,16 +186,16 @@ fn precision_and_recall_on_generated_text() {
             (found, positives) = (found + usize::from(is_found), positives + 1);
         }
     }
-    let mut changed = |masks: &Masks, form: &str| {
-        (0..SAMPLES).filter(|_| !masks.mask(&random.fill(form)).matched_rules.is_empty()).count()
+    let mut changed = |masks: &Masks, template: &str| {
+        (0..SAMPLES).filter(|_| !masks.mask(&random.fill(template)).matched_rules.is_empty()).count()
     };
     let mut wrong = 0;
     let mut avoidable = 0;
     let mut eaten = 0;
-    for (at, form) in HARMLESS_TEMPLATES.iter().chain(&PHONES).enumerate() {
-        let as_card = changed(&stored, form);
-        let as_phone = changed(&for_bots, form);
-        println!("{form}: of {SAMPLES}, {as_card} masked as a card and {as_phone} as a phone number");
+    for (at, template) in HARMLESS_TEMPLATES.iter().chain(&PHONES).enumerate() {
+        let as_card = changed(&stored, template);
+        let as_phone = changed(&for_bots, template);
+        println!("{template}: of {SAMPLES}, {as_card} masked as a card and {as_phone} as a phone number");
         let is_ambiguous =
             (HARMLESS_TEMPLATES.len() - AMBIGUOUS_TEMPLATE_COUNT..HARMLESS_TEMPLATES.len()).contains(&at);
         wrong += as_card;

@@ -1,6 +1,6 @@
 //! Security codes, numbers that are spread over messages, and files.
 
-use super::{EarlierMessages, hides, leaves, masks};
+use super::{EarlierMessages, assert_masks, assert_unchanged, masks};
 
 #[test]
 fn a_security_code_is_masked_in_each_language_of_the_widget() {
@@ -25,13 +25,13 @@ fn a_security_code_is_masked_in_each_language_of_the_widget() {
         "安全码是737",
         r#"{"securityCode": "737"}"#,
     ] {
-        hides("card", text, &text.replace("737", "***"));
+        assert_masks("card", text, &text.replace("737", "***"));
     }
-    hides("card", "CVV：７３７３", "CVV：****");
-    hides("card", "3782 822463 10005, CID 7373", "**** ****** *0005, CID ****");
-    hides("card", "4111111111111111,12/2028,737\n", "************1111,12/2028,***\n");
-    hides("card", "4111 1111 1111 1111 737 12/28", "**** **** **** 1111 *** 12/28");
-    hides("card", "4111 1111 1111 1111 12/28", "**** **** **** 1111 12/28");
+    assert_masks("card", "CVV：７３７３", "CVV：****");
+    assert_masks("card", "3782 822463 10005, CID 7373", "**** ****** *0005, CID ****");
+    assert_masks("card", "4111111111111111,12/2028,737\n", "************1111,12/2028,***\n");
+    assert_masks("card", "4111 1111 1111 1111 737 12/28", "**** **** **** 1111 *** 12/28");
+    assert_masks("card", "4111 1111 1111 1111 12/28", "**** **** **** 1111 12/28");
     assert_eq!(masks(&["card"]).mask_value("customer.cvc", "737").text, "***");
 }
 
@@ -46,9 +46,9 @@ fn other_short_numbers_are_no_security_codes() {
         "the acid 500 ml",
         "on 12/28 737",
     ] {
-        leaves("card", text);
+        assert_unchanged("card", text);
     }
-    hides("card", "4111111111111111 on 12/28 250 EUR", "************1111 on 12/28 250 EUR");
+    assert_masks("card", "4111111111111111 on 12/28 250 EUR", "************1111 on 12/28 250 EUR");
 }
 
 /// The last of a customer's messages as it is stored.

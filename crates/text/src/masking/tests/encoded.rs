@@ -17,7 +17,7 @@ fn json_values_and_keys_are_decoded_and_the_rest_stays() {
     ] {
         assert_eq!(masks(&DEFAULT_RULES).mask(typed).text, shown);
     }
-    leaves("card", r#"{"ratio":0.4111111111111111,"rooms":[4111,1111,1111,1111]}"#);
+    assert_unchanged("card", r#"{"ratio":0.4111111111111111,"rooms":[4111,1111,1111,1111]}"#);
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn urls_are_decoded_and_keep_their_escapes() {
         let masked = masks(&DEFAULT_RULES).mask(typed);
         assert_eq!((masked.text.as_ref(), masked.matched_rules.len()), (shown, 1));
     }
-    hides("email", "?to=ann%40example.com", "?to=***%40*******.***");
+    assert_masks("email", "?to=ann%40example.com", "?to=***%40*******.***");
 }
 
 #[test]
@@ -74,10 +74,10 @@ fn markup_within_a_value_does_not_hide_it() {
         ("email", "**ann**@example.com", "*******@*******.***"),
         ("id-us", "219-`09`-9999", "***-`**`-****"),
     ] {
-        hides(rule, typed, shown);
+        assert_masks(rule, typed, shown);
     }
-    leaves("card", "4111*1111 * 1111*1111");
-    leaves("card", "4111 1111 **** 1111 1111");
+    assert_unchanged("card", "4111*1111 * 1111*1111");
+    assert_unchanged("card", "4111 1111 **** 1111 1111");
 }
 
 #[test]

@@ -13,14 +13,14 @@ fn masks(names: &[&str]) -> Masks {
 }
 
 #[track_caller]
-fn hides(rule: &str, text: &str, shown: &str) {
+fn assert_masks(rule: &str, text: &str, shown: &str) {
     let masked = masks(&[rule]).mask(text);
     assert_eq!(masked.text, shown);
     assert!(!masked.matched_rules.is_empty());
 }
 
 #[track_caller]
-fn leaves(rule: &str, text: &str) {
+fn assert_unchanged(rule: &str, text: &str) {
     assert_eq!(
         masks(&[rule]).mask(text),
         Masked { text: Cow::Borrowed(text), matched_rules: Vec::new(), revealable_text: None }
@@ -29,22 +29,26 @@ fn leaves(rule: &str, text: &str) {
 
 #[test]
 fn cards_keep_their_last_four_digits() {
-    hides("card", "my card 4111 1111 1111 1111, please", "my card **** **** **** 1111, please");
-    hides("card", "4111111111111111", "************1111");
-    hides("card", "Visa4111-1111-1111-1111.", "Visa****-****-****-1111.");
-    hides("card", "3782 822463 10005 and 30569309025904", "**** ****** *0005 and **********5904");
-    hides("card", "4111\n1111\n1111\n1111", "****\n****\n****\n1111");
-    hides("card", "4111 – 1111 – 1111 – 1111", "**** – **** – **** – 1111");
-    hides("card", "valid 12/27 5555 5555 5555 4444", "valid 12/27 **** **** **** 4444");
+    assert_masks("card", "my card 4111 1111 1111 1111, please", "my card **** **** **** 1111, please");
+    assert_masks("card", "4111111111111111", "************1111");
+    assert_masks("card", "Visa4111-1111-1111-1111.", "Visa****-****-****-1111.");
+    assert_masks("card", "3782 822463 10005 and 30569309025904", "**** ****** *0005 and **********5904");
+    assert_masks("card", "4111\n1111\n1111\n1111", "****\n****\n****\n1111");
+    assert_masks("card", "4111 – 1111 – 1111 – 1111", "**** – **** – **** – 1111");
+    assert_masks("card", "valid 12/27 5555 5555 5555 4444", "valid 12/27 **** **** **** 4444");
 }
 
 #[test]
 fn cards_are_found_in_any_script_and_despite_invisible_characters() {
-    hides("card", "٤١١١ ١١١١ ١١١١ ١١١١", "**** **** **** ١١١١");
-    hides("card", "４１１１　１１１１　１１１１　１１１１", "****　****　****　１１１１");
-    hides("card", "४१११११११११११११११", "************११११");
-    hides("card", "4111\u{200b}1111\u{200b}1111\u{200b}1111", "****\u{200b}****\u{200b}****\u{200b}1111");
-    hides("card", "4\u{fe0f}\u{20e3}111 1111 1111 1111", "*\u{fe0f}\u{20e3}*** **** **** 1111");
+    assert_masks("card", "٤١١١ ١١١١ ١١١١ ١١١١", "**** **** **** ١١١١");
+    assert_masks("card", "４１１１　１１１１　１１１１　１１１１", "****　****　****　１１１１");
+    assert_masks("card", "४१११११११११११११११", "************११११");
+    assert_masks(
+        "card",
+        "4111\u{200b}1111\u{200b}1111\u{200b}1111",
+        "****\u{200b}****\u{200b}****\u{200b}1111",
+    );
+    assert_masks("card", "4\u{fe0f}\u{20e3}111 1111 1111 1111", "*\u{fe0f}\u{20e3}*** **** **** 1111");
 }
 
 #[test]
@@ -57,7 +61,7 @@ fn other_numbers_are_not_masked() {
         "1234 5678 9012 3456",
         "48123456\n12345674",
     ] {
-        leaves("card", text);
+        assert_unchanged("card", text);
     }
 }
 
@@ -91,7 +95,7 @@ fn cards_are_found_however_they_are_grouped() {
         ("my Visa is 4222222222222", "my Visa is *********2222"),
         ("order 4111111111111111", "order ************1111"),
     ] {
-        hides("card", typed, shown);
+        assert_masks("card", typed, shown);
     }
 }
 
@@ -113,7 +117,7 @@ fn numbers_in_other_known_formats_are_not_cards() {
         "4111, 1111, 1111, 1111, 2222",
         "rooms 4000, 4010, 4020, 4036",
     ] {
-        leaves("card", text);
+        assert_unchanged("card", text);
     }
 }
 
@@ -132,7 +136,7 @@ fn phone_numbers_are_found_beside_other_numbers() {
         ("my mobile is 612 34 56 78", "my mobile is *** ** ** **"),
         ("wa.me/?to=%2B4915112345678", "wa.me/?to=%2B*************"),
     ] {
-        hides("phone", typed, shown);
+        assert_masks("phone", typed, shown);
     }
     for text in [
         "Can you come on 14.03.2027 10:30?",
@@ -143,19 +147,19 @@ fn phone_numbers_are_found_beside_other_numbers() {
         "a phone for 1299000 won",
         "0.00012345 BTC, +52.520008, 12 050 000 000 dong",
     ] {
-        leaves("phone", text);
+        assert_unchanged("phone", text);
     }
 }
 
 #[test]
 fn ibans_are_masked_completely() {
-    hides("iban", "IBAN: DE89 3704 0044 0532 0130 00!", "IBAN: **** **** **** **** **** **!");
-    hides("iban", "to gb29nwbk60161331926819 please", "to ********************** please");
-    hides("iban", "IBANDE89370400440532013000BIC", "IBAN**********************BIC");
-    hides("iban", "de 89 3704-0044\n0532 0130 00", "** ** ****-****\n**** **** **");
-    hides("iban", "IR580540105180021273113007", "**************************");
-    leaves("iban", "DE88 3704 0044 0532 0130 00 is none");
-    leaves("iban", "the GB29 room");
+    assert_masks("iban", "IBAN: DE89 3704 0044 0532 0130 00!", "IBAN: **** **** **** **** **** **!");
+    assert_masks("iban", "to gb29nwbk60161331926819 please", "to ********************** please");
+    assert_masks("iban", "IBANDE89370400440532013000BIC", "IBAN**********************BIC");
+    assert_masks("iban", "de 89 3704-0044\n0532 0130 00", "** ** ****-****\n**** **** **");
+    assert_masks("iban", "IR580540105180021273113007", "**************************");
+    assert_unchanged("iban", "DE88 3704 0044 0532 0130 00 is none");
+    assert_unchanged("iban", "the GB29 room");
 }
 
 #[test]
@@ -173,7 +177,7 @@ fn national_ids_are_recognized_by_their_check_digits() {
         ("id-br", "529.982.247-25", "***.***.***-**"),
         ("id-in", "2341 2341 2346", "**** **** ****"),
     ] {
-        hides(rule, &format!("it is {number}."), &format!("it is {shown}."));
+        assert_masks(rule, &format!("it is {number}."), &format!("it is {shown}."));
     }
     for (rule, other) in [
         ("id-de", "86095742718"),
@@ -187,18 +191,18 @@ fn national_ids_are_recognized_by_their_check_digits() {
         ("id-br", "529.982.247-26"),
         ("id-in", "2341 2341 2345"),
     ] {
-        leaves(rule, other);
+        assert_unchanged(rule, other);
     }
 }
 
 #[test]
 fn email_addresses_and_phone_numbers_are_masked() {
-    hides("email", "write to jürgen.groß@post.example.com.", "write to ******.****@****.*******.***.");
-    hides("email", "我的邮箱是ann@example.com谢谢", "我的邮箱是***@*******.***谢谢");
-    hides("email", "пишите на анна2@почта.рф!", "пишите на *****@*****.**!");
-    leaves("email", "meet @ noon, @leyla, a@b");
-    hides("phone", "call +49 30 123456 or (030) 1234-567", "call +** ** ****** or (***) ****-***");
-    leaves("phone", "on 01.02.2026, order 4821377");
+    assert_masks("email", "write to jürgen.groß@post.example.com.", "write to ******.****@****.*******.***.");
+    assert_masks("email", "我的邮箱是ann@example.com谢谢", "我的邮箱是***@*******.***谢谢");
+    assert_masks("email", "пишите на анна2@почта.рф!", "пишите на *****@*****.**!");
+    assert_unchanged("email", "meet @ noon, @leyla, a@b");
+    assert_masks("phone", "call +49 30 123456 or (030) 1234-567", "call +** ** ****** or (***) ****-***");
+    assert_unchanged("phone", "on 01.02.2026, order 4821377");
 }
 
 #[test]

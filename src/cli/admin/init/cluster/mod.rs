@@ -10,7 +10,7 @@ use clap::Args;
 use rcgen::{Issuer, KeyPair};
 
 use super::certificates::{issue_certificate, new_authority};
-use super::files::{CreatedFiles, PRIVATE, PUBLIC};
+use super::files::{CreatedFiles, PRIVATE_MODE, PUBLIC_MODE};
 use super::{ENCRYPTION_KEY_FILE, SECRET_DIRECTORY, STORE_KEY_FILE, encryption_text, secrets, shell_quote};
 use crate::cli::UsageError;
 
@@ -32,17 +32,17 @@ const INTERFACE_NAME_BYTES_MAX: usize = 15;
 
 /// The path below `etc`, the mode and the template of each file that has one.
 const TEMPLATES: [(&str, u32, &str); 11] = [
-    ("holdfast-cassandra/cassandra.yaml", PRIVATE, include_str!("cassandra.yaml")),
-    ("holdfast-cassandra/setup.cql", PRIVATE, include_str!("setup.cql")),
-    ("apt/sources.list.d/cassandra.sources", PUBLIC, include_str!("cassandra.sources")),
-    ("haproxy/holdfast.cfg", PUBLIC, include_str!("haproxy.cfg")),
-    ("keepalived/keepalived.conf", PUBLIC, include_str!("keepalived.conf")),
-    ("systemd/system/cassandra.service", PUBLIC, include_str!("cassandra.service")),
-    ("systemd/system/haproxy.service.d/holdfast.conf", PUBLIC, include_str!("haproxy.conf")),
-    ("systemd/system/holdfast-backup.service", PUBLIC, include_str!("holdfast-backup.service")),
-    ("systemd/system/holdfast-backup.timer", PUBLIC, include_str!("holdfast-backup.timer")),
-    ("systemd/system/holdfast-repair.service", PUBLIC, include_str!("holdfast-repair.service")),
-    ("systemd/system/holdfast-repair.timer", PUBLIC, include_str!("holdfast-repair.timer")),
+    ("holdfast-cassandra/cassandra.yaml", PRIVATE_MODE, include_str!("cassandra.yaml")),
+    ("holdfast-cassandra/setup.cql", PRIVATE_MODE, include_str!("setup.cql")),
+    ("apt/sources.list.d/cassandra.sources", PUBLIC_MODE, include_str!("cassandra.sources")),
+    ("haproxy/holdfast.cfg", PUBLIC_MODE, include_str!("haproxy.cfg")),
+    ("keepalived/keepalived.conf", PUBLIC_MODE, include_str!("keepalived.conf")),
+    ("systemd/system/cassandra.service", PUBLIC_MODE, include_str!("cassandra.service")),
+    ("systemd/system/haproxy.service.d/holdfast.conf", PUBLIC_MODE, include_str!("haproxy.conf")),
+    ("systemd/system/holdfast-backup.service", PUBLIC_MODE, include_str!("holdfast-backup.service")),
+    ("systemd/system/holdfast-backup.timer", PUBLIC_MODE, include_str!("holdfast-backup.timer")),
+    ("systemd/system/holdfast-repair.service", PUBLIC_MODE, include_str!("holdfast-repair.service")),
+    ("systemd/system/holdfast-repair.timer", PUBLIC_MODE, include_str!("holdfast-repair.timer")),
 ];
 
 /// The path below [`PROMETHEUS_FOLDER`] and the template of each file there.
@@ -57,17 +57,17 @@ const PROMETHEUS_TEMPLATES: [(&str, &str); 4] = [
 #[derive(Debug, Args)]
 pub(super) struct Options {
     /// Write a folder for each of three machines, given by their IPv4 addresses
-    #[arg(long, value_name = "A,B,C", value_parser = machines, requires_all = ["address", "interface"])]
+    #[arg(long, value_name = "A,B,C", value_parser = parse_machines, requires_all = ["address", "interface"])]
     cluster: Option<[Ipv4Addr; 3]>,
     /// With --cluster: a free address in the machines' subnet, to which clients connect
-    #[arg(long, value_name = "IP", value_parser = address, requires = "cluster")]
+    #[arg(long, value_name = "IP", value_parser = parse_address, requires = "cluster")]
     address: Option<Ipv4Addr>,
     /// With --cluster: the machines' network interface, as `ip address` shows it; one name, or three
-    #[arg(long, value_name = "NAME", value_parser = interfaces, requires = "cluster")]
+    #[arg(long, value_name = "NAME", value_parser = parse_interfaces, requires = "cluster")]
     interface: Option<[String; 3]>,
 }
 
-fn address(typed: &str) -> Result<Ipv4Addr, String> {
+fn parse_address(typed: &str) -> Result<Ipv4Addr, String> {
     let typed = typed.trim();
     let ip: Ipv4Addr = typed.parse().map_err(|_| {
         format!("`{typed}` must be an IPv4 address such as 10.0.0.1, without a port or a prefix length")
@@ -78,8 +78,8 @@ fn address(typed: &str) -> Result<Ipv4Addr, String> {
     Ok(ip)
 }
 
-fn machines(typed: &str) -> Result<[Ipv4Addr; 3], String> {
-    let all = typed.split(',').map(address).collect::<Result<Vec<_>, _>>()?;
+fn parse_machines(typed: &str) -> Result<[Ipv4Addr; 3], String> {
+    let all = typed.split(',').map(parse_address).collect::<Result<Vec<_>, _>>()?;
     match all[..] {
         [a, b, c] if a != b && b != c && a != c => Ok([a, b, c]),
         [_, _, _] => Err("the three addresses must differ".to_owned()),
@@ -87,7 +87,7 @@ fn machines(typed: &str) -> Result<[Ipv4Addr; 3], String> {
     }
 }
 
-fn interfaces(typed: &str) -> Result<[String; 3], &'static str> {
+fn parse_interfaces(typed: &str) -> Result<[String; 3], &'static str> {
     let is_name = |name: &&str| {
         (1..=INTERFACE_NAME_BYTES_MAX).contains(&name.len())
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
@@ -111,14 +111,14 @@ impl Options {
             !machines.contains(&address),
             UsageError(format!("--address {address} belongs to a machine; choose a fourth, free address"))
         );
-        Ok(Some(Cluster { machines, address, interfaces: interfaces.clone() }))
+        Ok(Some(Cluster { machines, shared_address: address, interfaces: interfaces.clone() }))
     }
 }
 
 /// Three machines and the address that they share.
 pub(super) struct Cluster {
     machines: [Ipv4Addr; 3],
-    address: Ipv4Addr,
+    shared_address: Ipv4Addr,
     interfaces: [String; 3],
 }
 
@@ -148,35 +148,44 @@ impl Cluster {
         if encrypt {
             settings += &encryption_text(&Path::new("/").join(SETTINGS_DIRECTORY).join(STORE_KEY_FILE));
         }
-        let temporary = haproxy_certificate(self.address, &authority)?;
+        let haproxy_pem = haproxy_certificate(self.shared_address, &authority)?;
 
         let mut files = CreatedFiles::default();
         for (index, machine) in self.machines.into_iter().enumerate() {
             let folder = directory.join(machine.to_string());
-            let (etc, own) = (folder.join("etc"), folder.join(SETTINGS_DIRECTORY));
+            let (etc, settings_dir) = (folder.join("etc"), folder.join(SETTINGS_DIRECTORY));
             let values: Vec<_> = self.template_values(index).into_iter().chain(passwords.clone()).collect();
-            for private in [&folder, &own, &own.join(SECRET_DIRECTORY), &etc.join("holdfast-cassandra")] {
-                files.private_directory(private)?;
+            for private in [
+                &folder,
+                &settings_dir,
+                &settings_dir.join(SECRET_DIRECTORY),
+                &etc.join("holdfast-cassandra"),
+            ] {
+                files.create_private_dir(private)?;
             }
-            files.write_new(&own.join("holdfast.toml"), PRIVATE, &fill(&settings, &values))?;
+            files.write_new(&settings_dir.join("holdfast.toml"), PRIVATE_MODE, &fill(&settings, &values))?;
             for (name, text) in &common {
-                files.write_new(&own.join(name), PRIVATE, text)?;
+                files.write_new(&settings_dir.join(name), PRIVATE_MODE, text)?;
             }
             for (path, mode, template) in TEMPLATES {
                 files.write_new(&etc.join(path), mode, &fill(template, &values))?;
             }
             for (path, text) in machine_certificates(machine, &authority)? {
-                files.write_new(&etc.join(path), PRIVATE, &text)?;
+                files.write_new(&etc.join(path), PRIVATE_MODE, &text)?;
             }
-            files.write_new(&etc.join(HAPROXY_CERTIFICATE_PATH), PRIVATE, &temporary)?;
-            files.write_new(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC, &authority.pem())?;
+            files.write_new(&etc.join(HAPROXY_CERTIFICATE_PATH), PRIVATE_MODE, &haproxy_pem)?;
+            files.write_new(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC_MODE, &authority.pem())?;
         }
         let prometheus = directory.join(PROMETHEUS_FOLDER);
         for (path, template) in PROMETHEUS_TEMPLATES {
-            files.write_new(&prometheus.join(path), PUBLIC, &fill(template, &self.template_values(0)))?;
+            files.write_new(
+                &prometheus.join(path),
+                PUBLIC_MODE,
+                &fill(template, &self.template_values(0)),
+            )?;
         }
-        files.write_new(&prometheus.join("holdfast/ca.pem"), PUBLIC, &authority.pem())?;
-        files.write_new(&directory.join(CA_KEY_FILE), PRIVATE, &authority.key().serialize_pem())?;
+        files.write_new(&prometheus.join("holdfast/ca.pem"), PUBLIC_MODE, &authority.pem())?;
+        files.write_new(&directory.join(CA_KEY_FILE), PRIVATE_MODE, &authority.key().serialize_pem())?;
         files.keep();
         Ok(())
     }
@@ -191,9 +200,9 @@ impl Cluster {
             ("%NEXT%", machine(index + 1)),
             ("%PREVIOUS%", machine(index + 2)),
             ("%NUMBER%", (index + 1).to_string()),
-            ("%ADDRESS%", self.address.to_string()),
+            ("%ADDRESS%", self.shared_address.to_string()),
             ("%INTERFACE%", self.interfaces[index].clone()),
-            ("%ROUTER_ID%", self.address.octets()[3].max(1).to_string()),
+            ("%ROUTER_ID%", self.shared_address.octets()[3].max(1).to_string()),
             // Distant priorities keep two machines from taking the address at the same moment.
             ("%PRIORITY%", ["200", "125", "50"][index].to_owned()),
             ("%BACKUP_HOUR%", ["01", "03", "05"][index].to_owned()),
@@ -211,7 +220,7 @@ impl Cluster {
             shell_quote(&directory.join(PROMETHEUS_FOLDER))
         );
         println!("The steps are in the manual: docs/runbook/three-machines.md");
-        println!("Then open https://{}:8443/admin and sign in as {admin}.", self.address);
+        println!("Then open https://{}:8443/admin and sign in as {admin}.", self.shared_address);
         println!(
             "The folders have all keys and passwords. Keep a copy of them and of {CA_KEY_FILE} in a safe"
         );

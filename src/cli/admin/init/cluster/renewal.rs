@@ -18,7 +18,7 @@ use super::{
 };
 use crate::cli::UsageError;
 use crate::cli::admin::init::certificates;
-use crate::cli::admin::init::files::{self, PRIVATE};
+use crate::cli::admin::init::files::{self, PRIVATE_MODE};
 use crate::exit::Exit;
 
 /// Copying the whole folder would undo the machine's own edits and its own HAProxy certificate. Cassandra
@@ -51,29 +51,29 @@ impl Renewal {
     /// Issues the certificates, and prints how to install them.
     pub fn run(&self) -> anyhow::Result<Exit> {
         let key_file = self.directory.join(CA_KEY_FILE);
-        let key = std::fs::read_to_string(&key_file).map_err(|error| unusable(&key_file, &error))?;
+        let key = std::fs::read_to_string(&key_file).map_err(|error| path_error(&key_file, &error))?;
         let machines = self.machine_addresses()?;
         let mut renewed = Vec::new();
         for machine in &machines {
             let folder = self.directory.join(machine.to_string());
             let (etc, ca_file) = (folder.join("etc"), folder.join(SETTINGS_DIRECTORY).join("ca.pem"));
-            let ca = CertificateDer::from_pem_file(&ca_file).map_err(|error| unusable(&ca_file, &error))?;
-            let (_, ca) = parse_x509_certificate(&ca).map_err(|error| unusable(&ca_file, &error))?;
-            let pair = KeyPair::from_pem(&key).map_err(|error| unusable(&key_file, &error))?;
+            let ca = CertificateDer::from_pem_file(&ca_file).map_err(|error| path_error(&ca_file, &error))?;
+            let (_, ca) = parse_x509_certificate(&ca).map_err(|error| path_error(&ca_file, &error))?;
+            let pair = KeyPair::from_pem(&key).map_err(|error| path_error(&key_file, &error))?;
             let issuer = issuer(pair, &ca).ok_or_else(|| {
                 UsageError(format!("{} is not the key of {}", key_file.display(), ca_file.display()))
             })?;
             let mut texts = Vec::from(machine_certificates(*machine, &issuer)?);
-            if let Some(address) = temporary_address(&etc.join(HAPROXY_CERTIFICATE_PATH), &ca) {
+            if let Some(address) = issued_address(&etc.join(HAPROXY_CERTIFICATE_PATH), &ca) {
                 texts.push((HAPROXY_CERTIFICATE_PATH, haproxy_certificate(address, &issuer)?));
             }
             for (name, text) in texts {
                 let path = etc.join(name);
-                path.metadata().map_err(|error| unusable(&path, &error))?;
+                path.metadata().map_err(|error| path_error(&path, &error))?;
                 renewed.push((path, text));
             }
         }
-        files::replace(&renewed, PRIVATE)?;
+        files::replace(&renewed, PRIVATE_MODE)?;
         println!("Renewed for {CERTIFICATE_DAYS} days:\n");
         for (path, _) in &renewed {
             println!("  {}", path.display());
@@ -89,13 +89,13 @@ impl Renewal {
 
     /// The addresses that name the folders. The certificates of a forgotten machine would expire.
     fn machine_addresses(&self) -> anyhow::Result<Vec<Ipv4Addr>> {
-        let cannot = || format!("cannot list {}", self.directory.display());
+        let context = || format!("cannot list {}", self.directory.display());
         let mut machines = Vec::new();
-        for entry in self.directory.read_dir().with_context(cannot)? {
-            machines.extend(entry.with_context(cannot)?.file_name().to_string_lossy().parse::<Ipv4Addr>());
+        for entry in self.directory.read_dir().with_context(context)? {
+            machines.extend(entry.with_context(context)?.file_name().to_string_lossy().parse::<Ipv4Addr>());
         }
         let problem = format!("expected the folders of three machines, but found {}", machines.len());
-        ensure!(machines.len() >= 3, unusable(&self.directory, &problem));
+        ensure!(machines.len() >= 3, path_error(&self.directory, &problem));
         machines.sort_unstable();
         Ok(machines)
     }
@@ -111,14 +111,14 @@ fn issuer(key: KeyPair, ca: &X509Certificate<'_>) -> Option<Issuer<'static, KeyP
     is_its_key.then(|| certificates::issuer(key, key_id))
 }
 
-fn unusable(path: &Path, problem: &dyn std::fmt::Display) -> UsageError {
+fn path_error(path: &Path, problem: &dyn std::fmt::Display) -> UsageError {
     let path = path.display();
     UsageError(format!("{path}: {problem}; name a directory with all that `holdfast init --cluster` wrote"))
 }
 
 /// The shared address, if the file has a certificate of this CA for only that address. Any other one is the
 /// operator's, or the self-signed one of release 0.6.0, which does not expire.
-fn temporary_address(file: &Path, ca: &X509Certificate<'_>) -> Option<Ipv4Addr> {
+fn issued_address(file: &Path, ca: &X509Certificate<'_>) -> Option<Ipv4Addr> {
     let der = CertificateDer::from_pem_file(file).ok()?;
     let (_, certificate) = parse_x509_certificate(&der).ok()?;
     let names = certificate.subject_alternative_name().ok()??;

@@ -19,7 +19,7 @@ use holdfast_files::transfer::FileContents;
 use holdfast_files::{FileCopy, is_file_row};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
-use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
+use holdfast_store::cluster_rows::{ClusterRow, ROW_KEY};
 use holdfast_store::rows::embedded::ScannedRow;
 use holdfast_store::rows::{Batch, Mutation, Rows, SwapOutcome, Table, WriteRejection};
 use holdfast_store::status::StoreStatus;
@@ -39,7 +39,7 @@ const CONCURRENT_COPIES: usize = 4;
 /// A write is tried this often, a second apart.
 const WRITE_ATTEMPTS_MAX: usize = 10;
 const FILE_TIMEOUT: Duration = Duration::from_secs(600);
-const NOT_EMPTY: &str = "the target is not empty; use a new store.directory, or a keyspace that `holdfast \
+const NOT_EMPTY_ERROR: &str = "the target is not empty; use a new store.directory, or a keyspace that `holdfast \
      schema apply` has just created";
 
 /// Options of `store copy`.
@@ -88,7 +88,7 @@ impl CopyStore {
             with_file_rows,
         };
         let digest = source.digest("Reading the source", None).await?;
-        let files = if has_files { contents(&from, &store)? } else { None };
+        let files = if has_files { open_files(&from, &store)? } else { None };
         let listed = if let Some(files) = &files { files.list().await? } else { Vec::new() };
 
         let placeholder = Bytes::from([UNFINISHED_COPY_MARKER, &digest.hash.to_be_bytes()].concat());
@@ -96,13 +96,13 @@ impl CopyStore {
             let (scanner, rows) = TableScanner::open(&to).await?;
             let cipher = encryption::open(&to.encryption, rows).await?.keys.as_ref().map(StoreKeys::cipher);
             let copy = CopySide { scanner: &scanner, cipher, with_file_rows };
-            ensure!(copy.digest("Verifying", Some(digest)).await? == digest, NOT_EMPTY);
+            ensure!(copy.digest("Verifying", Some(digest)).await? == digest, NOT_EMPTY_ERROR);
             println!("The copy was already complete. Start the new nodes.");
             return Ok(Exit::Success);
         };
         source.copy_to(&*target.rows, digest.rows).await?;
         if let Some(files) = &files
-            && let Some(new) = contents(&to, &target)?
+            && let Some(new) = open_files(&to, &target)?
         {
             copy_files(files, &new, &listed).await?;
         }
@@ -133,7 +133,7 @@ impl CopyStore {
 }
 
 /// Returns the target's cluster row. Its generation is incomplete, so that new nodes bootstrap the next one.
-async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow::Result<Cluster> {
+async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow::Result<ClusterRow> {
     let cluster = generation::read_cluster(rows).await?.context("the source is empty; check --from")?;
     if let Some(found) = unprepared::check(from, &*SystemRuntime::start(), rows).await? {
         bail!("the source cannot be copied: {found}");
@@ -146,7 +146,7 @@ async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow
             "the target's decision_log.url already has a log of this store; the copy needs a new location"
         );
     }
-    Ok(Cluster { generation: cluster.generation + 1, replication: None, ..cluster })
+    Ok(ClusterRow { generation: cluster.generation + 1, replication: None, ..cluster })
 }
 
 /// Marks the target as unfinished, and opens it. Returns `None` if it may be a finished copy.
@@ -154,24 +154,27 @@ async fn open_target(
     to: &Settings,
     source: &CopySide<'_>,
     placeholder: &Bytes,
-    finished: &Cluster,
+    finished: &ClusterRow,
 ) -> anyhow::Result<Option<OpenStore>> {
     let rows = stores::open_writable(to).await.context("cannot open the target")?;
     match encryption::cluster_row(&*rows).await? {
         Some(row) if row == *placeholder => {}
         Some(row) if row.starts_with(UNFINISHED_COPY_MARKER) => {
-            bail!("the source has changed since the interrupted copy, and {NOT_EMPTY}")
+            bail!("the source has changed since the interrupted copy, and {NOT_EMPTY_ERROR}")
         }
         Some(_) => {
-            let store = encryption::open(&to.encryption, rows).await.context(NOT_EMPTY)?;
-            ensure!(generation::read_cluster(&*store.rows).await?.as_ref() == Some(finished), NOT_EMPTY);
+            let store = encryption::open(&to.encryption, rows).await.context(NOT_EMPTY_ERROR)?;
+            ensure!(
+                generation::read_cluster(&*store.rows).await?.as_ref() == Some(finished),
+                NOT_EMPTY_ERROR
+            );
             return Ok(None);
         }
         None => {
             // An embedded store has no rows before its cluster row, but a keyspace may be half imported.
             if to.store.kind == StoreKind::Cassandra {
                 let side = CopySide { scanner: &TableScanner::open(to).await?.0, cipher: None, ..*source };
-                ensure!(side.digest("Checking the target", None).await?.rows == 0, NOT_EMPTY);
+                ensure!(side.digest("Checking the target", None).await?.rows == 0, NOT_EMPTY_ERROR);
             }
             encryption::open_or_create(&to.encryption, &rows).await?;
             swap_cluster_row(&*rows, None, placeholder.clone()).await?;
@@ -186,7 +189,7 @@ async fn swap_cluster_row(rows: &dyn Rows, old: Option<Bytes>, new: Bytes) -> an
     Ok(())
 }
 
-fn contents(settings: &Settings, store: &OpenStore) -> anyhow::Result<Option<FileContents>> {
+fn open_files(settings: &Settings, store: &OpenStore) -> anyhow::Result<Option<FileContents>> {
     let backend = files::backend(settings, &SystemRuntime::start(), store.rows.clone())?;
     Ok(backend.map(|backend| FileContents::new(backend, store.keys.as_ref().map(|keys| &keys.data_key))))
 }
@@ -281,40 +284,45 @@ fn resolve(path: &Path) -> PathBuf {
 
 /// Returns whether the files of a directory or bucket must be copied.
 fn check_locations(from: &Settings, to: &Settings) -> Result<bool, UsageError> {
-    let wrong = |text: &str| Err(UsageError(text.into()));
+    let usage_error = |text: &str| Err(UsageError(text.into()));
     let (old, new) = (&from.store, &to.store);
     if new.kind == StoreKind::Embedded && resolve(&new.directory).starts_with(resolve(&old.directory)) {
-        return wrong("the target's store.directory must be outside the source's");
+        return usage_error("the target's store.directory must be outside the source's");
     }
     let is_shared = match (from.files_location(), to.files_location()) {
         (FilesLocation::Disabled, _) | (FilesLocation::Store, FilesLocation::Store) => return Ok(false),
         (FilesLocation::Store, _) => {
-            return wrong("the source's files are in the store; set files.url = \"store\"");
+            return usage_error("the source's files are in the store; set files.url = \"store\"");
         }
         (_, FilesLocation::Disabled) => {
-            return wrong("the source has files, so the target's files.url must not be off");
+            return usage_error("the source has files, so the target's files.url must not be off");
         }
         (FilesLocation::Directory(old), _) if !old.is_dir() => {
-            return wrong(&format!("the source's files.url, {}, does not exist; mount it", old.display()));
+            return usage_error(&format!(
+                "the source's files.url, {}, does not exist; mount it",
+                old.display()
+            ));
         }
         (FilesLocation::Directory(old), FilesLocation::Directory(new)) => {
             let (old, new) = (resolve(&old), resolve(&new));
             if old != new && new.starts_with(&old) {
-                return wrong("the target's files.url must be outside the source's");
+                return usage_error("the target's files.url must be outside the source's");
             }
             old == new
         }
         // Endpoints are not compared, because one server can have several names.
         (FilesLocation::Bucket(old), FilesLocation::Bucket(new)) if old == new => {
             if from.files.endpoint != to.files.endpoint {
-                return wrong("two buckets of one name may be the same; give the target's another name");
+                return usage_error(
+                    "two buckets of one name may be the same; give the target's another name",
+                );
             }
             true
         }
         (FilesLocation::Directory(_) | FilesLocation::Bucket(_), _) => false,
     };
     if is_shared && (from.encryption.is_enabled() || to.encryption.is_enabled()) {
-        return wrong("the copy has its own data key, so it needs its own files.url");
+        return usage_error("the copy has its own data key, so it needs its own files.url");
     }
     Ok(!is_shared)
 }

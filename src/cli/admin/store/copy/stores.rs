@@ -85,9 +85,9 @@ async fn scan<'a>(
     keyspace: &str,
     table: Table,
 ) -> anyhow::Result<LocalBoxStream<'a, anyhow::Result<ScannedRow>>> {
-    let (name, p, c) = table_and_key_names(table);
+    let (name, partition_key, clustering_key) = table_and_key_names(table);
     let text = format!(
-        "SELECT {p}, {c}, body, WRITETIME(body) FROM {keyspace}.{name} WHERE token({p}) >= ? AND token({p}) <= ?"
+        "SELECT {partition_key}, {clustering_key}, body, WRITETIME(body) FROM {keyspace}.{name} WHERE token({partition_key}) >= ? AND token({partition_key}) <= ?"
     );
     let mut query = session.prepare(text).await?;
     query.set_consistency(Consistency::All);
@@ -111,9 +111,13 @@ async fn scan<'a>(
             }
         },
     );
-    let rows =
-        ranges.buffer_unordered(CONCURRENT_RANGE_READS).try_flatten().map_ok(|(p, c, value, timestamp)| {
-            ScannedRow { partition: p.into(), clustering: c.into(), value: value.into(), timestamp }
-        });
+    let rows = ranges.buffer_unordered(CONCURRENT_RANGE_READS).try_flatten().map_ok(
+        |(partition_key, clustering_key, value, timestamp)| ScannedRow {
+            partition: partition_key.into(),
+            clustering: clustering_key.into(),
+            value: value.into(),
+            timestamp,
+        },
+    );
     Ok(rows.boxed_local())
 }

@@ -12,14 +12,14 @@ use crate::support::wait::until;
 
 type Route = (&'static str, String, Value);
 
-fn reads(contact: &str) -> Vec<Route> {
+fn read_routes(contact: &str) -> Vec<Route> {
     ["", "/history", "/notes"]
-        .map(|below| ("GET", format!("/v1/contacts/{contact}{below}"), Value::Null))
+        .map(|subpath| ("GET", format!("/v1/contacts/{contact}{subpath}"), Value::Null))
         .into()
 }
 
-fn writes(contact: &str, other: &str) -> Vec<Route> {
-    let path = |below: &str| format!("/v1/contacts/{contact}{below}");
+fn write_routes(contact: &str, other: &str) -> Vec<Route> {
+    let path = |subpath: &str| format!("/v1/contacts/{contact}{subpath}");
     vec![
         ("PATCH", path(""), json!({"set": {"plan": "gold"}})),
         ("POST", path("/notes"), json!({"text": "A note"})),
@@ -33,9 +33,9 @@ fn writes(contact: &str, other: &str) -> Vec<Route> {
 async fn expect_on_routes(caller: &Agent, routes: &[Route], (query, version): (&str, &str), code: &str) {
     for (method, path, body) in routes {
         let request = caller.request(method, &format!("{path}{query}")).header("if-match", version);
-        let answer = if body.is_null() { request } else { request.json(body) }.send().await;
-        assert_eq!(answer.error_code(), code, "{method} {path}{query}: {}", answer.text);
-        assert_eq!(answer.status < 300, code.is_empty(), "{method} {path}{query}");
+        let response = if body.is_null() { request } else { request.json(body) }.send().await;
+        assert_eq!(response.error_code(), code, "{method} {path}{query}: {}", response.text);
+        assert_eq!(response.status < 300, code.is_empty(), "{method} {path}{query}");
     }
 }
 
@@ -45,8 +45,8 @@ async fn each_route_checks_the_role_and_the_unit() {
     let chat = customer(&node, "support", json!({"email": "cleo@example.com"})).await;
     let contact = contact_of(&staff, &chat.session).await;
     let second = create(&staff, "second@example.com", json!({})).await;
-    let reads = reads(&contact);
-    let writes = writes(&contact, &second);
+    let reads = read_routes(&contact);
+    let writes = write_routes(&contact, &second);
     let plain = ("", "1");
     let of_session = [
         ("POST", format!("/v1/sessions/{}/identify", chat.session), json!({"contact_id": second})),
@@ -66,7 +66,7 @@ async fn each_route_checks_the_role_and_the_unit() {
     expect_on_routes(&admin, &all, plain, "not_allowed").await;
 
     expect_on_routes(&other, &[&reads[..], &writes].concat(), plain, "no_contact").await;
-    expect_on_routes(&other, &self::reads(&chat.session), plain, "no_contact").await;
+    expect_on_routes(&other, &self::read_routes(&chat.session), plain, "no_contact").await;
     expect_on_routes(&other, &of_session, plain, "no_session").await;
     assert_eq!(get(&other, search).await["contacts"], json!([]));
     assert_eq!(get(&other, &format!("/v1/records?contact_id={contact}")).await["records"], json!([]));
@@ -111,15 +111,21 @@ async fn through_covers_one_whole_contact_until_the_conversation_stops() {
     let query = format!("?through={}", chat.session);
     let version = ann.request("GET", &format!("/v1/contacts/{contact}{query}")).send().await.etag;
     let through = (query.as_str(), version.as_str());
-    expect_on_routes(&ann, &[reads(&contact), writes(&contact, &duplicate)].concat(), through, "").await;
     expect_on_routes(
         &ann,
-        &[reads(&stranger), writes(&stranger, &duplicate)].concat(),
+        &[read_routes(&contact), write_routes(&contact, &duplicate)].concat(),
+        through,
+        "",
+    )
+    .await;
+    expect_on_routes(
+        &ann,
+        &[read_routes(&stranger), write_routes(&stranger, &duplicate)].concat(),
         through,
         "not_allowed",
     )
     .await;
-    expect_on_routes(&ben, &reads(&contact), through, "not_in_session").await;
+    expect_on_routes(&ben, &read_routes(&contact), through, "not_in_session").await;
     get(&ann, &format!("/v1/records/{}/transcript{query}", earlier.session)).await;
     let records = get(&ann, &format!("/v1/records{query}&contact_id={contact}")).await;
     assert_eq!(column(&records["records"], "/session"), [earlier.session.as_str()]);
@@ -131,10 +137,10 @@ async fn through_covers_one_whole_contact_until_the_conversation_stops() {
 
     let identify = format!("/v1/sessions/{}/identify", chat.session);
     post(&ann, &identify, json!({"contact_id": duplicate})).await.ok_json();
-    expect_on_routes(&ann, &reads(&contact), through, "not_allowed").await;
-    expect_on_routes(&ann, &reads(&duplicate), through, "").await;
+    expect_on_routes(&ann, &read_routes(&contact), through, "not_allowed").await;
+    expect_on_routes(&ann, &read_routes(&duplicate), through, "").await;
     finish(&staff, &chat, Some(&ann)).await;
-    expect_on_routes(&ann, &reads(&duplicate), through, "session_stopped").await;
+    expect_on_routes(&ann, &read_routes(&duplicate), through, "session_stopped").await;
 }
 
 #[tokio::test]

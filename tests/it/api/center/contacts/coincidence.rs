@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::search::{add_contact, found};
+use super::search::{add_contact, found_contacts};
 use super::{contact_of, start};
 use crate::support::node::API_KEY;
 use crate::support::{Agent, Customer, Node};
@@ -47,7 +47,7 @@ async fn a_number_alone_links_chats_only_if_a_coincidence_is_unlikely() {
             assert_eq!(chat_contact(&node, nick, typed.clone()).await == ida, joins, "{nick} types {typed}");
         }
     }
-    assert_eq!(found(&staff, "/v1/contacts", "123").await.len(), 3);
+    assert_eq!(found_contacts(&staff, "/v1/contacts", "123").await.len(), 3);
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use super::search::{add_contact, found};
+use super::search::{add_contact, found_contacts};
 use super::{contact_of, customer, get, post, start};
 use crate::support::wait::until;
 
@@ -42,7 +42,7 @@ async fn a_request_with_only_a_placeholder_gets_a_contact_of_its_own() {
             assert!(contacts.insert(contact), "{value} joins two people in {path}");
         }
     }
-    assert_eq!(found(&staff, "/v1/contacts", "ida").await.len(), 3);
+    assert_eq!(found_contacts(&staff, "/v1/contacts", "ida").await.len(), 3);
     assert_eq!(
         post(&staff, "/v1/contacts", json!({"identifiers": []})).await.error_code(),
         "malformed_field"
@@ -60,7 +60,7 @@ async fn words_in_place_of_a_customer_number_do_not_outweigh_an_address() {
     assert_ne!(chat("no idea", "ida@example.com").await, chat("no idea", "jo@example.com").await);
     assert_eq!(chat("no idea", "kim@example.com").await, known);
     assert_eq!(chat("kimlee", "new@example.com").await, known, "staff entered this one");
-    assert_eq!(found(&staff, "/v1/contacts", "kim@example.com.").await, [known]);
+    assert_eq!(found_contacts(&staff, "/v1/contacts", "kim@example.com.").await, [known]);
 }
 
 #[tokio::test]
@@ -95,7 +95,7 @@ async fn all_forms_of_an_identifier_lead_to_one_contact() {
         ("phone", "+49447400123457", "447400123457"),
     ] {
         let contact = add_contact(&staff, "Ida", &[(kind, stored)]).await;
-        assert_eq!(found(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
+        assert_eq!(found_contacts(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
         let chat = customer(&node, "support", json!({kind: typed})).await;
         assert_eq!(contact_of(&staff, &chat.session).await, contact, "{typed}");
     }

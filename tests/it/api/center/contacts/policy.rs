@@ -13,21 +13,21 @@ use crate::support::{Agent, Node, Socket};
 
 const CHEAP_PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
 
-async fn code(caller: &Agent, path: &str) -> String {
+async fn error_code(caller: &Agent, path: &str) -> String {
     caller.request("GET", path).send().await.error_code()
 }
 
-async fn listed(caller: &Agent, query: &str) -> Vec<String> {
+async fn listed_sessions(caller: &Agent, query: &str) -> Vec<String> {
     column(&get(caller, &format!("/v1/records?{query}")).await["records"], "/session")
 }
 
-async fn closed(node: &Node, attributes: Value) -> String {
+async fn closed_chat(node: &Node, attributes: Value) -> String {
     let chat = customer(node, "sales", attributes).await;
     finish(&Agent::with_token(node, API_KEY), &chat, None).await;
     chat.session
 }
 
-async fn held(node: &Node, attributes: Value) -> (Agent, String, Socket) {
+async fn accepted_chat(node: &Node, attributes: Value) -> (Agent, String, Socket) {
     let ann = Agent::sign_in(node, "ann").await;
     let chat = customer(node, "support", attributes).await;
     let mut socket = ann.go_ready().await;
@@ -46,13 +46,16 @@ async fn a_value_that_identifies_nobody_opens_no_other_conversation() {
     let (node, _) = start().await;
     let shared =
         json!({"customer": "", "email": "none@example.com", "phone": "-", "mail": "c***@example.com"});
-    let stranger = closed(&node, shared.clone()).await;
-    let (ann, own, _socket) = held(&node, shared).await;
+    let stranger = closed_chat(&node, shared.clone()).await;
+    let (ann, own, _socket) = accepted_chat(&node, shared).await;
     for below in ["?", "/transcript?", "/statistics?", "/matches?q=cleo&"] {
-        assert_eq!(code(&ann, &format!("/v1/records/{stranger}{below}through={own}")).await, "no_session");
+        assert_eq!(
+            error_code(&ann, &format!("/v1/records/{stranger}{below}through={own}")).await,
+            "no_session"
+        );
     }
     for filter in ["", "&contact.phone=-", "&contact.email=none@example.com"] {
-        assert!(listed(&ann, &format!("through={own}{filter}")).await.is_empty(), "{filter}");
+        assert!(listed_sessions(&ann, &format!("through={own}{filter}")).await.is_empty(), "{filter}");
     }
 }
 
@@ -60,15 +63,22 @@ async fn a_value_that_identifies_nobody_opens_no_other_conversation() {
 async fn filters_only_narrow_a_customers_history() {
     let (node, staff) = start().await;
     let person = |email: &str| json!({"email": email, "phone": "+4930901820", "country": "DE"});
-    let earlier = closed(&node, person("cleo@example.com")).await;
-    closed(&node, person("sister@example.com")).await;
-    let (ann, own, _socket) = held(&node, person("cleo@example.com")).await;
+    let earlier = closed_chat(&node, person("cleo@example.com")).await;
+    closed_chat(&node, person("sister@example.com")).await;
+    let (ann, own, _socket) = accepted_chat(&node, person("cleo@example.com")).await;
     expect_history(&staff, &contact_of(&staff, &own).await, &[&own, &earlier]).await;
-    until("the index", || async { (listed(&staff, "channel=web").await.len() == 3).then_some(()) }).await;
+    until("the index", || async { (listed_sessions(&staff, "channel=web").await.len() == 3).then_some(()) })
+        .await;
     for filter in ["contact.country=DE", "contact.phone=%2B4930901820", "contact.country=DE&channel=web"] {
-        assert_eq!(listed(&ann, &format!("through={own}&{filter}")).await, [earlier.as_str()], "{filter}");
+        assert_eq!(
+            listed_sessions(&ann, &format!("through={own}&{filter}")).await,
+            [earlier.as_str()],
+            "{filter}"
+        );
     }
-    assert!(listed(&ann, &format!("through={own}&contact.email=sister@example.com")).await.is_empty());
+    assert!(
+        listed_sessions(&ann, &format!("through={own}&contact.email=sister@example.com")).await.is_empty()
+    );
 }
 
 #[tokio::test]
@@ -91,7 +101,7 @@ async fn a_typed_identifier_opens_no_contact_of_another_unit() {
         if let Some(session) = post(&other, path, body).await.ok_json()["session"].as_str() {
             contact_of(&other, session).await;
         }
-        assert_eq!(code(&other, &format!("/v1/contacts/{ours}")).await, "no_contact", "{path}");
+        assert_eq!(error_code(&other, &format!("/v1/contacts/{ours}")).await, "no_contact", "{path}");
         // Each unit's customers keep that unit's contact.
         let theirs = create(&other, address, json!({})).await;
         for (caller, service, contact) in [(&staff, "support", ours), (&other, "other", theirs)] {
@@ -120,7 +130,7 @@ async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_addres
         let node = plan.center(&keys).start().await;
         let staff = Agent::with_token(&node, API_KEY);
         let attributes = json!({"email": "cleo@example.com"});
-        let (ann, earlier, _socket) = held(&node, attributes.clone()).await;
+        let (ann, earlier, _socket) = accepted_chat(&node, attributes.clone()).await;
         let path = format!("/v1/contacts/{}", contact_of(&staff, &earlier).await);
         staff
             .request("PATCH", &path)
@@ -131,7 +141,7 @@ async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_addres
             .ok_json();
         post(&ann, &format!("/v1/sessions/{earlier}/conclude"), json!({})).await.ok_json();
         until("the record", || async {
-            listed(&staff, "state=closed").await.contains(&earlier).then_some(())
+            listed_sessions(&staff, "state=closed").await.contains(&earlier).then_some(())
         })
         .await;
 
@@ -175,7 +185,7 @@ async fn an_agent_who_finds_a_contact_adds_no_identifier_to_it() {
 async fn the_role_admin_neither_reads_nor_enters_a_conversation() {
     let accounts = account("root", "['admin']") + &account("both", "['agent', 'admin']");
     let node = NodePlan::new().center(&(center() + &accounts)).start().await;
-    let past = closed(&node, json!({})).await;
+    let past = closed_chat(&node, json!({})).await;
     let open = customer(&node, "support", json!({})).await.session;
     let callers = [
         (Agent::with_token(&node, ADMIN_KEY), "no_session"),
@@ -184,9 +194,9 @@ async fn the_role_admin_neither_reads_nor_enters_a_conversation() {
     ];
     for (caller, error) in callers {
         for route in ["sessions", "records"] {
-            assert_eq!(code(&caller, &format!("/v1/{route}/{past}/transcript")).await, error);
+            assert_eq!(error_code(&caller, &format!("/v1/{route}/{past}/transcript")).await, error);
         }
-        assert_eq!(code(&caller, &format!("/v1/sessions/{open}/events")).await, error);
+        assert_eq!(error_code(&caller, &format!("/v1/sessions/{open}/events")).await, error);
         assert_eq!(post(&caller, &format!("/v1/sessions/{open}/invitations"), json!({})).await.status, 403);
     }
 }
@@ -206,7 +216,7 @@ async fn an_agent_key_reads_a_closed_conversation_only_if_it_acted_in_it() {
         }
         finish(&Agent::with_token(&node, API_KEY), &chat, None).await;
         for route in ["sessions", "records"] {
-            assert_eq!(code(&key, &format!("/v1/{route}/{}/transcript", chat.session)).await, error);
+            assert_eq!(error_code(&key, &format!("/v1/{route}/{}/transcript", chat.session)).await, error);
         }
     }
 }
@@ -214,7 +224,7 @@ async fn an_agent_key_reads_a_closed_conversation_only_if_it_acted_in_it() {
 #[tokio::test]
 async fn a_bot_cannot_search_contacts() {
     let node = NodePlan::new().center(&(center() + &account("robot", "['bot']"))).start().await;
-    assert_eq!(code(&Agent::sign_in(&node, "robot").await, "/v1/contacts?q=cleo").await, "not_allowed");
+    assert_eq!(error_code(&Agent::sign_in(&node, "robot").await, "/v1/contacts?q=cleo").await, "not_allowed");
 }
 
 #[tokio::test]
@@ -225,7 +235,8 @@ async fn an_agent_sees_no_attributes_of_a_duplicate() {
     post(&staff, "/v1/contacts", json!({"identifiers": identifiers, "attributes": {"plan": "gold"}}))
         .await
         .ok_json();
-    let (ann, own, _socket) = held(&node, json!({"email": "cleo@example.com", "phone": "+4930901820"})).await;
+    let (ann, own, _socket) =
+        accepted_chat(&node, json!({"email": "cleo@example.com", "phone": "+4930901820"})).await;
     let path = format!("/v1/contacts/{}?through={own}", contact_of(&staff, &own).await);
     assert_eq!(get(&staff, &path).await["duplicates"][0]["attributes"]["plan"], "gold");
     let duplicate = get(&ann, &path).await["duplicates"][0].clone();

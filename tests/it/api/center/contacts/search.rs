@@ -19,7 +19,7 @@ fn with_query(path: &str, typed: &str) -> String {
     typed.bytes().fold(format!("{path}?q="), |url, byte| format!("{url}%{byte:02X}"))
 }
 
-pub(super) async fn found(staff: &Agent, path: &str, typed: &str) -> Vec<String> {
+pub(super) async fn found_contacts(staff: &Agent, path: &str, typed: &str) -> Vec<String> {
     column(&get(staff, &with_query(path, typed)).await["contacts"], "/contact_id")
 }
 
@@ -59,10 +59,10 @@ async fn names_are_found_without_accents_and_by_their_start() {
         let contact = add_contact(&staff, name, &[("email", &format!("p{number}@example.com"))]).await;
         for path in ["/v1/contacts", "/v1/admin/contacts"] {
             for typed in hits {
-                assert_eq!(found(&staff, path, typed).await, [contact.as_str()], "{typed}");
+                assert_eq!(found_contacts(&staff, path, typed).await, [contact.as_str()], "{typed}");
             }
             for typed in misses {
-                assert!(found(&staff, path, typed).await.is_empty(), "{typed}");
+                assert!(found_contacts(&staff, path, typed).await.is_empty(), "{typed}");
             }
         }
     }
@@ -75,7 +75,7 @@ async fn whole_words_come_before_prefixes() {
         add_contact(&staff, "Annabel Roth", &[("customer", &format!("a{number}"))]).await;
     }
     let ann = add_contact(&staff, "Änn Roth", &[("customer", "b1")]).await;
-    let all = found(&staff, "/v1/contacts", "ann").await;
+    let all = found_contacts(&staff, "/v1/contacts", "ann").await;
     assert_eq!((all.len(), &all[0]), (50, &ann));
 }
 
@@ -105,7 +105,7 @@ async fn a_conversation_is_found_by_its_contact_within_the_callers_rights() {
         "310077",
     ] {
         assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
-        assert_eq!(found(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
+        assert_eq!(found_contacts(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
         assert!(
             history(&other, typed).await.is_empty() && history(&agent, typed).await.is_empty(),
             "{typed}"
@@ -143,8 +143,10 @@ async fn the_history_follows_merges_links_and_erasures() {
         .send()
         .await
         .ok_json();
-    until("the erasure", || async { found(&staff, "/v1/contacts", "rot").await.is_empty().then_some(()) })
-        .await;
+    until("the erasure", || async {
+        found_contacts(&staff, "/v1/contacts", "rot").await.is_empty().then_some(())
+    })
+    .await;
     assert_eq!(counts().await, (0, 0));
 }
 
@@ -178,16 +180,16 @@ async fn all_searches_accept_digraphs_titles_and_a_name_with_an_identifier() {
     ] {
         assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
         for path in ["/v1/contacts", "/v1/admin/contacts"] {
-            assert_eq!(found(&staff, path, typed).await, [contact.as_str()], "{typed}");
+            assert_eq!(found_contacts(&staff, path, typed).await, [contact.as_str()], "{typed}");
         }
     }
-    assert_eq!(found(&staff, "/v1/contacts", "Frau Köhl").await, [other]);
+    assert_eq!(found_contacts(&staff, "/v1/contacts", "Frau Köhl").await, [other]);
     for typed in ["Schroeder", "Bäcker", "schroed*"] {
         assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
     }
     for typed in ["Herr", "Müller Herr", "Herr Toaster", "Müller ak@example.com", "jm@example.co"] {
         assert!(history(&staff, typed).await.is_empty(), "{typed}");
-        assert!(found(&staff, "/v1/contacts", typed).await.is_empty(), "{typed}");
+        assert!(found_contacts(&staff, "/v1/contacts", typed).await.is_empty(), "{typed}");
     }
 }
 
@@ -235,7 +237,7 @@ async fn every_search_finds_a_phone_number_without_its_country_code() {
     for typed in ["0171 3920061", "1713920061", "07400 123457", "06 20 123 4568", "(41) 98765-0101"] {
         assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
         for path in ["/v1/contacts", "/v1/admin/contacts"] {
-            assert_eq!(found(&staff, path, typed).await, [contact.as_str()], "{typed}");
+            assert_eq!(found_contacts(&staff, path, typed).await, [contact.as_str()], "{typed}");
         }
         let typed = typed.replace(' ', "+");
         assert_eq!(by_phone(&staff, &typed).await, [contact.as_str()], "{typed}");

@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use super::search::found;
+use super::search::found_contacts;
 use super::{
     ADMIN_KEY, AUDIT_KEY, IDENTITY_KEY, OTHER_KEY, center, contact_of, create, customer, expect_history,
     finish, get, post,
 };
-use crate::admin::privacy::{reaches, request_erasure};
+use crate::admin::privacy::{request_erasure, wait_for_status};
 use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
@@ -48,7 +48,7 @@ fn token(mut claims: Value) -> String {
     jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token")
 }
 
-async fn signed(node: &Node, service: &str, subject: &str, address: &str) -> Customer {
+async fn signed_in_customer(node: &Node, service: &str, subject: &str, address: &str) -> Customer {
     let token = token(json!({"sub": subject}));
     Customer::create_with(
         node,
@@ -99,9 +99,11 @@ async fn separate_units_share_a_contact_only_by_a_common_realm_or_by_reads() {
     assert_eq!(patch(&staff, &ours, json!({"set": {"plan": "gold"}})).await, "");
     assert_eq!(contact_of(&audit, &customer(&node, "audit", typed).await.session).await, ours);
 
-    let vera = contact_of(&staff, &signed(&node, "portal", "vera", "vera@example.com").await.session).await;
+    let vera =
+        contact_of(&staff, &signed_in_customer(&node, "portal", "vera", "vera@example.com").await.session)
+            .await;
     for (subject, is_shared) in [("eve", false), ("vera", true)] {
-        let chat = signed(&node, "other-portal", subject, "vera@example.com").await;
+        let chat = signed_in_customer(&node, "other-portal", subject, "vera@example.com").await;
         assert_eq!(contact_of(&other, &chat.session).await == vera, is_shared, "{subject}");
     }
 }
@@ -130,12 +132,12 @@ async fn a_contact_that_units_shared_before_level_7_is_still_found_and_erased() 
     assert_ne!(ours, theirs);
     assert_eq!(contacts("cleo@example.com").await, (shared.clone(), shared.clone()));
     for caller in [&staff, &other] {
-        assert_eq!(found(caller, "/v1/contacts", "cleo@example.com").await, [shared.as_str()]);
+        assert_eq!(found_contacts(caller, "/v1/contacts", "cleo@example.com").await, [shared.as_str()]);
     }
     let request = request_erasure(&node, json!({"contact_id": shared})).await;
-    reaches(&node, &request, "complete").await;
+    wait_for_status(&node, &request, "complete").await;
     for caller in [&staff, &other] {
-        assert!(found(caller, "/v1/contacts", "cleo@example.com").await.is_empty());
+        assert!(found_contacts(caller, "/v1/contacts", "cleo@example.com").await.is_empty());
     }
 }
 
@@ -190,9 +192,13 @@ async fn a_signed_in_customer_is_found_by_subject_and_by_a_confirmed_address() {
     }
     assert_ne!(contacts[0], contacts[1]);
     for (term, index) in [("cora@example.com", 0), ("auth0|Ab81", 0), ("auth0|ab81", 1)] {
-        assert_eq!(found(&staff, "/v1/contacts", term).await, [contacts[index].as_str()], "{term}");
-        assert_eq!(found(&admin, "/v1/admin/contacts", term).await, [contacts[index].as_str()], "{term}");
-        assert!(found(&other, "/v1/contacts", term).await.is_empty(), "{term}");
+        assert_eq!(found_contacts(&staff, "/v1/contacts", term).await, [contacts[index].as_str()], "{term}");
+        assert_eq!(
+            found_contacts(&admin, "/v1/admin/contacts", term).await,
+            [contacts[index].as_str()],
+            "{term}"
+        );
+        assert!(found_contacts(&other, "/v1/contacts", term).await.is_empty(), "{term}");
     }
 }
 
@@ -210,10 +216,11 @@ async fn only_the_privacy_search_finds_the_claims_that_a_service_does_not_trust(
         contacts.push(contact_of(&staff, &Customer::create_with(&node, &body).await.session).await);
     }
     for term in ["cora@example.com", "+4915123456789", "KD-77"] {
-        let search =
-            || async { Some(found(&admin, "/v1/admin/contacts", term).await).filter(|it| !it.is_empty()) };
+        let search = || async {
+            Some(found_contacts(&admin, "/v1/admin/contacts", term).await).filter(|it| !it.is_empty())
+        };
         assert_eq!(until(term, search).await, [contacts[0].as_str()], "{term}");
-        assert!(found(&staff, "/v1/contacts", term).await.is_empty(), "{term}");
+        assert!(found_contacts(&staff, "/v1/contacts", term).await.is_empty(), "{term}");
     }
 }
 
@@ -224,7 +231,7 @@ async fn the_privacy_search_finds_the_contacts_of_a_removed_unit() {
     let node = NodePlan::new().center(&(center() + old)).start().await;
     let admin = Agent::with_token(&node, ADMIN_KEY);
     customer(&node, "old", json!({"email": "ida@example.com"})).await;
-    let search = async |term: &str| found(&admin, "/v1/admin/contacts", term).await;
+    let search = async |term: &str| found_contacts(&admin, "/v1/admin/contacts", term).await;
     let contacts =
         until("the contact", || async { Some(search("ida@example.com").await).filter(|it| !it.is_empty()) })
             .await;

@@ -13,7 +13,7 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
 use holdfast_runtime::Runtime;
 use holdfast_runtime::paused::PausedClock;
-use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::messaging::inbound::{InboundAck, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::{Principal, Receipt, RequestError};
 use holdfast_store::rows::doubles::{Fault, FaultyRows, MemoryRows};
 use serde_json::{Value, json};
@@ -58,7 +58,7 @@ impl Owner {
         self.store.fault_after_writes(writes, Fault::Hold);
         let work = async {
             work.await;
-            self.pass(1).await;
+            self.advance_secs(1).await;
         };
         tokio::select! {
             biased;
@@ -85,7 +85,7 @@ impl Owner {
         }
     }
 
-    async fn pass(&self, seconds: u64) {
+    async fn advance_secs(&self, seconds: u64) {
         self.clock.sleep(Duration::from_secs(seconds)).await;
     }
 
@@ -101,7 +101,7 @@ impl Owner {
             kind: InboundKind::Message(InboundMessage { text: text.to_owned(), ..InboundMessage::default() }),
         };
         match self.api.node.shards.router.receive("mail", event).await {
-            Ok(Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session)) => session,
+            Ok(InboundAck::Stored(Some(session)) | InboundAck::Duplicate(session)) => session,
             other => panic!("{text}: {other:?}"),
         }
     }
@@ -135,14 +135,14 @@ impl Owner {
 
     async fn as_ann(&self, session: SessionId, id: &str, act: Act) -> Result<Receipt, RequestError> {
         let by = Actor::Staff(AgentId("ann".into()));
-        let who = Principal {
+        let principal = Principal {
             by: by.clone(),
             roles: vec![StaffRole::Agent],
             units: vec!["demo".into()],
             is_in_background: false,
         };
         let request = ActRequest { by, id: MessageId(id.into()), known_seq: None, act };
-        self.api.node.shards.router.act(who, session, request).await
+        self.api.node.shards.router.act(principal, session, request).await
     }
 
     async fn complete_and_undo(&self, session: SessionId) {
@@ -153,7 +153,7 @@ impl Owner {
             reply_after: None,
         };
         self.as_ann(session, "complete", Act::Correct(complete)).await.expect("a completion");
-        self.pass(1).await;
+        self.advance_secs(1).await;
         self.as_ann(session, "undo", Act::Pull(Pull::default())).await.expect("an undo");
     }
 }
@@ -163,10 +163,10 @@ async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
     for writes in 0.. {
         let old = Owner::new().await;
         let source = old.receive("cleo@example.org", "lid", "The lid").await;
-        old.pass(5).await;
+        old.advance_secs(5).await;
         let target = old.receive("cleo@example.org", "pot", "The pot").await;
         let stranger = old.receive("kim@example.org", "lid", "My lid").await;
-        old.pass(5).await;
+        old.advance_secs(5).await;
         let before = old.wait_starts().await;
         let after = old.get(&format!("/v1/sessions/{source}")).await["seq"].clone();
         let path = format!("/v1/sessions/{source}/merge");
@@ -178,7 +178,7 @@ async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         }
 
         let new = old.successor().await;
-        new.pass(5).await;
+        new.advance_secs(5).await;
         let since = &before[&source.to_string()];
         let waits = new.wait_starts().await;
         let is_listed = |session: SessionId| waits.get(&session.to_string()) == Some(since);
@@ -189,7 +189,7 @@ async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         for _ in 0..2 {
             assert_eq!(new.receive("cleo@example.org", "lid", "The red lid").await, target);
         }
-        new.pass(5).await;
+        new.advance_secs(5).await;
         let expected = [(target, since), (stranger, &before[&stranger.to_string()])];
         let expected = BTreeMap::from(expected.map(|(session, since)| (session.to_string(), since.clone())));
         assert_eq!(new.wait_starts().await, expected, "after {writes} writes");
@@ -204,7 +204,7 @@ async fn an_undo_loses_no_message_or_wait_whenever_its_owner_is_killed() {
     for writes in 0.. {
         let old = Owner::new().await;
         let session = old.receive("cleo@example.org", "lid", "The lid").await;
-        old.pass(5).await;
+        old.advance_secs(5).await;
         let before = old.wait_starts().await;
         assert_eq!(before.len(), 1);
         if old.completes_within(writes, old.complete_and_undo(session)).await {
@@ -214,7 +214,7 @@ async fn an_undo_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         let retried = old.successor().await;
         let abandoned = old.successor().await;
         retried.complete_and_undo(session).await;
-        retried.pass(30).await;
+        retried.advance_secs(30).await;
         for new in [&retried, &abandoned] {
             assert_eq!(new.wait_starts().await, before, "after {writes} writes");
             assert!(new.has_once(session, "The lid").await, "after {writes} writes");
@@ -237,10 +237,10 @@ async fn an_undo_after_the_close_is_too_late() {
         json!({"spam": true, "undoable": true}),
     )
     .await;
-    owner.pass(2).await;
+    owner.advance_secs(2).await;
     assert_eq!(owner.wait_starts().await, BTreeMap::new());
     assert_eq!(owner.get(&format!("/v1/sessions/{session}")).await["state"], "online");
-    owner.pass(60).await;
+    owner.advance_secs(60).await;
     assert_eq!(owner.wait_starts().await, BTreeMap::new());
     let undo = owner.as_ann(session, "undo", Act::Pull(Pull::default())).await;
     assert_eq!(undo, Err(RequestError::Rejected(Rejection::AlreadyClosed)));

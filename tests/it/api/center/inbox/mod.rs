@@ -19,7 +19,7 @@ use crate::support::in_process::InProcess;
 use crate::support::node::{API_KEY, center};
 use crate::support::wait::until;
 
-const CONSECUTIVE_READS: usize = 6;
+const READ_ROUNDS_MAX: usize = 6;
 
 const TABLES: &str = r#"
 [service.inbox]
@@ -85,13 +85,13 @@ impl Api {
         }
     }
 
-    async fn customer(&self) -> String {
+    async fn create_chat(&self) -> String {
         text(
             &post(&self.public, "/v1/sessions", json!({"service": "inbox", "nick": "Cleo"})).await["session"],
         )
     }
 
-    async fn contact(&self, number: usize) -> String {
+    async fn create_contact(&self, number: usize) -> String {
         let identifiers = json!([{"kind": "email", "value": format!("ida{number}@murphy.ie")}]);
         let body = json!({"identifiers": identifiers, "attributes": {"name": "Ida Murphy"}});
         text(&post(&self.staff, "/v1/contacts", body).await["contact_id"])
@@ -102,7 +102,7 @@ impl Api {
             rounds::count_read_rounds(send(&self.staff, "GET", path, Body::empty())).await;
         assert_eq!(status, 200, "{path}: {page}");
         println!("{path}: {rounds:?}");
-        assert!(rounds.len() <= CONSECUTIVE_READS, "{path} read in these rounds: {rounds:?}");
+        assert!(rounds.len() <= READ_ROUNDS_MAX, "{path} read in these rounds: {rounds:?}");
         page
     }
 
@@ -141,7 +141,7 @@ async fn waiting_lists_more_conversations_than_the_board() {
     let api = Api::start().await;
     let mut sessions = Vec::new();
     for _ in 0..7 {
-        sessions.extend(join_all((0..30).map(|_| api.customer())).await);
+        sessions.extend(join_all((0..30).map(|_| api.create_chat())).await);
     }
     assert_eq!(sorted(api.wait_for_view("waiting", "session", 210).await), sorted(sessions));
     assert!(api.wait_for_view("waiting", "at", 210).await.is_sorted());
@@ -153,7 +153,7 @@ async fn waiting_lists_more_conversations_than_the_board() {
 #[tokio::test]
 async fn all_shows_the_current_state_of_each_conversation() {
     let api = Api::start().await;
-    let sessions = join_all((0..30).map(|_| api.customer())).await;
+    let sessions = join_all((0..30).map(|_| api.create_chat())).await;
     assert_eq!(sorted(api.wait_for_view("all", "session", 30).await), sorted(sessions));
     assert_eq!(api.wait_for_view("all", "status", 30).await, ["waiting"; 30]);
 }
@@ -161,7 +161,7 @@ async fn all_shows_the_current_state_of_each_conversation() {
 #[tokio::test]
 async fn all_skips_the_records_of_other_units_in_few_rounds() {
     let api = Api::start().await;
-    let own = api.customer().await;
+    let own = api.create_chat().await;
     for _ in 0..10 {
         join_all((0..30).map(|_| post(&api.public, "/v1/sessions", json!({"service": "other"})))).await;
     }
@@ -171,7 +171,7 @@ async fn all_skips_the_records_of_other_units_in_few_rounds() {
 #[tokio::test]
 async fn a_cursor_names_no_conversation() {
     let api = Api::start().await;
-    let sessions = join_all((0..4).map(|_| api.customer())).await;
+    let sessions = join_all((0..4).map(|_| api.create_chat())).await;
     for session in &sessions[..2] {
         post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": "returns"})).await;
     }
@@ -194,7 +194,7 @@ async fn a_cursor_names_no_conversation() {
 #[tokio::test]
 async fn the_workbin_of_an_agent_in_another_unit_has_no_cursor() {
     let api = Api::start().await;
-    for session in [api.customer().await, api.customer().await] {
+    for session in [api.create_chat().await, api.create_chat().await] {
         post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": "agent:ann"})).await;
     }
     api.wait_for_view("mine&agent=ann", "session", 2).await;
@@ -209,7 +209,7 @@ async fn the_workbin_of_an_agent_in_another_unit_has_no_cursor() {
 #[tokio::test]
 async fn parked_merges_workbins_by_due_time_and_the_board_omits_them() {
     let api = Api::start().await;
-    let sessions = join_all((0..40).map(|_| api.customer())).await;
+    let sessions = join_all((0..40).map(|_| api.create_chat())).await;
     for (number, session) in (1_i64..).zip(&sessions) {
         let due = (Timestamp::now() + SignedDuration::from_hours(number * 17)).to_string();
         let workbin = if number % 4 == 0 { "agent:ann" } else { "returns" };
@@ -225,7 +225,7 @@ async fn parked_merges_workbins_by_due_time_and_the_board_omits_them() {
 #[tokio::test]
 async fn the_directory_lists_each_contact_once() {
     let api = Api::start().await;
-    let contacts = sorted(join_all((0..60).map(|number| api.contact(number))).await);
+    let contacts = sorted(join_all((0..60).map(|number| api.create_contact(number))).await);
     for limit in [7, 60, 250] {
         assert_eq!(
             api.collect_field(&format!("/v1/contacts/directory?limit={limit}"), "contacts", "contact_id")
@@ -251,7 +251,7 @@ async fn the_directory_lists_each_contact_once() {
 #[tokio::test]
 async fn merged_contacts_and_long_searches_take_few_rounds() {
     let api = Api::start().await;
-    let contacts = join_all((0..9).map(|number| api.contact(number))).await;
+    let contacts = join_all((0..9).map(|number| api.create_contact(number))).await;
     for (number, pair) in contacts.windows(2).enumerate() {
         let identifiers = json!([{"kind": "email", "value": format!("ida{number}@murphy.ie")}]);
         let at = format!("201{number}-06-01T12:00:00Z");

@@ -36,7 +36,7 @@ async fn timers_in_a_minute(clock: &PausedClock) -> usize {
     clock.timer_count() - before
 }
 
-fn waiting(api: &Api) -> u32 {
+fn waiting_count(api: &Api) -> u32 {
     api.node.shards.router.queues()["support"].waiting
 }
 
@@ -49,7 +49,7 @@ async fn a_queued_chat_wakes_rarely_and_a_backlog_once_a_minute() {
     // A wake-up sets the worker's timer and the matchmaker's.
     for (chats, timers_each) in [(100, 30), (40, 6)] {
         for _ in 0..chats {
-            api.customer().await;
+            api.create_chat().await;
             clock.sleep(Duration::from_millis(7)).await;
         }
         clock.sleep(Duration::from_secs(45)).await;
@@ -57,7 +57,7 @@ async fn a_queued_chat_wakes_rarely_and_a_backlog_once_a_minute() {
         assert!(timers <= before + chats * timers_each, "{chats} more chats: {before} to {timers} timers");
         before = timers;
     }
-    assert_eq!(waiting(&api), 140);
+    assert_eq!(waiting_count(&api), 140);
 }
 
 #[tokio::test(start_paused = true)]
@@ -65,8 +65,8 @@ async fn a_queued_chat_ends_at_closing_time() {
     let clock = PausedClock::starting_at(START);
     let node = InProcess::start_on(clock.clone(), Arc::new(MemoryRows::default())).await;
     let api = Api::on(node, &format!("{SERVICE}{HOURS}")).await;
-    api.customer().await;
-    clock.wait_until("the queued chat", async || waiting(&api) == 1).await;
-    clock.wait_until("an empty queue", async || waiting(&api) == 0).await;
+    api.create_chat().await;
+    clock.wait_until("the queued chat", async || waiting_count(&api) == 1).await;
+    clock.wait_until("an empty queue", async || waiting_count(&api) == 0).await;
     assert_eq!(clock.now().since(START) / 1_000, 58);
 }

@@ -5,7 +5,7 @@ import { importedData } from "../../../channels/timeline/imported.ts";
 
 export interface ConversationSummary {
   nick: string;
-  /** In seconds. `waited` is null if there was no wait, and `talked` if no agent took the conversation. */
+  /** In seconds. `waitSeconds` is null if there was no wait, and `talkSeconds` if no agent took the conversation. */
   waitSeconds: number | null;
   talkSeconds: number | null;
   /** Sign-in names, in the order of joining. */

@@ -151,15 +151,15 @@ impl SideTraffic {
             let result = fault();
             clients.has_recovered.store(true, Relaxed);
             let result = result?;
-            let mut facts = Vec::new();
+            let mut measurements = Vec::new();
             for (kind, threads) in threads {
                 let all = Bound::AtLeast(threads.len() as f64);
                 let correct =
                     threads.into_iter().filter_map(|thread| thread.join().ok()?.then_some(())).count();
                 let name = format!("{} verified in the worst round", kind.label());
-                facts.push(Measurement { name, value: correct as f64, unit: "chats", bound: all });
+                measurements.push(Measurement { name, value: correct as f64, unit: "chats", bound: all });
             }
-            Ok((result, facts))
+            Ok((result, measurements))
         })
     }
 }

@@ -20,7 +20,7 @@ const CUSTOMER: &str = "visitor-1";
 const REPLY: &str = "It ships today.";
 /// The longest request that the middleware reads, and how long it waits for it.
 const BODY_BYTES_MAX: u64 = 1 << 16;
-const READ_WITHIN: Duration = Duration::from_secs(10);
+const READ_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The channel, with a queue that has no agents.
 pub(super) fn configuration(provider: SocketAddr) -> String {
@@ -42,8 +42,8 @@ pub(super) fn round_trip(args: &Args, staff: &Api) -> anyhow::Result<String> {
     let signature = format!("sha256={}", hex::encode(tag));
     let headers = [("x-hub-signature-256", signature.as_str())];
     let public = Api::new(vec![args.public], "");
-    let answer = public.call("POST", "/channels/partner", (&headers, Some(&message.to_string())))?;
-    ensure!(answer.status == 200, "the webhook was rejected: {} {}", answer.status, answer.body);
+    let response = public.call("POST", "/channels/partner", (&headers, Some(&message.to_string())))?;
+    ensure!(response.status == 200, "the webhook was rejected: {} {}", response.status, response.body);
 
     let session =
         eventually(|| staff.sessions("&service=messages")?.pop().context("the message has no conversation"))?;
@@ -60,7 +60,7 @@ pub(super) fn round_trip(args: &Args, staff: &Api) -> anyhow::Result<String> {
 
 /// Accepts one request, and returns its body.
 fn receive(mut stream: &TcpStream) -> anyhow::Result<Value> {
-    stream.set_read_timeout(Some(READ_WITHIN))?;
+    stream.set_read_timeout(Some(READ_TIMEOUT))?;
     let mut reader = BufReader::new(stream);
     let head = read_head(&mut reader)?.to_lowercase();
     let length =

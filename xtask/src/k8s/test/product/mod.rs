@@ -56,11 +56,11 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let key = std::fs::read_to_string(&args.key_file).context("cannot read the API key")?;
     let staff = Api::new(vec![args.staff], key.trim());
     let checks: [(&str, Check); 5] = [
-        ("search", search),
-        ("reports", report),
-        ("admin console", console),
+        ("search", check_search),
+        ("reports", check_report),
+        ("admin console", check_console),
         ("channel", channel::round_trip),
-        ("erasure", erasure),
+        ("erasure", check_erasure),
     ];
     let mut failed = Vec::new();
     for (name, check) in checks {
@@ -98,7 +98,7 @@ fn check_all_indexed(staff: &Api) -> anyhow::Result<u64> {
     Ok(listed)
 }
 
-fn search(args: &Args, staff: &Api) -> anyhow::Result<String> {
+fn check_search(args: &Args, staff: &Api) -> anyhow::Result<String> {
     eventually(|| {
         let listed = check_all_indexed(staff)?;
         let found = indexed_count(staff, &format!("q={FIRST_WORD}"))?;
@@ -118,7 +118,7 @@ fn start_date(staff: &Api, session: Option<&String>) -> anyhow::Result<String> {
     date.map(str::to_owned).with_context(|| format!("a record has no start time: {record}"))
 }
 
-fn report(args: &Args, staff: &Api) -> anyhow::Result<String> {
+fn check_report(args: &Args, staff: &Api) -> anyhow::Result<String> {
     eventually(|| {
         let sessions = load_sessions(staff)?;
         let from = start_date(staff, sessions.last())?;
@@ -132,7 +132,7 @@ fn report(args: &Args, staff: &Api) -> anyhow::Result<String> {
     })
 }
 
-fn console(args: &Args, staff: &Api) -> anyhow::Result<String> {
+fn check_console(args: &Args, staff: &Api) -> anyhow::Result<String> {
     let page = get(args.staff, "/admin", None)?.body;
     let scripts: Vec<&str> =
         page.split(" src=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
@@ -145,7 +145,7 @@ fn console(args: &Args, staff: &Api) -> anyhow::Result<String> {
     Ok(format!("the page, its {} scripts and configuration version {version} are served", scripts.len()))
 }
 
-fn erasure(_: &Args, staff: &Api) -> anyhow::Result<String> {
+fn check_erasure(_: &Args, staff: &Api) -> anyhow::Result<String> {
     let session = load_sessions(staff)?.pop().context("there is no conversation")?;
     let body = json!({"session": session, "reference": "k8s-test", "confirmed_count": 1});
     let request = staff.post_idempotent("/v1/admin/erasures", &body, Some(&format!("erase-{session}")))?;

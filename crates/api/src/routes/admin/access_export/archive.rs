@@ -18,7 +18,7 @@ use crate::policy::ApiState;
 
 /// Bytes of an uploaded file's name that are kept, so that paths stay within the limit of Windows.
 const NAME_BYTES_MAX: usize = 80;
-const EXTENSION_BYTES: usize = 16;
+const EXTENSION_BYTES_MAX: usize = 16;
 
 type Zip = ZipWriter<StreamWriter<UnsentBytes>>;
 
@@ -119,7 +119,7 @@ pub(super) fn safe_name(name: &str) -> String {
     let name: String =
         name.chars().map(|character| if is_safe(character) { character } else { '_' }).collect();
     let name = name.trim_end_matches('.');
-    let dot = name.rfind('.').filter(|dot| name.len() - dot <= EXTENSION_BYTES);
+    let dot = name.rfind('.').filter(|dot| name.len() - dot <= EXTENSION_BYTES_MAX);
     let (stem, extension) = name.split_at(dot.unwrap_or(name.len()));
     let stem = &stem[..stem.floor_char_boundary(NAME_BYTES_MAX - extension.len())];
     format!("{}{extension}", stem.replace('.', "_"))

@@ -21,7 +21,7 @@ pub(super) const JSON_END: &str = "\n  ]\n}";
 pub(super) struct Transcript {
     pub session: Session,
     pub is_internal: bool,
-    views: Arc<PartSelector>,
+    selector: Arc<PartSelector>,
     /// The role and first name of every party.
     pub parties: BTreeMap<PartyId, (Role, String)>,
     /// The uploaded files that were not deleted, by the event that shared them.
@@ -63,7 +63,7 @@ struct PartSelector {
 
 /// What must be known of all events before the first one is written.
 #[derive(Default)]
-pub(super) struct Outline {
+pub(super) struct EventPrescan {
     amendments: Amendments,
     parties: BTreeMap<PartyId, (Role, String)>,
     uploads: Vec<Event>,
@@ -73,20 +73,20 @@ pub(super) struct Outline {
     redirected_emails: Vec<(SessionId, Range<u64>)>,
 }
 
-impl Outline {
+impl EventPrescan {
     pub(super) fn collect(&mut self, event: &Event) {
         self.amendments.collect(event);
-        if let Some(envelope) = event.what.envelope() {
+        if let Some(envelope) = event.kind.envelope() {
             self.latest_email = (event.at, event.seq.0..event.seq.0 + u64::from(envelope.part_count));
         }
-        if let EventKind::Linked(link) = &event.what {
+        if let EventKind::Linked(link) = &event.kind {
             let is_redirected = link.kind == LinkKind::Redirected && event.at == self.latest_email.0;
             self.redirected_emails.extend(is_redirected.then(|| (link.session, self.latest_email.1.clone())));
-        } else if let EventKind::Joined(party) = &event.what {
+        } else if let EventKind::Joined(party) = &event.kind {
             self.parties.insert(party.id, (party.role, party.nick.clone()));
-        } else if let EventKind::FileDeleted { file, .. } = &event.what {
+        } else if let EventKind::FileDeleted { file_seq: file, .. } = &event.kind {
             self.deleted.insert(*file);
-        } else if uploaded(event).is_some() {
+        } else if uploaded_file(event).is_some() {
             self.uploads.push(event.clone());
         }
     }
@@ -104,16 +104,16 @@ impl Outline {
         let redirected = own.flat_map(|(_, events)| events.map(Seq)).collect();
         let supervisor = session.reader(&Actor::Integration(String::new()), true).ok();
         let customer = (!is_forward).then(|| customer_reader(session, &parties));
-        let views =
+        let selector =
             Arc::new(PartSelector { customer, supervisor, amendments, redirected_events: redirected });
         [false, true].map(|is_internal| {
             let session = session.clone();
-            let views = views.clone();
+            let selector = selector.clone();
             let parties = parties.clone();
-            let transcript = Transcript { session, is_internal, views, parties, files: BTreeMap::new() };
+            let transcript = Transcript { session, is_internal, selector, parties, files: BTreeMap::new() };
             let kept =
                 uploads.iter().filter(|event| transcript.includes(event) && !deleted.contains(&event.seq));
-            Transcript { files: kept.filter_map(uploaded).collect(), ..transcript }
+            Transcript { files: kept.filter_map(uploaded_file).collect(), ..transcript }
         })
     }
 }
@@ -125,8 +125,10 @@ fn customer_reader(session: &Session, parties: &BTreeMap<PartyId, (Role, String)
     reader.unwrap_or_else(|| session.webhook_reader(false))
 }
 
-fn uploaded(event: &Event) -> Option<(Seq, UploadedFile)> {
-    let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what else { return None };
+fn uploaded_file(event: &Event) -> Option<(Seq, UploadedFile)> {
+    let EventKind::Notice(Notice::File { file_id: file, name, bytes, mime, .. }) = &event.kind else {
+        return None;
+    };
     let may_have_links = holdfast_mail::credentials::may_occur_in_type(mime);
     let path = format!("files/{}-{}", event.seq, safe_name(name));
     Some((event.seq, UploadedFile { may_have_links, path, bytes: *bytes, key: FileId::parse(file)?.key }))
@@ -145,15 +147,16 @@ impl Transcript {
         all.filter(|(key, _)| {
             let is_shared =
                 key.starts_with("customer.") || *key == holdfast_domain::session::email::REPLY_CC_KEY;
-            (is_shared && self.views.customer.is_some()) != self.is_internal
+            (is_shared && self.selector.customer.is_some()) != self.is_internal
         })
         .collect()
     }
 
     pub(super) fn includes(&self, event: &Event) -> bool {
-        let PartSelector { customer, supervisor, amendments, redirected_events: redirected } = &*self.views;
+        let PartSelector { customer, supervisor, amendments, redirected_events: redirected } =
+            &*self.selector;
         // A downloaded file names the event that announced it.
-        let seq = event.what.meta().and_then(|meta| meta.attachment_seq).unwrap_or(event.seq);
+        let seq = event.kind.meta().and_then(|meta| meta.attachment_seq).unwrap_or(event.seq);
         let is_own =
             redirected.contains(&seq) || customer.as_ref().is_some_and(|reader| reader.may_see(event));
         if is_own && amendments.apply(event).is_some() {
@@ -177,7 +180,7 @@ impl Transcript {
         let object = serde_json::to_string_pretty(&TranscriptJson {
             session: head.id.to_string(),
             service: self.session.service(),
-            started: Moment(head.started),
+            started: Moment(head.started_at),
             attributes: head.contact_attributes,
             identity: head.signed_subject,
             address: self.session.channel().map(|channel| channel.address.as_str()),

@@ -16,12 +16,12 @@ use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use serde_json::{Value, json};
 
 use super::archive::{Archive, internal};
-use super::conversation::{JSON_END, Outline, Transcript, UploadedFile};
+use super::conversation::{EventPrescan, JSON_END, Transcript, UploadedFile};
 use super::html;
 use crate::http::download::BodySender;
 use crate::policy::ApiState;
 use crate::policy::contacts::summary::ContactSummary;
-use crate::policy::files::text_for_staff;
+use crate::policy::files::stream_without_links;
 use crate::routes::admin::unavailable;
 
 type Result<T = ()> = std::result::Result<T, Problem>;
@@ -36,7 +36,7 @@ pub(super) struct Export {
     /// They hold one person's text and are addressed to another, so all of their content is internal.
     pub forwards: BTreeSet<SessionId>,
     pub excluded: Vec<SessionId>,
-    pub internal: bool,
+    pub includes_internal: bool,
 }
 
 /// The start page and the manifest, which are written last. Neither mentions the internal folder, so the admin
@@ -50,8 +50,8 @@ impl Export {
     pub(super) async fn write(&self, sender: BodySender) -> Result {
         let mut archive = Archive::new(&self.state, sender);
         let now = self.state.runtime.now();
-        let page =
-            html::page_start("Your data") + &html::paragraph(&format!("Exported on {}.", html::time(now)));
+        let page = html::page_start("Your data")
+            + &html::paragraph(&format!("Exported on {}.", html::format_time(now)));
         let mut index = Index { page, conversations: Vec::new() };
         if let Some(contact) = &self.contact {
             index.page += &html::profile(contact);
@@ -82,7 +82,7 @@ impl Export {
         archive.append("\n]\n").await?;
         archive.start_file("items.html".into(), html::page_start("Interactions in other systems")).await?;
         self.append_items(archive, contact, html::item).await?;
-        if self.internal { self.write_notes(archive, contact).await } else { Ok(()) }
+        if self.includes_internal { self.write_notes(archive, contact).await } else { Ok(()) }
     }
 
     async fn append_items(
@@ -142,31 +142,31 @@ impl Export {
         let scan = match self.router.journals().scan(id).await {
             Ok(scan) => scan.ok_or_else(|| "It was erased.".to_owned()),
             // It would fail every time, and must not block the rest.
-            Err(SourceError::Unreadable(why)) => Err(format!("It cannot be read: {why}.")),
+            Err(SourceError::Unreadable(reason)) => Err(format!("It cannot be read: {reason}.")),
             Err(error @ SourceError::Unavailable(_)) => return Err(unavailable(error)),
         };
         let is_forward = self.forwards.contains(&id);
         let scan = match scan {
             Ok(scan) => scan,
             Err(_) if is_forward => return Ok(()),
-            Err(why) => {
-                index.omit(id, &why);
+            Err(reason) => {
+                index.omit(id, &reason);
                 return Ok(());
             }
         };
-        let mut outline = Outline::default();
-        scan.for_each(|event| outline.collect(event)).await.map_err(unavailable)?;
-        let [visible, internal] = outline.split(&scan.state, is_forward, &self.sessions);
+        let mut prescan = EventPrescan::default();
+        scan.for_each(|event| prescan.collect(event)).await.map_err(unavailable)?;
+        let [visible, internal] = prescan.split(&scan.state, is_forward, &self.sessions);
         if is_forward {
             return self.write_transcript(archive, &scan, internal).await;
         }
         let folder = visible.folder();
         let session = &visible.session;
-        let title = format!("{}, {}", html::time(session.created_at()), session.service());
+        let title = format!("{}, {}", html::format_time(session.created_at()), session.service());
         index.page += &html::link(&format!("{folder}/transcript.html"), &title);
         index.conversations.push(json!({"session": id.to_string(), "folder": folder}));
         self.write_transcript(archive, &scan, visible).await?;
-        if self.internal { self.write_transcript(archive, &scan, internal).await } else { Ok(()) }
+        if self.includes_internal { self.write_transcript(archive, &scan, internal).await } else { Ok(()) }
     }
 
     async fn write_transcript(
@@ -237,7 +237,7 @@ impl Export {
         }
         archive.start_file(path, "").await?;
         let content = if file.may_have_links {
-            text_for_staff(files.clone(), copy, 0, file.bytes, file.bytes)
+            stream_without_links(files.clone(), copy, 0, file.bytes, file.bytes)
         } else {
             axum::body::Body::from_stream(files.read(copy, 0, file.bytes))
         };
@@ -254,8 +254,8 @@ impl Export {
 }
 
 impl Index {
-    fn omit(&mut self, id: SessionId, why: &str) {
-        self.page += &html::paragraph(&format!("The conversation {id} is missing. {why}"));
-        self.conversations.push(json!({"session": id.to_string(), "omitted": why}));
+    fn omit(&mut self, id: SessionId, reason: &str) {
+        self.page += &html::paragraph(&format!("The conversation {id} is missing. {reason}"));
+        self.conversations.push(json!({"session": id.to_string(), "omitted": reason}));
     }
 }

@@ -41,14 +41,19 @@ pub(super) fn link(path: &str, text: &str) -> String {
 }
 
 pub(super) fn entry_heading(title: &str, at: Time) -> String {
-    format!("<h3><bdi>{}</bdi> <time datetime=\"{}\">{}</time></h3>\n", escape(title), Moment(at), time(at))
+    format!(
+        "<h3><bdi>{}</bdi> <time datetime=\"{}\">{}</time></h3>\n",
+        escape(title),
+        Moment(at),
+        format_time(at)
+    )
 }
 
-pub(super) fn time(at: Time) -> String {
+pub(super) fn format_time(at: Time) -> String {
     format!("{:.19} UTC", Moment(at).to_string().replace('T', " "))
 }
 
-fn facts<'a>(rows: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
+fn definition_list<'a>(rows: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
     let row = |(key, value)| {
         format!("<dt dir=\"auto\">{}</dt><dd dir=\"auto\">{}</dd>\n", escape(key), escape(value))
     };
@@ -66,7 +71,7 @@ pub(super) fn profile(contact: &Contact) -> String {
     let kinds: Vec<_> = identifiers.iter().map(|identifier| format!("{:?}", identifier.kind)).collect();
     let identifiers = kinds.iter().zip(&identifiers).map(|(kind, it)| (kind.as_str(), it.value.as_str()));
     let names = names.iter().map(|name| ("Name", name.as_str()));
-    heading("Profile") + &facts(names.chain(identifiers).chain(pairs(&attributes)))
+    heading("Profile") + &definition_list(names.chain(identifiers).chain(pairs(&attributes)))
 }
 
 pub(super) fn item(item: &ExternalItem) -> String {
@@ -79,11 +84,11 @@ pub(super) fn item(item: &ExternalItem) -> String {
 pub(super) fn transcript_start(transcript: &Transcript) -> String {
     let head = transcript.session.head();
     let kind = if transcript.is_internal { "Internal data of the conversation" } else { "Conversation" };
-    let mut out = page_start(&format!("{kind} of {}", time(head.started)));
+    let mut out = page_start(&format!("{kind} of {}", format_time(head.started_at)));
     let address = transcript.session.channel().map(|channel| ("Address", channel.address.as_str()));
     let identity = head.signed_subject.as_deref().map(|identity| ("Identity", identity));
     let known = [("Service", head.service.as_str())].into_iter().chain(address).chain(identity);
-    out += &facts(known.chain(pairs(&head.contact_attributes)).chain(transcript.userdata()));
+    out += &definition_list(known.chain(pairs(&head.contact_attributes)).chain(transcript.userdata()));
     out + &heading("Messages")
 }
 
@@ -103,11 +108,13 @@ fn author(by: &Actor, parties: &BTreeMap<PartyId, (Role, String)>) -> String {
 
 /// `None` for an event without text. The JSON has all events.
 fn content(event: &Event, transcript: &Transcript) -> Option<String> {
-    Some(match &event.what {
+    Some(match &event.kind {
         EventKind::Message { text, rich, .. } => match rich.as_deref() {
             Some(RichPart::Answer(answer)) if !answer.field_values.is_empty() => {
                 paragraph(text)
-                    + &facts(answer.field_values.iter().map(|(key, value)| (key.as_str(), value.as_str())))
+                    + &definition_list(
+                        answer.field_values.iter().map(|(key, value)| (key.as_str(), value.as_str())),
+                    )
             }
             _ => paragraph(text),
         },

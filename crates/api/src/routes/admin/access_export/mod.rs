@@ -22,7 +22,7 @@ use holdfast_domain::contact::Contact;
 use holdfast_privacy::api::NewErasure;
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::StaffRouter;
-use holdfast_shard_api::background::supplied::supplied_by;
+use holdfast_shard_api::background::supplied::read_supplied_facts;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -30,7 +30,7 @@ use self::export::Export;
 use super::{LargeBody, unavailable};
 use crate::http::download::BodySender;
 use crate::http::limiter::{EXPORT_LIMITER, LimiterPermit};
-use crate::policy::audit::outcome;
+use crate::policy::audit::outcome_of;
 use crate::policy::{AdminAccess, Staff, privacy};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 
@@ -78,7 +78,7 @@ async fn create_access_export(
     let subject = request.contact_id.or(request.session).as_deref().and_then(SessionId::parse);
     let subject = subject.ok_or(Code::Internal)?;
     let contact = match preview.contacts.first().and_then(|id| ContactId::parse(id)) {
-        Some(id) => profile(&*router.0, id, &request.exclude).await?,
+        Some(id) => read_profile(&*router.0, id, &request.exclude).await?,
         None => None,
     };
     let included = preview.conversations.iter().filter(|conversation| !conversation.excluded);
@@ -89,15 +89,16 @@ async fn create_access_export(
     let detail = format!("{} conversations, {scope} internal data", sessions.len());
     let event = caller.audit_event("access_export").object(subject).detail(detail);
     let excluded = request.exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
-    let export = Export { state: state.0, router: router.0, contact, sessions, forwards, excluded, internal };
-    let body = start(export, event, permit).await?;
+    let export =
+        Export { state: state.0, router: router.0, contact, sessions, forwards, excluded, includes_internal };
+    let body = start_export(export, event, permit).await?;
     let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
     Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)
         .into_response())
 }
 
 /// The contact without what the excluded conversations added to it.
-async fn profile(
+async fn read_profile(
     router: &dyn StaffRouter,
     id: ContactId,
     exclude: &[String],
@@ -109,14 +110,14 @@ async fn profile(
     let sessions: Vec<SessionId> = exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
     for session in sessions {
         if let Some(head) = reader.head(session).await.map_err(unavailable)? {
-            excluded.push(supplied_by(&*journals, &reader, &head).await.map_err(unavailable)?);
+            excluded.push(read_supplied_facts(&*journals, &reader, &head).await.map_err(unavailable)?);
         }
     }
     reader.without_sessions(contact, &excluded).await.map(Some).map_err(unavailable)
 }
 
 /// Stores the `requested` entry, and writes the archive in a task that then records the outcome.
-async fn start(export: Export, event: Event, permit: LimiterPermit) -> Result<Body, Problem> {
+async fn start_export(export: Export, event: Event, permit: LimiterPermit) -> Result<Body, Problem> {
     let runtime = export.state.runtime.clone();
     let (sender, body) = BodySender::channel(runtime.clone());
     let (started, has_started) = oneshot::channel();
@@ -131,7 +132,7 @@ async fn start(export: Export, event: Event, permit: LimiterPermit) -> Result<Bo
         if let Err(problem) = &result {
             tracing::warn!(error = %problem.detail, "an access export failed midway, and its response is aborted");
         }
-        change.finish(outcome(&result), None).await;
+        change.finish(outcome_of(&result), None).await;
     }));
     has_started.await.map_err(|_| Code::Internal)?
 }

@@ -20,7 +20,7 @@ struct Access<'a> {
 }
 
 /// By the object of its entries.
-fn accesses(center: &Center) -> BTreeMap<String, Access<'_>> {
+fn access_by_object(center: &Center) -> BTreeMap<String, Access<'_>> {
     let agents = center.agents.iter().map(|(name, Agent { disabled, password, email, roles, units, .. })| {
         let access = Access {
             disabled: *disabled,
@@ -44,14 +44,14 @@ fn accesses(center: &Center) -> BTreeMap<String, Access<'_>> {
 /// One copy of `event` for each account and key whose access differs, with the difference in words.
 #[must_use]
 pub fn account_changes(event: &Event, old: &Center, new: &Center) -> Vec<Event> {
-    let [old, new] = [old, new].map(accesses);
+    let [old, new] = [old, new].map(access_by_object);
     let objects = BTreeSet::from_iter(old.keys().chain(new.keys())).into_iter();
-    let words = objects.map(|it| (it, describe(it, old.get(it).copied(), new.get(it).copied())));
+    let words = objects.map(|it| (it, describe_change(it, old.get(it).copied(), new.get(it).copied())));
     let changed = words.filter(|(_, words)| !words.is_empty());
     changed.map(|(object, words)| event.clone().object(object).detail(words)).collect()
 }
 
-fn describe(object: &str, old: Option<Access<'_>>, new: Option<Access<'_>>) -> String {
+fn describe_change(object: &str, old: Option<Access<'_>>, new: Option<Access<'_>>) -> String {
     let credential = if object.starts_with("key:") { "key" } else { "password" };
     let Some(new) = new else { return "deleted".to_owned() };
     let before = old.unwrap_or(Access { credential: new.credential, email: new.email, ..Access::default() });

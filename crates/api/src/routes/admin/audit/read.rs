@@ -141,9 +141,9 @@ async fn read_audit_log(
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
-    let filter = filter(&params)?;
-    let cursor = cursor(&params)?;
-    let limit = limit(&params)?;
+    let filter = parse_filter(&params)?;
+    let cursor = parse_cursor(&params)?;
+    let limit = parse_limit(&params)?;
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &BOOL_VALUES)? == Some(true) { BYTE_ORDER_MARK } else { &[] };
@@ -176,7 +176,7 @@ async fn read_audit_log(
     })
 }
 
-fn filter(params: &Params) -> Result<Filter, Problem> {
+fn parse_filter(params: &Params) -> Result<Filter, Problem> {
     let from = params.time("from")?;
     let to = params.time_in("to", &TimeZone::UTC, true)?;
     if from.zip(to).is_some_and(|(from, to)| to < from) {
@@ -187,13 +187,13 @@ fn filter(params: &Params) -> Result<Filter, Problem> {
     Ok(Filter { from, to, actor: text("actor"), action: text("action"), object: text("object") })
 }
 
-fn cursor(params: &Params) -> Result<Option<Cursor>, Problem> {
+fn parse_cursor(params: &Params) -> Result<Option<Cursor>, Problem> {
     let invalid =
         || Problem::field(Code::MalformedQuery, "cursor", "`cursor` must be that of the previous page");
     params.text("cursor").map(|text| Cursor::parse(text).ok_or_else(invalid)).transpose()
 }
 
-fn limit(params: &Params) -> Result<Option<usize>, Problem> {
+fn parse_limit(params: &Params) -> Result<Option<usize>, Problem> {
     match params.number::<usize>("limit")? {
         None => Ok(None),
         Some(limit @ 1..=MAX_ENTRIES) => Ok(Some(limit)),

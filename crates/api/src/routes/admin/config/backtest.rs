@@ -23,15 +23,15 @@ use utoipa::ToSchema;
 use super::changes::check_count;
 use super::submit::hash_passwords;
 use super::{ConfigError, Versions};
-use crate::policy::records::scan::readable;
+use crate::policy::records::scan::skip_unreadable;
 use crate::policy::{AdminAccess, ApiState, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::{LargeBody, unavailable};
 
 /// A page ends after this many batches of this many conversations, or after these milliseconds.
 const BATCHES_PER_PAGE: usize = 16;
-const BATCH: usize = 64;
-const PAGE_TIME: u64 = 2_000;
+const BATCH_SIZE: usize = 64;
+const PAGE_TIME_MAX_MS: u64 = 2_000;
 const CONCURRENT_READS: usize = 8;
 const EXAMPLES_MAX: usize = 10;
 /// An imported conversation may start a little in the future.
@@ -181,16 +181,17 @@ async fn read_page(
     }
     let mut conversations = 0;
     let rows = source.rows();
-    let deadline = state.runtime.now().plus(PAGE_TIME);
+    let deadline = state.runtime.now().plus(PAGE_TIME_MAX_MS);
     for _ in 0..BATCHES_PER_PAGE {
-        let listed = walk.next(&*rows, BATCH).await.map_err(unavailable)?;
-        let reads: Vec<_> = listed.into_iter().map(|entry| examine(state, source, version, entry)).collect();
+        let listed = walk.next(&*rows, BATCH_SIZE).await.map_err(unavailable)?;
+        let reads: Vec<_> =
+            listed.into_iter().map(|entry| replay_session(state, source, version, entry)).collect();
         let mut reads = stream::iter(reads).buffered(CONCURRENT_READS);
         while let Some(read) = reads.next().await {
-            let Some(examined) = read? else { continue };
+            let Some(replayed) = read? else { continue };
             conversations += 1;
-            for position in examined.replay.matched_rules() {
-                rules[*position].add(&examined);
+            for position in replayed.replay.matched_rules() {
+                rules[*position].add(&replayed);
             }
         }
         if walk.is_finished() || state.runtime.now() >= deadline {
@@ -203,17 +204,17 @@ async fn read_page(
 }
 
 impl RuleBacktestCount {
-    fn add(&mut self, examined: &ReplayedSession) {
+    fn add(&mut self, replayed: &ReplayedSession) {
         self.matched += 1;
-        self.answered += u64::from(examined.is_answered);
+        self.answered += u64::from(replayed.is_answered);
         if self.examples.len() < EXAMPLES_MAX {
-            self.examples.push(examined.id.to_string());
+            self.examples.push(replayed.id.to_string());
         }
     }
 }
 
 /// `None` if the conversation was erased or is damaged.
-async fn examine(
+async fn replay_session(
     state: &ApiState,
     source: &dyn JournalSource,
     version: &Arc<Snapshot>,
@@ -221,7 +222,8 @@ async fn examine(
 ) -> Result<Option<ReplayedSession>, Problem> {
     let Subject::Journal(JournalId::Session(id)) = listed.subject else { return Ok(None) };
     // A creation that was never acknowledged may have left a list row with another time.
-    let Some(scan) = readable(source.scan(id).await)?.filter(|scan| scan.state.created_at() == listed.at)
+    let Some(scan) =
+        skip_unreadable(source.scan(id).await)?.filter(|scan| scan.state.created_at() == listed.at)
     else {
         return Ok(None);
     };
@@ -233,7 +235,7 @@ async fn examine(
     }
     let mut replay = RuleReplay::new(id);
     let mut pages = scan.pages();
-    while let Some(page) = readable(pages.next().await)? {
+    while let Some(page) = skip_unreadable(pages.next().await)? {
         let version = version.clone();
         let apply = move || {
             page.iter().for_each(|event| replay.apply(version.center(), event));

@@ -18,8 +18,8 @@ use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::RouteState;
 
-const PAGE_ENTRIES: usize = 100;
-const QUERY_BYTES: usize = 256;
+const PAGE_ENTRIES_MAX: usize = 100;
+const QUERY_BYTES_MAX: usize = 256;
 
 pub(super) fn routes() -> Routes {
     handlers![get_config_overview, get_config_schema, list_config_entries, get_config_entry]
@@ -96,11 +96,11 @@ async fn list_config_entries(
     params: Params,
 ) -> Result<Json<ConfigEntryPage>, Problem> {
     let query = params.form_text("q").unwrap_or_default().to_owned();
-    if query.len() > QUERY_BYTES {
-        return Err(Problem::too_large("q", QUERY_BYTES as u64));
+    if query.len() > QUERY_BYTES_MAX {
+        return Err(Problem::too_large("q", QUERY_BYTES_MAX as u64));
     }
     let cursor = params.text("cursor").map(str::to_owned);
-    let limit = params.number("limit")?.unwrap_or(PAGE_ENTRIES).clamp(1, PAGE_ENTRIES);
+    let limit = params.number("limit")?.unwrap_or(PAGE_ENTRIES_MAX).clamp(1, PAGE_ENTRIES_MAX);
     let versions = Versions { state: &state, router: router.as_ref() };
     let (version, snapshot) = versions.active().await?;
     let page =

@@ -90,10 +90,10 @@ async fn try_flow(
         Ok(trial::run(new.center().clone(), &name, script, |text| new.scrub(text)))
     });
     let played = play.await?.map_err(|errors| ConfigError::Invalid { errors })?;
-    Ok(Json(played.map_err(|error| problem(&error))?))
+    Ok(Json(played.map_err(|error| trial_problem(&error))?))
 }
 
-fn problem(error: &TrialError) -> Problem {
+fn trial_problem(error: &TrialError) -> Problem {
     let (code, field) = match error {
         TrialError::NoFlow => (Code::NotFound, "name"),
         TrialError::NoService => (Code::Malformed, "service"),

@@ -5,7 +5,7 @@ use axum::extract::Path;
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
 use holdfast_config::center::version::{VersionInfo, VersionSource};
-use holdfast_config_editor::{Changes, Diff, Overwrite};
+use holdfast_config_editor::{Changes, ConsoleOverwrite, Diff};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -14,7 +14,7 @@ use crate::http::Params;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 
-const PAGE_VERSIONS: usize = 100;
+const PAGE_VERSIONS_MAX: usize = 100;
 /// The most consecutive console versions that are examined for overwritten changes.
 const OVERWRITTEN_VERSIONS_MAX: usize = 5_000;
 
@@ -78,7 +78,7 @@ async fn list_config_versions(
     router: AdminAccess,
     params: Params,
 ) -> Result<Json<ConfigVersions>, Problem> {
-    let limit = params.number("limit")?.unwrap_or(PAGE_VERSIONS).clamp(1, PAGE_VERSIONS);
+    let limit = params.number("limit")?.unwrap_or(PAGE_VERSIONS_MAX).clamp(1, PAGE_VERSIONS_MAX);
     let version = Versions { state: &state, router: router.as_ref() }.newest().await;
     let page = router.center_history(params.number("cursor")?.unwrap_or(version + 1), limit).await?;
     let cursor = page.last().filter(|last| last.version > 1).map(|last| last.version.to_string());
@@ -124,7 +124,7 @@ async fn get_config_changes(
     let overwrite = versions.overwritten_by(&info).await?;
     let detail = versions.run_blocking(move || {
         let overwritten = overwrite.map(|(console, overwrite)| OverwrittenChanges {
-            versions: console.iter().take(PAGE_VERSIONS).map(Into::into).collect(),
+            versions: console.iter().take(PAGE_VERSIONS_MAX).map(Into::into).collect(),
             changes: overwrite.lost_changes(),
         });
         ConfigVersionDetail {
@@ -147,7 +147,7 @@ impl Versions<'_> {
     pub(super) async fn overwritten_by(
         self,
         file: &VersionInfo,
-    ) -> Result<Option<(Vec<VersionInfo>, Overwrite)>, Problem> {
+    ) -> Result<Option<(Vec<VersionInfo>, ConsoleOverwrite)>, Problem> {
         let source = |info: &VersionInfo| info.row.as_ref().map(|row| row.provenance.source);
         // A migration changes no text, so it stands for the version before it.
         let is_upgrade = |info: &VersionInfo| source(info) == Some(VersionSource::Upgrade);
@@ -157,7 +157,7 @@ impl Versions<'_> {
         let mut continues = source(file) == Some(VersionSource::Apply);
         while continues && console.len() < OVERWRITTEN_VERSIONS_MAX {
             let page =
-                self.router.center_history(console.last().unwrap_or(file).version, PAGE_VERSIONS).await?;
+                self.router.center_history(console.last().unwrap_or(file).version, PAGE_VERSIONS_MAX).await?;
             let is_console = |info: &&VersionInfo| source(info).is_some_and(VersionSource::is_console);
             let count = page.iter().take_while(|info| is_console(info) || is_upgrade(info)).count();
             continues = count > 0 && count == page.len();
@@ -165,7 +165,7 @@ impl Versions<'_> {
         }
         console.retain(|info| !is_upgrade(info));
         let Some(first) = console.last().map(|first| first.version) else { return Ok(None) };
-        let overwrite = Overwrite {
+        let overwrite = ConsoleOverwrite {
             before_console: self.get(first - 1).await?,
             last_console: self.get(file.version - 1).await?,
             applied_file: self.get(file.version).await?,

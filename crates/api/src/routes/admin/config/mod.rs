@@ -37,7 +37,7 @@ const CACHED_VERSIONS: usize = 4;
 type CacheKey = (u64, u32);
 /// Threads that may parse or compare versions at once, and requests that may wait for one.
 const CONCURRENT_JOBS: usize = 2;
-const JOBS_WAITING: usize = 64;
+const QUEUED_JOBS_MAX: usize = 64;
 
 pub(super) fn routes() -> Routes {
     entries::routes()
@@ -80,7 +80,7 @@ impl Default for Console {
             snapshots: Mutex::default(),
             read_lock: tokio::sync::Mutex::default(),
             running: Arc::new(Semaphore::new(CONCURRENT_JOBS)),
-            admitted: Semaphore::new(CONCURRENT_JOBS + JOBS_WAITING),
+            admitted: Semaphore::new(CONCURRENT_JOBS + QUEUED_JOBS_MAX),
         }
     }
 }
@@ -161,7 +161,7 @@ impl Versions<'_> {
             return Ok(snapshot);
         }
         let _admitted = self.admit()?;
-        let _turn = console.read_lock.lock().await;
+        let _guard = console.read_lock.lock().await;
         if let Some(snapshot) = console.cached(key) {
             return Ok(snapshot);
         }

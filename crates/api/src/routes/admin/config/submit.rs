@@ -25,10 +25,10 @@ use crate::routes::RouteState;
 use crate::routes::admin::audit;
 use crate::routes::staff::follow_ups;
 
-const NOTE_BYTES: usize = 400;
+const NOTE_BYTES_MAX: usize = 400;
 /// Passwords in one request. Each takes about 50 ms to hash.
 const PASSWORDS_MAX: usize = 20;
-const PASSWORD_BYTES: usize = 1_024;
+const PASSWORD_BYTES_MAX: usize = 1_024;
 /// Entries that an audit entry names.
 const AUDITED_ENTRIES_MAX: usize = 5;
 
@@ -155,11 +155,14 @@ pub async fn submit(
     if dry_run {
         return Ok(outcome);
     }
-    let change = state.begin_change(event(caller, provenance.source, base, &outcome.report.changes)).await?;
+    let change =
+        state.begin_change(audit_event(caller, provenance.source, base, &outcome.report.changes)).await?;
     let accounts =
         audit::account_changes(&caller.audit_event(audit::ACCOUNT_CHANGE_ACTION), old.center(), new.center());
     let result = versions.store(base, new, proposal, &provenance, outcome).await;
-    change.finish(crate::policy::audit::outcome(&result.as_ref().map_err(ConfigError::problem)), None).await;
+    change
+        .finish(crate::policy::audit::outcome_of(&result.as_ref().map_err(ConfigError::problem)), None)
+        .await;
     if result.as_ref().is_ok_and(|outcome| !outcome.replayed) {
         accounts.iter().for_each(|event| state.audit_entry(Class::Change, event, audit::Outcome::Done));
     }
@@ -170,8 +173,8 @@ impl Submission {
     fn provenance(&self, caller: &Staff) -> Result<Provenance, Problem> {
         let author = caller.audit_name();
         let note = single_line(&self.note).into_owned();
-        if note.len() > NOTE_BYTES {
-            return Err(Problem::too_large("note", NOTE_BYTES as u64));
+        if note.len() > NOTE_BYTES_MAX {
+            return Err(Problem::too_large("note", NOTE_BYTES_MAX as u64));
         }
         let request = json!([
             author,
@@ -186,7 +189,7 @@ impl Submission {
     }
 }
 
-fn event(caller: &Staff, source: VersionSource, base: u64, changes: &Changes) -> audit::Event {
+fn audit_event(caller: &Staff, source: VersionSource, base: u64, changes: &Changes) -> audit::Event {
     let name =
         |change: &Change| format!("{}:{}", change.section, change.name).trim_end_matches(':').to_owned();
     let entries: BTreeSet<String> = changes.changes.iter().map(name).collect();
@@ -214,12 +217,13 @@ pub(super) async fn hash_passwords(
     let mut errors = Vec::new();
     for (index, edit) in edits.iter_mut().enumerate().filter(|(_, edit)| edit.section == "agent") {
         let Some(typed) = edit.password.take() else { continue };
-        let is_valid = typed.chars().count() >= password::PASSWORD_CHARS_MIN && typed.len() <= PASSWORD_BYTES;
+        let is_valid =
+            typed.chars().count() >= password::PASSWORD_CHARS_MIN && typed.len() <= PASSWORD_BYTES_MAX;
         if !is_valid {
             errors.push(Finding {
                 path: format!("agent.{}.password_hash", edit.name),
                 message: format!(
-                    "the password must have at least {} characters, and at most {PASSWORD_BYTES} bytes",
+                    "the password must have at least {} characters, and at most {PASSWORD_BYTES_MAX} bytes",
                     password::PASSWORD_CHARS_MIN
                 ),
                 edit: Some(index),
@@ -238,8 +242,8 @@ pub(super) async fn hash_passwords(
 }
 
 /// The errors of `apply`, which start with their key if they have one.
-fn findings(proposal: &Proposal, errors: Vec<String>) -> Vec<Finding> {
-    proposal.assign_findings(errors.into_iter().map(|error| match error.split_once(": ") {
+fn to_findings(proposal: &Proposal, errors: Vec<String>) -> Vec<Finding> {
+    proposal.attribute_to_edits(errors.into_iter().map(|error| match error.split_once(": ") {
         Some((key, message)) if !key.contains(' ') => (key.to_owned(), message.to_owned()),
         _ => (String::new(), error),
     }))
@@ -267,7 +271,7 @@ impl Versions<'_> {
         });
         let (center, mut review) = review.await?;
         if let Some(center) = center {
-            review.report.errors = findings(proposal, self.router.check_center(center, source).await?);
+            review.report.errors = to_findings(proposal, self.router.check_center(center, source).await?);
         }
         if self.router.journals().rows().is_encrypted() {
             review.report.warnings.retain(|warning| {
@@ -316,7 +320,7 @@ impl Versions<'_> {
             }
             Err(ApplyError::Conflict { .. }) => self.resolve_conflict(base, proposal, provenance).await,
             Err(ApplyError::Invalid(errors) | ApplyError::NeedsForce { restored: errors, .. }) => {
-                Err(ConfigError::Invalid { errors: findings(&proposal, errors) })
+                Err(ConfigError::Invalid { errors: to_findings(&proposal, errors) })
             }
             Err(ApplyError::Request(error)) => Err(error.into()),
         }

@@ -25,14 +25,14 @@ pub(super) fn email_sign_in_mapping(center: &Center, sheet: &Sheet, mut options:
     if let Some(name) = mapped("name") {
         let is_generic =
             matches!(header_key(&name.header).as_str(), "name" | "agentname" | "user" | "benutzer");
-        let works = |row: &&Row| {
+        let is_usable = |row: &&Row| {
             let name = AgentId(fold_name(row.get("name").unwrap_or_default()));
             center.agents.contains_key(&name)
                 || (AGENT_NAME_RULE.allows(&name.0) && row.get("nick").is_some())
         };
         if !is_generic
             || !is_detected(&name)
-            || 2 * sheet.rows.iter().filter(works).count() >= sheet.rows.len()
+            || 2 * sheet.rows.iter().filter(is_usable).count() >= sheet.rows.len()
         {
             return None;
         }
@@ -57,8 +57,8 @@ pub(super) fn fill_defaults(center: &Center, rows: &mut Vec<PlannedRow>, unit: &
     for PlannedRow { row, .. } in
         rows.extract_if(.., |planned| planned.row.is_inactive() && is_new(&planned.row))
     {
-        let why = "skipped, because the account is suspended or inactive; to create it anyway, ignore the status column";
-        warnings.add(row.number, why.to_owned());
+        let reason = "skipped, because the account is suspended or inactive; to create it anyway, ignore the status column";
+        warnings.add(row.number, reason.to_owned());
     }
     for PlannedRow { row, .. } in rows {
         if row.get("name").is_none_or(|name| center.agents.contains_key(&AgentId(fold_name(name)))) {

@@ -32,7 +32,7 @@ struct AgentKeys {
 }
 
 impl AgentKeys {
-    fn of(agent: &Agent) -> Self {
+    fn from_agent(agent: &Agent) -> Self {
         let role = |role: &StaffRole| if agent.is_bot { "bot" } else { role.name() };
         Self {
             nick: Some(agent.nick.clone()),
@@ -150,7 +150,7 @@ impl ImportPasswords {
 
 /// Plans the rows, and returns an edit for each that changes something, with the row's index. `hash` gives the
 /// hash of an agent's temporary password.
-pub(super) fn edits(
+pub(super) fn plan_edits(
     center: &Center,
     rows: &mut [PlannedRow],
     passwords: ImportPasswords,
@@ -171,7 +171,7 @@ pub(super) fn edits(
         }
         let id = AgentId(name.clone());
         let existing = center.agents.get(&id);
-        let old = existing.map(AgentKeys::of).unwrap_or_default();
+        let old = existing.map(AgentKeys::from_agent).unwrap_or_default();
         let new = old.clone().with_row(&usable);
         new.check(planned, center, &mut references);
         if !planned.row.is_valid() {

@@ -14,10 +14,10 @@ use holdfast_config_editor::{Edit, Finding, Proposal};
 use holdfast_spreadsheet::Row;
 
 use super::agent_layout::fill_defaults;
-use super::agent_rows::edits;
+use super::agent_rows::plan_edits;
 use super::json::{ImportPassword, ImportPasswords, ImportResult};
 use super::plan::{Plan, PlannedRow, Warnings};
-use super::{Import, outdated};
+use super::{Import, outdated_error};
 use crate::auth::password::derive_temporary;
 use crate::routes::RouteState;
 use crate::routes::admin::config::{ConfigError, ConsoleMode, Outcome, Submission, submit};
@@ -39,15 +39,15 @@ struct PlannedImport {
     edits: Vec<Edit>,
     passwords: Vec<ImportPassword>,
     /// The passwords among those that this version already has.
-    stored_passwords: usize,
+    stored_password_count: usize,
 }
 
-async fn newest(import: &Import) -> Arc<Center> {
+async fn newest_center(import: &Import) -> Arc<Center> {
     import.router.refresh_center().await;
     import.state.center()
 }
 
-fn plan_of(center: &Center, rows: Vec<PlannedRow>, passwords: ImportPasswords) -> Plan {
+fn new_plan(center: &Center, rows: Vec<PlannedRow>, passwords: ImportPasswords) -> Plan {
     let lacks_provider = passwords == ImportPasswords::SingleSignOn && center.sign_in.is_empty();
     let errors = lacks_provider.then(|| "single sign-on requires a sign-in provider".to_owned());
     Plan { version: center.version, rows, errors: errors.into_iter().collect(), warnings: Vec::new() }
@@ -76,20 +76,20 @@ pub(super) async fn preview(
     unit: &str,
     passwords: ImportPasswords,
 ) -> Result<Plan, Problem> {
-    let center = newest(import).await;
+    let center = newest_center(import).await;
     let unit = unit.to_owned();
     let router = import.router.clone();
     let placeholder = derive_temporary(import.state.runtime.random()).hash;
     let work = move || {
         let mut warnings = fill_defaults(&center, &mut rows, &unit);
         let edits =
-            edits(&center, &mut rows, passwords, |id| router.is_sso_user(id), |_| placeholder.clone());
+            plan_edits(&center, &mut rows, passwords, |id| router.is_sso_user(id), |_| placeholder.clone());
         let mut replaced = Warnings::default();
         for (index, _) in edits.iter().filter(|(index, edit)| edit.create && !rows[*index].is_new) {
             replaced.add(rows[*index].row.number, GROUPS_REPLACED_WARNING.to_owned());
         }
         warnings.extend(replaced.finish());
-        (Plan { warnings, ..plan_of(&center, rows, passwords) }, edits.into_iter().unzip())
+        (Plan { warnings, ..new_plan(&center, rows, passwords) }, edits.into_iter().unzip())
     };
     let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.run_blocking(work).await?;
     if RouteState::get_or_init(&import.state).console.mode() == ConsoleMode::ReadOnly {
@@ -114,8 +114,8 @@ fn describe(Finding { path, message, .. }: Finding) -> String {
     if path.is_empty() { message } else { format!("{path}: {message}") }
 }
 
-async fn attempt(import: &Import, request: &Arc<ImportRequest>) -> Result<PlannedImport, Problem> {
-    let center = newest(import).await;
+async fn plan_import(import: &Import, request: &Arc<ImportRequest>) -> Result<PlannedImport, Problem> {
+    let center = newest_center(import).await;
     let state = import.state.clone();
     let router = import.router.clone();
     let request = request.clone();
@@ -128,7 +128,7 @@ async fn attempt(import: &Import, request: &Arc<ImportRequest>) -> Result<Planne
             ))
         };
         let mut rows: Vec<PlannedRow> = request.rows.iter().cloned().map(PlannedRow::new).collect();
-        let edits = edits(
+        let edits = plan_edits(
             &center,
             &mut rows,
             request.passwords,
@@ -136,23 +136,23 @@ async fn attempt(import: &Import, request: &Arc<ImportRequest>) -> Result<Planne
             |name| derive(name).hash,
         );
         let mut passwords = Vec::new();
-        let mut active = 0;
+        let mut stored_password_count = 0;
         for planned in rows.iter().filter(|planned| planned.row.is_valid()) {
             let name = planned.row.get("name").unwrap_or_default();
             let own = derive(name);
             let agent = center.agents.get(&AgentId(name.to_owned()));
             let is_active = agent.is_some_and(|agent| agent.password == own.hash);
-            active += usize::from(is_active);
+            stored_password_count += usize::from(is_active);
             if is_active || (center.version == request.base_version && request.passwords.applies_to(agent)) {
                 passwords.push(ImportPassword { name: name.to_owned(), password: own.password });
             }
         }
         let edits = edits.into_iter().map(|(_, edit)| edit).collect();
         PlannedImport {
-            plan: plan_of(&center, rows, request.passwords),
+            plan: new_plan(&center, rows, request.passwords),
             edits,
             passwords,
-            stored_passwords: active,
+            stored_password_count,
         }
     };
     import.run_blocking(work).await
@@ -166,7 +166,7 @@ pub(super) async fn apply(import: &Import, request: ImportRequest) -> Result<Imp
         rejected: Vec::new(),
         passwords,
     };
-    let mut current = attempt(import, &request).await?;
+    let mut current = plan_import(import, &request).await?;
     if current.plan.version == request.base_version {
         let PlannedImport { plan, edits, passwords, .. } = current;
         plan.require_valid()?;
@@ -175,16 +175,18 @@ pub(super) async fn apply(import: &Import, request: ImportRequest) -> Result<Imp
         }
         match submit_edits(import, &plan, edits, Some(&request.key)).await.map_err(|error| error.problem()) {
             Ok(outcome) => return Ok(done(outcome.version, passwords)),
-            Err(Problem { code: Code::VersionConflict, .. }) => current = attempt(import, &request).await?,
+            Err(Problem { code: Code::VersionConflict, .. }) => {
+                current = plan_import(import, &request).await?
+            }
             Err(problem) => return Err(problem),
         }
     }
     // An earlier attempt stored the rows if nothing is left to do, or if agents have this request's passwords.
-    let PlannedImport { plan, edits, passwords, stored_passwords: active } = current;
+    let PlannedImport { plan, edits, passwords, stored_password_count } = current;
     let has_all = plan.rows.iter().all(|planned| planned.row.is_valid() && !planned.is_new);
-    if has_all && (edits.is_empty() || active > 0) {
+    if has_all && (edits.is_empty() || stored_password_count > 0) {
         Ok(done(plan.version, passwords))
     } else {
-        Err(outdated())
+        Err(outdated_error())
     }
 }

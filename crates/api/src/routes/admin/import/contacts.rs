@@ -12,14 +12,14 @@ use holdfast_domain::contact::{
     is_placeholder, limits,
 };
 use holdfast_shard_api::contacts::DirectoryError;
-use holdfast_spreadsheet::{Cause, Row, RowProblem, addresses};
+use holdfast_spreadsheet::{Cause, Row, RowProblem, split_addresses};
 use holdfast_text::normalize::fold_name;
 
 use super::json::ImportResult;
 use super::plan::{Plan, PlannedRow, ReferenceChecker, Warnings, reject_pair};
 use super::{Import, identifiers};
 use crate::http::json_limits::JsonLimits;
-use crate::policy::audit::outcome;
+use crate::policy::audit::outcome_of;
 use crate::policy::privacy;
 use crate::routes::admin::unavailable;
 use crate::routes::staff::contacts::input::Sanitizer;
@@ -33,9 +33,9 @@ pub(super) const BATCH_JSON_LIMITS: JsonLimits =
 const CONCURRENT_ROWS: usize = 32;
 
 /// The plan with all rows, and the index and contact data of each valid row.
-type Checked = (Plan, Vec<(usize, ContactRow)>);
+type CheckedRows = (Plan, Vec<(usize, ContactRow)>);
 
-fn check_without_reads(center: &Center, mut rows: Vec<PlannedRow>, default_unit: &str) -> Checked {
+fn check_without_reads(center: &Center, mut rows: Vec<PlannedRow>, default_unit: &str) -> CheckedRows {
     let units: Vec<String> = center.units.keys().cloned().collect();
     let mut sanitizers = BTreeMap::new();
     let mut references = ReferenceChecker::default();
@@ -48,7 +48,8 @@ fn check_without_reads(center: &Center, mut rows: Vec<PlannedRow>, default_unit:
         references.check(&mut planned.row, "unit", "unit", &unit, &center.units);
         let own = units.binary_search(&unit).map_or(&units[..0], |position| &units[position..=position]);
         let sanitizer = sanitizers.entry(own).or_insert_with(|| Sanitizer::new(center, own));
-        let mut identifiers = identifiers::read(sanitizer, &usable, &mut planned.row, &mut warnings);
+        let mut identifiers =
+            identifiers::read_identifiers(sanitizer, &usable, &mut planned.row, &mut warnings);
         identifiers.sort_by_key(|identifier| {
             order.iter().position(|kind| IdentifierKind::from(*kind) == identifier.kind)
         });
@@ -121,14 +122,14 @@ fn reject(planned: &mut PlannedRow, error: &ContactError) {
         ContactError::Ambiguous => planned.row.add_problem(RowProblem::new(None, Cause::SeveralContacts, "")),
         ContactError::TooLarge { field: "attributes" | "set", .. } => {
             let count = limits::ATTRIBUTES_MAX;
-            let kib = limits::ATTRIBUTE_BYTES >> 10;
+            let kib = limits::ATTRIBUTE_BYTES_MAX >> 10;
             planned.reject(
                 None,
                 format!("a contact can have at most {count} attributes, of {kib} KiB together"),
             );
         }
         ContactError::TooLarge { .. } => {
-            planned.reject(None, identifiers::too_many());
+            planned.reject(None, identifiers::too_many_message());
         }
         other => planned.reject(None, other.to_string()),
     }
@@ -175,11 +176,12 @@ fn match_contact(
             }
             field => match field.strip_prefix("attribute.") {
                 Some(key) => held.get(key) != row.attributes.get(key).or(Some(value)),
-                None => row
-                    .identifiers
-                    .iter()
-                    .filter(|one| !contact.has_identifier(one))
-                    .any(|one| one.value == **value || addresses(value).any(|entry| entry == one.value)),
+                None => row.identifiers.iter().filter(|identifier| !contact.has_identifier(identifier)).any(
+                    |identifier| {
+                        identifier.value == **value
+                            || split_addresses(value).any(|entry| entry == identifier.value)
+                    },
+                ),
             },
         };
         planned.changed_fields =
@@ -227,7 +229,7 @@ pub(super) async fn preview(
 pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<ImportResult, Problem> {
     let center = import.state.center();
     // A preview gives every row a unit.
-    let check = move || check_without_reads(&center, rows.into_iter().map(with_unit).collect(), "");
+    let check = move || check_without_reads(&center, rows.into_iter().map(require_unit).collect(), "");
     let (mut plan, contacts) = import.run_blocking(check).await?;
     plan.require_valid()?;
     let event = import.caller.audit_event("contact_import").detail(format!("{} rows", contacts.len()));
@@ -235,7 +237,7 @@ pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<
     let stored = store(import, &mut plan, contacts, key).await;
     let counts = plan.counts();
     let detail = format!("{} new, {} existing, {} rejected", counts.new, counts.unchanged, counts.invalid);
-    change.finish(outcome(&stored), stored.is_ok().then_some(detail)).await;
+    change.finish(outcome_of(&stored), stored.is_ok().then_some(detail)).await;
     stored?;
     let rejected = plan.rows.into_iter().filter(|planned| !planned.row.is_valid());
     let rejected = rejected.map(|planned| planned.into_json(&[])).collect();
@@ -267,7 +269,7 @@ async fn reject_held_rows(
     Ok(allowed)
 }
 
-fn with_unit(mut row: Row) -> PlannedRow {
+fn require_unit(mut row: Row) -> PlannedRow {
     if row.get("unit").is_none() {
         row.add_problem(RowProblem::new(Some("unit"), Cause::Required, ""));
     }

@@ -6,7 +6,7 @@ use holdfast_domain::contact::{
     ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, ParsedIdentifier,
     SharedNumbers, limits,
 };
-use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, addresses, shorten};
+use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, shorten, split_addresses};
 
 use super::plan::{PlannedRow, Warnings};
 use crate::routes::staff::contacts::input::Sanitizer;
@@ -27,7 +27,7 @@ const IDENTIFIER_FIELDS: [(&str, IdentifierKind); 6] = [
 
 /// Reads the identifiers in `usable`, and replaces the row's cells with their normal forms. An invalid address
 /// is only a warning if the row has another identifier, because address books keep remarks in those columns.
-pub(super) fn read(
+pub(super) fn read_identifiers(
     sanitizer: &Sanitizer<'_>,
     usable: &Row,
     row: &mut Row,
@@ -35,7 +35,7 @@ pub(super) fn read(
 ) -> Vec<Identifier> {
     let entries = identifier_cells(usable);
     if entries.len() > IDENTIFIERS_PER_ROW_MAX {
-        row.add_problem(RowProblem::invalid(None, "", too_many()));
+        row.add_problem(RowProblem::invalid(None, "", too_many_message()));
         return Vec::new();
     }
     let mut identifiers = Vec::new();
@@ -44,8 +44,10 @@ pub(super) fn read(
     for (field, kind, typed) in entries {
         let cell = cells.entry(field).or_default();
         match sanitizer.imported_identifier(kind, typed) {
-            Ok(ParsedIdentifier { identifier, warning: doubt }) => {
-                doubt.into_iter().for_each(|doubt| warnings.add(row.number, format!("`{field}` {doubt}")));
+            Ok(ParsedIdentifier { identifier, warning }) => {
+                warning
+                    .into_iter()
+                    .for_each(|warning| warnings.add(row.number, format!("`{field}` {warning}")));
                 cell.push(identifier.value.clone());
                 identifiers.extend(Some(identifier).filter(|new| !identifiers.contains(new)));
             }
@@ -55,15 +57,15 @@ pub(super) fn read(
                     format!("`{field}` is ignored, because it is a placeholder such as n/a"),
                 );
             }
-            Err(why) if kind != IdentifierKind::CustomerNumber => skipped.push((field, typed, why)),
-            Err(why) => row.add_problem(problem(field, typed, why)),
+            Err(error) if kind != IdentifierKind::CustomerNumber => skipped.push((field, typed, error)),
+            Err(error) => row.add_problem(row_problem(field, typed, error)),
         }
     }
-    for (field, typed, why) in skipped {
+    for (field, typed, error) in skipped {
         if identifiers.is_empty() {
-            row.add_problem(problem(field, typed, why));
+            row.add_problem(row_problem(field, typed, error));
         } else {
-            warnings.add(row.number, format!("a value of `{field}` is ignored: it {why}"));
+            warnings.add(row.number, format!("a value of `{field}` is ignored: it {error}"));
         }
     }
     if row.is_valid() {
@@ -75,7 +77,7 @@ pub(super) fn read(
     identifiers
 }
 
-pub(super) fn too_many() -> String {
+pub(super) fn too_many_message() -> String {
     format!("a contact can have at most {} identifiers", limits::IDENTIFIERS_MAX)
 }
 
@@ -89,7 +91,7 @@ fn identifier_cells(row: &Row) -> Vec<(&str, IdentifierKind, &str)> {
                 entries.push((field.as_str(), kind, cell.as_str()));
             } else {
                 entries.extend(
-                    addresses(cell)
+                    split_addresses(cell)
                         .take(IDENTIFIERS_PER_ROW_MAX + 1)
                         .map(|typed| (field.as_str(), kind, typed)),
                 );
@@ -99,16 +101,16 @@ fn identifier_cells(row: &Row) -> Vec<(&str, IdentifierKind, &str)> {
     entries
 }
 
-fn problem(field: &str, typed: &str, why: InvalidIdentifier) -> RowProblem {
-    if why == InvalidIdentifier::Rounded {
+fn row_problem(field: &str, typed: &str, error: InvalidIdentifier) -> RowProblem {
+    if error == InvalidIdentifier::Rounded {
         RowProblem::new(Some(field), Cause::ScientificNotation, typed)
     } else {
-        RowProblem::invalid(Some(field), typed, why.to_string())
+        RowProblem::invalid(Some(field), typed, error.to_string())
     }
 }
 
 fn values(contact: &ContactRow, kind: IdentifierKind) -> impl Iterator<Item = &str> {
-    contact.identifiers.iter().filter(move |one| one.kind == kind).map(|one| one.value.as_str())
+    contact.identifiers.iter().filter(move |item| item.kind == kind).map(|item| item.value.as_str())
 }
 
 /// Warns about customer numbers that many people share, such as a single number used for all guest orders.
@@ -137,11 +139,11 @@ fn shared_addresses(contacts: &[(usize, ContactRow)]) -> HashSet<String> {
     let mut holders = HashMap::new();
     for (_, contact) in contacts {
         let name = contact.attributes.get(NAME_ATTRIBUTE);
-        for one in contact.identifiers.iter().filter(|one| one.kind != IdentifierKind::CustomerNumber) {
+        for item in contact.identifiers.iter().filter(|item| item.kind != IdentifierKind::CustomerNumber) {
             let (first, names_differ, is_strongest) =
-                holders.entry(&one.value).or_insert((name, false, false));
+                holders.entry(&item.value).or_insert((name, false, false));
             *names_differ |= *first != name;
-            *is_strongest |= contact.identifiers[0].kind == one.kind;
+            *is_strongest |= contact.identifiers[0].kind == item.kind;
         }
     }
     let shared = holders.into_iter().filter(|(_, found)| matches!(found, (_, true, true)));
@@ -159,16 +161,17 @@ pub(super) fn drop_shared_addresses(
     for (index, ContactRow { identifiers, .. }) in contacts {
         let row = &mut rows[*index].row;
         let main: Vec<_> =
-            identifier_cells(row).into_iter().filter(|(field, ..)| !is_further(field)).collect();
-        let is_kept =
-            |one: &Identifier| !shared.contains(&one.value) || main.iter().any(|(.., own)| *own == one.value);
+            identifier_cells(row).into_iter().filter(|(field, ..)| !is_additional(field)).collect();
+        let is_kept = |item: &Identifier| {
+            !shared.contains(&item.value) || main.iter().any(|(.., own)| *own == item.value)
+        };
         if identifiers.iter().all(is_kept) || !identifiers.iter().any(is_kept) {
             continue;
         }
         identifiers.retain(is_kept);
-        for (_, cell) in row.values.iter_mut().filter(|(field, _)| is_further(field)) {
-            *cell = addresses(cell)
-                .filter(|one| !shared.contains(*one))
+        for (_, cell) in row.values.iter_mut().filter(|(field, _)| is_additional(field)) {
+            *cell = split_addresses(cell)
+                .filter(|item| !shared.contains(*item))
                 .collect::<Vec<_>>()
                 .join(ADDRESS_SEPARATOR);
         }
@@ -178,6 +181,6 @@ pub(super) fn drop_shared_addresses(
     }
 }
 
-fn is_further(field: &str) -> bool {
+fn is_additional(field: &str) -> bool {
     field.starts_with("email.") || field.starts_with("phone.")
 }

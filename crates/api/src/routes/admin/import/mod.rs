@@ -81,8 +81,8 @@ impl Import {
         // A workbook is a ZIP file, so even a small one can have many rows.
         let is_large = body.len() > SMALL_IMPORT_BYTES_MAX || body.starts_with(b"PK");
         let limiter = if is_large { &LARGE_IMPORT_LIMITER } else { &IMPORT_LIMITER };
-        let turn = limiter.admit(&*self.state.runtime).await?;
-        Ok(self.permit.insert(turn).clone())
+        let permit = limiter.admit(&*self.state.runtime).await?;
+        Ok(self.permit.insert(permit).clone())
     }
 
     /// Runs on another thread, and keeps the permit even if the client disconnects.
@@ -137,12 +137,12 @@ async fn preview_import(
     let unit = import.resolve_unit(&center, params.text("unit"))?;
     let passwords = params.choice("passwords", &PASSWORDS)?.unwrap_or_default();
     let encoding =
-        params.text("encoding").map(Encoding::named).transpose().map_err(|why| file_problem(&why))?;
+        params.text("encoding").map(Encoding::named).transpose().map_err(|error| file_problem(&error))?;
     let columns = params
         .with_prefix("column.")
         .map(|(letter, field)| (letter.to_owned(), field.form_decoded.trim().to_owned()))
         .collect();
-    let turn = import.admit(&file).await?;
+    let permit = import.admit(&file).await?;
     let options = Options { encoding, country: center.contact_rules().phone_region.clone(), columns };
     let known = center.clone();
     let chosen = params.form_text("sheet").map(str::to_owned);
@@ -158,7 +158,7 @@ async fn preview_import(
             None => Ok(sheet),
         }
     };
-    let mut sheet = import.run_blocking(read).await?.map_err(|why| file_problem(&why))?;
+    let mut sheet = import.run_blocking(read).await?.map_err(|error| file_problem(&error))?;
     let rows = sheet.rows.drain(..).map(PlannedRow::new).collect();
     let plan = match kind {
         Kind::Agents => agents::preview(&import, rows, &unit, passwords).await?,
@@ -167,13 +167,13 @@ async fn preview_import(
         }
         Kind::Responses => responses::preview(&import, rows).await?,
     };
-    let body = turn.stream(&import.state.runtime, move |writer| {
-        Ok(serde_json::to_writer(writer, &describe(kind, sheet, plan, &center, unit))?)
+    let body = permit.stream(&import.state.runtime, move |writer| {
+        Ok(serde_json::to_writer(writer, &to_preview(kind, sheet, plan, &center, unit))?)
     });
     body.await.map(json_response)
 }
 
-fn describe(kind: Kind, sheet: Sheet, plan: Plan, center: &Center, unit: String) -> ImportPreview {
+fn to_preview(kind: Kind, sheet: Sheet, plan: Plan, center: &Center, unit: String) -> ImportPreview {
     ImportPreview {
         version: plan.version,
         encoding: sheet.encoding.name(),
@@ -241,7 +241,7 @@ fn read_rows(kind: Kind, bytes: &[u8], is_json: bool) -> Result<(Vec<Row>, Impor
     Ok((rows.into_iter().map(|row| Row::new(kind, row.row, row.values)).collect(), passwords))
 }
 
-fn outdated() -> Problem {
+fn outdated_error() -> Problem {
     let detail = "Somebody has made a change since the preview. Preview the file again.";
     Problem { detail: detail.into(), ..Code::VersionConflict.into() }
 }

@@ -13,7 +13,7 @@ const HINTS_MAX: usize = 200;
 
 /// Different warnings of one preview, and the rows that each names.
 const WARNINGS_MAX: usize = 50;
-const WARNED_ROWS: usize = 10;
+const WARNED_ROWS_MAX: usize = 10;
 
 pub(super) struct PlannedRow {
     pub row: Row,
@@ -81,8 +81,8 @@ impl Plan {
             Some(format!("row {}{field}: {}", row.number, problem.message))
         });
         match of_row.as_ref().or(self.errors.first()) {
-            Some(why) => {
-                Err(Problem::field(Code::Malformed, "rows", format!("Nothing was imported: {why}.")))
+            Some(reason) => {
+                Err(Problem::field(Code::Malformed, "rows", format!("Nothing was imported: {reason}.")))
             }
             None => Ok(()),
         }
@@ -113,11 +113,11 @@ impl Warnings {
 
     pub(super) fn finish(self) -> Vec<String> {
         let describe = |(message, rows): (String, BTreeSet<u32>)| {
-            let first = rows.iter().take(WARNED_ROWS).map(u32::to_string).collect::<Vec<_>>().join(", ");
+            let first = rows.iter().take(WARNED_ROWS_MAX).map(u32::to_string).collect::<Vec<_>>().join(", ");
             match rows.len() {
                 1 => format!("row {first}: {message}"),
-                2..=WARNED_ROWS => format!("rows {first}: {message}"),
-                count => format!("rows {first} and {} more: {message}", count - WARNED_ROWS),
+                2..=WARNED_ROWS_MAX => format!("rows {first}: {message}"),
+                count => format!("rows {first} and {} more: {message}", count - WARNED_ROWS_MAX),
             }
         };
         let omitted = (self.omitted > 0).then(|| format!("further warnings: {}", self.omitted));
@@ -151,7 +151,7 @@ pub(super) fn reject_duplicate_names(rows: &mut [PlannedRow]) {
 
 #[derive(Default)]
 pub(super) struct ReferenceChecker {
-    hints: usize,
+    hint_count: usize,
 }
 
 impl ReferenceChecker {
@@ -168,9 +168,10 @@ impl ReferenceChecker {
             return;
         }
         let mut problem = RowProblem::new(Some(field), Cause::UnknownName, name);
-        self.hints += 1;
-        let meant =
-            (self.hints <= HINTS_MAX).then(|| nearest(name, defined.keys().map(String::as_str))).flatten();
+        self.hint_count += 1;
+        let meant = (self.hint_count <= HINTS_MAX)
+            .then(|| nearest(name, defined.keys().map(String::as_str)))
+            .flatten();
         let advice =
             meant.map_or_else(|| "add it first".to_owned(), |meant| format!("did you mean `{meant}`?"));
         problem.message = format!("unknown {noun} `{}`; {advice}", problem.value);

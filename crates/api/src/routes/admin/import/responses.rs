@@ -8,14 +8,14 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{NAME_CHARS, RESPONSES_BYTES};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
-use holdfast_config::center::flow::templates::{Budget, TemplateKind, check_text};
+use holdfast_config::center::flow::templates::{FuelBudget, TemplateKind, check_text};
 use holdfast_shard_api::{ApplyError, VersionedText};
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
 use holdfast_text::normalize::{fold_name, multiline};
 
 use super::json::ImportResult;
 use super::plan::{Plan, PlannedRow, ReferenceChecker, reject_duplicate_names};
-use super::{Import, outdated};
+use super::{Import, outdated_error};
 use crate::policy::Roster;
 use crate::responses::{Effects, ResponseEnding, Responses, Wording, edit_all, read_change, set_effects};
 use crate::routes::staff::responses::base_document;
@@ -39,7 +39,7 @@ fn plan(
         let name = known.map_or(typed, |name| (*name).clone());
         planned.is_new = !existing.contains_key(&name);
         let old = existing.get(&name).map(Wording::from).unwrap_or_default();
-        let new = merge(planned, &usable, &old);
+        let new = merge_wording(planned, &usable, &old);
         for unit in new.units.iter().filter(|unit| !old.units.contains(unit)) {
             references.check(&mut planned.row, "units", "unit", unit, &center.units);
         }
@@ -53,7 +53,7 @@ fn plan(
         }
         // Templates are slow to check, and too many of them are rejected anyway.
         if bytes <= RESPONSES_BYTES {
-            check(planned, &name, &old, &new);
+            check_wording(planned, &name, &old, &new);
         }
         if planned.is_write() {
             bytes += name.len() + new.text.values().map(String::len).sum::<usize>();
@@ -86,7 +86,7 @@ fn text_field(language: &str) -> String {
 }
 
 /// The response with the row's values. Records what they change.
-fn merge(planned: &mut PlannedRow, row: &Row, old: &Wording) -> Wording {
+fn merge_wording(planned: &mut PlannedRow, row: &Row, old: &Wording) -> Wording {
     let mut new = old.clone();
     let texts = row.get("text").map(|text| ("", text)).into_iter().chain(row.family("text."));
     new.text.extend(texts.map(|(language, text)| (language.to_owned(), multiline(text).into_owned())));
@@ -106,7 +106,7 @@ fn merge(planned: &mut PlannedRow, row: &Row, old: &Wording) -> Wording {
     new
 }
 
-/// Like [`merge`], for the effects.
+/// Like [`merge_wording`], for the effects.
 fn merge_effects(planned: &mut PlannedRow, row: &Row, old: &Effects) -> Effects {
     let mut new = old.clone();
     new.add_tags = row.list("add_tags").unwrap_or(new.add_tags);
@@ -124,8 +124,8 @@ fn merge_effects(planned: &mut PlannedRow, row: &Row, old: &Effects) -> Effects 
     }
     let kept = old.snooze_hours.filter(|_| new.then == old.then);
     new.snooze_hours = row.get("snooze_hours").and_then(|hours| hours.parse().ok()).or(kept);
-    if let Err(why) = new.check() {
-        planned.reject(None, why);
+    if let Err(reason) = new.check() {
+        planned.reject(None, reason);
     }
     let fields = [
         ("add_tags", new.add_tags != old.add_tags),
@@ -159,7 +159,7 @@ fn check_names(row: &mut Row, usable: &Row, center: &Center, references: &mut Re
     }
 }
 
-fn check(planned: &mut PlannedRow, name: &str, old: &Wording, new: &Wording) {
+fn check_wording(planned: &mut PlannedRow, name: &str, old: &Wording, new: &Wording) {
     if name.chars().count() > NAME_CHARS {
         planned.reject(Some("name"), format!("must have at most {NAME_CHARS} characters"));
     }
@@ -167,7 +167,7 @@ fn check(planned: &mut PlannedRow, name: &str, old: &Wording, new: &Wording) {
         planned.reject(Some("shortcut"), "must be one word".to_owned());
     }
     for (language, text) in new.text.iter().filter(|(language, text)| old.text.get(*language) != Some(text)) {
-        if let Err(error) = check_text(text, TemplateKind::StandardResponse, &mut Budget::default()) {
+        if let Err(error) = check_text(text, TemplateKind::StandardResponse, &mut FuelBudget::default()) {
             planned.reject(Some(&text_field(language)), error.to_string());
         }
     }
@@ -205,7 +205,7 @@ pub(super) async fn apply(
         let Some(text) = text else { return Ok(plan.version) };
         let event =
             import.caller.audit_event("response_import").object(format!("version {}", plan.version + 1));
-        let store = async { import.router.apply_responses(plan.version, text).await.map_err(problem) };
+        let store = async { import.router.apply_responses(plan.version, text).await.map_err(apply_problem) };
         import.state.audit_change(event.detail(plan.summary()), store).await
     };
     match stored.await {
@@ -213,16 +213,16 @@ pub(super) async fn apply(
         Err(Problem { code: Code::VersionConflict, .. }) => {
             match plan_on(import, import.router.standard_responses(), planned()).await? {
                 (plan, None) => plan.require_valid().map(|()| done(plan.version)),
-                (_, Some(_)) => Err(outdated()),
+                (_, Some(_)) => Err(outdated_error()),
             }
         }
         result => result.map(done),
     }
 }
 
-fn problem(error: ApplyError) -> Problem {
+fn apply_problem(error: ApplyError) -> Problem {
     match error {
-        ApplyError::Conflict { .. } => outdated(),
+        ApplyError::Conflict { .. } => outdated_error(),
         ApplyError::Invalid(_) | ApplyError::NeedsForce { .. } => {
             Problem::field(Code::Malformed, "rows", error.to_string())
         }

@@ -117,7 +117,7 @@ fn preview(action: &Action, body: TestAction) -> Result<(ActionTest, Value), Pro
         let keys: Vec<_> = action.bind.keys().collect();
         return Err(invalid("bound", format!("`bound` must have a value for exactly these keys: {keys:?}.")));
     }
-    let confirmation = action.confirmation(&arguments, "").transpose();
+    let confirmation = action.render_confirmation(&arguments, "").transpose();
     let test = ActionTest {
         confirmation: confirmation
             .map_err(|error| invalid("arguments", format!("`confirm` fails: {error}")))?,

@@ -15,7 +15,7 @@ use crate::policy::{ApiState, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::LargeBody;
 
-const BODY_BYTES: usize = 1_024;
+const BODY_BYTES_MAX: usize = 1_024;
 
 pub(super) fn routes() -> Routes {
     handlers![check_channel, test_channel]
@@ -52,9 +52,9 @@ async fn check_channel(
     state: SharedState,
     caller: Staff,
     Path(name): Path<String>,
-    LargeBody(body): LargeBody<ChannelCheckRequest, BODY_BYTES>,
+    LargeBody(body): LargeBody<ChannelCheckRequest, BODY_BYTES_MAX>,
 ) -> Result<Json<ChannelCheck>, Problem> {
-    let (channels, account) = account(&state, &name)?;
+    let (channels, account) = channel_account(&state, &name)?;
     let _permit =
         TEST_PERMITS.try_acquire().map_err(|_| crate::http::meter::reject_as_busy("turns", 2_000))?;
     let action = if body.register { "register" } else { "check" };
@@ -107,7 +107,7 @@ struct ChannelTest {
 async fn test_channel(
     state: SharedState,
     Path(name): Path<String>,
-    LargeBody(body): LargeBody<ChannelTestRequest, BODY_BYTES>,
+    LargeBody(body): LargeBody<ChannelTestRequest, BODY_BYTES_MAX>,
 ) -> Result<Json<ChannelTest>, Problem> {
     let request = match (body.phrase, body.since) {
         (None, None) => TestRequest { phrase: setup::test_phrase(state.runtime.random()), since: None },
@@ -119,7 +119,7 @@ async fn test_channel(
             ));
         }
     };
-    let (channels, account) = account(&state, &name)?;
+    let (channels, account) = channel_account(&state, &name)?;
     let progress = channels.test_progress(&name, &request).await?;
     let problem = progress.problem(&channels.offline_check(&account));
     Ok(Json(ChannelTest {
@@ -133,7 +133,7 @@ async fn test_channel(
     }))
 }
 
-fn account(state: &ApiState, name: &str) -> Result<(Arc<Channels>, Arc<Account>), Problem> {
+fn channel_account(state: &ApiState, name: &str) -> Result<(Arc<Channels>, Arc<Account>), Problem> {
     let channels = state.channels.get().ok_or(Code::Closing)?;
     let detail = match channels.account(&state.center(), name) {
         Ok(account) => return Ok((channels.clone(), account)),

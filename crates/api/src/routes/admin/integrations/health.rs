@@ -72,7 +72,7 @@ pub async fn publish(outbound: Arc<Outbound>, source: Arc<dyn JournalSource>, no
     }
 }
 
-async fn published(rows: &dyn Rows, now: Time) -> Result<BTreeMap<String, Snapshot>, ReadError> {
+async fn read_published(rows: &dyn Rows, now: Time) -> Result<BTreeMap<String, Snapshot>, ReadError> {
     let stored = reading::partition(rows, Table::RecordIndex, partition(), Bytes::new()).await?;
     let nodes = stored.iter().filter_map(|row| {
         let NodeHealthRow { at, integrations } = serde_json::from_slice(&row.value).ok()?;
@@ -141,7 +141,7 @@ async fn list_integrations(
     let (outbound, log) = state.outbound.get().zip(state.audit_log.get()).ok_or(Code::Closing)?;
     let center = state.center();
     let now = state.runtime.now();
-    let mut nodes = published(&*router.journals().rows(), now).await.map_err(unavailable)?;
+    let mut nodes = read_published(&*router.journals().rows(), now).await.map_err(unavailable)?;
     nodes.insert(log.node().to_owned(), outbound.health().snapshot());
     let describe = |(kind, name): (Kind, &str)| {
         let seen = nodes.iter().filter_map(|(node, all)| Some((node.as_str(), all.get(&kind)?.get(name)?)));

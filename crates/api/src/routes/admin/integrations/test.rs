@@ -96,8 +96,8 @@ async fn test_integration(
 }
 
 /// The kind of the integration that a path names, if it is configured.
-fn find_kind(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
-    let kind: Kind = serde_json::from_value(word.into()).map_err(|_| {
+fn find_kind(center: &Center, kind_name: &str, name: &str) -> Result<Kind, Problem> {
+    let kind: Kind = serde_json::from_value(kind_name.into()).map_err(|_| {
         Problem::field(
             Code::NotFound,
             "kind",

@@ -13,7 +13,7 @@ use holdfast_privacy::{Requester, RestoreMode};
 
 use super::audited_id;
 use crate::http::Params;
-use crate::policy::audit::outcome;
+use crate::policy::audit::outcome_of;
 use crate::policy::{AdminAccess, Staff, privacy};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::{DryRun, IdempotencyKey, LargeBody};
@@ -76,7 +76,7 @@ async fn request_erasure(
             erasure.id, erasure.conversations, erasure.excluded
         )
     });
-    change.finish(outcome(&accepted), detail).await;
+    change.finish(outcome_of(&accepted), detail).await;
     Ok((StatusCode::ACCEPTED, Json(accepted?)).into_response())
 }
 

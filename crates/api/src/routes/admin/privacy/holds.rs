@@ -9,7 +9,7 @@ use holdfast_privacy::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 
 use super::audited_id;
 use crate::http::Body;
-use crate::policy::audit::outcome;
+use crate::policy::audit::outcome_of;
 use crate::policy::{AdminAccess, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::IdempotencyKey;
@@ -55,7 +55,7 @@ async fn place_hold(
         .place_hold(Requester { name: &name, idempotency_key: &key }, &body)
         .await;
     let placed = placed.map_err(Problem::from);
-    change.finish(outcome(&placed), placed.as_ref().ok().map(|placed| describe(&placed.hold))).await;
+    change.finish(outcome_of(&placed), placed.as_ref().ok().map(|placed| describe(&placed.hold))).await;
     Ok((StatusCode::CREATED, Json(placed?)))
 }
 

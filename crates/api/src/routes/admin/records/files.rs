@@ -13,7 +13,7 @@ use holdfast_files::{FileCopy, Upload};
 use holdfast_import_export::api::Action;
 use holdfast_import_export::server::{NamedFile, RecordsService};
 
-use super::{action_of_run, records};
+use super::{action_of_run, records_service};
 use crate::http::Params;
 use crate::http::params::BOOL_VALUES;
 use crate::policy::files::converted;
@@ -24,7 +24,7 @@ pub(super) fn routes() -> Routes {
     handlers![export_record_file, import_record_file]
 }
 
-async fn named(
+async fn find_file(
     records: &RecordsService,
     path: &(String, String),
 ) -> Result<(FileCopy, FileId, NamedFile), Problem> {
@@ -45,9 +45,9 @@ async fn export_record_file(
     Path(path): Path<(String, String)>,
     params: Params,
 ) -> Result<Response, Problem> {
-    let records = records(&state, &router)?;
+    let records = records_service(&state, &router)?;
     action_of_run(&records, &caller, &params, &[Action::Export])?;
-    let (copy, _, file) = named(&records, &path).await?;
+    let (copy, _, file) = find_file(&records, &path).await?;
     let files = state.files.as_ref().ok_or(Code::NoFile)?;
     if !files.exists(copy).await? {
         return Err(Code::NoFile.into());
@@ -78,9 +78,9 @@ async fn import_record_file(
 ) -> Result<StatusCode, Problem> {
     // The extractor would know only the parameters of this path's GET.
     let params = Params::parse(uri.query().unwrap_or_default(), &["run", "check"].map(String::from))?;
-    let records = records(&state, &router)?;
+    let records = records_service(&state, &router)?;
     action_of_run(&records, &caller, &params, &[Action::Import])?;
-    let (copy, id, file) = named(&records, &path).await?;
+    let (copy, id, file) = find_file(&records, &path).await?;
     let files = state.files.as_ref().ok_or(Code::NoFileStore)?;
     if file.bytes > files.backend.max_file_size() {
         let problem = Problem::too_large("body", files.backend.max_file_size());
@@ -95,13 +95,13 @@ async fn import_record_file(
         if is_checked {
             let name = records.file_name(copy.session, id).await?.ok_or(Code::NoFile)?;
             if converted::receive(&state, &mut upload, name, file.bytes, body).await? != id.sha256 {
-                return Err(damaged());
+                return Err(mismatch_error());
             }
         } else {
             receive(&mut upload, body, id, file.bytes).await?;
         }
         // An erasure during the upload has not found the file.
-        named(&records, &path).await
+        find_file(&records, &path).await
     };
     if let Err(problem) = stored.await {
         upload.discard().await;
@@ -111,7 +111,7 @@ async fn import_record_file(
     Ok(StatusCode::NO_CONTENT)
 }
 
-fn damaged() -> Problem {
+fn mismatch_error() -> Problem {
     Problem::malformed("file", "The file differs from the size or the checksum in its record")
 }
 
@@ -121,12 +121,12 @@ async fn receive(upload: &mut Upload, body: Body, id: FileId, size: u64) -> Resu
     let mut left = size;
     while let Some(chunk) = chunks.next().await {
         let chunk = chunk.map_err(|_| Code::BodyIncomplete)?;
-        left = left.checked_sub(chunk.len() as u64).ok_or_else(damaged)?;
+        left = left.checked_sub(chunk.len() as u64).ok_or_else(mismatch_error)?;
         hash.update(&chunk);
         upload.write(chunk).await?;
     }
     if left > 0 || hash.finish().as_ref() != id.sha256 {
-        return Err(damaged());
+        return Err(mismatch_error());
     }
     Ok(upload.finish().await?)
 }

@@ -28,7 +28,7 @@ pub(super) fn routes() -> Routes {
     handlers![start_records_run, finish_records_run, export_records, import_records].merge(files::routes())
 }
 
-fn records(state: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<RecordsService, Problem> {
+fn records_service(state: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<RecordsService, Problem> {
     let files = state.files.clone().map(|files| Box::new(files) as Box<dyn FileStore>);
     Ok(RecordsService::new(router.clone(), files))
 }
@@ -68,7 +68,7 @@ async fn start_records_run(
     caller: Staff,
     Body(NewRecordsRun { action }): Body<NewRecordsRun>,
 ) -> Result<Json<RecordsRun>, Problem> {
-    let run = records(&state, &router)?.start_run(&caller.audit_name(), action).await?;
+    let run = records_service(&state, &router)?.start_run(&caller.audit_name(), action).await?;
     let event = audit_event(&caller, action, &run.run).detail("started");
     state.audit_change(event, async { Ok(Json(run)) }).await
 }
@@ -85,7 +85,7 @@ async fn finish_records_run(
     Body(RecordsRunEnd { entries, problems }): Body<RecordsRunEnd>,
 ) -> Result<StatusCode, Problem> {
     let all = [Action::Export, Action::Import, Action::Compare];
-    let action = action_of_run(&records(&state, &router)?, &caller, &params, &all)?;
+    let action = action_of_run(&records_service(&state, &router)?, &caller, &params, &all)?;
     let event = audit_event(&caller, action, params.text("run").unwrap_or_default());
     let event = event.detail(format!("finished with {entries} entries and {problems} problems"));
     state.audit_entry(Class::Change, &event, Outcome::Done);
@@ -108,7 +108,7 @@ async fn export_records(
     Path(section): Path<String>,
     params: Params,
 ) -> Result<Json<ExportPage>, Problem> {
-    let records = records(&state, &router)?;
+    let records = records_service(&state, &router)?;
     action_of_run(&records, &caller, &params, &[Action::Export])?;
     let section = choice("section", &section, &Section::ALL.map(|section| (section.name(), section)))?;
     let service = params.form_text("service").map(str::to_owned);
@@ -130,7 +130,7 @@ async fn import_records(
     params: Params,
     LargeBody(Batch { entries }): LargeBody<Batch, BATCH_BODY_BYTES_MAX>,
 ) -> Result<Json<BatchResults>, Problem> {
-    let records = records(&state, &router)?;
+    let records = records_service(&state, &router)?;
     let action = action_of_run(&records, &caller, &params, &[Action::Import, Action::Compare])?;
     if entries.len() > BATCH_ENTRIES_MAX {
         return Err(Problem::too_large("entries", BATCH_ENTRIES_MAX as u64));

@@ -16,11 +16,11 @@ use crate::http::Body;
 use crate::policy::{AdminAccess, ApiState, MaintenanceAccess, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 
-const DAY: u64 = 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 /// It exceeds the lifetime of every token.
-const DEFAULT_KEY_OVERLAP_MS: u64 = 31 * DAY;
-const OVERLAP_MAX: u64 = 366 * DAY;
-const PAUSE_MAX: u64 = DAY / 2;
+const DEFAULT_KEY_OVERLAP_MS: u64 = 31 * DAY_MS;
+const OVERLAP_MAX_MS: u64 = 366 * DAY_MS;
+const PAUSE_MAX_MS: u64 = DAY_MS / 2;
 
 pub(super) fn routes() -> Routes {
     let own: Routes =
@@ -99,7 +99,7 @@ fn report(state: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
     })
 }
 
-async fn update(
+async fn update_status(
     state: &ApiState,
     router: &AdminAccess,
     event: holdfast_audit::Event,
@@ -136,7 +136,7 @@ async fn release_restore(
             status.phase = RestorePhase::Normal;
         }
     };
-    update(&state, &router, caller.audit_event("restore_release"), release).await
+    update_status(&state, &router, caller.audit_event("restore_release"), release).await
 }
 
 /// Rotate the keys that sign tokens and links
@@ -152,7 +152,7 @@ async fn rotate_keys(
     Body(body): Body<KeyRotation>,
 ) -> Result<Json<StoreReport>, Problem> {
     let overlap = body.overlap.map_or(Some(DEFAULT_KEY_OVERLAP_MS), |text| parse_duration_ms(&text));
-    let overlap = overlap.filter(|overlap| *overlap <= OVERLAP_MAX).ok_or_else(|| {
+    let overlap = overlap.filter(|overlap| *overlap <= OVERLAP_MAX_MS).ok_or_else(|| {
         Problem::malformed("overlap", "`overlap` must be a duration from 0s to 366d, such as \"12h\".")
     })?;
     let runtime = state.runtime.clone();
@@ -161,7 +161,7 @@ async fn rotate_keys(
         status.customer_keys.rotate(random_secret(), runtime.now(), overlap);
     };
     let event = caller.audit_event("keys_rotate").detail(format!("overlap {}", format_duration_ms(overlap)));
-    update(&state, &router, event, rotate).await
+    update_status(&state, &router, event, rotate).await
 }
 
 /// Begin, extend or end the pause for a backup
@@ -176,12 +176,13 @@ async fn pause_for_backup(
     caller: Staff,
     Body(body): Body<BackupPauseRequest>,
 ) -> Result<Json<StoreReport>, Problem> {
-    let millis = parse_duration_ms(&body.expires).filter(|millis| *millis <= PAUSE_MAX).ok_or_else(|| {
-        Problem::malformed("expires", "`expires` must be a duration from 0s to 12h, such as \"2h\".")
-    })?;
+    let millis =
+        parse_duration_ms(&body.expires).filter(|millis| *millis <= PAUSE_MAX_MS).ok_or_else(|| {
+            Problem::malformed("expires", "`expires` must be a duration from 0s to 12h, such as \"2h\".")
+        })?;
     let now = state.runtime.now();
     let event = caller.audit_event("backup_pause").detail(format_duration_ms(millis));
-    update(&state, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
+    update_status(&state, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
 }
 
 /// Record a finished backup or repair
@@ -205,5 +206,5 @@ async fn record_maintenance(
         StoreTask::Backup => "backup_record",
         StoreTask::Repair => "repair_record",
     };
-    update(&state, &router, caller.audit_event(action), record).await
+    update_status(&state, &router, caller.audit_event(action), record).await
 }

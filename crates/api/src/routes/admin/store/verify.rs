@@ -95,7 +95,7 @@ async fn verify_store(
     let verifier = Verifier {
         source: router.journals(),
         eraser: router.eraser(),
-        repairs: body.repair,
+        should_repair: body.repair,
         is_replica_down: AtomicBool::new(false),
     };
     let Some(cursor) = body.cursor else {
@@ -115,7 +115,7 @@ async fn verify_store(
 struct Verifier {
     source: Arc<dyn JournalSource>,
     eraser: Arc<dyn Eraser>,
-    repairs: bool,
+    should_repair: bool,
     is_replica_down: AtomicBool,
 }
 
@@ -173,7 +173,7 @@ impl Verifier {
         error: String,
     ) -> Result<(StoredCondition, String), Problem> {
         let id = JournalId::Session(session);
-        let marker = match erasure::marker(&*self.source.rows(), &id).await {
+        let marker = match erasure::read_marker(&*self.source.rows(), &id).await {
             Err(error) if error.is_damage() => return Ok((StoredCondition::Damaged, error.0)),
             found => found.map_err(unavailable)?,
         };
@@ -202,7 +202,7 @@ impl Verifier {
         }
         let names: Vec<&str> = tables.into_iter().map(Table::name).collect();
         let detail = format!("it is erased, but rows remained in {}", names.join(", "));
-        if !self.repairs {
+        if !self.should_repair {
             return Ok((StoredCondition::Remnants, detail));
         }
         self.eraser.erase(id).await?;

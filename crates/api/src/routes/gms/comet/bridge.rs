@@ -45,7 +45,7 @@ struct Session {
 type Credentials = (Vec<(String, String)>, Value);
 
 /// Serializes the credentials of a handshake.
-pub fn credentials(headers: &HeaderMap, handshake: &Value) -> String {
+pub fn encode_credentials(headers: &HeaderMap, handshake: &Value) -> String {
     let mut headers = without_hop_by_hop(headers);
     for name in [header::ACCEPT, header::ACCEPT_ENCODING, header::CONTENT_TYPE] {
         headers.remove(name);
@@ -57,13 +57,13 @@ pub fn credentials(headers: &HeaderMap, handshake: &Value) -> String {
     json!([headers.collect::<Vec<_>>(), ext]).to_string()
 }
 
-fn key(message: &Value) -> &str {
+fn secure_key(message: &Value) -> &str {
     message["data"]["secureKey"].as_str().unwrap_or_default()
 }
 
 /// Whether any message carries a key that Holdfast issued.
 pub fn has_local_key(state: &ApiState, messages: &[Value]) -> bool {
-    messages.iter().any(|message| !upstream::owns_key(state, key(message)))
+    messages.iter().any(|message| !upstream::owns_key(state, secure_key(message)))
 }
 
 /// The URL of the upstream server that must handle a publish or a subscription; `None` if Holdfast handles
@@ -72,20 +72,21 @@ pub fn upstream_url(state: &ApiState, channel: &str, message: &Value) -> Option<
     let center = state.center();
     let first = upstream::for_service(&center, None)?;
     let is_local = |name: &Value| name.as_str().is_none_or(|name| name.starts_with(CHAT_CHANNEL_PREFIX));
-    let old = match (channel.strip_prefix(CHAT_CHANNEL_PREFIX), &message["subscription"]) {
+    let server = match (channel.strip_prefix(CHAT_CHANNEL_PREFIX), &message["subscription"]) {
         (Some(service), _) if message["data"]["operation"] != "requestChat" => {
-            let old = upstream::for_service(&center, Some(service)).unwrap_or(first);
-            upstream::owns_key(state, key(message)).then_some(old)
+            let server = upstream::for_service(&center, Some(service)).unwrap_or(first);
+            upstream::owns_key(state, secure_key(message)).then_some(server)
         }
         (Some(service), _) if operations::resolve_service(&center, service, false).is_some() => {
-            upstream::for_service(&center, Some(service)).filter(|old| upstream::starts_upstream(state, old))
+            upstream::for_service(&center, Some(service))
+                .filter(|server| upstream::starts_upstream(state, server))
         }
         // Services and channels that this server does not know may exist on the upstream server.
         _ if !channel.starts_with("/meta/") => Some(first),
         (_, Value::Array(names)) => (!names.iter().all(is_local)).then_some(first),
         (_, name) => (!is_local(name)).then_some(first),
     };
-    old.map(|old| old.url.clone())
+    server.map(|server| server.url.clone())
 }
 
 /// Sends a message upstream and returns that server's reply to it.
@@ -96,7 +97,7 @@ pub async fn forward(
     channel: &str,
     message: &Value,
 ) -> Result<Value, Problem> {
-    let session = session(state, client, url, Some(channel)).await?;
+    let session = get_or_open_session(state, client, url, Some(channel)).await?;
     let mut reply = session.exchange(client, message.clone()).await?.0;
     if reply["error"].as_str().is_some_and(|error| error.starts_with("402")) {
         RouteState::get_or_init(state).comet_clients.remove(client);
@@ -110,11 +111,13 @@ pub async fn forward(
 /// Opens the upstream session in advance. Version 1 of the API pushes to the user that a handshake names in
 /// its `gms_user` header, without any publish.
 pub fn open_for_user(state: &Arc<ApiState>, client: &Arc<Client>) {
-    let Some(url) = upstream::for_service(&state.center(), None).map(|old| old.url.clone()) else { return };
+    let Some(url) = upstream::for_service(&state.center(), None).map(|server| server.url.clone()) else {
+        return;
+    };
     let own = Arc::clone(state);
     let client = Arc::clone(client);
     // After a failure, the first message that needs the session tries again and reports the error.
-    state.runtime.spawn(Box::pin(async move { drop(session(&own, &client, &url, None).await) }));
+    state.runtime.spawn(Box::pin(async move { drop(get_or_open_session(&own, &client, &url, None).await) }));
 }
 
 /// Forwards a client's disconnect to its upstream sessions. The message's `ext` field tells the upstream
@@ -129,7 +132,7 @@ pub async fn disconnect(state: &ApiState, client: &Arc<Client>, message: &Value)
     }
 }
 
-async fn session(
+async fn get_or_open_session(
     state: &Arc<ApiState>,
     client: &Arc<Client>,
     url: &str,

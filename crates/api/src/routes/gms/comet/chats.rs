@@ -38,15 +38,15 @@ pub struct ClientChannel {
 }
 
 impl ClientChannel {
-    fn send(&self, answer: &GmsResponse) {
-        self.client.enqueue(json!({"channel": self.channel, "data": answer}).to_string());
+    fn send(&self, response: &GmsResponse) {
+        self.client.enqueue(json!({"channel": self.channel, "data": response}).to_string());
     }
 }
 
 /// Handles a message that a client published to a service's channel.
 pub async fn publish(
     state: &Arc<ApiState>,
-    line: &ClientChannel,
+    channel: &ClientChannel,
     service: &str,
     data: &Value,
     address: Option<IpAddr>,
@@ -54,31 +54,31 @@ pub async fn publish(
     let form = match Form::from_comet_data(data) {
         Ok(form) => form,
         Err(problem) if data["operation"] == "requestChat" => {
-            return line.send(&GmsResponse::default().rejected(&problem));
+            return channel.send(&GmsResponse::default().rejected(&problem));
         }
-        Err(problem) => return line.send(&GmsResponse::default().rejected_in_chat(&problem)),
+        Err(problem) => return channel.send(&GmsResponse::default().rejected_in_chat(&problem)),
     };
     let operation = form.get("operation").unwrap_or_default().to_owned();
     let key = IdempotencyHeader(Some(state.random_id().0));
     if operation == "requestChat" {
-        return match begin(state, service, &form, address, key).await {
-            Ok((chat, answer)) => {
-                line.send(&answer);
-                follow(state, line, chat, answer.next_position, false);
+        return match create_with_retry(state, service, &form, address, key).await {
+            Ok((chat, response)) => {
+                channel.send(&response);
+                follow(state, channel, chat, response.next_position, false);
             }
-            Err(problem) => line.send(&GmsResponse::default().rejected(&problem)),
+            Err(problem) => channel.send(&GmsResponse::default().rejected(&problem)),
         };
     }
     let chat = match Chat::authenticate(state, form.get("secureKey")) {
         Ok(chat) => chat,
-        Err(problem) => return line.send(&GmsResponse::default().rejected(&problem)),
+        Err(problem) => return channel.send(&GmsResponse::default().rejected(&problem)),
     };
-    handle_chat_operation(state, line, chat, &operation, form, key).await;
+    handle_chat_operation(state, channel, chat, &operation, form, key).await;
 }
 
 async fn handle_chat_operation(
     state: &Arc<ApiState>,
-    line: &ClientChannel,
+    channel: &ClientChannel,
     chat: Chat,
     operation: &str,
     mut form: Form,
@@ -91,40 +91,40 @@ async fn handle_chat_operation(
             // update.
             let _ = operations::perform(state, &chat, Operation::UpdateData, &form, &key).await;
         }
-        return follow(state, line, chat, from.unwrap_or(1), true);
+        return follow(state, channel, chat, from.unwrap_or(1), true);
     }
     let Some(operation) = Operation::parse(operation) else {
-        return line.send(&chat.empty_response(from.unwrap_or(1)).rejected(&Code::NotFound.into()));
+        return channel.send(&chat.empty_response(from.unwrap_or(1)).rejected(&Code::NotFound.into()));
     };
     let reads = matches!(operation, Operation::Refresh | Operation::FileLimits | Operation::File);
     if !reads {
-        if !line.client.is_subscribed_to(chat.session) {
+        if !channel.client.is_subscribed_to(chat.session) {
             let from = match from {
                 Some(from) => from,
-                None => chat.current_state(state).await.map_or(1, |answer| answer.next_position),
+                None => chat.current_state(state).await.map_or(1, |response| response.next_position),
             };
-            follow(state, line, chat.clone(), from, false);
+            follow(state, channel, chat.clone(), from, false);
         }
         form.clear_position();
     }
-    match perform(state, &chat, operation, &form, &key).await {
-        Ok(answer) if reads => line.send(&answer),
-        Ok(answer) if operation == Operation::Disconnect => {
+    match perform_with_retry(state, &chat, operation, &form, &key).await {
+        Ok(response) if reads => channel.send(&response),
+        Ok(response) if operation == Operation::Disconnect => {
             // If the customer left a message for an agent to answer later, the conversation stays open after
             // the disconnect. No event will then tell the client that the chat has ended, so send the
             // response directly.
             if !chat.current_state(state).await.is_ok_and(|now| now.chat_ended) {
-                line.client.cancel_chat(chat.session);
-                line.send(&answer);
+                channel.client.cancel_chat(chat.session);
+                channel.send(&response);
             }
         }
         // The client receives the resulting event through its subscription.
         Ok(_) => {}
-        Err(problem) => line.send(&chat.empty_response(from.unwrap_or(1)).rejected(&problem)),
+        Err(problem) => channel.send(&chat.empty_response(from.unwrap_or(1)).rejected(&problem)),
     }
 }
 
-async fn begin(
+async fn create_with_retry(
     state: &Arc<ApiState>,
     service: &str,
     form: &Form,
@@ -140,7 +140,7 @@ async fn begin(
     }
 }
 
-async fn perform(
+async fn perform_with_retry(
     state: &Arc<ApiState>,
     chat: &Chat,
     operation: Operation,
@@ -161,38 +161,38 @@ fn should_retry(state: &ApiState, problem: &Problem, began: u64) -> bool {
     problem.code.spec().status == 503 && !is_late && !state.streams.has_ended()
 }
 
-/// Pushes a conversation's events to the client, starting at position `from`. With `at_once`, the first
+/// Pushes a conversation's events to the client, starting at position `from`. With `notify_if_empty`, the first
 /// notification is sent even without events.
-fn follow(state: &Arc<ApiState>, line: &ClientChannel, chat: Chat, from: u64, at_once: bool) {
-    let Some(stop) = line.client.subscribe(chat.session) else {
-        return line.send(&chat.empty_response(from).rejected(&Code::TooMany.into()));
+fn follow(state: &Arc<ApiState>, channel: &ClientChannel, chat: Chat, from: u64, notify_if_empty: bool) {
+    let Some(stop) = channel.client.subscribe(chat.session) else {
+        return channel.send(&chat.empty_response(from).rejected(&Code::TooMany.into()));
     };
     let state = Arc::clone(state);
-    let line = line.clone();
+    let channel = channel.clone();
     let runtime = Arc::clone(&state.runtime);
     runtime.spawn(Box::pin(async move {
         let session = chat.session;
         tokio::select! {
             biased;
             () = stop.cancelled() => return,
-            () = line.client.account.clone().scope(push_events(&state, &line, &chat, from, at_once)) => {}
-            () = line.client.expired(&state) => RouteState::get_or_init(&state).comet_clients.remove(&line.client),
+            () = channel.client.account.clone().scope(push_events(&state, &channel, &chat, from, notify_if_empty)) => {}
+            () = channel.client.expired(&state) => RouteState::get_or_init(&state).comet_clients.remove(&channel.client),
             // This node is draining. The client must handshake again at another node.
             () = state.streams.requests.wait_for_turn(&*state.runtime, state.runtime.random()) => {
-                RouteState::get_or_init(&state).comet_clients.remove(&line.client);
+                RouteState::get_or_init(&state).comet_clients.remove(&channel.client);
             }
         }
-        line.client.end_chat(session, &stop);
+        channel.client.end_chat(session, &stop);
     }));
 }
 
 /// Sends the stored events page by page, and then sends live events until the chat ends.
 async fn push_events(
     state: &Arc<ApiState>,
-    line: &ClientChannel,
+    channel: &ClientChannel,
     chat: &Chat,
     mut from: u64,
-    mut at_once: bool,
+    mut notify_if_empty: bool,
 ) {
     let mut rest = None;
     loop {
@@ -200,7 +200,7 @@ async fn push_events(
             Ok(page)
         } else {
             // A long transcript is read only as fast as the client consumes it.
-            line.client.caught_up().await;
+            channel.client.caught_up().await;
             chat.page(state, position::last_seen_seq(from)).await
         };
         let mut page = match read {
@@ -213,7 +213,7 @@ async fn push_events(
             Err(error) => {
                 let problem = Problem::from(error);
                 if problem.code.spec().status != 503 {
-                    return line.send(&chat.empty_response(from).rejected(&problem));
+                    return channel.send(&chat.empty_response(from).rejected(&problem));
                 }
                 state.runtime.sleep(RETRY_DELAY).await;
                 continue;
@@ -223,9 +223,9 @@ async fn push_events(
         rest = paging::split_off(&mut page, SMALL_PAGE_BYTES);
         let (messages, next) = events::page_messages(&page, chat.party, from, state.runtime.now());
         let chat_ended = !page.has_more && chat.is_over(&page);
-        if at_once || chat_ended || !messages.is_empty() {
-            line.send(&GmsResponse { messages, chat_ended, ..chat.empty_response(next) });
-            at_once = false;
+        if notify_if_empty || chat_ended || !messages.is_empty() {
+            channel.send(&GmsResponse { messages, chat_ended, ..chat.empty_response(next) });
+            notify_if_empty = false;
         }
         from = next;
         if chat_ended {
@@ -233,48 +233,54 @@ async fn push_events(
         }
         if !page.has_more {
             drop(page.events);
-            let subscription = Subscription { cast: VisibleParties(page.parties), from, has_ended: false };
+            let subscription = Subscription { parties: VisibleParties(page.parties), from, has_ended: false };
             let follower = Follower::new(Arc::clone(state), chat.principal(), chat.session, page.next);
-            return subscription.run(state, line, chat, follower).await;
+            return subscription.run(state, channel, chat, follower).await;
         }
     }
 }
 
 /// The state of a subscription that has sent all stored events and now forwards live events.
 struct Subscription {
-    cast: VisibleParties,
+    parties: VisibleParties,
     from: u64,
     has_ended: bool,
 }
 
 impl Subscription {
-    async fn run(mut self, state: &Arc<ApiState>, line: &ClientChannel, chat: &Chat, mut follower: Follower) {
+    async fn run(
+        mut self,
+        state: &Arc<ApiState>,
+        channel: &ClientChannel,
+        chat: &Chat,
+        mut follower: Follower,
+    ) {
         while !self.has_ended {
             let messages = match follower.next().await {
-                Ok(SessionUpdate::Events(events)) => self.events(&events, chat, state),
+                Ok(SessionUpdate::Events(events)) => self.event_messages(&events, chat, state),
                 Ok(SessionUpdate::Typing { party, is_typing: on, .. }) => {
-                    self.cast.set_typing(party, on);
+                    self.parties.set_typing(party, on);
                     let last = position::last_seen_seq(self.from);
-                    self.typing(last, chat, state)
+                    self.typing_messages(last, chat, state)
                 }
                 Ok(SessionUpdate::Ended { should_resume: resume }) => {
                     self.has_ended = !resume;
                     if resume {
-                        return RouteState::get_or_init(state).comet_clients.remove(&line.client);
+                        return RouteState::get_or_init(state).comet_clients.remove(&channel.client);
                     }
                     Vec::new()
                 }
                 Err(error) => {
                     let problem = Problem::from(error);
                     if problem.code.spec().status != 503 {
-                        return line.send(&chat.empty_response(self.from).rejected(&problem));
+                        return channel.send(&chat.empty_response(self.from).rejected(&problem));
                     }
                     state.runtime.sleep(RETRY_DELAY).await;
                     continue;
                 }
             };
             if self.has_ended || !messages.is_empty() {
-                line.send(&GmsResponse {
+                channel.send(&GmsResponse {
                     messages,
                     chat_ended: self.has_ended,
                     ..chat.empty_response(self.from)
@@ -283,30 +289,31 @@ impl Subscription {
         }
     }
 
-    fn events(&mut self, events: &[Arc<Event>], chat: &Chat, state: &ApiState) -> Vec<Message> {
+    fn event_messages(&mut self, events: &[Arc<Event>], chat: &Chat, state: &ApiState) -> Vec<Message> {
         let mut messages = Vec::new();
         for event in events {
-            self.cast.apply(event);
-            messages.extend(self.cast.to_message(event));
+            self.parties.apply(event);
+            messages.extend(self.parties.to_message(event));
             self.has_ended |= ends_chat(event, chat);
         }
         if let Some(last) = events.last() {
-            messages.extend(self.typing(last.seq, chat, state));
+            messages.extend(self.typing_messages(last.seq, chat, state));
         }
         messages
     }
 
-    fn typing(&mut self, last: Seq, chat: &Chat, state: &ApiState) -> Vec<Message> {
-        let typing = position::typing_update(self.from, last, self.cast.typing_party(chat.party).is_some());
+    fn typing_messages(&mut self, last: Seq, chat: &Chat, state: &ApiState) -> Vec<Message> {
+        let typing =
+            position::typing_update(self.from, last, self.parties.typing_party(chat.party).is_some());
         self.from = typing.next_position;
         let shown =
-            typing.entry.map(|shown| self.cast.typing_message(chat.party, shown, state.runtime.now()));
+            typing.entry.map(|shown| self.parties.typing_message(chat.party, shown, state.runtime.now()));
         shown.into_iter().collect()
     }
 }
 
 fn ends_chat(event: &Event, chat: &Chat) -> bool {
-    match &event.what {
+    match &event.kind {
         EventKind::Closed { .. } | EventKind::Stopped { .. } => true,
         EventKind::Left { party, reason, .. } => *party == chat.party && *reason != LeaveReason::ChatClosed,
         _ => false,

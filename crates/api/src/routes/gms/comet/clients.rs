@@ -40,7 +40,7 @@ pub(super) fn prefix_of(node: &str) -> String {
 /// Buffered text, with the permit that counts it against a memory budget.
 struct BufferedText<Share> {
     text: String,
-    _share: Share,
+    _permit: Share,
 }
 
 impl<Share> std::fmt::Debug for BufferedText<Share> {
@@ -52,7 +52,7 @@ impl<Share> std::fmt::Debug for BufferedText<Share> {
 /// The CometD clients of this node.
 #[derive(Default)]
 pub struct Clients {
-    all: Mutex<BTreeMap<String, Arc<Client>>>,
+    by_id: Mutex<BTreeMap<String, Arc<Client>>>,
     last_sweep_at: Mutex<u64>,
     relay: OnceLock<Box<dyn Relay>>,
 }
@@ -78,20 +78,20 @@ impl Clients {
         let now = runtime.monotonic_nanos();
         self.sweep(now);
         let credentials = match credentials {
-            Some(text) => Some(BufferedText { _share: buffer::reserve(text.len()).ok()?, text }),
+            Some(text) => Some(BufferedText { _permit: buffer::reserve(text.len()).ok()?, text }),
             None => None,
         };
-        let mut all = self.all.lock();
+        let mut all = self.by_id.lock();
         if all.len() >= CLIENTS_MAX {
             return None;
         }
         let prefix = prefix_of(self.relay().map_or("", Relay::node_name));
         let id = format!("{prefix}{:032x}{:032x}", runtime.random(), runtime.random());
-        let waiting = Waiting { last_closed_at: now, acknowledges, ..Waiting::default() };
+        let state = ClientState { last_closed_at: now, acknowledges, ..ClientState::default() };
         let client = Arc::new_cyclic(|client| Client {
-            account: Client::account(client.clone()),
+            account: Client::new_account(client.clone()),
             id: id.clone(),
-            waiting: Mutex::new(waiting),
+            state: Mutex::new(state),
             poll_wakeup: watch::channel(0).0,
             credentials,
             upstream: bridge::UpstreamSessions::default(),
@@ -102,7 +102,7 @@ impl Clients {
 
     /// Looks up a client of this node.
     pub fn find(&self, id: &str) -> Option<Arc<Client>> {
-        self.all.lock().get(id).cloned()
+        self.by_id.lock().get(id).cloned()
     }
 
     /// Whether the id was issued by Holdfast, and not by an upstream server.
@@ -112,7 +112,7 @@ impl Clients {
 
     /// Removes a client and ends its subscriptions.
     pub fn remove(&self, client: &Client) {
-        self.all.lock().remove(&client.id);
+        self.by_id.lock().remove(&client.id);
         client.end();
     }
 
@@ -124,9 +124,9 @@ impl Clients {
             return;
         }
         *swept = now;
-        let silent: Vec<Arc<Client>> =
-            self.all.lock().values().filter(|client| client.expires_in(now) == Some(0)).cloned().collect();
-        silent.iter().for_each(|client| self.remove(client));
+        let expired: Vec<Arc<Client>> =
+            self.by_id.lock().values().filter(|client| client.expires_in(now) == Some(0)).cloned().collect();
+        expired.iter().for_each(|client| self.remove(client));
     }
 }
 
@@ -135,7 +135,7 @@ impl Clients {
 pub struct Client {
     /// The client id. The id authenticates the client, so it must be unguessable.
     pub id: String,
-    waiting: Mutex<Waiting>,
+    state: Mutex<ClientState>,
     poll_wakeup: watch::Sender<u64>,
     credentials: Option<BufferedText<SemaphorePermit<'static>>>,
     /// Charges the queued messages to the memory budget for unread output.
@@ -144,10 +144,10 @@ pub struct Client {
 }
 
 #[derive(Debug, Default)]
-struct Waiting {
+struct ClientState {
     /// JSON messages, each with the number of the batch that carried it. An unsent message has the number 0.
     messages: VecDeque<(u64, BufferedText<Charge>)>,
-    batch: u64,
+    last_batch: u64,
     /// Whether the client uses the acknowledgement extension.
     acknowledges: bool,
     has_long_polled: bool,
@@ -161,8 +161,8 @@ struct Waiting {
     chats: BTreeMap<SessionId, CancellationToken>,
 }
 
-impl Waiting {
-    fn bytes(&self) -> usize {
+impl ClientState {
+    fn queued_bytes(&self) -> usize {
         self.messages.iter().map(|(_, message)| message.text.len()).sum()
     }
 }
@@ -171,11 +171,11 @@ impl Client {
     /// Creates the `Account` that counts the client's queued messages against the memory budget for unread
     /// output. If the account is evicted to free memory, the Bayeux session ends, and the client resumes from
     /// its last position in a new session.
-    fn account(client: Weak<Self>) -> Account {
+    fn new_account(client: Weak<Self>) -> Account {
         Account::with_callback(move || {
             if let Some(client) = client.upgrade() {
                 client.end();
-                client.waiting.lock().messages.clear();
+                client.state.lock().messages.clear();
             }
         })
     }
@@ -186,27 +186,27 @@ impl Client {
         message.shrink_to_fit();
         // Charge the account before taking the lock, because the charge may evict this client, and the
         // eviction takes the same lock.
-        let message = BufferedText { _share: self.account.charge(message.len()), text: message };
-        let mut waiting = self.waiting.lock();
+        let message = BufferedText { _permit: self.account.charge(message.len()), text: message };
+        let mut waiting = self.state.lock();
         let is_open = !waiting.has_ended && waiting.messages.len() < QUEUED_MESSAGES_MAX;
-        if is_open && waiting.bytes() + message.text.len() <= QUEUED_BYTES_MAX {
+        if is_open && waiting.queued_bytes() + message.text.len() <= QUEUED_BYTES_MAX {
             waiting.messages.push_back((0, message));
         } else {
             waiting.has_ended = true;
         }
         drop(waiting);
-        self.touch();
+        self.wake_polls();
     }
 
     /// Whether more than `BACKLOG_BYTES` are queued for the client.
     pub fn is_backlogged(&self) -> bool {
-        self.waiting.lock().bytes() > BACKLOG_BYTES
+        self.state.lock().queued_bytes() > BACKLOG_BYTES
     }
 
     /// Completes when the client is no longer backlogged.
     pub async fn caught_up(&self) {
-        let mut news = self.poll_wakeup();
-        while self.is_backlogged() && news.changed().await.is_ok() {}
+        let mut wakeup = self.poll_wakeup();
+        while self.is_backlogged() && wakeup.changed().await.is_ok() {}
     }
 
     /// The credentials that [`bridge::credentials`] saved from the client's handshake.
@@ -216,11 +216,11 @@ impl Client {
 
     /// Completes when the Bayeux session ends.
     pub async fn ended(&self) {
-        let mut news = self.poll_wakeup();
-        while !self.has_ended() && news.changed().await.is_ok() {}
+        let mut wakeup = self.poll_wakeup();
+        while !self.has_ended() && wakeup.changed().await.is_ok() {}
     }
 
-    fn touch(&self) {
+    fn wake_polls(&self) {
         self.poll_wakeup.send_modify(|count| *count = count.wrapping_add(1));
     }
 
@@ -231,41 +231,41 @@ impl Client {
 
     /// Whether there are unsent messages.
     pub fn has_unsent(&self) -> bool {
-        self.waiting.lock().messages.back().is_some_and(|(batch, _)| *batch == 0)
+        self.state.lock().messages.back().is_some_and(|(batch, _)| *batch == 0)
     }
 
     /// Whether the client acknowledges batches. If so, messages are sent only in responses to polls.
     pub fn acknowledges(&self) -> bool {
-        self.waiting.lock().acknowledges
+        self.state.lock().acknowledges
     }
 
-    /// Records a poll, and returns whether the client may have lost messages. `at_once` is true if the poll
+    /// Records a poll, and returns whether the client may have lost messages. `is_immediate` is true if the poll
     /// asks for an immediate response. From a client that has already sent a long poll, such a request means
     /// that the previous poll failed. The server can resend that poll's messages only if the client uses
     /// acknowledgements.
-    pub fn may_have_missed(&self, at_once: bool) -> bool {
-        let mut waiting = self.waiting.lock();
-        waiting.has_long_polled |= !at_once;
-        at_once && waiting.has_long_polled && !waiting.acknowledges
+    pub fn may_have_missed(&self, is_immediate: bool) -> bool {
+        let mut waiting = self.state.lock();
+        waiting.has_long_polled |= !is_immediate;
+        is_immediate && waiting.has_long_polled && !waiting.acknowledges
     }
 
     /// Drops the messages up to the acknowledged `batch`, and marks later messages as unsent.
     pub fn acknowledge(&self, batch: u64) {
-        let mut waiting = self.waiting.lock();
+        let mut waiting = self.state.lock();
         waiting.messages.retain(|(sent, _)| *sent == 0 || *sent > batch);
         waiting.messages.iter_mut().for_each(|(sent, _)| *sent = 0);
-        self.touch();
+        self.wake_polls();
     }
 
     /// Returns the queued messages and their batch number. If the client uses acknowledgements, the messages
     /// stay queued until the batch is acknowledged.
     pub fn take_batch(&self) -> (Vec<String>, u64) {
-        let mut waiting = self.waiting.lock();
-        waiting.batch += 1;
-        let batch = waiting.batch;
+        let mut waiting = self.state.lock();
+        waiting.last_batch += 1;
+        let batch = waiting.last_batch;
         self.account.record_progress();
         if !waiting.acknowledges {
-            self.touch();
+            self.wake_polls();
             return (waiting.messages.drain(..).map(|(_, message)| message.text).collect(), batch);
         }
         let messages = waiting.messages.iter_mut().map(|(sent, message)| {
@@ -278,43 +278,43 @@ impl Client {
     /// Records that a poll or socket opened, and returns a number for [`Self::is_newest`]. The client does
     /// not expire while a poll or socket is open.
     pub fn record_open(&self) -> u64 {
-        let mut waiting = self.waiting.lock();
+        let mut waiting = self.state.lock();
         waiting.open_connections += 1;
         waiting.newest_poll += 1;
         let poll = waiting.newest_poll;
         drop(waiting);
-        self.touch();
+        self.wake_polls();
         poll
     }
 
     /// Records that a poll or socket closed.
     pub fn record_close(&self, runtime: &dyn Runtime) {
-        let mut waiting = self.waiting.lock();
+        let mut waiting = self.state.lock();
         waiting.open_connections = waiting.open_connections.saturating_sub(1);
         waiting.last_closed_at = runtime.monotonic_nanos();
     }
 
     /// Whether this is the newest poll.
     pub fn is_newest(&self, poll: u64) -> bool {
-        self.waiting.lock().newest_poll == poll
+        self.state.lock().newest_poll == poll
     }
 
     /// Whether the Bayeux session has ended.
     pub fn has_ended(&self) -> bool {
-        self.waiting.lock().has_ended
+        self.state.lock().has_ended
     }
 
     fn end(&self) {
-        let mut waiting = self.waiting.lock();
+        let mut waiting = self.state.lock();
         waiting.has_ended = true;
         std::mem::take(&mut waiting.chats).into_values().for_each(|chat| chat.cancel());
         drop(waiting);
-        self.touch();
+        self.wake_polls();
     }
 
     /// Nanoseconds until the client expires; `None` while a poll or socket is open.
     fn expires_in(&self, now: u64) -> Option<u64> {
-        let waiting = self.waiting.lock();
+        let waiting = self.state.lock();
         if waiting.has_ended {
             return Some(0);
         }
@@ -339,13 +339,13 @@ impl Client {
 
     /// Whether the client is subscribed to this conversation.
     pub fn is_subscribed_to(&self, session: SessionId) -> bool {
-        self.waiting.lock().chats.contains_key(&session)
+        self.state.lock().chats.contains_key(&session)
     }
 
     /// Subscribes the client to a conversation, and cancels any earlier subscription to that conversation.
     /// Returns `None` if the client has too many subscriptions or the Bayeux session has ended.
     pub fn subscribe(&self, session: SessionId) -> Option<CancellationToken> {
-        let mut waiting = self.waiting.lock();
+        let mut waiting = self.state.lock();
         if waiting.has_ended
             || (waiting.chats.len() >= CHATS_PER_CLIENT_MAX && !waiting.chats.contains_key(&session))
         {
@@ -359,7 +359,7 @@ impl Client {
 
     /// Stops the notifications of a conversation.
     pub fn cancel_chat(&self, session: SessionId) {
-        let chat = self.waiting.lock().chats.remove(&session);
+        let chat = self.state.lock().chats.remove(&session);
         if let Some(chat) = chat {
             chat.cancel();
         }
@@ -369,7 +369,7 @@ impl Client {
     pub fn end_chat(&self, session: SessionId, chat: &CancellationToken) {
         // A cancelled subscription may have been replaced, and its replacement must stay.
         if !chat.is_cancelled() {
-            self.waiting.lock().chats.remove(&session);
+            self.state.lock().chats.remove(&session);
         }
     }
 }

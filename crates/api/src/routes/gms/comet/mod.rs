@@ -50,35 +50,41 @@ pub async fn handle(
     mut parts: Parts,
     body: Body,
 ) -> Result<Response, Problem> {
-    let old = upstream::for_service(center, None);
+    let server = upstream::for_service(center, None);
     let Ok(ClientAddress(address)) = ClientAddress::from_request_parts(&mut parts, state).await;
     if parts.headers.contains_key(header::UPGRADE) {
         // Reject WebSockets if there is an upstream server, because the bridge needs the headers and cookies
         // of a polling handshake. Clients then fall back to polling.
-        return if old.is_some() { Err(Code::NotFound.into()) } else { upgrade(state, parts, address).await };
+        return if server.is_some() {
+            Err(Code::NotFound.into())
+        } else {
+            upgrade(state, parts, address).await
+        };
     }
     let body = buffer::read(body, REQUEST_BYTES_MAX).await?;
     let envelope = envelope::extract(&parts, &body)?;
     // Parsed messages are much larger than their text, so they are dropped before every long wait.
     let mut messages = protocol::parse_messages(&envelope.text)?;
-    let begins = protocol::has_handshake(&messages.list);
-    let is_foreign = !begins && protocol::sender_id(&messages.list).is_some_and(|id| !Clients::is_ours(id));
+    let has_handshake = protocol::has_handshake(&messages.list);
+    let is_foreign =
+        !has_handshake && protocol::sender_id(&messages.list).is_some_and(|id| !Clients::is_ours(id));
     // Forward requests for a session that the upstream server created, unless they refer to a Holdfast chat.
-    if let Some(old) = old.filter(|_| is_foreign && !bridge::has_local_key(state, &messages.list)) {
+    if let Some(server) = server.filter(|_| is_foreign && !bridge::has_local_key(state, &messages.list)) {
         drop(messages);
-        return upstream::forward(old, rest, &parts, body).await;
+        return upstream::forward(server, rest, &parts, body).await;
     }
     if let Some(request) = relay::Request::for_other_node(state, &messages.list, address) {
         drop(messages);
-        if let Some(answers) = request.send(state).await {
-            return Ok(envelope::response(&answers, envelope.jsonp_callback, None));
+        if let Some(replies) = request.send(state).await {
+            return Ok(envelope::response(&replies, envelope.jsonp_callback, None));
         }
         messages = protocol::parse_messages(&envelope.text)?;
     }
-    let cookie = begins.then(|| envelope::identify_browser(&mut parts.headers, state.runtime.random()));
-    let answers =
-        dispatch(state, messages, RequestInfo { address, headers: old.map(|_| &parts.headers) }).await;
-    let mut response = envelope::response(&answers, envelope.jsonp_callback, cookie.flatten());
+    let cookie =
+        has_handshake.then(|| envelope::identify_browser(&mut parts.headers, state.runtime.random()));
+    let replies =
+        dispatch(state, messages, RequestInfo { address, headers: server.map(|_| &parts.headers) }).await;
+    let mut response = envelope::response(&replies, envelope.jsonp_callback, cookie.flatten());
     if protocol::is_unavailable(state) {
         // A new connection lets the load balancer choose another node.
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
@@ -97,20 +103,20 @@ async fn upgrade(
 }
 
 /// The replies to the messages of a request. If one of them is a poll, waits for news.
-async fn dispatch(state: &Arc<ApiState>, messages: Messages, caller: RequestInfo<'_>) -> Vec<String> {
-    let mut answers: Vec<String> = Vec::new();
+async fn dispatch(state: &Arc<ApiState>, messages: Messages, request_info: RequestInfo<'_>) -> Vec<String> {
+    let mut replies: Vec<String> = Vec::new();
     let mut poll = None;
     for message in &messages.list {
-        match protocol::dispatch(state, message, caller).await {
-            Reply::Immediate(answer) => answers.push(answer.to_string()),
+        match protocol::dispatch(state, message, request_info).await {
+            Reply::Immediate(reply) => replies.push(reply.to_string()),
             Reply::Poll(asked) => poll = Some(asked),
         }
     }
     drop(messages);
     if let Some(poll) = poll {
-        wait_for_messages(state, poll, !answers.is_empty(), &mut answers).await;
+        wait_for_messages(state, poll, !replies.is_empty(), &mut replies).await;
     }
-    answers
+    replies
 }
 
 /// Marks a poll as closed when dropped, which also covers a client that disconnects.
@@ -122,22 +128,22 @@ impl Drop for OpenPollGuard<'_> {
     }
 }
 
-/// Waits for messages until the poll times out, then appends them and the poll's response to `answers`.
-async fn wait_for_messages(state: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut Vec<String>) {
+/// Waits for messages until the poll times out, then appends them and the poll's response to `replies`.
+async fn wait_for_messages(state: &Arc<ApiState>, poll: Poll, has_replies: bool, replies: &mut Vec<String>) {
     let client = Arc::clone(&poll.client);
     let number = client.record_open();
     let _open = OpenPollGuard(&client, state);
-    let mut news = client.poll_wakeup();
-    let come = async {
+    let mut wakeup = client.poll_wakeup();
+    let arrived = async {
         while !client.has_unsent() && client.is_newest(number) && !client.has_ended() {
             // This cannot fail, because `client` owns the watch channel's sender.
-            let _ = news.changed().await;
+            let _ = wakeup.changed().await;
         }
     };
-    if !poll.is_immediate && !at_once {
+    if !poll.is_immediate && !has_replies {
         tokio::select! {
             biased;
-            () = come => {}
+            () = arrived => {}
             () = state.runtime.sleep(Duration::from_secs(LONG_POLL_MAX_SECS)) => {}
             // End the session, because after a successful reply the client would immediately poll this node
             // again.
@@ -146,8 +152,8 @@ async fn wait_for_messages(state: &Arc<ApiState>, poll: Poll, at_once: bool, ans
     }
     // A poll that a newer one has replaced returns no messages.
     let (messages, batch) = if client.is_newest(number) { client.take_batch() } else { (Vec::new(), 0) };
-    answers.extend(messages);
-    answers.push(poll.into_reply(batch).to_string());
+    replies.extend(messages);
+    replies.push(poll.into_reply(batch).to_string());
 }
 
 #[cfg(test)]

@@ -52,21 +52,21 @@ pub enum Reply {
 pub struct Poll {
     pub client: Arc<Client>,
     pub is_immediate: bool,
-    answer: Map<String, Value>,
+    response: Map<String, Value>,
 }
 
 impl Poll {
     /// The reply, with the number of the batch that it delivers.
     pub fn into_reply(mut self, batch: u64) -> Value {
         if self.client.has_ended() {
-            return unknown_client_reply(self.answer);
+            return unknown_client_reply(self.response);
         }
         if self.client.acknowledges() {
-            self.answer.insert("ext".into(), json!({"ack": batch}));
+            self.response.insert("ext".into(), json!({"ack": batch}));
         }
-        self.answer.insert("successful".into(), true.into());
-        self.answer.insert("advice".into(), advice());
-        Value::Object(self.answer)
+        self.response.insert("successful".into(), true.into());
+        self.response.insert("advice".into(), advice());
+        Value::Object(self.response)
     }
 }
 
@@ -84,7 +84,7 @@ pub fn parse_messages(text: &[u8]) -> Result<Messages, Problem> {
     let memory = reserve(text)?;
     let messages = match serde_json::from_slice(text) {
         Ok(Value::Array(messages)) => Some(messages),
-        Ok(one) => Some(vec![one]),
+        Ok(message) => Some(vec![message]),
         Err(_) => None,
     };
     let messages =
@@ -108,99 +108,101 @@ pub fn has_handshake(messages: &[Value]) -> bool {
 }
 
 /// Handles one message.
-pub async fn dispatch(state: &Arc<ApiState>, message: &Value, caller: RequestInfo<'_>) -> Reply {
+pub async fn dispatch(state: &Arc<ApiState>, message: &Value, request_info: RequestInfo<'_>) -> Reply {
     let channel = message["channel"].as_str().unwrap_or_default();
-    let mut answer = reply_to(channel, &message["id"]);
+    let mut response = reply_to(channel, &message["id"]);
     if channel == "/meta/handshake" {
-        return Reply::Immediate(handshake(state, message, caller, answer));
+        return Reply::Immediate(handshake(state, message, request_info, response));
     }
     if channel.is_empty() {
-        return Reply::Immediate(failed(answer, "400::channel_missing"));
+        return Reply::Immediate(error_reply(response, "400::channel_missing"));
     }
     RouteState::get_or_init(state).comet_clients.sweep(state.runtime.monotonic_nanos());
     let known =
         message["clientId"].as_str().and_then(|id| RouteState::get_or_init(state).comet_clients.find(id));
     let Some(client) = known.filter(|client| !client.has_ended()) else {
-        return Reply::Immediate(unknown_client_reply(answer));
+        return Reply::Immediate(unknown_client_reply(response));
     };
     if let Some(url) = bridge::upstream_url(state, channel, message) {
         let reply = bridge::forward(state, &client, &url, channel, message).await;
-        return Reply::Immediate(reply.unwrap_or_else(|_| failed(answer, "503::upstream_unavailable")));
+        return Reply::Immediate(
+            reply.unwrap_or_else(|_| error_reply(response, "503::upstream_unavailable")),
+        );
     }
     match channel {
-        "/meta/connect" => return connect(state, client, message, answer),
+        "/meta/connect" => return connect(state, client, message, response),
         "/meta/disconnect" => {
             bridge::disconnect(state, &client, message).await;
             RouteState::get_or_init(state).comet_clients.remove(&client);
         }
         "/meta/subscribe" | "/meta/unsubscribe" => {
-            answer.insert("subscription".into(), message["subscription"].clone());
+            response.insert("subscription".into(), message["subscription"].clone());
         }
         _ => {
             if let Some(service) = channel.strip_prefix(CHAT_CHANNEL_PREFIX) {
-                let line = ClientChannel { client, channel: channel.to_owned() };
-                chats::publish(state, &line, service, &message["data"], caller.address).await;
+                let client_channel = ClientChannel { client, channel: channel.to_owned() };
+                chats::publish(state, &client_channel, service, &message["data"], request_info.address).await;
             }
         }
     }
-    answer.insert("successful".into(), true.into());
-    Reply::Immediate(Value::Object(answer))
+    response.insert("successful".into(), true.into());
+    Reply::Immediate(Value::Object(response))
 }
 
 fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
-    let mut answer = Map::new();
-    answer.insert("channel".into(), channel.into());
+    let mut response = Map::new();
+    response.insert("channel".into(), channel.into());
     // Echo the id only if it is a string or a number. A pending poll keeps the id in memory, and a parsed
     // array or object could be large.
     if id.is_string() || id.is_number() {
-        answer.insert("id".into(), id.clone());
+        response.insert("id".into(), id.clone());
     }
-    answer
+    response
 }
 
-fn connect(state: &ApiState, client: Arc<Client>, message: &Value, answer: Map<String, Value>) -> Reply {
+fn connect(state: &ApiState, client: Arc<Client>, message: &Value, response: Map<String, Value>) -> Reply {
     if let Some(batch) = message["ext"]["ack"].as_u64() {
         client.acknowledge(batch);
     }
-    let at_once = message["advice"]["timeout"] == 0;
-    if client.may_have_missed(at_once) {
+    let is_immediate = message["advice"]["timeout"] == 0;
+    if client.may_have_missed(is_immediate) {
         RouteState::get_or_init(state).comet_clients.remove(&client);
-        return Reply::Immediate(unknown_client_reply(answer));
+        return Reply::Immediate(unknown_client_reply(response));
     }
-    Reply::Poll(Poll { client, is_immediate: at_once, answer })
+    Reply::Poll(Poll { client, is_immediate, response })
 }
 
 fn handshake(
     state: &Arc<ApiState>,
     message: &Value,
-    caller: RequestInfo<'_>,
-    mut answer: Map<String, Value>,
+    request_info: RequestInfo<'_>,
+    mut response: Map<String, Value>,
 ) -> Value {
     if is_unavailable(state) {
-        return retry_handshake(answer, "503::node_unavailable");
+        return retry_handshake(response, "503::node_unavailable");
     }
     let wanted = &message["ext"]["ack"];
     let acknowledges = *wanted == true || wanted["enabled"] == true;
-    let credentials = caller.headers.map(|headers| bridge::credentials(headers, message));
+    let credentials = request_info.headers.map(|headers| bridge::encode_credentials(headers, message));
     let Some(client) =
         RouteState::get_or_init(state).comet_clients.register(&*state.runtime, acknowledges, credentials)
     else {
-        return retry_handshake(answer, "503::too_many_clients");
+        return retry_handshake(response, "503::too_many_clients");
     };
-    if caller.headers.is_some_and(|headers| headers.contains_key("gms_user")) {
+    if request_info.headers.is_some_and(|headers| headers.contains_key("gms_user")) {
         bridge::open_for_user(state, &client);
     }
-    answer.insert("successful".into(), true.into());
-    answer.insert("version".into(), "1.0".into());
-    answer.insert("minimumVersion".into(), "1.0".into());
-    answer.insert("clientId".into(), client.id.clone().into());
-    answer
+    response.insert("successful".into(), true.into());
+    response.insert("version".into(), "1.0".into());
+    response.insert("minimumVersion".into(), "1.0".into());
+    response.insert("clientId".into(), client.id.clone().into());
+    response
         .insert("supportedConnectionTypes".into(), json!(["websocket", "long-polling", "callback-polling"]));
-    answer.insert("advice".into(), advice());
+    response.insert("advice".into(), advice());
     if acknowledges {
-        answer.insert("ext".into(), json!({"ack": true}));
+        response.insert("ext".into(), json!({"ack": true}));
     }
-    Value::Object(answer)
+    Value::Object(response)
 }
 
 /// Whether this node is draining or isolated. Such a node would end a new Bayeux session at once.
@@ -208,19 +210,19 @@ pub fn is_unavailable(state: &ApiState) -> bool {
     state.streams.requests.is_draining() || state.streams.has_ended()
 }
 
-fn retry_handshake(mut answer: Map<String, Value>, error: &str) -> Value {
-    answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": HANDSHAKE_RETRY_MS}));
-    failed(answer, error)
+fn retry_handshake(mut response: Map<String, Value>, error: &str) -> Value {
+    response.insert("advice".into(), json!({"reconnect": "handshake", "interval": HANDSHAKE_RETRY_MS}));
+    error_reply(response, error)
 }
 
-fn failed(mut answer: Map<String, Value>, error: &str) -> Value {
-    answer.insert("successful".into(), false.into());
-    answer.insert("error".into(), error.into());
-    Value::Object(answer)
+fn error_reply(mut response: Map<String, Value>, error: &str) -> Value {
+    response.insert("successful".into(), false.into());
+    response.insert("error".into(), error.into());
+    Value::Object(response)
 }
 
 /// The reply that tells an unknown client to handshake again immediately.
-fn unknown_client_reply(mut answer: Map<String, Value>) -> Value {
-    answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": 0}));
-    failed(answer, UNKNOWN_CLIENT_ERROR)
+fn unknown_client_reply(mut response: Map<String, Value>) -> Value {
+    response.insert("advice".into(), json!({"reconnect": "handshake", "interval": 0}));
+    error_reply(response, UNKNOWN_CLIENT_ERROR)
 }

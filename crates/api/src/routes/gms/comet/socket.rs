@@ -32,16 +32,16 @@ struct Socket {
 pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
     let jitter = api.runtime.random();
     let mut state = Socket::default();
-    let caller = RequestInfo { address, headers: None };
+    let request_info = RequestInfo { address, headers: None };
     let first_poll_by = api.runtime.monotonic_nanos() + SOCKET_IDLE_TIMEOUT_MS * 1_000_000;
     let end = loop {
         let mut frames = Vec::new();
-        let by = state.poll.as_ref().map(|(_, by)| *by);
+        let deadline = state.poll.as_ref().map(|(_, deadline)| *deadline);
         let unused_by = state.client.is_none().then_some(first_poll_by);
         tokio::select! {
             frame = wire.next() => match frame {
                 Some(Ok(Message::Text(text))) => {
-                    if let Err(problem) = state.receive(&api, &text, caller, &mut frames).await {
+                    if let Err(problem) = state.receive(&api, &text, request_info, &mut frames).await {
                         break if problem.code == Code::Busy { CloseCause::Reconnect } else { CloseCause::ProtocolViolation };
                     }
                 }
@@ -49,7 +49,7 @@ pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAd
                 Some(Ok(_)) => {}
             },
             () = state.woken() => {}
-            () = sleep_until(&api, by) => {}
+            () = sleep_until(&api, deadline) => {}
             // The first poll is overdue. Close the socket, so that an anonymous client cannot hold the
             // connection forever.
             () = sleep_until(&api, unused_by) => break CloseCause::ProtocolViolation,
@@ -70,18 +70,18 @@ pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAd
     socket::close(&mut wire, end, &api).await;
 }
 
-/// Completes at the monotonic time `by`, or never if `by` is `None`.
-async fn sleep_until(state: &ApiState, by: Option<u64>) {
-    match by {
-        Some(by) => {
-            let left = by.saturating_sub(state.runtime.monotonic_nanos());
+/// Completes at the monotonic time `deadline`, or never if `deadline` is `None`.
+async fn sleep_until(state: &ApiState, deadline: Option<u64>) {
+    match deadline {
+        Some(deadline) => {
+            let left = deadline.saturating_sub(state.runtime.monotonic_nanos());
             state.runtime.sleep(Duration::from_nanos(left)).await;
         }
         None => std::future::pending().await,
     }
 }
 
-fn list(messages: &[String]) -> Message {
+fn batch_frame(messages: &[String]) -> Message {
     Message::text(format!("[{}]", messages.join(",")))
 }
 
@@ -94,7 +94,7 @@ fn push_frames(mut messages: &[String], frames: &mut Vec<Message>) {
             bytes <= SMALL_PAGE_BYTES
         });
         let (frame, rest) = messages.split_at(fitting.count().max(1));
-        frames.push(list(frame));
+        frames.push(batch_frame(frame));
         messages = rest;
     }
 }
@@ -105,12 +105,12 @@ impl Socket {
         &mut self,
         state: &Arc<ApiState>,
         text: &str,
-        caller: RequestInfo<'_>,
+        request_info: RequestInfo<'_>,
         frames: &mut Vec<Message>,
     ) -> Result<(), Problem> {
         let messages = protocol::parse_messages(text.as_bytes())?;
         for message in &messages.list {
-            self.handle_reply(state, protocol::dispatch(state, message, caller).await, frames);
+            self.handle_reply(state, protocol::dispatch(state, message, request_info).await, frames);
         }
         Ok(())
     }
@@ -118,7 +118,7 @@ impl Socket {
     /// Sends an immediate reply, or holds a poll.
     fn handle_reply(&mut self, state: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
         match reply {
-            Reply::Immediate(answer) => frames.push(list(&[answer.to_string()])),
+            Reply::Immediate(text) => frames.push(batch_frame(&[text.to_string()])),
             Reply::Poll(poll) => {
                 let is_known =
                     self.client.as_ref().is_some_and(|(client, _)| Arc::ptr_eq(client, &poll.client));
@@ -137,7 +137,7 @@ impl Socket {
     async fn woken(&mut self) {
         match &mut self.client {
             // `changed` cannot fail, because the `Client` owns the watch channel's sender.
-            Some((_, news)) => drop(news.changed().await),
+            Some((_, wakeup)) => drop(wakeup.changed().await),
             None => std::future::pending().await,
         }
     }
@@ -149,9 +149,9 @@ impl Socket {
         if has_news && !client.acknowledges() {
             push_frames(&client.take_batch().0, frames);
         }
-        let is_due = |by: u64| by <= state.runtime.monotonic_nanos();
-        let answers = client.has_ended() || (has_news && client.acknowledges());
-        if let Some((poll, _)) = self.poll.take_if(|(_, by)| answers || is_due(*by)) {
+        let is_due = |deadline: u64| deadline <= state.runtime.monotonic_nanos();
+        let should_reply = client.has_ended() || (has_news && client.acknowledges());
+        if let Some((poll, _)) = self.poll.take_if(|(_, deadline)| should_reply || is_due(*deadline)) {
             let (mut messages, batch) = client.take_batch();
             messages.push(poll.into_reply(batch).to_string());
             push_frames(&messages, frames);

@@ -35,15 +35,15 @@ impl Form {
         }
         let kind =
             headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
-        let plain = kind.split(';').next().unwrap_or_default().trim();
+        let media_type = kind.split(';').next().unwrap_or_default().trim();
         if !bytes.is_empty()
-            && !plain.is_empty()
-            && !plain.eq_ignore_ascii_case("application/x-www-form-urlencoded")
+            && !media_type.is_empty()
+            && !media_type.eq_ignore_ascii_case("application/x-www-form-urlencoded")
         {
             let detail = "The body must be application/x-www-form-urlencoded or multipart/form-data.";
             return Err(Problem { detail: detail.into(), ..Code::MediaType.into() });
         }
-        Self::of(form_urlencoded::parse(&bytes).into_owned())
+        Self::from_fields(form_urlencoded::parse(&bytes).into_owned())
     }
 
     /// Parses a multipart form to its end, skipping the content of files.
@@ -55,7 +55,7 @@ impl Form {
             let bytes = Some(parser.skip(part).await?);
             file.get_or_insert(File { name, bytes });
         }
-        Ok(Self { first_file: file, ..Self::of(parser.text_fields.into_iter())? })
+        Ok(Self { first_file: file, ..Self::from_fields(parser.text_fields.into_iter())? })
     }
 
     /// Parses the fields that precede the first file of a multipart form. Returns `None` if no file starts
@@ -65,7 +65,7 @@ impl Form {
         let name = parser.next_file().await.ok()??.name().to_owned();
         Some(Self {
             first_file: Some(File { name, bytes: None }),
-            ..Self::of(parser.text_fields.into_iter()).ok()?
+            ..Self::from_fields(parser.text_fields.into_iter()).ok()?
         })
     }
 
@@ -75,16 +75,17 @@ impl Form {
         for (name, value) in data.as_object().into_iter().flatten() {
             match value {
                 Value::Object(pairs) if name == "userData" => {
-                    let pairs = pairs.iter().map(|(key, value)| (format!("userData[{key}]"), text(value)));
+                    let pairs =
+                        pairs.iter().map(|(key, value)| (format!("userData[{key}]"), value_text(value)));
                     fields.extend(pairs);
                 }
-                other => fields.push((name.clone(), text(other))),
+                other => fields.push((name.clone(), value_text(other))),
             }
         }
-        Self::of(fields.into_iter())
+        Self::from_fields(fields.into_iter())
     }
 
-    fn of(fields: impl Iterator<Item = (String, String)>) -> Result<Self, Problem> {
+    fn from_fields(fields: impl Iterator<Item = (String, String)>) -> Result<Self, Problem> {
         let mut fields: Vec<_> = fields.take(FIELDS_MAX + 1).collect();
         if fields.len() > FIELDS_MAX {
             return Err(too_many_fields());
@@ -121,13 +122,14 @@ impl Form {
     /// The userdata to store, under `customer.` keys. Push settings are omitted, because device tokens must
     /// not appear in a transcript.
     pub fn userdata_to_store(&self) -> BTreeMap<String, String> {
-        const PUSH: [&str; 3] = ["push_notification_", "GCTI_GMS_", "GCTI_Chat_Push"];
-        let kept = self.userdata().filter(|(key, _)| !PUSH.iter().any(|push| key.starts_with(push)));
+        const PUSH_KEY_PREFIXES: [&str; 3] = ["push_notification_", "GCTI_GMS_", "GCTI_Chat_Push"];
+        let kept =
+            self.userdata().filter(|(key, _)| !PUSH_KEY_PREFIXES.iter().any(|push| key.starts_with(push)));
         kept.map(|(key, value)| (format!("customer.{key}"), value.to_owned())).collect()
     }
 }
 
-fn text(value: &Value) -> String {
+fn value_text(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
@@ -149,14 +151,14 @@ mod tests {
 
     #[tokio::test]
     async fn every_encoding_gives_the_same_fields() {
-        let plain = "application/x-www-form-urlencoded; charset=UTF-8";
+        let media_type = "application/x-www-form-urlencoded; charset=UTF-8";
         let typed = "nickname=Ada&subject=&userData%5BTier%5D=gold+%26+more&userData[push_notification_type]=fcm&transcriptPosition=7";
         let parts = "--x\r\ncontent-disposition: form-data; name=\"nickname\"\r\n\r\nAda\r\n--x\r\n\
                      content-disposition: form-data; name=\"userData[Tier]\"\r\n\r\ngold & more\r\n--x\r\n\
                      content-disposition: form-data; name=\"transcriptPosition\"\r\n\r\n7\r\n--x--\r\n";
         let data = json!({"nickname": "Ada", "subject": null, "transcriptPosition": 7, "userData": {"Tier": "gold & more"}});
         for form in [
-            read(plain, typed).await.unwrap(),
+            read(media_type, typed).await.unwrap(),
             read("multipart/form-data; boundary=x", parts).await.unwrap(),
             Form::from_comet_data(&data).unwrap(),
         ] {

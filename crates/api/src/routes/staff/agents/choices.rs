@@ -153,7 +153,7 @@ fn channel_choice<'a>(center: &Center, name: &'a str, channel: &'a Channel) -> C
         kind: channel.kind().name(),
         title: channel.title.as_deref().unwrap_or(name),
         service: &channel.service,
-        can_start: center.can_start(channel),
+        can_start: center.can_start_outbound(channel),
         has_window: channel.reply_window().is_some(),
         templates: templates.collect(),
     }
@@ -251,7 +251,7 @@ fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
                 steps: steps(center, known),
                 is_async: known.asynchronous.enabled,
                 leave_message: center.features(known).leave_message,
-                inbox: center.features(known).inbox,
+                inbox: center.features(known).has_inbox,
                 park_for_s: known.asynchronous.park_for / 1_000,
                 assist: known.assist,
                 assist_model: known.assist && known.assist_model.is_some(),

@@ -78,7 +78,7 @@ struct ColleagueStatus<'a> {
 
 impl<'a> AgentChoice<'a> {
     pub(super) fn new(id: &'a AgentId, agent: &'a Agent, index: &OverviewIndex) -> Self {
-        let (state, load) = index.status(id);
+        let (state, load) = index.agent_status(id);
         let status = ColleagueStatus { state, load, capacity: agent.capacity, skills: &agent.skills };
         Self {
             agent: &id.0,
@@ -132,7 +132,7 @@ impl Entries {
             let text = searchable(&texts.join(" "));
             entries.push(Entry { id: id.clone(), units: agent.units.clone(), names, search_text: text });
         }
-        entries.sort_by(|one, other| one.names.cmp(&other.names));
+        entries.sort_by(|first, other| first.names.cmp(&other.names));
         Self(center, entries)
     }
 
@@ -143,7 +143,7 @@ impl Entries {
         ));
         let words: Vec<&str> = query.split_whitespace().collect();
         let ids: BTreeSet<String> =
-            params.all("agent").into_iter().flat_map(|ids| ids.split(',')).map(fold_name).collect();
+            params.values_of("agent").into_iter().flat_map(|ids| ids.split(',')).map(fold_name).collect();
         let unit = params.text("unit");
         let matches = |entry: &&Entry| {
             (ids.is_empty() || ids.contains(&entry.id.0))
@@ -186,7 +186,7 @@ async fn list_colleagues(
     let center = &*entries.0;
     let found = entries.find(caller.units(), &params);
     let is_last = |&(id, is_exact): &(&AgentId, bool)| {
-        has_availability && !is_exact && index.status(id).0 == AgentRowState::SignedOut
+        has_availability && !is_exact && index.agent_status(id).0 == AgentRowState::SignedOut
     };
     let ordered =
         found.iter().copied().filter(|it| !is_last(it)).chain(found.iter().copied().filter(is_last));

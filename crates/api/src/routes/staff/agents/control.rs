@@ -55,13 +55,13 @@ async fn set_agent_state(
     let reason = body.reason.map(|reason| single_line(&reason).into_owned());
     let result = async {
         caller.rights().require(Permission::SetAgentState)?;
-        let agent = find(&roster, &caller, &name)?;
+        let agent = find_agent(&roster, &caller, &name)?;
         let act = AgentAct::ForceState { ready, reason, by: caller.audit_name() };
-        ask(&roster, agent, caller_scoped_id(&caller, "state", &id), act).await
+        send_agent_act(&roster, agent, caller_scoped_id(&caller, "state", &id), act).await
     }
     .await;
-    let whom: String = name.chars().take(holdfast_base::limits::AGENT_LABEL_CHARS_MAX).collect();
-    state.audit_access(&caller.audit_event("agent_state").object(whom).detail(&body.state), result.is_ok());
+    let object: String = name.chars().take(holdfast_base::limits::AGENT_LABEL_CHARS_MAX).collect();
+    state.audit_access(&caller.audit_event("agent_state").object(object).detail(&body.state), result.is_ok());
     Ok(Json(Written::new(&id, None, &result?)).into_response())
 }
 
@@ -80,11 +80,11 @@ async fn set_busy(
     Body(body): Body<SetBusy>,
 ) -> Result<Response, Problem> {
     caller.rights().require(Permission::ReportWork)?;
-    let agent = find(&roster, &caller, &name)?;
+    let agent = find_agent(&roster, &caller, &name)?;
     let id = key.message_id(&state, body.id.as_deref())?;
     let scoped = caller_scoped_id(&caller, &format!("busy/{work}"), &id);
-    let act = AgentAct::SetBusy { work, weight: body.weight, ttl: u64::from(body.ttl_s) * 1_000 };
-    let receipt = ask(&roster, agent, scoped, act).await?;
+    let act = AgentAct::SetBusy { work, weight: body.weight, ttl_ms: u64::from(body.ttl_s) * 1_000 };
+    let receipt = send_agent_act(&roster, agent, scoped, act).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
@@ -99,13 +99,13 @@ async fn end_busy(
     Path((name, work)): Path<(String, String)>,
 ) -> Result<Response, Problem> {
     caller.rights().require(Permission::ReportWork)?;
-    let agent = find(&roster, &caller, &name)?;
-    ask(&roster, agent, state.random_id(), AgentAct::EndBusy { work }).await?;
+    let agent = find_agent(&roster, &caller, &name)?;
+    send_agent_act(&roster, agent, state.random_id(), AgentAct::EndBusy { work }).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// An agent of another unit is treated as unknown.
-fn find(roster: &Roster, caller: &Caller, name: &str) -> Result<AgentId, Problem> {
+fn find_agent(roster: &Roster, caller: &Caller, name: &str) -> Result<AgentId, Problem> {
     let center = roster.center();
     let found =
         center.agent(name).filter(|(_, agent)| agent.units.iter().any(|unit| caller.units().contains(unit)));
@@ -117,7 +117,12 @@ fn caller_scoped_id(caller: &Caller, subject: &str, id: &MessageId) -> MessageId
     hashed_message_id("c-", &format!("{}\n{subject}\n{}", caller.audit_name(), id.0))
 }
 
-async fn ask(roster: &Roster, agent: AgentId, id: MessageId, act: AgentAct) -> Result<Receipt, Problem> {
+async fn send_agent_act(
+    roster: &Roster,
+    agent: AgentId,
+    id: MessageId,
+    act: AgentAct,
+) -> Result<Receipt, Problem> {
     roster.act_as_agent(agent, id, act).await.map_err(|error| match error {
         RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::NotSignedIn) => {
             Problem { detail: "The agent is not signed in.".into(), ..Code::NotSignedIn.into() }

@@ -136,18 +136,18 @@ async fn snapshot<'a>(
 ) -> AgentStatus<'a> {
     let mut offers = Vec::new();
     let mut sessions = Vec::new();
-    for (reservation, held) in &summary.held {
+    for (reservation, held) in &summary.reservations {
         match held.stage {
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
-                let about = jobs::read_offered_session(
+                let offered = jobs::read_offered_session(
                     Arc::clone(state),
                     principal.clone(),
                     held.session,
                     held.terms.purpose,
                 )
                 .await;
-                offers.push(agent_side::offer_json(*reservation, held, about.as_ref()));
+                offers.push(agent_side::offer_json(*reservation, held, offered.as_ref()));
             }
             Stage::Reserved => {}
         }

@@ -38,7 +38,7 @@ struct QuietHours {
 }
 
 impl QuietHours {
-    fn of(quiet: &QuietTimes) -> Self {
+    fn from_stored(quiet: &QuietTimes) -> Self {
         let [from, until] =
             [quiet.from_minute, quiet.until_minute].map(|it| format!("{:02}:{:02}", it / 60, it % 60));
         let days = (1..=7_u32).filter(|day| quiet.quiet_days_mask & (1 << *day) != 0).collect();
@@ -82,7 +82,9 @@ struct OwnNotifications {
 #[utoipa::path(get, path = "/v1/agents/me/notifications", tag = "agents",
     responses((status = 200, body = OwnNotifications)))]
 async fn show_notifications(state: SharedState, caller: Caller) -> Result<Json<OwnNotifications>, Problem> {
-    let quiet_hours = caller.with_notification_settings(|row| row.quiet.as_ref().map(QuietHours::of)).await?;
+    let quiet_hours = caller
+        .with_notification_settings(|row| row.quiet_times.as_ref().map(QuietHours::from_stored))
+        .await?;
     let push_key = allowed_hosts(&state.center()).and_then(|_| caller.push_key());
     Ok(Json(OwnNotifications { quiet_hours, push_key }))
 }
@@ -102,7 +104,7 @@ struct QuietHoursChange {
     responses((status = 204)))]
 async fn set_quiet_hours(caller: Caller, Body(body): Body<QuietHoursChange>) -> Result<StatusCode, Problem> {
     let quiet = body.quiet_hours.map(QuietHours::parse).transpose()?;
-    caller.with_notification_settings(|row| row.quiet.clone_from(&quiet)).await?;
+    caller.with_notification_settings(|row| row.quiet_times.clone_from(&quiet)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

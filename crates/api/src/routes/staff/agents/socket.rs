@@ -33,6 +33,6 @@ async fn socket(
 ) -> Result<Response, Problem> {
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let watches = params.number("watches")?.unwrap_or(0);
-    let peer = Client::for_staff(&caller, watches)?;
-    Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, peer, Seq(0))))
+    let client = Client::for_staff(&caller, watches)?;
+    Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, client, Seq(0))))
 }

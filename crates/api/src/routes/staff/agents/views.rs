@@ -17,9 +17,9 @@ use crate::resource::{Routes, handlers};
 
 /// The most views of one agent or unit.
 const VIEWS_MAX: usize = 30;
-const TITLE_CHARS: usize = 60;
+const VIEW_NAME_CHARS: usize = 60;
 /// Search text is not among them, because it may name a customer.
-const SAVED_FILTERS: [&str; 8] = ["view", "state", "queue", "service", "channel", "agent", "unit", "tag"];
+const ALLOWED_FILTERS: [&str; 8] = ["view", "state", "queue", "service", "channel", "agent", "unit", "tag"];
 
 pub(super) fn routes() -> Routes {
     handlers![list_views, save_view, delete_view]
@@ -61,13 +61,13 @@ async fn list_views(caller: Caller) -> Result<Json<SavedViews>, Problem> {
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn save_view(caller: Caller, Body(body): Body<SavedView>) -> Result<StatusCode, Problem> {
     let view = StoredView { name: single_line(&body.name).trim().to_owned(), filters: body.filters };
-    if !(1..=TITLE_CHARS).contains(&view.name.chars().count()) {
+    if !(1..=VIEW_NAME_CHARS).contains(&view.name.chars().count()) {
         return Err(Problem::malformed("name", "The name must have 1 to 60 characters."));
     }
     if view
         .filters
         .iter()
-        .any(|(key, value)| !SAVED_FILTERS.contains(&key.as_str()) || value.chars().count() > NAME_CHARS)
+        .any(|(key, value)| !ALLOWED_FILTERS.contains(&key.as_str()) || value.chars().count() > NAME_CHARS)
     {
         let detail = "The filters must be among view, state, queue, service, channel, agent, unit and tag, \
                       with at most 255 characters each.";

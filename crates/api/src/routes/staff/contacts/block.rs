@@ -12,9 +12,9 @@ use crate::http::Body;
 use crate::policy::{Caller, SessionPath};
 use crate::resource::{Routes, handlers};
 
-const DAY: u64 = 24 * 3_600_000;
-const DEFAULT_DURATION_MS: u64 = 7 * DAY;
-const LENGTH_MAX: u64 = 366 * DAY;
+const DAY_MS: u64 = 24 * 3_600_000;
+const DEFAULT_DURATION_MS: u64 = 7 * DAY_MS;
+const MAX_DURATION_MS: u64 = 366 * DAY_MS;
 
 pub(super) fn routes() -> Routes {
     handlers![get_block, block_customer, unblock_customer]
@@ -69,11 +69,13 @@ async fn block_customer(
     SessionPath(session): SessionPath,
     Body(body): Body<BlockCustomer>,
 ) -> Result<Json<BlockStatus>, Problem> {
-    let length = body.length.map_or(Some(DEFAULT_DURATION_MS), |text| parse_duration_ms(&text));
-    let length = length.filter(|length| (1_000..=LENGTH_MAX).contains(length)).ok_or_else(|| {
-        Problem::malformed("for", "`for` must be a duration from 1s to 366d, such as \"12h\" or \"30d\".")
-    })?;
-    Ok(Json(caller.set_block(session, Some(length)).await?.into()))
+    let duration_ms = body.length.map_or(Some(DEFAULT_DURATION_MS), |text| parse_duration_ms(&text));
+    let duration_ms = duration_ms
+        .filter(|duration_ms| (1_000..=MAX_DURATION_MS).contains(duration_ms))
+        .ok_or_else(|| {
+            Problem::malformed("for", "`for` must be a duration from 1s to 366d, such as \"12h\" or \"30d\".")
+        })?;
+    Ok(Json(caller.set_block(session, Some(duration_ms)).await?.into()))
 }
 
 /// Lift the block of a conversation's customer

@@ -14,7 +14,7 @@ use super::bodies::AddItem;
 use super::input::Sanitizer;
 use super::responses::{self, ContactHistory, ItemWritten};
 use crate::http::{Body, Params};
-use crate::policy::contacts::{ContactPath, ContactUser, OpenContact};
+use crate::policy::contacts::{ContactPath, ContactUser, ReadableContact};
 use crate::policy::records::contact_links::fill_last_agent;
 use crate::policy::{IdempotencyHeader, Permission};
 use crate::resource::{Routes, handlers};
@@ -66,7 +66,7 @@ fn entry_json(entry: &HistoryEntry) -> responses::HistoryEntry<'_> {
 /// The attributes of the newest conversation that the caller may read.
 pub(super) async fn newest_attributes(
     user: &ContactUser,
-    contact: &OpenContact,
+    contact: &ReadableContact,
 ) -> Result<BTreeMap<String, String>, Problem> {
     let page = user.history(contact, 1, None, false).await?;
     Ok(match page.entries.into_iter().next() {
@@ -86,7 +86,7 @@ async fn add_contact_item(
     key: IdempotencyHeader,
     Body(body): Body<AddItem>,
 ) -> Result<Json<ItemWritten>, Problem> {
-    user.staff.rights().require(Permission::AddItems)?;
+    user.caller.rights().require(Permission::AddItems)?;
     let id = key.message_id(&user.state, body.id.as_deref())?;
     let unit = user.resolve_unit(body.unit.as_deref())?;
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));

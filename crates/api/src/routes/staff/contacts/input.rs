@@ -49,7 +49,7 @@ impl<'a> Sanitizer<'a> {
 
     pub(super) fn note_text(&self, text: &str) -> Result<String, ContactError> {
         let text = multiline(text);
-        maskable("text", text.trim().len(), limits::NOTE_BYTES)?;
+        check_maskable("text", text.trim().len(), limits::NOTE_BYTES_MAX)?;
         Ok(self.mask("", text.trim()))
     }
 
@@ -60,11 +60,11 @@ impl<'a> Sanitizer<'a> {
         attributes: Option<BTreeMap<String, String>>,
     ) -> Result<BTreeMap<String, String>, ContactError> {
         let attributes = attributes.unwrap_or_default();
-        maskable(field, attributes.len(), limits::ATTRIBUTES_MAX)?;
+        check_maskable(field, attributes.len(), limits::ATTRIBUTES_MAX)?;
         let cleaned: Vec<_> =
             attributes.iter().map(|(key, value)| (single_line(key), multiline(value))).collect();
         let bytes = cleaned.iter().map(|(key, value)| key.len() + value.len()).sum();
-        maskable(field, bytes, limits::ATTRIBUTE_BYTES)?;
+        check_maskable(field, bytes, limits::ATTRIBUTE_BYTES_MAX)?;
         Ok(cleaned.iter().map(|(key, value)| (self.mask("", key), self.mask(key, value))).collect())
     }
 
@@ -72,54 +72,50 @@ impl<'a> Sanitizer<'a> {
     pub fn imported_identifier(
         &self,
         kind: contact::IdentifierKind,
-        typed: &str,
+        raw: &str,
     ) -> Result<ParsedIdentifier, InvalidIdentifier> {
-        if typed.len() > limits::IDENTIFIER_BYTES {
+        if raw.len() > limits::IDENTIFIER_BYTES_MAX {
             return Err(InvalidIdentifier::Length);
         }
-        IdentifierPolicy::new(self.center, None).parse_imported(kind, &self.mask(kind.name(), typed))
+        IdentifierPolicy::new(self.center, None).parse_imported(kind, &self.mask(kind.name(), raw))
     }
 
     /// The identifiers by which a contact is found, strongest first. The request must list one, but the result
     /// is empty if all are placeholders.
-    pub(super) fn required_identifiers(&self, typed: &[IdentifierInput]) -> Result<Vec<Identifier>, Problem> {
-        if typed.is_empty() {
+    pub(super) fn required_identifiers(&self, raw: &[IdentifierInput]) -> Result<Vec<Identifier>, Problem> {
+        if raw.is_empty() {
             return Err(Problem::malformed(
                 "identifiers",
                 "`identifiers` must list at least one identifier.",
             ));
         }
-        self.identifiers("identifiers", typed)
+        self.identifiers("identifiers", raw)
     }
 
-    fn identifiers(
-        &self,
-        field: &'static str,
-        typed: &[IdentifierInput],
-    ) -> Result<Vec<Identifier>, Problem> {
-        bounded(field, typed.len(), limits::IDENTIFIERS_MAX)?;
-        if typed.iter().any(|input| input.value.len() > limits::IDENTIFIER_BYTES) {
+    fn identifiers(&self, field: &'static str, raw: &[IdentifierInput]) -> Result<Vec<Identifier>, Problem> {
+        check_count(field, raw.len(), limits::IDENTIFIERS_MAX)?;
+        if raw.iter().any(|input| input.value.len() > limits::IDENTIFIER_BYTES_MAX) {
             return Err(invalid_identifier(field, InvalidIdentifier::Length));
         }
         let mask = |input: &IdentifierInput| {
             let kind = contact::IdentifierKind::from(input.kind);
             (kind, self.mask(kind.name(), &input.value))
         };
-        let masked: Vec<_> = typed.iter().map(mask).collect();
+        let masked: Vec<_> = raw.iter().map(mask).collect();
         let parsed = IdentifierPolicy::new(self.center, None)
             .parse_all(masked.iter().map(|(kind, value)| (*kind, value.as_str())));
-        parsed.map_err(|why| invalid_identifier(field, why))
+        parsed.map_err(|reason| invalid_identifier(field, reason))
     }
 
     pub(super) fn edit(&self, body: EditContact) -> Result<Edit, Problem> {
         let policy = IdentifierPolicy::new(self.center, None);
         let removed = body.remove_identifiers.unwrap_or_default();
-        bounded("remove_identifiers", removed.len(), limits::IDENTIFIERS_MAX)?;
+        check_count("remove_identifiers", removed.len(), limits::IDENTIFIERS_MAX)?;
         let removed = removed.iter().map(|input| policy.parse_removal(input.kind.into(), &input.value));
         let add_tags = body.add_tags.unwrap_or_default();
         let remove_tags = body.remove_tags.unwrap_or_default();
-        bounded("add_tags", add_tags.len(), limits::TAGS_MAX)?;
-        bounded("remove_tags", remove_tags.len(), limits::TAGS_MAX)?;
+        check_count("add_tags", add_tags.len(), limits::TAGS_MAX)?;
+        check_count("remove_tags", remove_tags.len(), limits::TAGS_MAX)?;
         Ok(Edit {
             via_session: None,
             set: self.attributes("set", body.set)?,
@@ -128,18 +124,18 @@ impl<'a> Sanitizer<'a> {
                 .identifiers("add_identifiers", &body.add_identifiers.unwrap_or_default())?,
             remove_identifiers: removed
                 .collect::<Result<_, _>>()
-                .map_err(|why| invalid_identifier("remove_identifiers", why))?,
+                .map_err(|reason| invalid_identifier("remove_identifiers", reason))?,
             add_tags: add_tags.iter().map(|tag| self.tag("add_tags", tag)).collect::<Result<_, _>>()?,
             remove_tags: remove_tags.iter().map(|tag| self.removed_tag(tag)).collect::<Result<_, _>>()?,
         })
     }
 
-    fn tag(&self, field: &'static str, typed: &str) -> Result<String, Problem> {
+    fn tag(&self, field: &'static str, raw: &str) -> Result<String, Problem> {
         let is_own = |name: &str| self.units.iter().any(|unit| self.center.tags[name].is_for(unit));
         let found =
-            find_by_typed_name(&self.center.tags, typed).map(|(name, _)| name).filter(|name| is_own(name));
+            find_by_typed_name(&self.center.tags, raw).map(|(name, _)| name).filter(|name| is_own(name));
         found.cloned().ok_or_else(|| {
-            let shown: String = typed.chars().take(limits::KEY_CHARS).collect();
+            let shown: String = raw.chars().take(limits::KEY_CHARS_MAX).collect();
             let hint =
                 did_you_mean(&shown, self.center.tags.keys().map(String::as_str).filter(|name| is_own(name)));
             let stop = if hint.is_empty() { "." } else { "" };
@@ -149,11 +145,11 @@ impl<'a> Sanitizer<'a> {
 
     /// Resolves a tag to remove. A tag that is no longer configured can be removed, but a tag of another unit
     /// cannot.
-    fn removed_tag(&self, typed: &str) -> Result<String, Problem> {
-        if find_by_typed_name(&self.center.tags, typed).is_some() {
-            self.tag("remove_tags", typed)
+    fn removed_tag(&self, raw: &str) -> Result<String, Problem> {
+        if find_by_typed_name(&self.center.tags, raw).is_some() {
+            self.tag("remove_tags", raw)
         } else {
-            Ok(fold_name(typed))
+            Ok(fold_name(raw))
         }
     }
 
@@ -165,7 +161,7 @@ impl<'a> Sanitizer<'a> {
         let text = multiline(body.text.as_deref().unwrap_or_default());
         let url = body.url.as_deref().map(str::trim);
         let texts = [kind.trim(), title.trim(), text.trim(), url.unwrap_or_default()];
-        maskable("text", texts.iter().map(|text| text.len()).sum(), limits::ITEM_BYTES)?;
+        check_maskable("text", texts.iter().map(|text| text.len()).sum(), limits::ITEM_BYTES_MAX)?;
         Ok(NewItem {
             unit: unit.to_owned(),
             kind: self.mask("", kind.trim()),
@@ -182,7 +178,7 @@ pub(super) fn parse_contact_id(field: &'static str, text: &str) -> Result<Contac
     ContactId::parse(text.trim()).ok_or_else(invalid)
 }
 
-const fn maskable(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
+const fn check_maskable(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
     if size > MASKABLE_SIZE_FACTOR * limit {
         Err(ContactError::TooLarge { field, limit: limit as u64 })
     } else {
@@ -190,12 +186,12 @@ const fn maskable(field: &'static str, size: usize, limit: usize) -> Result<(), 
     }
 }
 
-fn bounded(field: &'static str, count: usize, limit: usize) -> Result<(), Problem> {
+fn check_count(field: &'static str, count: usize, limit: usize) -> Result<(), Problem> {
     if count > limit { Err(too_large(field, limit as u64)) } else { Ok(()) }
 }
 
-fn invalid_identifier(field: &'static str, why: InvalidIdentifier) -> Problem {
-    Problem::field(Code::Malformed, field, format!("Each entry {why}."))
+fn invalid_identifier(field: &'static str, reason: InvalidIdentifier) -> Problem {
+    Problem::field(Code::Malformed, field, format!("Each entry {reason}."))
 }
 
 impl From<IdentifierKind> for contact::IdentifierKind {

@@ -14,7 +14,7 @@ use super::responses::ContactItem;
 use crate::http::Params;
 use crate::policy::contacts::ContactUser;
 use crate::policy::search::params::{may_stop_counting, period, require_order, text_query};
-use crate::policy::search::{PAGE_SIZE_MAX_AND_DEFAULT, Results, run};
+use crate::policy::search::{HitPage, PAGE_SIZE_MAX_AND_DEFAULT, run_search};
 use crate::resource::{Routes, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -66,7 +66,7 @@ struct FoundItem {
         (status = 503, description = "search_unavailable")))]
 async fn search_contact_items(user: ContactUser, params: Params) -> Result<Json<FoundItems>, Problem> {
     let outcome = search(&user, &params).await;
-    let Results { entries: items, cursor, coverage } =
+    let HitPage { entries: items, cursor, coverage } =
         user.audited("item_search", user.readable_units().join(","), outcome)?;
     Ok(Json(FoundItems {
         items,
@@ -77,7 +77,7 @@ async fn search_contact_items(user: ContactUser, params: Params) -> Result<Json<
     }))
 }
 
-async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem>, Problem> {
+async fn search(user: &ContactUser, params: &Params) -> Result<HitPage<FoundItem>, Problem> {
     let detail = "`cursor` must be the value that the previous page returned.";
     let invalid = || Problem::field(Code::MalformedQuery, "cursor", detail);
     let after = params.text("cursor").map(|text| Hit::from_cursor(text).ok_or_else(invalid)).transpose()?;
@@ -93,7 +93,7 @@ async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem
     let request = Request { query: query.clone(), from, to, after, limit, bounded, ..Request::default() };
     let search = user.item_search(params, request).await?;
     let query = query.as_ref();
-    run(&user.state, search, |id| visible_match(user, query, EntryId(u128::from_be_bytes(id)))).await
+    run_search(&user.state, search, |id| visible_match(user, query, EntryId(u128::from_be_bytes(id)))).await
 }
 
 async fn visible_match(

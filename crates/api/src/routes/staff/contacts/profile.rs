@@ -93,7 +93,7 @@ async fn edit_contact(
         edit.via_session = params.text("through").and_then(SessionId::parse);
         let change = Change::Edit { contact: target.id, version, edit: edit.clone() };
         let written = user.submit_change(id.clone(), change).await?;
-        user.staff.readdress_after_edit(&id, &target.contact, &edit).await?;
+        user.caller.readdress_after_edit(&id, &target.contact, &edit).await?;
         Ok::<_, Problem>(written)
     };
     Ok(Json(user.audited("contact_edit", contact, outcome.await)?.into()))

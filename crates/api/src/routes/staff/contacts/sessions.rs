@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::Json;
 use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_config::center::flow::templates::Context;
+use holdfast_config::center::flow::templates::TemplateContext;
 use holdfast_domain::contact::{ChangeResult, Contact};
 use holdfast_shard_api::Summary;
 
@@ -95,13 +95,13 @@ async fn list_crm_links(
     Ok(Json(CrmLinks { links: links.collect(), verified: summary.head.contact_verified }))
 }
 
-fn link_context(summary: &Summary, contact: Option<Contact>) -> Context {
+fn link_context(summary: &Summary, contact: Option<Contact>) -> TemplateContext {
     let head = &summary.head;
     let contact_id = head.contact_id.unwrap_or_else(|| head.id.into());
 
-    let known = TemplateVars::for_session(summary, "");
-    let language = known.language.clone();
-    let mut context = known.into_context();
+    let vars = TemplateVars::for_session(summary, "");
+    let language = vars.language.clone();
+    let mut context = vars.into_context();
     context.put_map("contact", link_attributes(&head.contact_attributes, contact.as_ref()));
     context.put("contact_id", contact_id.to_string());
     context.put("contact_tags", contact.map(|contact| contact.tags()).unwrap_or_default());
@@ -114,8 +114,11 @@ fn link_context(summary: &Summary, contact: Option<Contact>) -> Context {
 }
 
 /// Attributes that staff set win over the conversation's, and the contact's identifiers fill the gaps.
-fn link_attributes(own: &BTreeMap<String, String>, contact: Option<&Contact>) -> BTreeMap<String, String> {
-    let mut attributes = own.clone();
+fn link_attributes(
+    session_attributes: &BTreeMap<String, String>,
+    contact: Option<&Contact>,
+) -> BTreeMap<String, String> {
+    let mut attributes = session_attributes.clone();
     attributes.retain(|_, value| !value.trim().is_empty());
     let Some(contact) = contact else { return attributes };
     for identifier in contact.identifiers().into_iter().filter(|identifier| identifier.scope.is_empty()) {

@@ -85,7 +85,7 @@ async fn list_follow_ups(caller: Caller, params: Params) -> Result<Response, Pro
     let paging = paging(&params)?;
     let is_first = paging.cursor.is_none();
     let (page, counted) = caller.follow_ups(paging).await?;
-    let entries: Vec<_> = page.heads.iter().filter_map(|(_, head)| item(head)).collect();
+    let entries: Vec<_> = page.heads.iter().filter_map(|(_, head)| follow_up_item(head)).collect();
     let shown = u32::try_from(entries.len()).unwrap_or(u32::MAX);
     let count = if is_first && page.cursor.is_none() { shown } else { counted.max(shown) };
     Ok(Json(FollowUpPage { entries, count, cursor: page.cursor.as_deref() }).into_response())
@@ -103,9 +103,9 @@ async fn show_follow_up(
     let listed = caller.follow_up_permit(session).await?;
     let center = state.center();
     let head = &listed.summary().head;
-    let Some(entry) = item(head) else { return Ok(not_listed_error(head)) };
+    let Some(entry) = follow_up_item(head) else { return Ok(not_listed_error(head)) };
     let end = listed.thread_end().await?;
-    let reach = reach::of(&center, &caller, &listed, &end, state.runtime.now()).await?;
+    let reach = reach::determine(&center, &caller, &listed, &end, state.runtime.now()).await?;
     let entered = listed.summary().data.iter().filter(|(key, _)| key.starts_with("customer."));
     let data = entered.map(|(key, value)| (key.as_str(), value.as_str())).collect();
     Ok(Json(FollowUpDetail { entry, reach, data }).into_response())
@@ -123,7 +123,7 @@ async fn show_reach(
     let closed = caller.reopen_permit(session).await?;
     let center = state.center();
     let end = closed.thread_end().await?;
-    let reach = reach::of(&center, &caller, &closed, &end, state.runtime.now()).await?;
+    let reach = reach::determine(&center, &caller, &closed, &end, state.runtime.now()).await?;
     Ok(Json(reach).into_response())
 }
 
@@ -138,7 +138,7 @@ async fn dismiss_follow_up(caller: Caller, SessionPath(session): SessionPath) ->
     Ok(StatusCode::NO_CONTENT)
 }
 
-fn item(head: &Head) -> Option<FollowUpItem<'_>> {
+fn follow_up_item(head: &Head) -> Option<FollowUpItem<'_>> {
     let entry = head.open_follow_up()?;
     Some(FollowUpItem {
         session: head.id.to_string(),

@@ -56,16 +56,16 @@ pub(super) enum Obstacle {
     EmailFailed,
 }
 
-pub(super) async fn of<'a>(
+pub(super) async fn determine<'a>(
     center: &'a Center,
     caller: &Caller,
-    listed: &FollowUpPermit<'_>,
+    permit: &FollowUpPermit<'_>,
     end: &ThreadEnd,
     now: Time,
 ) -> Result<FollowUpReach<'a>, Problem> {
-    let head = &listed.summary().head;
-    let plain = |(via, obstacle)| Ok(FollowUpReach { via, obstacle, templates: Vec::new() });
-    let impossible = |obstacle| plain((Via::None, Some(obstacle)));
+    let head = &permit.summary().head;
+    let without_templates = |(via, obstacle)| Ok(FollowUpReach { via, obstacle, templates: Vec::new() });
+    let impossible = |obstacle| without_templates((Via::None, Some(obstacle)));
     if end.last.head.closed_at.is_none() {
         return impossible(Obstacle::SessionOpen);
     }
@@ -73,10 +73,10 @@ pub(super) async fn of<'a>(
         return impossible(Obstacle::Unconfigured);
     }
     let Some((name, state)) = head.channel.as_deref().zip(end.last.staffing.channel.as_deref()) else {
-        return plain(on_web(center, caller, listed.summary()));
+        return without_templates(on_web(center, caller, permit.summary()));
     };
     let Some(channel) = center.configured_channel(name) else { return impossible(Obstacle::Unconfigured) };
-    let flags = listed.address_flags(name, &state.reply_address).await?;
+    let flags = permit.address_flags(name, &state.reply_address).await?;
     if flags.opted_out {
         return impossible(Obstacle::OptedOut);
     }
@@ -84,9 +84,9 @@ pub(super) async fn of<'a>(
         return impossible(Obstacle::Blocked);
     }
     if channel.reply_window().is_none_or(|window| state.history.check_window(window, true, now).is_ok()) {
-        return plain((Via::Channel, None));
+        return without_templates((Via::Channel, None));
     }
-    let templates = templates(channel, listed.summary());
+    let templates = templates(channel, permit.summary());
     let via = if templates.is_empty() { Via::None } else { Via::Template };
     Ok(FollowUpReach { via, obstacle: Some(Obstacle::ReplyWindowClosed), templates })
 }

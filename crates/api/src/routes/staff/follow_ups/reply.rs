@@ -73,7 +73,7 @@ async fn reply_to_follow_up(
 ) -> Result<Response, Problem> {
     let listed = caller.follow_up_permit(session).await?;
     let center = state.center();
-    let request = prepare(&state, &caller, listed.summary(), &key, body).await?;
+    let request = prepare_request(&state, &caller, listed.summary(), &key, body).await?;
     if request.reopened_tags.is_some() {
         return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
     }
@@ -114,7 +114,7 @@ async fn reopen_record(
         closed => (closed?, None),
     };
     let center = state.center();
-    let mut request = prepare(&state, &caller, closed.summary(), &key, body).await?;
+    let mut request = prepare_request(&state, &caller, closed.summary(), &key, body).await?;
     if let Some(denial) = denial {
         let work = Box::pin(reply(&center, &caller, &closed, &request));
         let result = state.audit_change(caller.audit_event("record_reopen").object(session), work).await;
@@ -133,7 +133,7 @@ async fn reopen_record(
     state.audit_change(caller.audit_event("record_reopen").object(session), work).await
 }
 
-async fn prepare<'a>(
+async fn prepare_request<'a>(
     state: &'a Arc<ApiState>,
     caller: &Caller,
     summary: &Summary,
@@ -153,20 +153,12 @@ async fn prepare<'a>(
             (body, Some(email.prepare(caller, EmailRoute::Reopen, summary.head.channel.as_deref()).await?))
         }
     };
-    let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
+    let reopened_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
     let start = first_message(&state.center(), caller, summary, body)?;
     let waiting_since = summary.head.follow_up_waiting_since();
     let may_be_retry = key.0.is_some();
-    let mut request = StartRequest {
-        state,
-        principal,
-        id,
-        may_be_retry,
-        start,
-        waiting_since,
-        reopened_tags: silent_tags,
-        files: None,
-    };
+    let mut request =
+        StartRequest { state, principal, id, may_be_retry, start, waiting_since, reopened_tags, files: None };
     outgoing.into_iter().for_each(|outgoing| request.set_email(outgoing));
     Ok(request)
 }
@@ -174,16 +166,16 @@ async fn prepare<'a>(
 async fn reply(
     center: &Center,
     caller: &Caller,
-    listed: &FollowUpPermit<'_>,
+    permit: &FollowUpPermit<'_>,
     request: &StartRequest<'_>,
 ) -> Result<Response, Problem> {
-    match listed.summary().head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
+    match permit.summary().head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
         Some((true, _)) => {
-            continue_thread(center, caller, listed, &listed.thread_end().await?, request).await
+            continue_thread(center, caller, permit, &permit.thread_end().await?, request).await
         }
         Some((false, Some(session))) => {
             let started = request.earlier_outcome(session).await?.ok_or(Code::FollowUpResolved)?;
-            Ok(response(center, caller, listed.summary(), &started))
+            Ok(response(center, caller, permit.summary(), &started))
         }
         Some((false, None)) | None => Err(Code::FollowUpResolved.into()),
     }
@@ -192,22 +184,22 @@ async fn reply(
 async fn continue_thread(
     center: &Center,
     caller: &Caller,
-    listed: &FollowUpPermit<'_>,
+    permit: &FollowUpPermit<'_>,
     end: &ThreadEnd,
     request: &StartRequest<'_>,
 ) -> Result<Response, Problem> {
     let mut request = request.clone();
-    if let Some(agent) = listed.started_by(end).await? {
+    if let Some(agent) = permit.started_by(end).await? {
         request.start.init.data.insert(STARTED_BY_KEY.to_owned(), agent.0);
     }
-    if end.last.head.id == listed.summary().head.id {
-        request.start.init.data.extend(listed.reopening_data().await?);
+    if end.last.head.id == permit.summary().head.id {
+        request.start.init.data.extend(permit.reopening_data().await?);
     }
     let started = start_next(center, caller, end, &request).await?;
     if let StartOutcome::New(session, _) = started {
-        listed.mark_replied(end.last.head.id, session).await?;
+        permit.mark_replied(end.last.head.id, session).await?;
     }
-    Ok(response(center, caller, listed.summary(), &started))
+    Ok(response(center, caller, permit.summary(), &started))
 }
 
 fn response(center: &Center, caller: &Caller, summary: &Summary, started: &StartOutcome) -> Response {
@@ -259,14 +251,14 @@ async fn start_next(
 fn first_message(
     center: &Center,
     caller: &Caller,
-    listed: &Summary,
+    summary: &Summary,
     body: FollowUpReply,
 ) -> Result<StartOnChannel, Problem> {
     let rich = messaging::parse_template(body.template, body.values, body.text.is_some())?;
-    let head = &listed.head;
+    let head = &summary.head;
     let missing = if head.channel.is_some() { Code::NoChannel } else { Code::NoService };
     let service = service::reply_service(center, caller, head).ok_or(missing)?;
-    let customer = listed.recipient.as_ref().ok_or(Code::NoSession)?;
+    let customer = summary.recipient.as_ref().ok_or(Code::NoSession)?;
     let inherit = |values: &BTreeMap<String, String>, prefix: &str| -> BTreeMap<String, String> {
         let is_inherited = |key: &str| {
             key.starts_with(prefix)
@@ -284,7 +276,7 @@ fn first_message(
         // In another service, the same subject may be another person.
         signed_subject: head.signed_subject.clone().filter(|_| service == head.service),
         creator: Actor::System,
-        data: inherit(&listed.data, "customer."),
+        data: inherit(&summary.data, "customer."),
         reopened: None,
         channel: None,
         has_excerpt: false,

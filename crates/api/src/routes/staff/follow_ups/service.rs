@@ -22,7 +22,7 @@ fn select_service<'a>(
     head: &'a Head,
     is_allowed: impl Fn(&str) -> bool,
 ) -> Option<&'a str> {
-    let own = own_service(center, head)?;
+    let own = original_service(center, head)?;
     if unit_of(center, own).is_some_and(is_allowed) {
         return Some(own);
     }
@@ -34,7 +34,7 @@ fn select_service<'a>(
     best.map(|(name, _)| name.as_str())
 }
 
-fn own_service<'a>(center: &'a Center, head: &'a Head) -> Option<&'a str> {
+fn original_service<'a>(center: &'a Center, head: &'a Head) -> Option<&'a str> {
     let Some(name) = &head.channel else { return Some(&head.service) };
     let channel = center.configured_channel(name)?;
     // A mailbox also receives the replies to other units' web chats.
@@ -95,7 +95,7 @@ fn effect_on_reply(old: &Center, new: &Center, head: &Head) -> Option<(String, S
         None if !new.units.contains_key(&head.unit) => {
             "nobody can see them until the unit is restored".to_owned()
         }
-        None if own_service(new, head).is_none() => {
+        None if original_service(new, head).is_none() => {
             "nobody can reply until the channel is restored".to_owned()
         }
         None => "that unit cannot reply until it has a service again".to_owned(),

@@ -16,7 +16,7 @@ use holdfast_knowledge::catalog::Catalog;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::problem;
+use super::to_problem;
 use crate::http::Params;
 use crate::http::limiter::EXPORT_LIMITER;
 use crate::policy::{ArticleEditor, Caller};
@@ -111,7 +111,7 @@ enum ArticleSearchState {
     responses((status = 200, body = ArticleList), (status = 403, description = "not_allowed")))]
 async fn list_articles(state: SharedState, caller: Caller) -> Result<Json<ArticleList>, Problem> {
     let editor = caller.article_editor()?;
-    let catalog = editor.knowledge.latest_catalog().await.map_err(problem)?;
+    let catalog = editor.knowledge.latest_catalog().await.map_err(to_problem)?;
     let center = state.center();
     let pass = editor.knowledge.last_pass();
     let last_failure = || {
@@ -144,14 +144,17 @@ async fn list_articles(state: SharedState, caller: Caller) -> Result<Json<Articl
 }
 
 /// A version, or else the active one.
-pub(super) async fn catalog(editor: &ArticleEditor, version: Option<u64>) -> Result<Arc<Catalog>, Problem> {
-    let latest = editor.knowledge.latest_catalog().await.map_err(problem)?;
+pub(super) async fn load_catalog(
+    editor: &ArticleEditor,
+    version: Option<u64>,
+) -> Result<Arc<Catalog>, Problem> {
+    let latest = editor.knowledge.latest_catalog().await.map_err(to_problem)?;
     let Some(version) = version.filter(|version| *version != latest.version) else { return Ok(latest) };
-    let found = editor.knowledge.catalog_at(version).await.map_err(problem)?;
+    let found = editor.knowledge.catalog_at(version).await.map_err(to_problem)?;
     found.map(Arc::new).ok_or_else(|| Problem::field(Code::NotFound, "version", "There is no such version."))
 }
 
-pub(super) fn readable<'a>(
+pub(super) fn readable_article<'a>(
     editor: &ArticleEditor,
     catalog: &'a Catalog,
     id: &str,
@@ -173,9 +176,9 @@ async fn get_article(
 ) -> Result<Json<ArticleContent>, Problem> {
     let editor = caller.article_editor()?;
     let version = params.number::<u64>("version")?;
-    let catalog = catalog(&editor, version).await?;
+    let catalog = load_catalog(&editor, version).await?;
     let Article { id: _, title, text, language, url, units, services, questions, internal } =
-        readable(&editor, &catalog, &id)?.clone();
+        readable_article(&editor, &catalog, &id)?.clone();
     Ok(Json(ArticleContent { title, text, language, url, units, services, questions, internal }))
 }
 
@@ -188,14 +191,14 @@ async fn get_article(
 async fn export_articles(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let editor = caller.article_editor()?;
     let version = params.number::<u64>("version")?;
-    let turn = EXPORT_LIMITER.admit(&*state.runtime).await?;
-    let catalog = catalog(&editor, version).await?;
+    let permit = EXPORT_LIMITER.admit(&*state.runtime).await?;
+    let catalog = load_catalog(&editor, version).await?;
     let headers = [
         (header::CONTENT_TYPE, "application/x-ndjson".to_owned()),
         (header::CONTENT_DISPOSITION, "attachment; filename=\"articles.jsonl\"".to_owned()),
         (header::ETAG, format!("\"{}\"", catalog.version)),
     ];
-    let body = turn.stream(&state.runtime, move |writer| {
+    let body = permit.stream(&state.runtime, move |writer| {
         let mut visible = catalog.articles().filter(|article| editor.may_read(article));
         visible.try_for_each(|article| writeln!(writer, "{}", article.to_json()))
     });
@@ -239,10 +242,10 @@ struct ArticleVersion {
 async fn list_article_versions(caller: Caller, params: Params) -> Result<Json<ArticleVersions>, Problem> {
     let editor = caller.article_editor()?;
     let before = params.number::<u64>("before")?.unwrap_or(u64::MAX);
-    let next = catalog(&editor, None).await?.version + 1;
+    let next = load_catalog(&editor, None).await?.version + 1;
     let mut versions = Vec::new();
     for version in (1..before.min(next)).rev().take(VERSIONS_PER_PAGE) {
-        let manifest = editor.knowledge.manifest(version).await.map_err(problem)?;
+        let manifest = editor.knowledge.manifest(version).await.map_err(to_problem)?;
         versions.push(ArticleVersion { version, at: Moment(Time(manifest.time)), author: manifest.author });
     }
     Ok(Json(ArticleVersions { versions }))

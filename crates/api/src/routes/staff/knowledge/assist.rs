@@ -21,7 +21,7 @@ use holdfast_knowledge::index::{Hit, Scope};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::problem;
+use super::to_problem;
 use crate::http::{Body, meter};
 use crate::policy::{ApiState, Caller, Permission, SessionPath, SessionPermit};
 use crate::resource::{Routes, handlers};
@@ -46,12 +46,12 @@ impl Default for AssistLimit {
 
 /// A conversation that the caller may read, and whose service has `assist`.
 struct AssistedSession {
-    conversation: SessionPermit,
+    permit: SessionPermit,
     knowledge: Arc<Knowledge>,
     center: Arc<Center>,
     masks: ModelMasks,
     model: Option<String>,
-    reads_internal: bool,
+    may_read_internal: bool,
 }
 
 impl FromRequestParts<Arc<ApiState>> for AssistedSession {
@@ -60,12 +60,12 @@ impl FromRequestParts<Arc<ApiState>> for AssistedSession {
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let caller = Caller::from_request_parts(parts, state).await?;
         let SessionPath(session) = SessionPath::from_request_parts(parts, state).await?;
-        let conversation = caller.session_permit(session).await?;
+        let permit = caller.session_permit(session).await?;
         let center = state.center();
         caller.rights().require(Permission::UseAssist)?;
-        let unit = &conversation.summary().head.unit;
-        let reads_internal = caller.rights().covers(Permission::ReadInternal, unit, false);
-        let service = center.services.get(&conversation.summary().head.service);
+        let unit = &permit.summary().head.unit;
+        let may_read_internal = caller.rights().covers(Permission::ReadInternal, unit, false);
+        let service = center.services.get(&permit.summary().head.service);
         let service: &Service = service.filter(|service| service.assist).ok_or(Code::AssistOff)?;
         if let Err(until) = RouteState::get_or_init(state).assist_limit.0.check_key(&caller.audit_name()) {
             meter::count_shed("assist");
@@ -75,17 +75,17 @@ impl FromRequestParts<Arc<ApiState>> for AssistedSession {
         let masks = ModelMasks::for_service(&center, service);
         let model = service.assist_model.clone();
         let knowledge = state.knowledge.get().ok_or(Code::Closing)?.clone();
-        Ok(Self { conversation, knowledge, center, masks, model, reads_internal })
+        Ok(Self { permit, knowledge, center, masks, model, may_read_internal })
     }
 }
 
 impl AssistedSession {
     fn customer_language(&self) -> &str {
-        self.conversation.summary().language()
+        self.permit.summary().language()
     }
 
     fn scope(&self, includes_internal: bool) -> Scope {
-        let head = &self.conversation.summary().head;
+        let head = &self.permit.summary().head;
         let (unit, service) = (Some(head.unit.clone()), Some(head.service.clone()));
         Scope { unit, service, language: self.customer_language().to_owned(), includes_internal }
     }
@@ -98,7 +98,7 @@ impl AssistedSession {
     }
 
     async fn transcript(&self, client: &Client) -> Result<Transcript, Problem> {
-        self.conversation.transcript_for_model(&self.masks, client.model.context_chars as usize).await
+        self.permit.transcript_for_model(&self.masks, client.model.context_chars as usize).await
     }
 }
 
@@ -150,7 +150,7 @@ struct SuggestedArticle {
     message: Option<String>,
 }
 
-fn suggested(hit: &Hit) -> SuggestedArticle {
+fn suggested_article(hit: &Hit) -> SuggestedArticle {
     let article = hit.article();
     SuggestedArticle {
         id: article.id.clone(),
@@ -173,11 +173,11 @@ async fn suggest_articles(
     Body(body): Body<AssistQuery>,
 ) -> Result<Json<SuggestedArticles>, Problem> {
     check_text("query", &body.query)?;
-    let mut search = SearchOptions::new(Feature::AgentSearch, assisted.scope(assisted.reads_internal));
+    let mut search = SearchOptions::new(Feature::AgentSearch, assisted.scope(assisted.may_read_internal));
     search.limit = body.limit.unwrap_or(search.limit).clamp(1, ARTICLES_MAX);
-    let library = assisted.knowledge.library().await.map_err(problem)?;
-    let found = library.find(&search, &assisted.masks.apply(&body.query)).await.map_err(problem)?;
-    Ok(Json(SuggestedArticles { articles: found.hits.iter().map(suggested).collect() }))
+    let library = assisted.knowledge.library().await.map_err(to_problem)?;
+    let found = library.find(&search, &assisted.masks.apply(&body.query)).await.map_err(to_problem)?;
+    Ok(Json(SuggestedArticles { articles: found.hits.iter().map(suggested_article).collect() }))
 }
 
 /// A generated reply.
@@ -199,15 +199,18 @@ struct AssistDraft {
 async fn draft_reply(assisted: AssistedSession) -> Result<Json<AssistDraft>, Problem> {
     let client = assisted.client(Feature::Draft)?;
     let transcript = assisted.transcript(&client).await?;
-    let library = assisted.knowledge.library().await.map_err(problem)?;
-    let generated = transcript.draft(&library, &client, assisted.scope(false)).await.map_err(problem)?;
+    let library = assisted.knowledge.library().await.map_err(to_problem)?;
+    let generated = transcript.draft(&library, &client, assisted.scope(false)).await.map_err(to_problem)?;
     match generated {
         Some(Generated::Reply(reply)) => {
             let text = reply.with_sources(texts_of(&assisted.center, assisted.customer_language()).source);
-            Ok(Json(AssistDraft { text: Some(text), sources: reply.sources.iter().map(suggested).collect() }))
+            Ok(Json(AssistDraft {
+                text: Some(text),
+                sources: reply.sources.iter().map(suggested_article).collect(),
+            }))
         }
-        Some(Generated::Rejected(why)) => Err(Problem {
-            detail: format!("The draft was discarded: {why}.").into(),
+        Some(Generated::Rejected(reason)) => Err(Problem {
+            detail: format!("The draft was discarded: {reason}.").into(),
             ..Code::ModelFailed.into()
         }),
         Some(Generated::Declined | Generated::Solved) | None => {
@@ -247,7 +250,7 @@ async fn summarize_conversation(
     let client = assisted.client(Feature::Summary)?;
     let language = language_code(body.language.as_deref().unwrap_or("en"))?;
     let transcript = assisted.transcript(&client).await?;
-    let mut text = transcript.summarize(&client, &language).await.map_err(problem)?;
+    let mut text = transcript.summarize(&client, &language).await.map_err(to_problem)?;
     text.truncate(text.floor_char_boundary(TEXT_BYTES / 4));
     Ok(Json(AssistSummary { text, cut: transcript.is_truncated }))
 }
@@ -276,6 +279,6 @@ async fn translate_text(
     check_text("text", &body.text)?;
     let client = assisted.client(Feature::Translation)?;
     let language = language_code(body.language.as_deref().unwrap_or(assisted.customer_language()))?;
-    let text = translate(&client, &assisted.masks, &body.text, &language).await.map_err(problem)?;
+    let text = translate(&client, &assisted.masks, &body.text, &language).await.map_err(to_problem)?;
     Ok(Json(AssistTranslation { text, language: Some(language) }))
 }

@@ -18,15 +18,15 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
 
-use super::articles::{ArticleContent, catalog, readable};
-use super::problem;
+use super::articles::{ArticleContent, load_catalog, readable_article};
+use super::to_problem;
 use crate::http::Body;
 use crate::policy::{ApiState, ArticleEditor, Caller};
 use crate::resource::{Routes, handlers};
 use crate::routes::admin::{DryRun, LargeBody};
 
 /// The largest import: its files in Base64, and their names.
-const IMPORT_BYTES_MAX: usize = import::IMPORT_BYTES_MAX / 3 * 4 + (1 << 20);
+const IMPORT_BODY_BYTES_MAX: usize = import::IMPORT_BYTES_MAX / 3 * 4 + (1 << 20);
 static IMPORT_SLOTS: Semaphore = Semaphore::const_new(2);
 
 pub(super) fn routes() -> Routes {
@@ -88,7 +88,7 @@ struct SkippedArticle {
 }
 
 /// A permitted change of the active version. It is checked before the body is read.
-struct Edit {
+struct CatalogEdit {
     state: Arc<ApiState>,
     caller: Caller,
     editor: ArticleEditor,
@@ -97,14 +97,14 @@ struct Edit {
     prune_limit: Option<PruneLimit>,
 }
 
-impl FromRequestParts<Arc<ApiState>> for Edit {
+impl FromRequestParts<Arc<ApiState>> for CatalogEdit {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let caller = Caller::from_request_parts(parts, state).await?;
         let editor = caller.article_editor()?;
         let DryRun(is_dry_run) = DryRun::from_request_parts(parts, state).await?;
-        let base = catalog(&editor, None).await?;
+        let base = load_catalog(&editor, None).await?;
         let expected = parts.headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
         match expected.map(|text| text.trim_matches('"')) {
             None if !is_dry_run => Err(Code::IfMatchRequired.into()),
@@ -126,7 +126,7 @@ enum Removal {
     OmittedInUnits(Vec<String>),
 }
 
-impl Edit {
+impl CatalogEdit {
     async fn apply(self, articles: Vec<Article>, removal: Removal) -> Result<ArticleChanges, Problem> {
         let base = self.base.clone();
         let editor = self.editor.clone();
@@ -142,22 +142,25 @@ impl Edit {
             base.next_version(articles, removes).map(|next| (masked_article_ids(&center, &base, &next), next))
         };
         let prepared = self.state.run_blocking(prepare).await?;
-        let (masked, next) = prepared.map_err(|error| unchanged(Code::TooLarge, "articles", &error))?;
+        let (masked_ids, next) =
+            prepared.map_err(|error| unchanged_error(Code::TooLarge, "articles", &error))?;
         let changes: Vec<ArticleChange> = self
             .base
             .changes(&next)
             .into_iter()
-            .map(|change| self.check(change, &masked))
+            .map(|change| self.check_change(change, &masked_ids))
             .collect::<Result<_, _>>()?;
         if let Some(limit) = self.prune_limit {
             let removed = changes.iter().filter(|it| matches!(it.change, ArticleChangeKind::Removed));
-            limit.check(removed.count()).map_err(|error| unchanged(Code::Malformed, "files", &error))?;
+            limit
+                .check(removed.count())
+                .map_err(|error| unchanged_error(Code::Malformed, "files", &error))?;
         }
         let mut version = self.base.version;
         if !self.is_dry_run && !changes.is_empty() {
             let event = self.caller.audit_event("articles_change").detail(format!("on version {version}"));
             let commit = self.editor.knowledge.commit(&self.base, next, self.caller.audit_name());
-            self.state.audit_change(event, async { commit.await.map_err(problem) }).await?;
+            self.state.audit_change(event, async { commit.await.map_err(to_problem) }).await?;
             version += 1;
         }
         Ok(ArticleChanges {
@@ -180,15 +183,16 @@ impl Edit {
             if new.units.is_empty() {
                 new.units.clone_from(&old.units);
             } else if !new.units.iter().any(|unit| old.is_for_unit(unit)) {
-                let why = format!("another unit has an article `{}`; use another file name or `id`", new.id);
-                return Err(unchanged(Code::Malformed, "files", &why));
+                let reason =
+                    format!("another unit has an article `{}`; use another file name or `id`", new.id);
+                return Err(unchanged_error(Code::Malformed, "files", &reason));
             }
             if new.services.is_empty() {
                 new.services.clone_from(&old.services);
             } else if !new.services.iter().any(|service| old.is_for_service(service)) {
-                let why =
+                let reason =
                     format!("another service has an article `{}`; use another file name or `id`", new.id);
-                return Err(unchanged(Code::Malformed, "files", &why));
+                return Err(unchanged_error(Code::Malformed, "files", &reason));
             }
             if new.questions.is_empty() {
                 new.questions.clone_from(&old.questions);
@@ -201,14 +205,18 @@ impl Edit {
         Ok(kept_internal)
     }
 
-    fn check(&self, change: Change<'_>, masked: &BTreeSet<String>) -> Result<ArticleChange, Problem> {
+    fn check_change(
+        &self,
+        change: Change<'_>,
+        masked_ids: &BTreeSet<String>,
+    ) -> Result<ArticleChange, Problem> {
         let [old, new] = change.old_and_new();
         let center = self.state.center();
         let id = new.id.clone();
         let title = new.title.clone();
         if !self.editor.may_change(old) || !self.editor.may_change(new) {
-            let why = format!("the article `{id}` does not belong only to your units; ask an admin");
-            return Err(unchanged(Code::NotAllowed, "units", &why));
+            let reason = format!("the article `{id}` does not belong only to your units; ask an admin");
+            return Err(unchanged_error(Code::NotAllowed, "units", &reason));
         }
         let (kind, known_units) = match change {
             Change::Added(_) => (ArticleChangeKind::Added, Vec::new()),
@@ -218,8 +226,8 @@ impl Edit {
         if let Some(unit) =
             new.units.iter().find(|it| !center.units.contains_key(*it) && !known_units.contains(*it))
         {
-            let why = format!("the article `{id}` names the unit `{unit}`, which does not exist");
-            return Err(unchanged(Code::Malformed, "units", &why));
+            let reason = format!("the article `{id}` names the unit `{unit}`, which does not exist");
+            return Err(unchanged_error(Code::Malformed, "units", &reason));
         }
         let is_new = |name: &&String| matches!(change, Change::Added(_)) || !old.services.contains(name);
         for name in new.services.iter().filter(is_new) {
@@ -228,9 +236,9 @@ impl Edit {
                 return Err(Code::LevelTooLow.into());
             }
             if !center.services.get(name).is_some_and(|service| new.is_for_unit(&service.unit)) {
-                let why =
+                let reason =
                     format!("the article `{id}` names the service `{name}`, which its units do not have");
-                return Err(unchanged(Code::Malformed, "services", &why));
+                return Err(unchanged_error(Code::Malformed, "services", &reason));
             }
         }
         Ok(ArticleChange {
@@ -238,7 +246,7 @@ impl Edit {
             title,
             change: kind,
             internal: new.internal,
-            masked: masked.contains(&new.id),
+            masked: masked_ids.contains(&new.id),
             fields: change.changed_fields().into_iter().map(String::from).collect(),
         })
     }
@@ -260,8 +268,8 @@ fn masked_article_ids(center: &Center, base: &Catalog, next: &Catalog) -> BTreeS
     ids
 }
 
-fn unchanged(code: Code, field: &'static str, why: &dyn std::fmt::Display) -> Problem {
-    Problem::field(code, field, format!("Nothing was changed: {why}"))
+fn unchanged_error(code: Code, field: &'static str, reason: &dyn std::fmt::Display) -> Problem {
+    Problem::field(code, field, format!("Nothing was changed: {reason}"))
 }
 
 /// Add or replace an article
@@ -273,15 +281,17 @@ fn unchanged(code: Code, field: &'static str, why: &dyn std::fmt::Display) -> Pr
     responses((status = 200, body = ArticleChanges), (status = 412, description = "version_conflict"),
         (status = 422, description = "malformed_field")))]
 async fn put_article(
-    edit: Edit,
+    edit: CatalogEdit,
     Path(id): Path<String>,
     Body(content): Body<ArticleContent>,
 ) -> Result<Json<ArticleChanges>, Problem> {
-    let mut article =
-        content.with_id(id.clone()).validated().map_err(|it| unchanged(Code::Malformed, it.field, &it))?;
+    let mut article = content
+        .with_id(id.clone())
+        .validated()
+        .map_err(|it| unchanged_error(Code::Malformed, it.field, &it))?;
     if article.id != id {
-        let why = format!("the id must be lower-case words joined by hyphens, such as `{}`", article.id);
-        return Err(unchanged(Code::Malformed, "id", &why));
+        let reason = format!("the id must be lower-case words joined by hyphens, such as `{}`", article.id);
+        return Err(unchanged_error(Code::Malformed, "id", &reason));
     }
     let warnings = Vec::from_iter(
         article.enforce_public_rules().map(|it| ArticleWarning { source: id, message: it.to_string() }),
@@ -296,8 +306,8 @@ async fn put_article(
     params(("article" = String, Path), ("If-Match" = String, Header)),
     responses((status = 200, body = ArticleChanges), (status = 404, description = "not_found"),
         (status = 412, description = "version_conflict")))]
-async fn delete_article(edit: Edit, Path(id): Path<String>) -> Result<Json<ArticleChanges>, Problem> {
-    readable(&edit.editor, &edit.base, &id)?;
+async fn delete_article(edit: CatalogEdit, Path(id): Path<String>) -> Result<Json<ArticleChanges>, Problem> {
+    readable_article(&edit.editor, &edit.base, &id)?;
     edit.apply(Vec::new(), Removal::One(id)).await.map(Json)
 }
 
@@ -317,10 +327,10 @@ struct ArticleRestore {
     responses((status = 200, body = ArticleChanges), (status = 404, description = "not_found"),
         (status = 412, description = "version_conflict")))]
 async fn restore_articles(
-    edit: Edit,
+    edit: CatalogEdit,
     Body(body): Body<ArticleRestore>,
 ) -> Result<Json<ArticleChanges>, Problem> {
-    let earlier = catalog(&edit.editor, Some(body.version)).await?;
+    let earlier = load_catalog(&edit.editor, Some(body.version)).await?;
     let articles = earlier.articles().filter(|article| edit.editor.may_change(article)).cloned().collect();
     edit.apply(articles, Removal::Omitted).await.map(Json)
 }
@@ -389,8 +399,8 @@ impl ArticleImport {
     responses((status = 200, body = ArticleChanges), (status = 412, description = "version_conflict"),
         (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
 async fn import_articles(
-    edit: Edit,
-    LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES_MAX>,
+    edit: CatalogEdit,
+    LargeBody(body): LargeBody<ArticleImport, IMPORT_BODY_BYTES_MAX>,
 ) -> Result<Json<ArticleChanges>, Problem> {
     let permit =
         IMPORT_SLOTS.try_acquire().map_err(|_| crate::http::meter::reject_as_busy("turns", 2_000))?;
@@ -398,14 +408,14 @@ async fn import_articles(
     let overwrites = body.overwrite;
     let (read, _permit) = edit.state.run_blocking(move || (body.read(), permit)).await?;
     let (Imported { mut articles, skipped }, warnings, prune_limit) = read.map_err(|error| match error {
-        ImportError::BaseUrl => unchanged(Code::Malformed, "base_url", &error),
-        ImportError::TooLarge => unchanged(Code::TooLarge, "files", &error),
+        ImportError::BaseUrl => unchanged_error(Code::Malformed, "base_url", &error),
+        ImportError::TooLarge => unchanged_error(Code::TooLarge, "files", &error),
         ImportError::Empty(_) | ImportError::Unreadable(_) | ImportError::Incomplete(_) => {
-            unchanged(Code::Malformed, "files", &error)
+            unchanged_error(Code::Malformed, "files", &error)
         }
     })?;
     let kept_internal = if overwrites { Vec::new() } else { edit.keep_settings(&mut articles)? };
-    let changes = Edit { prune_limit, ..edit }.apply(articles, removal).await?;
+    let changes = CatalogEdit { prune_limit, ..edit }.apply(articles, removal).await?;
     let describe = |it: Skipped| SkippedArticle {
         error: it.is_error(),
         cause: it.cause.to_string(),
@@ -430,8 +440,8 @@ async fn import_articles(
     responses((status = 200, body = ArticleChanges), (status = 412, description = "version_conflict"),
         (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
 async fn import_all_articles(
-    edit: Edit,
-    body: LargeBody<ArticleImport, IMPORT_BYTES_MAX>,
+    edit: CatalogEdit,
+    body: LargeBody<ArticleImport, IMPORT_BODY_BYTES_MAX>,
 ) -> Result<Json<ArticleChanges>, Problem> {
     import_articles(edit, body).await
 }

@@ -21,7 +21,7 @@ pub(crate) fn ops_routes() -> Routes {
     articles::ops_routes().merge(changes::ops_routes())
 }
 
-pub(in crate::routes) fn problem(error: impl Into<Error>) -> Problem {
+pub(in crate::routes) fn to_problem(error: impl Into<Error>) -> Problem {
     let error: Error = error.into();
     match error {
         Error::Conflict => Code::VersionConflict.into(),

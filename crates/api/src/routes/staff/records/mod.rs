@@ -93,7 +93,7 @@ pub(super) fn routes() -> Routes {
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))), (status = 410, description = "changes_expired"),
         (status = 503, description = "search_unavailable")))]
 async fn list(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
-    let mut query = query(&state.center(), &params)?;
+    let mut query = parse_query(&state.center(), &params)?;
     if changed::is_requested(&params) {
         require_order(query.from, query.to)?;
         changed::reject_combinations(&params)?;
@@ -120,21 +120,21 @@ async fn respond(
     mut query: RecordQuery,
     mut criteria: Criteria,
 ) -> Result<Response, Problem> {
-    let usage = if criteria.needs_index() { ListPurpose::Search } else { ListPurpose::List };
-    let records = caller.record_scope(params, &query, usage).await?;
+    let purpose = if criteria.needs_index() { ListPurpose::Search } else { ListPurpose::List };
+    let records = caller.record_scope(params, &query, purpose).await?;
     require_order(query.from, query.to)?;
     let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
     let records = if as_csv { records.for_export()? } else { records };
     // CSV has no total.
-    criteria.is_bounded |= as_csv;
+    criteria.may_stop_counting |= as_csv;
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &BOOL_VALUES)? == Some(true) { csv::BYTE_ORDER_MARK } else { &[] };
     let is_paged = params.text("limit").or(params.text("cursor")).is_some();
     let (max, default) = if criteria.has_text() { SEARCH_PAGE } else { RECORDS_PAGE_MAX_AND_DEFAULT };
     query.limit =
         params.number("limit")?.unwrap_or(if as_csv && !is_paged { max } else { default }).clamp(1, max);
-    query.cursor = cursor(params, &criteria, records.is_by_contact());
-    let mut list = List { state: Arc::clone(state), records, query, criteria };
+    query.cursor = valid_cursor(params, &criteria, records.is_by_contact());
+    let mut list = RecordPager { state: Arc::clone(state), records, query, criteria };
     let mut listed = list.first_page(params).await?;
     let stamps = list.records.link_contacts(&mut listed.page).await?;
     if as_csv {
@@ -148,7 +148,7 @@ async fn respond(
 }
 
 /// The cursor, unless it cannot belong to this list. Clients send `null` or `0` for the first page.
-fn cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<String> {
+fn valid_cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<String> {
     let text = params.text("cursor")?;
     let of_store = if by_contact { HistoryCursor::parse(text).is_some() } else { is_cursor(text) };
     let of_index = Hit::from_cursor(text).is_some();
@@ -160,13 +160,13 @@ fn cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<Stri
 }
 
 /// The filters. They are not checked against the configuration: records outlive the agents and services in them.
-fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
-    let named = |ParamValue { literal: typed, .. }: &ParamValue| {
+fn parse_query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
+    let agent_id = |ParamValue { literal: typed, .. }: &ParamValue| {
         center.agent(typed).map_or_else(|| AgentId(fold_name(typed)), |(id, _)| id.clone())
     };
     // With `through`, released clients may send an empty `agent` for no filter.
     let has_agent = params.text("through").is_none() || params.text("agent").is_some();
-    let agent = params.raw_value("agent").filter(|_| has_agent).map(named);
+    let agent = params.raw_value("agent").filter(|_| has_agent).map(agent_id);
     let words = params.text("state").into_iter().flat_map(|words| words.split(','));
     let states: Vec<_> = words.map(|word| choice("state", word, &STATE_FILTERS)).collect::<Result<_, _>>()?;
     let (from, to) = period(params)?;
@@ -187,8 +187,7 @@ fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
     })
 }
 
-/// A list that is read page by page.
-struct List {
+struct RecordPager {
     state: Arc<ApiState>,
     records: RecordScope,
     query: RecordQuery,
@@ -208,12 +207,12 @@ impl From<RecordPage> for ListPage {
     }
 }
 
-impl List {
+impl RecordPager {
     async fn page(&self) -> Result<ListPage, Problem> {
         if self.criteria.is_empty() {
             Ok(self.records.page(&self.query).await?.into())
         } else {
-            self.searched_page().await
+            self.filtered_page().await
         }
     }
 
@@ -296,7 +295,7 @@ fn csv_page(page: &RecordPage, bom: &[u8], separator: u8) -> Response {
 }
 
 /// Streams the whole list page by page. A failure aborts the body, which the client notices.
-fn stream_csv(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -> Response {
+fn stream_csv(list: RecordPager, first: RecordPage, bom: &'static [u8], separator: u8) -> Response {
     let bom = stream::iter([Ok::<_, StreamError>(Bytes::from_static(bom))]);
     let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, is_first)| async move {
         let page = match (next, &list.query.cursor) {
@@ -337,7 +336,7 @@ async fn transcript(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let format = transcripts::format(&headers, &params)?;
+    let format = transcripts::requested_format(&headers, &params)?;
     let reader =
         caller.record_permit(session, through_session(&params)?, ReadKind::Transcript).await?.reader();
     transcripts::respond(state.0, reader, format).await

@@ -14,12 +14,12 @@ use holdfast_text::normalize::fold_name;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{List, ListPage};
+use super::{ListPage, RecordPager};
 use crate::http::Params;
 use crate::http::params::ParamValue;
 use crate::policy::records::by_contact::TextQuery;
 use crate::policy::search::params::{TAGS_MAX, may_stop_counting};
-use crate::policy::search::run;
+use crate::policy::search::run_search;
 use crate::policy::through::through_session;
 use crate::policy::{Caller, ReadKind, Rights, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
@@ -29,7 +29,7 @@ const DEFAULT_CHANNEL: &str = "web";
 /// A value of the `missed_deadline` filter: its name, and the kind of deadline unless it is `none`.
 type MissedDeadlineFilter = (&'static str, Option<DeadlineKind>);
 
-const MISSED: [MissedDeadlineFilter; 4] = [
+const MISSED_DEADLINE_FILTERS: [MissedDeadlineFilter; 4] = [
     ("first", Some(DeadlineKind::FirstReply)),
     ("next", Some(DeadlineKind::NextReply)),
     ("idle", Some(DeadlineKind::Idle)),
@@ -46,13 +46,13 @@ pub(super) struct Criteria {
     channel: Option<String>,
     data: Vec<(String, ParamValue)>,
     tags: Vec<String>,
-    missed: Option<MissedDeadlineFilter>,
-    pub(super) is_bounded: bool,
+    missed_deadline: Option<MissedDeadlineFilter>,
+    pub(super) may_stop_counting: bool,
 }
 
 impl Criteria {
     pub(super) fn parse(center: &Center, rights: Rights<'_>, params: &Params) -> Result<Self, Problem> {
-        let tags = params.all("tag").into_iter().flat_map(|tags| tags.split(','));
+        let tags = params.values_of("tag").into_iter().flat_map(|tags| tags.split(','));
         let tags: Vec<_> = tags.map(fold_name).filter(|tag| !tag.is_empty()).collect();
         if tags.len() > TAGS_MAX {
             let detail = format!("`tag` must name at most {TAGS_MAX} tags.");
@@ -63,8 +63,9 @@ impl Criteria {
             channel: params.text("channel").map(fold_name),
             data: params.with_prefix("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
             tags,
-            is_bounded: may_stop_counting(params)?,
-            missed: params.choice("missed_deadline", &MISSED.map(|missed| (missed.0, missed)))?,
+            may_stop_counting: may_stop_counting(params)?,
+            missed_deadline: params
+                .choice("missed_deadline", &MISSED_DEADLINE_FILTERS.map(|missed| (missed.0, missed)))?,
         })
     }
 
@@ -77,7 +78,7 @@ impl Criteria {
     }
 
     pub(super) const fn is_empty(&self) -> bool {
-        !self.needs_index() && self.tags.is_empty() && self.missed.is_none()
+        !self.needs_index() && self.tags.is_empty() && self.missed_deadline.is_none()
     }
 
     /// Checks what a head can tell. It has no userdata, and only the number of missed deadlines.
@@ -86,7 +87,7 @@ impl Criteria {
             .as_deref()
             .is_none_or(|channel| channel == head.channel.as_deref().unwrap_or(DEFAULT_CHANNEL))
             && self.tags.iter().all(|tag| head.tags.contains(tag))
-            && self.missed.is_none_or(|(_, kind)| kind.is_some() == (head.missed_deadlines > 0))
+            && self.missed_deadline.is_none_or(|(_, kind)| kind.is_some() == (head.missed_deadlines > 0))
     }
 
     fn filters(&self, query: &RecordQuery) -> Vec<Filter> {
@@ -97,7 +98,7 @@ impl Criteria {
             (FilterKey::Disposition, query.disposition.as_deref()),
             (FilterKey::Undelivered, query.undelivered.as_deref()),
             (FilterKey::Channel, self.channel.as_deref()),
-            (FilterKey::MissedDeadline, self.missed.map(|(name, _)| name)),
+            (FilterKey::MissedDeadline, self.missed_deadline.map(|(name, _)| name)),
         ];
         let mut filters: Vec<_> =
             optional.into_iter().filter_map(|(key, value)| Some(key.equals(value?))).collect();
@@ -120,10 +121,10 @@ impl Criteria {
     }
 }
 
-impl List {
+impl RecordPager {
     /// A page for criteria that are not empty. Tags and missed deadlines do not depend on the index: without a
     /// complete one, they filter the store's list. The cursor keeps later pages on the same source.
-    pub(super) async fn searched_page(&self) -> Result<ListPage, Problem> {
+    pub(super) async fn filtered_page(&self) -> Result<ListPage, Problem> {
         let after = self.query.cursor.as_deref().and_then(Hit::from_cursor);
         if self.criteria.needs_index() || after.is_some() {
             return self.indexed_page(after).await;
@@ -139,22 +140,22 @@ impl List {
         }
         let mut page = self.records.page(&self.query).await?;
         for (session, head) in std::mem::take(&mut page.heads) {
-            if self.criteria.matches_head(&head) && self.has_missed_the_kind(&head).await? {
+            if self.criteria.matches_head(&head) && self.matches_deadline_kind(&head).await? {
                 page.heads.push((session, head));
             }
         }
         Ok(page.into())
     }
 
-    async fn has_missed_the_kind(&self, head: &Head) -> Result<bool, Problem> {
-        let Some((_, Some(kind))) = self.criteria.missed else { return Ok(true) };
+    async fn matches_deadline_kind(&self, head: &Head) -> Result<bool, Problem> {
+        let Some((_, Some(kind))) = self.criteria.missed_deadline else { return Ok(true) };
         self.records.has_missed(head, kind).await
     }
 
     async fn indexed_page(&self, after: Option<Hit>) -> Result<ListPage, Problem> {
         let query = match &self.criteria.text {
             Some(text) => {
-                let _turn = self.state.indexes.admit(&*self.state.runtime).await?;
+                let _permit = self.state.indexes.admit(&*self.state.runtime).await?;
                 Some(self.records.text_query(text).await?)
             }
             None => None,
@@ -165,13 +166,13 @@ impl List {
             from: self.query.from.map(|from| from.0),
             to: self.query.to.map(|to| to.0),
             after,
-            bounded: self.criteria.is_bounded,
+            bounded: self.criteria.may_stop_counting,
             limit: self.query.limit,
             ..Request::default()
         };
         let search = self.records.search(request).await?;
         let results =
-            run(&self.state, search, |id| self.visible_match(SessionId(id), query.as_ref())).await?;
+            run_search(&self.state, search, |id| self.visible_match(SessionId(id), query.as_ref())).await?;
         let mut listed = ListPage::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
         listed.coverage = Some(results.coverage);
         for (head, snippets) in results.entries {
@@ -185,14 +186,14 @@ impl List {
     async fn visible_match(
         &self,
         session: SessionId,
-        searched: Option<&Query>,
+        query: Option<&Query>,
     ) -> Result<Option<(Head, Option<Vec<Snippet>>)>, Problem> {
         let head = self.records.head_of_hit(&self.query, session).await?;
         let Some(head) = head.filter(|head| self.criteria.matches_head(head)) else { return Ok(None) };
-        let Some((text, searched)) = self.criteria.text.as_ref().zip(searched) else {
+        let Some((text, query)) = self.criteria.text.as_ref().zip(query) else {
             return Ok(Some((head, None)));
         };
-        let excerpts = self.records.excerpts(&head, text, searched).await?;
+        let excerpts = self.records.excerpts(&head, text, query).await?;
         Ok(excerpts.map(|excerpts| (head, Some(Snippet::for_session(excerpts)))))
     }
 }
@@ -222,7 +223,7 @@ async fn list_matches(
     let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
     let query = TextQuery::parse(&state.center(), caller.rights(), &params)?.ok_or_else(missing)?;
     let record = caller.record_permit(session, through_session(&params)?, ReadKind::Matches).await?;
-    let _turn = state.indexes.admit(&*state.runtime).await?;
+    let _permit = state.indexes.admit(&*state.runtime).await?;
     let found = record.excerpts(&query).await?.unwrap_or_default();
     Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
 }

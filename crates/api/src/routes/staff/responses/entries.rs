@@ -10,7 +10,7 @@ use holdfast_base::limits::NAME_CHARS;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{activate_if_permitted, base_document, edits_all, malformed, may_read, not_own};
+use super::{activate_if_permitted, base_document, malformed, may_edit_all, may_read, not_owned_message};
 use crate::http::{Body, Params};
 use crate::policy::{ApiState, Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
@@ -89,7 +89,7 @@ async fn list_entries(
                 wording: response.into(),
                 has_content: !response.content.is_empty(),
                 file: response.file.as_ref().map(|(name, _)| name.clone()),
-                editable: edits_all(&caller) || response.is_within(caller.units()),
+                editable: may_edit_all(&caller) || response.is_within(caller.units()),
             }
         });
     Ok(Json(ResponseEntries { version: latest.0, responses: entries.collect() }))
@@ -110,7 +110,7 @@ async fn put_entry(
     headers: HeaderMap,
     Body(body): Body<Editable>,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&state, &roster, &caller, &params, &headers, Some(body)).await
+    change_entry(&state, &roster, &caller, &params, &headers, Some(body)).await
 }
 
 /// Delete one standard response
@@ -125,10 +125,10 @@ async fn delete_entry(
     params: Params,
     headers: HeaderMap,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&state, &roster, &caller, &params, &headers, None).await
+    change_entry(&state, &roster, &caller, &params, &headers, None).await
 }
 
-async fn change(
+async fn change_entry(
     state: &ApiState,
     roster: &Roster,
     caller: &Caller,
@@ -145,7 +145,7 @@ async fn change(
     let base = base_document(roster, headers).await?;
     let latest = state.responses.get_or_parse(&base);
     if latest.1.get(name).is_some_and(|response| !may_read(caller, response)) {
-        return Err(Problem { detail: not_own(name).into(), ..Code::NotAllowed.into() });
+        return Err(Problem { detail: not_owned_message(name).into(), ..Code::NotAllowed.into() });
     }
     let old = latest.1.get(name).map(Wording::from).unwrap_or_default();
     let text = match body {
@@ -160,7 +160,7 @@ async fn change(
         // The caller sent no file, so omit the file name and line.
         let message = findings.join("\n");
         let prefix = format!("response.{name}: ");
-        malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, why)| why).to_owned())
+        malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, reason)| reason).to_owned())
     })?;
     activate_if_permitted(state, roster, caller, &base, text, &new).await
 }

@@ -20,7 +20,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::http::Params;
-use crate::policy::audit::outcome;
+use crate::policy::audit::outcome_of;
 use crate::policy::files::{self, NewFile};
 use crate::policy::{ApiState, Caller, IdempotencyHeader, Permission, Reach, Roster, SessionPath};
 use crate::resource::{Binary, Routes, SharedState, handlers};
@@ -68,7 +68,7 @@ async fn list(
             (header::CONTENT_TYPE, "application/toml; charset=utf-8".to_owned()),
             (header::ETAG, format!("\"{}\"", document.version)),
         ];
-        let text = if edits_all(&caller) {
+        let text = if may_edit_all(&caller) {
             document.text.to_string()
         } else {
             let latest = state.responses.get_or_parse(&document);
@@ -88,7 +88,7 @@ async fn list(
         Actor::Staff(agent) => center.agents.get(agent).map(|agent| agent.nick.as_str()),
         _ => None,
     };
-    let mut known = if let Some(conversation) = &conversation {
+    let mut vars = if let Some(conversation) = &conversation {
         TemplateVars::for_session(conversation.summary(), nick.unwrap_or_default())
     } else {
         let channel = channel.and_then(|name| center.configured_channel(name)).ok_or(Code::NoChannel)?;
@@ -102,12 +102,12 @@ async fn list(
     };
     if let Some(language) = params.text("language") {
         let detail = "`language` must be a code such as `de` or `pt-BR`.";
-        known.language = holdfast_text::language::normalize_tag(language)
+        vars.language = holdfast_text::language::normalize_tag(language)
             .ok_or_else(|| Problem::field(Code::MalformedQuery, "language", detail))?;
     }
     let latest = state.responses.get_or_parse(&document);
     let query = params.text("q").unwrap_or_default();
-    let listing = find(&latest.1, caller.units(), query, &known, limit);
+    let listing = find(&latest.1, caller.units(), query, &vars, limit);
     listing.failures.iter().for_each(|(name, error)| state.responses.report_failure(name, error));
     Ok(Json(FoundResponses { version: latest.0, responses: listing.matches }).into_response())
 }
@@ -132,14 +132,14 @@ async fn change(
     caller.rights().require(Permission::EditResponses)?;
     let base = base_document(&roster, &headers).await?;
     let body = crate::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
-    let mut text = encoding::decode(&body).map_err(|why| malformed(why.to_string()))?;
+    let mut text = encoding::decode(&body).map_err(|reason| malformed(reason.to_string()))?;
     let latest = state.responses.get_or_parse(&base);
     let units = caller.units();
     let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
     let mut new = read_change("responses", &text, &latest.1).map_err(invalid)?;
     let visible = latest.1.values().filter(|response| may_read(&caller, response)).count();
     let warning = removal_warning(visible, new.len());
-    if !edits_all(&caller) {
+    if !may_edit_all(&caller) {
         text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
         new = read_stored(&text).map_err(invalid)?;
     }
@@ -163,13 +163,13 @@ pub(crate) async fn base_document(
     let version = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
     let version: u64 =
         version.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::IfMatchRequired)?;
-    let known = roster.standard_responses();
-    if version == known.version {
-        return Ok(known);
+    let loaded = roster.standard_responses();
+    if version == loaded.version {
+        return Ok(loaded);
     }
-    let is_later = (known.version..u64::MAX).contains(&version);
+    let is_later = (loaded.version..u64::MAX).contains(&version);
     let text = if is_later { roster.responses_text(version).await? } else { None };
-    let text = text.ok_or_else(|| conflict(known.version))?;
+    let text = text.ok_or_else(|| conflict(loaded.version))?;
     Ok(Arc::new(VersionedText { version, text: text.into() }))
 }
 
@@ -186,7 +186,7 @@ async fn activate_if_permitted(
     text: String,
     new: &Responses,
 ) -> Result<Json<NewVersion>, Problem> {
-    if !edits_all(caller) {
+    if !may_edit_all(caller) {
         check_ownership(caller.units(), &state.responses.get_or_parse(base).1, new)?;
     }
     let base = base.version;
@@ -201,7 +201,7 @@ async fn activate_if_permitted(
         }
         Err(ApplyError::Request(error)) => Err(error.into()),
     };
-    change.finish(outcome(&result), None).await;
+    change.finish(outcome_of(&result), None).await;
     result
 }
 
@@ -231,13 +231,13 @@ async fn send_file(
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
-fn edits_all(caller: &Caller) -> bool {
+fn may_edit_all(caller: &Caller) -> bool {
     caller.rights().reach(Permission::EditResponses) == Reach::All
 }
 
 /// Admins read every response, and supervisors the shared ones and those of their units.
 fn may_read(caller: &Caller, response: &crate::responses::Response) -> bool {
-    edits_all(caller) || response.is_usable_by(caller.units())
+    may_edit_all(caller) || response.is_usable_by(caller.units())
 }
 
 fn malformed(detail: String) -> Problem {
@@ -253,7 +253,7 @@ fn check_ownership(units: &[String], old: &Responses, new: &Responses) -> Result
     let names: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
     for name in names.into_iter().filter(|name| old.get(*name) != new.get(*name)) {
         if [old, new].into_iter().filter_map(|all| all.get(name)).any(|response| !response.is_within(units)) {
-            return reject(not_own(name));
+            return reject(not_owned_message(name));
         }
         let file = new.get(name).and_then(|response| response.file.as_ref());
         if file.is_some_and(|(_, id)| !files.contains(&id.to_string())) {
@@ -265,6 +265,6 @@ fn check_ownership(units: &[String], old: &Responses, new: &Responses) -> Result
     Ok(())
 }
 
-fn not_own(name: &str) -> String {
+fn not_owned_message(name: &str) -> String {
     format!("response.{name} does not belong only to your units. List them in its `units`, or ask an admin.")
 }

@@ -109,7 +109,7 @@ async fn approve_action(
     state: SharedState,
     caller: Caller,
     SessionPath(session): SessionPath,
-    Proposal(proposal): Proposal,
+    ProposalPath(proposal): ProposalPath,
     key: IdempotencyHeader,
     Body(body): Body<Bare>,
 ) -> Result {
@@ -124,7 +124,7 @@ async fn decline_action(
     state: SharedState,
     caller: Caller,
     SessionPath(session): SessionPath,
-    Proposal(proposal): Proposal,
+    ProposalPath(proposal): ProposalPath,
     key: IdempotencyHeader,
     Body(body): Body<Bare>,
 ) -> Result {
@@ -152,7 +152,7 @@ async fn record_action_outcome(
     state: SharedState,
     caller: Caller,
     SessionPath(session): SessionPath,
-    Proposal(proposal): Proposal,
+    ProposalPath(proposal): ProposalPath,
     key: IdempotencyHeader,
     Body(RecordActionOutcome { id, happened }): Body<RecordActionOutcome>,
 ) -> Result {
@@ -172,9 +172,9 @@ async fn submit(
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
-struct Proposal(Seq);
+struct ProposalPath(Seq);
 
-impl<S: Send + Sync> FromRequestParts<S> for Proposal {
+impl<S: Send + Sync> FromRequestParts<S> for ProposalPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self> {

@@ -36,7 +36,7 @@ async fn session_channel(
         summary.head.channel.as_deref().zip(summary.staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
     let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
     let flags = conversation.address_flags().await?;
-    let traits = api.channels.get().and_then(|channels| channels.traits(name, &state.reply_facts));
+    let traits = api.channels.get().and_then(|channels| channels.traits_of(name, &state.reply_facts));
     let is_agent = is_human(&center, caller.actor());
     let window = channel.reply_window();
     let now = api.runtime.now();

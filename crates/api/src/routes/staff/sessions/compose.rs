@@ -29,7 +29,7 @@ pub(super) async fn prepare_email(
     address: &mut String,
     body: &mut StaffCreate,
 ) -> Result<ThreadChoice, Problem> {
-    let service = center.services.get(&channel.service).filter(|service| center.features(service).inbox);
+    let service = center.services.get(&channel.service).filter(|service| center.features(service).has_inbox);
     let Some((service, mailbox)) = service.zip(channel.mailbox()) else {
         let given = [
             ("subject", body.subject.is_some()),
@@ -53,7 +53,7 @@ pub(super) async fn prepare_email(
     *address = ChannelAddress::email_thread(&to, is_verified && can_verify);
     body.nick.get_or_insert_with(|| to.chars().take(holdfast_base::limits::NICK_CHARS).collect());
     let forward = match &body.forward {
-        Some(asked) => Some(caller.forward_content(asked, service).await?),
+        Some(request) => Some(caller.forward_content(request, service).await?),
         None => None,
     };
     let data = body.data.get_or_insert_default();

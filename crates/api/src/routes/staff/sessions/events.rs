@@ -40,7 +40,7 @@ async fn transcript(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let format = transcripts::format(&headers, &params)?;
+    let format = transcripts::requested_format(&headers, &params)?;
     let reader = caller.record_permit(session, None, ReadKind::Transcript).await?.reader();
     transcripts::respond(state.0, reader, format).await
 }

@@ -67,12 +67,18 @@ async fn create(
     let body = match body {
         JsonOrEmail::Json(body) => body,
         JsonOrEmail::Email(email) => {
-            return Box::pin(start::on_channel(&state, caller, &key, email.to_create_body(), Some(*email)))
-                .await;
+            return Box::pin(start::create_on_channel(
+                &state,
+                caller,
+                &key,
+                email.to_create_body(),
+                Some(*email),
+            ))
+            .await;
         }
     };
     if start::is_for_channel(&body) {
-        return Box::pin(start::on_channel(&state, caller, &key, body, None)).await;
+        return Box::pin(start::create_on_channel(&state, caller, &key, body, None)).await;
     }
     let center = state.center();
     let missing = || Problem::field(Code::MalformedJson, "service", "missing field `service`");
@@ -102,10 +108,10 @@ async fn create(
     let receipt =
         create_session(&state, &caller.acting_principal(Permission::Create)?, session, id, act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
-    Ok(invited(&state, session, nick, Some(&receipt)))
+    Ok(invitation_response(&state, session, nick, Some(&receipt)))
 }
 
-fn invited(
+fn invitation_response(
     state: &ApiState,
     session: SessionId,
     nick: Option<Option<String>>,
@@ -128,7 +134,7 @@ async fn invite(
     SessionPath(session): SessionPath,
 ) -> Result<Response, Problem> {
     caller.admit_invitation(session).await?;
-    Ok(invited(&state, session, Some(None), None))
+    Ok(invitation_response(&state, session, Some(None), None))
 }
 
 /// Join a session to handle, coach or monitor it

@@ -55,7 +55,7 @@ async fn offer_events(
         let page = state.sessions().page(principal.clone(), session, from, EVENTS_PER_PAGE).await?;
         let relevant = page.events.iter().filter(|event| {
             matches!(
-                event.what,
+                event.kind,
                 EventKind::Offered { .. } | EventKind::OfferEnded { .. } | EventKind::Assigned { .. }
             )
         });

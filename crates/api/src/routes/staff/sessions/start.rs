@@ -21,7 +21,7 @@ use holdfast_text::normalize::fold_name;
 use holdfast_text::phone;
 
 use super::compose::{self, ThreadChoice};
-use super::invited;
+use super::invitation_response;
 use crate::acts::email::{CheckedEmail, EmailRequest, EmailRoute};
 use crate::policy::files::email::EmailFiles;
 use crate::policy::{ApiState, Caller, ForwardContent, IdempotencyHeader, Permission};
@@ -38,7 +38,7 @@ pub(super) const fn is_for_channel(body: &StaffCreate) -> bool {
         || forward.is_some()
 }
 
-pub(super) async fn on_channel(
+pub(super) async fn create_on_channel(
     state: &Arc<ApiState>,
 
     caller: Caller,
@@ -56,7 +56,7 @@ pub(super) async fn on_channel(
         None => None,
     };
     let thread = compose::prepare_email(&caller, &center, &name, channel, &mut address, &mut body).await?;
-    let start = parse(body, channel, unit, &principal)?;
+    let start = parse_start(body, channel, unit, &principal)?;
     let mut request = StartRequest {
         state,
         principal,
@@ -123,7 +123,7 @@ fn normalized_address(center: &Center, channel: &Channel, typed: &str) -> Result
 }
 
 /// The act, still without its place in the thread.
-fn parse(
+fn parse_start(
     body: StaffCreate,
     channel: &Channel,
     unit: &str,
@@ -187,7 +187,7 @@ pub(in crate::routes::staff) enum StartOutcome {
 impl StartOutcome {
     pub(in crate::routes::staff) fn response(&self, state: &ApiState) -> Response {
         match self {
-            Self::New(session, receipt) => invited(state, *session, None, Some(receipt)),
+            Self::New(session, receipt) => invitation_response(state, *session, None, Some(receipt)),
             Self::AlreadyOpen(session) => {
                 let detail = "This customer already has an open conversation on this channel.";
                 error_with_session(*session, Problem::field(Code::SessionOpen, "to", detail))
@@ -265,7 +265,7 @@ impl StartRequest<'_> {
 
     /// The original result, if an earlier attempt of this request started that conversation.
     pub async fn earlier_outcome(&self, session: SessionId) -> Result<Option<StartOutcome>, Problem> {
-        match self.ask(session, self.start.clone()).await {
+        match self.submit(session, self.start.clone()).await {
             Ok(receipt) => Ok(Some(StartOutcome::New(session, receipt))),
             Err(RequestError::Rejected(rejection)) if rejection != Rejection::IdReused => Ok(None),
             Err(error) => Err(error.into()),
@@ -290,7 +290,7 @@ impl StartRequest<'_> {
             email.files.clone_from(&stored.notices);
             attached = Some(stored);
         }
-        let result = self.ask(session, start).await;
+        let result = self.submit(session, start).await;
         if let Some(attached) = attached {
             attached.keep_or_delete(&result).await;
         }
@@ -300,7 +300,7 @@ impl StartRequest<'_> {
         }
     }
 
-    async fn ask(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {
+    async fn submit(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {
         let act = match self.reopened_tags.clone() {
             Some(tags) => Act::Correct(Correction::Reopen { start: Box::new(start), tags }),
             None => Act::StartOnChannel(Box::new(start)),

@@ -25,31 +25,31 @@ pub async fn resolve_account(
     let binding = IdentityBinding::new(provider, &identity.subject);
     let agent = bound_account(roster, binding.clone()).await?.unwrap_or(identity.agent);
     let stored = roster.binding(agent.clone()).await?;
-    let is_own = stored.as_ref() == Some(&binding);
+    let is_bound_to_user = stored.as_ref() == Some(&binding);
     // Ignore a binding whose provider is no longer configured. Such a binding would lock the user out.
     let is_current = |old: &IdentityBinding| center.sign_in.values().any(|provider| old.is_from(provider));
-    if !is_own && stored.as_ref().is_some_and(is_current) {
-        return Err(already_bound(provider, &agent));
+    if !is_bound_to_user && stored.as_ref().is_some_and(is_current) {
+        return Err(already_bound_error(provider, &agent));
     }
     let is_configured = !roster.is_sso_user(&agent);
     let groups = known_groups(provider, &identity.groups);
-    let person = SsoUser { nick: identity.nick, provider: name.to_owned(), groups };
+    let user = SsoUser { nick: identity.nick, provider: name.to_owned(), groups };
     let are_groups_known = matches!(identity.groups, Groups::Listed(_) | Groups::Absent);
-    if !is_configured && person.groups.is_empty() {
+    if !is_configured && user.groups.is_empty() {
         // Store the empty group list, so that the user's other devices lose access too. An ID token without
         // the `groups` claim counts as having an empty list, because Keycloak omits the claim for a user
         // without groups.
-        if is_own && are_groups_known {
-            roster.put_sso_user(agent.clone(), person).await?;
+        if is_bound_to_user && are_groups_known {
+            roster.put_sso_user(agent.clone(), user).await?;
         }
-        return Err(no_group(provider, &agent, &identity.groups));
+        return Err(no_group_error(provider, &agent, &identity.groups));
     }
-    if !is_own && !roster.rebind(agent.clone(), stored, Some(binding)).await? {
-        return Err(already_bound(provider, &agent));
+    if !is_bound_to_user && !roster.rebind(agent.clone(), stored, Some(binding)).await? {
+        return Err(already_bound_error(provider, &agent));
     }
     // The stored groups apply again when the agent's table is removed, so they must stay current.
     if !is_configured || (are_groups_known && roster.sso_user(&agent).is_some()) {
-        roster.put_sso_user(agent.clone(), person).await?;
+        roster.put_sso_user(agent.clone(), user).await?;
     }
     Ok(agent)
 }
@@ -69,15 +69,15 @@ fn known_groups(provider: &SignIn, groups: &Groups) -> Vec<String> {
     }
 }
 
-fn already_bound(provider: &SignIn, agent: &AgentId) -> Problem {
+fn already_bound_error(provider: &SignIn, agent: &AgentId) -> Problem {
     let detail = format!(
         "The account {} is bound to another user of the identity provider. Ask an admin to rebind it.",
         agent.0
     );
-    rejected(provider, agent, Code::SignInFailed, detail)
+    log_rejection(provider, agent, Code::SignInFailed, detail)
 }
 
-fn no_group(provider: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
+fn no_group_error(provider: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
     let claim = &provider.groups;
     let cause = match groups {
         Groups::Unavailable => return Code::ProviderUnavailable.into(),
@@ -94,10 +94,10 @@ fn no_group(provider: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
             format!("None of your groups has access: {}{more}.", first.join(", "))
         }
     };
-    rejected(provider, agent, Code::NoGroup, format!("{cause} Ask an admin for access."))
+    log_rejection(provider, agent, Code::NoGroup, format!("{cause} Ask an admin for access."))
 }
 
-fn rejected(provider: &SignIn, agent: &AgentId, code: Code, detail: String) -> Problem {
+fn log_rejection(provider: &SignIn, agent: &AgentId, code: Code, detail: String) -> Problem {
     tracing::warn!(outside = provider.issuer, agent = agent.0, error = detail, "single sign-on rejected");
     Problem { detail: detail.into(), ..code.into() }
 }

@@ -9,7 +9,7 @@ use holdfast_config_store::accounts::security::AccountSecurity;
 use holdfast_config_store::passwords::password_fingerprint;
 use holdfast_text::normalize::fold_name;
 
-use super::{CREDENTIAL_BYTES_MAX, device, record_sign_in, sign_in_end, verify_password};
+use super::{CREDENTIAL_BYTES_MAX, audit_sign_in, device_name, sign_in_end, verify_password};
 use crate::auth::app_secret::SecretCipher;
 use crate::auth::attempts::{PendingAttempt, SignInAttempt};
 use crate::auth::renewal::Renewal;
@@ -28,7 +28,7 @@ pub(super) struct Credentials {
 pub(super) struct VerifiedAccount {
     pub agent: AgentId,
     pub device: String,
-    mark: u64,
+    password_fingerprint: u64,
 }
 
 /// Verifies a password, and audits a failure. The returned attempt still counts against the rate limit.
@@ -49,11 +49,14 @@ pub(super) async fn verify<'a>(
     let account = center.account(&typed).map(|(agent, _)| agent);
     let name = account.map_or_else(|| fold_name(&typed), |agent| agent.0.clone());
     let sign_in = SignInAttempt { agent: &name, device: named_device.as_deref(), address: origin.address };
-    let device = device(state, sign_in.device)?;
+    let device = device_name(state, sign_in.device)?;
     let (attempt, hash) = verify_password(state, sign_in, password)
         .await
-        .inspect_err(|_| record_sign_in(state, origin, account, "password", &device, false))?;
-    Ok((VerifiedAccount { agent: AgentId(name), device, mark: password_fingerprint(&hash) }, attempt))
+        .inspect_err(|_| audit_sign_in(state, origin, account, "password", &device, false))?;
+    Ok((
+        VerifiedAccount { agent: AgentId(name), device, password_fingerprint: password_fingerprint(&hash) },
+        attempt,
+    ))
 }
 
 /// Signs in with a password, and with a code if the account has a second factor.
@@ -74,13 +77,13 @@ pub(super) async fn sign_in(
                 address: origin.address,
             };
             attempt.record_success(sign_in, state.runtime.monotonic_nanos());
-            verified.record(state, origin, has_factor, true);
+            verified.audit_sign_in(state, origin, has_factor, true);
             verified.start_sign_in(state, roster, until).await
         }
         Err(problem) => {
             if matches!(problem.code, Code::WrongCode | Code::TooManyAttempts) {
                 attempt.record_failure(state.runtime.monotonic_nanos());
-                verified.record(state, origin, true, false);
+                verified.audit_sign_in(state, origin, true, false);
             } else {
                 attempt.cancel();
             }
@@ -118,9 +121,9 @@ impl VerifiedAccount {
         Ok((until, has_factor))
     }
 
-    pub(super) fn record(&self, state: &ApiState, origin: &Origin, with_code: bool, allowed: bool) {
+    pub(super) fn audit_sign_in(&self, state: &ApiState, origin: &Origin, with_code: bool, allowed: bool) {
         let method = if with_code { "password+code" } else { "password" };
-        record_sign_in(state, origin, Some(&self.agent), method, &self.device, allowed);
+        audit_sign_in(state, origin, Some(&self.agent), method, &self.device, allowed);
     }
 
     /// Signs the device in. The caller has checked the second factor.
@@ -135,7 +138,7 @@ impl VerifiedAccount {
             state,
             &self.agent,
             &self.device,
-            Renewal { fingerprint: self.mark, renewable_until: until, is_short_lived: false },
+            Renewal { fingerprint: self.password_fingerprint, renewable_until: until, is_short_lived: false },
         )
     }
 }

@@ -50,7 +50,7 @@ async fn show_identity(
     caller: Caller,
     Path(name): Path<String>,
 ) -> Result<Json<BoundIdentity>, Problem> {
-    let binding = roster.binding(account(&caller, &name)?).await?;
+    let binding = roster.binding(authorized_agent_id(&caller, &name)?).await?;
     let (issuer, subject) = binding.map(|binding| (binding.issuer, binding.subject)).unzip();
     Ok(Json(BoundIdentity { issuer, subject }))
 }
@@ -68,13 +68,13 @@ async fn bind_identity(
     Path(name): Path<String>,
     Body(body): Body<NewIdentity>,
 ) -> Result<StatusCode, Problem> {
-    let agent = account(&caller, &name)?;
+    let agent = authorized_agent_id(&caller, &name)?;
     if !(1..=SUBJECT_BYTES_MAX).contains(&body.subject.len()) {
         return Err(Problem::malformed("subject", "`subject` must have 1 to 255 bytes."));
     }
     let binding =
         IdentityBinding::new(find_provider(&roster.center(), body.provider.as_deref())?.1, &body.subject);
-    replace(&state, &roster, &caller, agent, Some(binding)).await
+    replace_binding(&state, &roster, &caller, agent, Some(binding)).await
 }
 
 /// Unbind an account
@@ -88,11 +88,11 @@ async fn unbind_identity(
     caller: Caller,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    let agent = account(&caller, &name)?;
-    replace(&state, &roster, &caller, agent, None).await
+    let agent = authorized_agent_id(&caller, &name)?;
+    replace_binding(&state, &roster, &caller, agent, None).await
 }
 
-fn account(caller: &Caller, name: &str) -> Result<AgentId, Problem> {
+fn authorized_agent_id(caller: &Caller, name: &str) -> Result<AgentId, Problem> {
     caller.rights().require(Permission::Administer)?;
     let name = name.to_lowercase();
     if !is_sign_in_name(&name) {
@@ -104,7 +104,7 @@ fn account(caller: &Caller, name: &str) -> Result<AgentId, Problem> {
     Ok(AgentId(name))
 }
 
-async fn replace(
+async fn replace_binding(
     state: &ApiState,
     roster: &Roster,
     caller: &Caller,

@@ -84,10 +84,10 @@ async fn sign_in_with_provider(
     origin: &Origin,
     body: bodies::SignIn,
 ) -> Result<Response, Problem> {
-    let device = device(state, body.device.as_deref())?;
+    let device = device_name(state, body.device.as_deref())?;
     let found = providers::complete_sign_in(state, roster, body, &device).await;
     let account = found.as_ref().ok().map(|(agent, _)| agent);
-    record_sign_in(state, origin, account, "sso", &device, found.is_ok());
+    audit_sign_in(state, origin, account, "sso", &device, found.is_ok());
     let (agent, renewal) = found?;
     roster.sign_in(state, &agent, &device).await?;
     Ok(Json(issue_token(state, &agent, &device, renewal)?).into_response())
@@ -95,7 +95,7 @@ async fn sign_in_with_provider(
 
 /// Audits a sign-in. It omits an unknown name, which may be a password. The stored entry also omits the device of
 /// a failed attempt, which anyone can choose.
-fn record_sign_in(
+fn audit_sign_in(
     state: &ApiState,
     origin: &Origin,
     account: Option<&AgentId>,
@@ -112,7 +112,7 @@ fn record_sign_in(
     if allowed {
         state.audit_entry(Class::Access, &event.object(device), Outcome::Done);
     } else if let Some(log) = state.audit_log.get() {
-        log.record_repeated(&event);
+        log.record_aggregated(&event);
     }
 }
 
@@ -151,9 +151,11 @@ async fn verify_password<'a>(
 ) -> Result<(PendingAttempt<'a>, String), Problem> {
     let attempt = state.sign_in_limiter.begin(sign_in, state.runtime.monotonic_nanos())?;
     let center = state.center();
-    let known =
-        center.agents.get(&AgentId(sign_in.agent.to_owned())).filter(|known| center.takes_password(known));
-    let hash = known.map(|known| known.effective_password_hash().to_owned());
+    let account = center
+        .agents
+        .get(&AgentId(sign_in.agent.to_owned()))
+        .filter(|account| center.allows_password(account));
+    let hash = account.map(|account| account.effective_password_hash().to_owned());
     match state.passwords.verify(hash.clone(), password).await.map(|is_match| hash.filter(|_| is_match)) {
         Ok(Some(hash)) => Ok((attempt, hash)),
         Ok(None) => {
@@ -167,7 +169,7 @@ async fn verify_password<'a>(
     }
 }
 
-fn device(state: &ApiState, given: Option<&str>) -> Result<String, Problem> {
+fn device_name(state: &ApiState, given: Option<&str>) -> Result<String, Problem> {
     match given {
         None => Ok(format!("device-{:08x}", state.runtime.random() & 0xffff_ffff)),
         Some(device) if device.len() > DEVICE_NAME_BYTES => {

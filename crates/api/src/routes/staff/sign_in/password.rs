@@ -18,7 +18,7 @@ use crate::policy::staff::issue_token;
 use crate::policy::{ApiState, Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
-const ACTION: &str = "password_change";
+const AUDIT_ACTION: &str = "password_change";
 
 pub(super) fn routes() -> Routes {
     handlers![change_password]
@@ -38,7 +38,7 @@ impl PasswordChange {
         if self.current.len() > CREDENTIAL_BYTES_MAX {
             return Err(Problem::too_large("current", CREDENTIAL_BYTES_MAX as u64));
         }
-        validate_new(&self.new)?;
+        validate_new_password(&self.new)?;
         if to_nfc(&self.new) == to_nfc(&self.current) {
             return Err(Problem::malformed("new", "The new password must differ from the current one."));
         }
@@ -46,7 +46,7 @@ impl PasswordChange {
     }
 }
 
-pub(super) fn validate_new(new: &str) -> Result<(), Problem> {
+pub(super) fn validate_new_password(new: &str) -> Result<(), Problem> {
     if new.len() > CREDENTIAL_BYTES_MAX {
         return Err(Problem::too_large("new", CREDENTIAL_BYTES_MAX as u64));
     }
@@ -74,10 +74,10 @@ async fn change_password(
     let (agent, device) = caller.agent()?;
     let center = state.center();
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
-    let known =
-        center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
+    let account =
+        center.agents.get(agent).filter(|account| center.allows_password(account)).ok_or(Code::NoPassword)?;
     body.validate()?;
-    let event = caller.audit_event(ACTION).object(caller.audit_name());
+    let event = caller.audit_event(AUDIT_ACTION).object(caller.audit_name());
     let sign_in = SignInAttempt { agent: &agent.0, device: Some(device), address: caller.origin.address };
     // A successful attempt stays counted too, because each change stores a row.
     let (_, old) = verify_password(&state, sign_in, body.current).await.map_err(|problem| {
@@ -88,14 +88,15 @@ async fn change_password(
         }
     })?;
     let new = state.passwords.hash(body.new).await?;
-    let mark = if renewal.is_by_password(known) { password_fingerprint(&new) } else { renewal.fingerprint };
+    let fingerprint =
+        if renewal.is_by_password(account) { password_fingerprint(&new) } else { renewal.fingerprint };
     let change = async {
         let is_changed = roster.change_password(agent.clone(), old, new).await?;
         if is_changed { Ok(()) } else { Err(Code::TokenExpired.into()) }
     };
     state.audit_change(event, change).await?;
     sign_out_after_change(&state, &roster, agent, Some(device)).await;
-    issue_token(&state, agent, device, Renewal { fingerprint: mark, ..renewal }).map(Json)
+    issue_token(&state, agent, device, Renewal { fingerprint, ..renewal }).map(Json)
 }
 
 /// The devices' tokens have ended, so a failure only leaves them listed as signed in until they time out.

@@ -103,22 +103,22 @@ async fn show_account(roster: Roster, Path(name): Path<String>) -> Result<Json<S
 
 async fn describe(roster: &Roster, name: &str) -> Result<Json<StaffAccount>, Problem> {
     let center = roster.center();
-    let (agent, known) = find_agent(&center, name)?;
+    let (agent, account) = find_agent(&center, name)?;
     let row = roster.security(agent).await?;
     Ok(Json(StaffAccount {
-        email: known.email_address(agent).map(str::to_owned),
+        email: account.email_address(agent).map(str::to_owned),
         language: StaffLanguage::of(&row),
         signature: row.signature.clone(),
-        password: match (center.takes_password(known), known.must_change_password()) {
+        password: match (center.allows_password(account), account.must_change_password()) {
             (false, _) => PasswordState::None,
             (true, true) => PasswordState::Temporary,
             (true, false) => PasswordState::Set,
         },
-        disabled: known.disabled,
+        disabled: account.disabled,
         second_factor: row.totp_secret.is_some(),
-        second_factor_required: center.requires_second_factor(known),
+        second_factor_required: center.requires_second_factor(account),
         recovery_codes: row.recovery_code_hashes.len(),
-        password_reset: can_request_reset(&center, agent, known),
+        password_reset: can_request_reset(&center, agent, account),
         share_sign_in: center.accounts.as_ref().is_some_and(|rules| rules.share_sign_in),
     }))
 }
@@ -174,12 +174,12 @@ async fn set_signature(
         return Err(Problem::malformed("channel", "`channel` must be an email channel of your units."));
     }
     let channel = body.channel.filter(|_| roster.center().level >= 7);
-    let is_only = mailboxes.len() == 1;
+    let has_one_mailbox = mailboxes.len() == 1;
     let change = |row: &mut AccountSecurity| {
         row.mailbox_signatures
-            .retain(|name, _| !is_only && mailboxes.contains(name) && Some(name) != channel.as_ref());
+            .retain(|name, _| !has_one_mailbox && mailboxes.contains(name) && Some(name) != channel.as_ref());
         row.mailbox_signatures.extend(channel.clone().zip(signature.clone()));
-        if is_only || channel.is_none() {
+        if has_one_mailbox || channel.is_none() {
             row.signature = signature.clone().filter(|_| channel.is_none());
         }
     };

@@ -19,7 +19,7 @@ use crate::policy::request::Origin;
 use crate::policy::{ApiState, Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
-const ACTION: &str = "second_factor_change";
+const AUDIT_ACTION: &str = "second_factor_change";
 
 pub(super) fn routes() -> Routes {
     handlers![
@@ -168,11 +168,11 @@ async fn enable_second_factor(
     };
     let actor = format!("agent:{}", agent.0);
     state
-        .audit_change(origin.audit_event(actor.clone(), ACTION).object(actor).detail("enabled"), change)
+        .audit_change(origin.audit_event(actor.clone(), AUDIT_ACTION).object(actor).detail("enabled"), change)
         .await?;
     roster.sign_out_others(&state, agent, Some(&verified.device)).await?;
     let until = sign_in_end(&state, &roster, agent, &verified.device).await?;
-    verified.record(&state, &origin, true, true);
+    verified.audit_sign_in(&state, &origin, true, true);
     let signed_in = verified.start_sign_in(&state, &roster, until).await?;
     Ok(Json(SecondFactorEnabled { signed_in, recovery_codes }))
 }
@@ -204,7 +204,8 @@ async fn renew_recovery_codes(
     Body(body): Body<SecondFactorCode>,
 ) -> Result<Json<RecoveryCodes>, Problem> {
     let recovery_codes = rules::new_recovery_codes(&*state.runtime);
-    change_own(&state, &roster, &caller, &body.code, OwnChange::RecoveryCodes(&recovery_codes)).await?;
+    change_own_factor(&state, &roster, &caller, &body.code, FactorChange::RecoveryCodes(&recovery_codes))
+        .await?;
     Ok(Json(RecoveryCodes { recovery_codes }))
 }
 
@@ -224,22 +225,22 @@ async fn remove_second_factor(
         let detail = "Your account must have a second factor. You can replace it, but not remove it.";
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
-    change_own(&state, &roster, &caller, &body.code, OwnChange::Remove).await?;
+    change_own_factor(&state, &roster, &caller, &body.code, FactorChange::Remove).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 #[derive(Clone, Copy)]
-enum OwnChange<'a> {
+enum FactorChange<'a> {
     RecoveryCodes(&'a [String]),
     Remove,
 }
 
-async fn change_own(
+async fn change_own_factor(
     state: &ApiState,
     roster: &Roster,
     caller: &Caller,
     code: &str,
-    change: OwnChange<'_>,
+    change: FactorChange<'_>,
 ) -> Result<(), Problem> {
     let ((agent, _), now) = (caller.agent()?, state.runtime.now());
     let cipher = SecretCipher::new(state.center(), agent, &*state.runtime);
@@ -249,16 +250,16 @@ async fn change_own(
         }
         rules::consume_code(row, &cipher, Some(code), now)?;
         match change {
-            OwnChange::RecoveryCodes(codes) => rules::set_recovery_codes(row, codes, now),
-            OwnChange::Remove => rules::remove(row, now),
+            FactorChange::RecoveryCodes(codes) => rules::set_recovery_codes(row, codes, now),
+            FactorChange::Remove => rules::remove(row, now),
         }
         Ok(())
     };
     let detail = match change {
-        OwnChange::RecoveryCodes(_) => "new recovery codes",
-        OwnChange::Remove => "removed",
+        FactorChange::RecoveryCodes(_) => "new recovery codes",
+        FactorChange::Remove => "removed",
     };
-    let event = caller.audit_event(ACTION).object(caller.audit_name()).detail(detail);
+    let event = caller.audit_event(AUDIT_ACTION).object(caller.audit_name()).detail(detail);
     state.audit_change(event, async { roster.update_security(agent, apply).await? }).await
 }
 
@@ -283,6 +284,9 @@ async fn reset_second_factor(
         Ok(StatusCode::NO_CONTENT)
     };
     state
-        .audit_change(caller.audit_event(ACTION).object(format!("agent:{}", agent.0)).detail("reset"), reset)
+        .audit_change(
+            caller.audit_event(AUDIT_ACTION).object(format!("agent:{}", agent.0)).detail("reset"),
+            reset,
+        )
         .await
 }

@@ -21,7 +21,7 @@ pub(super) fn routes() -> Routes {
 
 /// Count the customers who wait now
 ///
-/// It counts the queues, the inbox, snoozed conversations and follow-ups. `of` groups by `unit`, `service`,
+/// It counts the queues, the inbox, snoozed conversations and follow-ups. `group_by` groups by `unit`, `service`,
 /// `channel`, `queue` or `agent`, and each of them is also a filter, as in a report. Agents get only their own
 /// figures. The numbers lag by five seconds, plus one for every 100 conversations in a unit's lists.
 #[utoipa::path(get, path = "/v1/statistics/backlog", tag = "statistics",
@@ -29,12 +29,12 @@ pub(super) fn routes() -> Routes {
         ("channel" = Option<String>, Query), ("queue" = Option<String>, Query), ("agent" = Option<String>, Query)),
     responses((status = 200, body = Backlog), (status = 403, description = "not_allowed")))]
 async fn show_backlog(caller: Caller, params: Params) -> Result<Json<Backlog>, Problem> {
-    let of = params.choice("of", &DIMENSIONS.map(|dimension| (dimension.name(), dimension)))?;
+    let group_by = params.choice("of", &DIMENSIONS.map(|dimension| (dimension.name(), dimension)))?;
     let mut filters = BTreeMap::new();
     for dimension in DIMENSIONS {
         filters.insert(dimension, params::names(&params, dimension.name())?);
     }
     filters.retain(|_, values| !values.is_empty());
     let units = filters.remove(&Dimension::Unit).unwrap_or_default();
-    caller.backlog(Selection { units, filters, group_by: of, ..Selection::default() }).await.map(Json)
+    caller.backlog(Selection { units, filters, group_by, ..Selection::default() }).await.map(Json)
 }

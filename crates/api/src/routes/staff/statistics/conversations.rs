@@ -8,7 +8,7 @@ use holdfast_api_types::responses::session::RecordHead;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_statistics::query::{ContributionPage, Cursor, DrillDown};
-use holdfast_statistics::reports::metric::{Breakdown, Metric, Subject};
+use holdfast_statistics::reports::metric::{Breakdown, FigureSource, Metric};
 use holdfast_text::normalize::fold_name;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -87,7 +87,7 @@ async fn list_conversations(state: SharedState, caller: Caller, params: Params) 
     let query = DrillDown {
         selection,
         period: params::period(&center, &params)?,
-        subject: subject(&params)?,
+        subject: parse_subject(&params)?,
         options: params::options(&params)?,
         limit: params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_ROWS_MAX),
     };
@@ -97,30 +97,30 @@ async fn list_conversations(state: SharedState, caller: Caller, params: Params) 
 
     let _permit = REPORT_LIMITER.admit(&*state.runtime).await?;
     let page = reports.drill_down(query, cursor).await?;
-    let mut heads = Vec::with_capacity(page.contributions.len());
+    let mut contributors = Vec::with_capacity(page.contributions.len());
     for chunk in page.contributions.chunks(CONCURRENT_READS) {
         let reads: Vec<_> = chunk.iter().map(|found| reports.contributor(found.session)).collect();
-        heads.extend(try_join_all(reads).await?);
+        contributors.extend(try_join_all(reads).await?);
     }
     let mut comments = Vec::new();
     if has_comments {
-        for chunk in heads.chunks(CONCURRENT_READS) {
+        for chunk in contributors.chunks(CONCURRENT_READS) {
             let reads: Vec<_> = chunk.iter().map(|head| reports.survey_comment(head)).collect();
             comments.extend(try_join_all(reads).await?);
         }
     }
-    Ok(Json(list(&page, &heads, &comments)).into_response())
+    Ok(Json(contribution_list(&page, &contributors, &comments)).into_response())
 }
 
-/// `heads` has one entry for each contribution, and so has `comments` unless it is empty.
-fn list<'a>(
+/// `contributors` has one entry for each contribution, and so has `comments` unless it is empty.
+fn contribution_list<'a>(
     page: &ContributionPage,
-    heads: &'a [Contributor],
+    contributors: &'a [Contributor],
     comments: &[Option<String>],
 ) -> ContributionList<'a> {
     let cursor = page.cursor.map(|cursor| cursor.to_string());
     let mut list = ContributionList { conversations: Vec::new(), erased: 0, hidden: 0, cursor };
-    for (at, (found, head)) in page.contributions.iter().zip(heads).enumerate() {
+    for (at, (found, head)) in page.contributions.iter().zip(contributors).enumerate() {
         match head {
             Contributor::Erased => list.erased += 1,
             Contributor::Hidden => list.hidden += 1,
@@ -137,7 +137,7 @@ fn list<'a>(
     list
 }
 
-fn subject(params: &Params) -> Result<Subject, Problem> {
+fn parse_subject(params: &Params) -> Result<FigureSource, Problem> {
     let missing = || malformed("metric", "`metric` is required: a name such as `abandoned`".into());
     let name = params.text("metric").map(fold_name).ok_or_else(missing)?;
     let part = params.text("part");
@@ -145,11 +145,11 @@ fn subject(params: &Params) -> Result<Subject, Problem> {
         (Some(_), _) if part.is_some() => {
             return Err(malformed("part", format!("`part` requires a breakdown, but `{name}` is a metric")));
         }
-        (Some(metric), _) => (Subject::Metric(metric), metric.has_conversations()),
+        (Some(metric), _) => (FigureSource::Metric(metric), metric.has_conversations()),
         (None, Some(breakdown)) => {
             let labels: Vec<_> = breakdown.fixed_labels().into_iter().map(|label| (label, label)).collect();
             let part = if labels.is_empty() { part } else { params.choice("part", &labels)? };
-            (Subject::Breakdown(breakdown, part.map(str::to_owned)), breakdown.has_conversations())
+            (FigureSource::Breakdown(breakdown, part.map(str::to_owned)), breakdown.has_conversations())
         }
         (None, None) => return Err(params::unknown_metric("metric", &name)),
     };

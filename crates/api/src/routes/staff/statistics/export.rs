@@ -36,7 +36,7 @@ async fn export(state: SharedState, caller: Caller, params: Params) -> Result<Re
     let units = caller.report_units(Permission::ExportReports, params::names(&params, "unit")?);
     let units = units.inspect_err(|_| state.audit_access(&caller.audit_event(AUDIT_ACTION), false))?;
     let center = state.center();
-    let dataset = dataset(&params)?;
+    let dataset = parse_dataset(&params)?;
     let period = params::period(&center, &params)?;
     let csv = params::csv_format(&params)?;
     let format = params.choice("format", &[("csv", csv), ("parquet", Format::Parquet)])?.unwrap_or(csv);
@@ -49,11 +49,11 @@ async fn export(state: SharedState, caller: Caller, params: Params) -> Result<Re
     let event =
         caller.audit_event(AUDIT_ACTION).object(dataset.name()).detail(format!("{from}/{to} {listed}"));
     let name = format!("{}-{}", dataset.name(), zone.date(period.start()));
-    let writer = TableWriter::new(dataset.columns(), format).map_err(|error| problem(error.into()))?;
+    let writer = TableWriter::new(dataset.columns(), format).map_err(|error| export_problem(error.into()))?;
     let reader = caller.dataset(dataset, period, units)?;
     let mut download = Download { reader, writer, _permit: permit };
     // The first read precedes the headers, so that an unavailable store is an ordinary error.
-    state.audit_change(event, async { download.write_next_rows().await.map_err(problem) }).await?;
+    state.audit_change(event, async { download.write_next_rows().await.map_err(export_problem) }).await?;
     let (sender, body) = BodySender::channel(state.runtime.clone());
     state.runtime.spawn(Box::pin(async move {
         if let Err(error) = download.send(sender).await {
@@ -63,14 +63,14 @@ async fn export(state: SharedState, caller: Caller, params: Params) -> Result<Re
     Ok(params::attachment(&name, format, body))
 }
 
-fn dataset(params: &Params) -> Result<Dataset, Problem> {
+fn parse_dataset(params: &Params) -> Result<Dataset, Problem> {
     params.choice("dataset", &Dataset::ALL.map(|dataset| (dataset.name(), dataset)))?.ok_or_else(|| {
         let names = Dataset::ALL.map(Dataset::name).join(", ");
         params::malformed("dataset", format!("`dataset` is required: one of {names}"))
     })
 }
 
-fn problem(error: ExportError) -> Problem {
+fn export_problem(error: ExportError) -> Problem {
     match error {
         ExportError::Read(error) => unavailable(error),
         ExportError::Damaged(error) => query_problem(QueryError::Damaged(error)),

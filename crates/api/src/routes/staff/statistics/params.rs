@@ -48,16 +48,16 @@ pub(super) fn period(center: &Center, params: &Params) -> Result<Period, Problem
 
 /// The values of a parameter that may be repeated or separated by commas, in the form of configured names.
 pub(super) fn names(params: &Params, parameter: &'static str) -> Result<BTreeSet<String>, Problem> {
-    let all = params.all(parameter).into_iter().flat_map(|text| text.split(',')).map(fold_name);
+    let all = params.values_of(parameter).into_iter().flat_map(|text| text.split(',')).map(fold_name);
     let names: BTreeSet<String> = all.filter(|name| !name.is_empty()).collect();
-    let most = if parameter == Dimension::Tag.name() { TAGS_MAX } else { FILTER_VALUES_MAX };
-    if names.len() > most {
-        return Err(malformed(parameter, format!("`{parameter}` may have at most {most} values")));
+    let max_values = if parameter == Dimension::Tag.name() { TAGS_MAX } else { FILTER_VALUES_MAX };
+    if names.len() > max_values {
+        return Err(malformed(parameter, format!("`{parameter}` may have at most {max_values} values")));
     }
     Ok(names)
 }
 
-fn values(
+fn dimension_values(
     params: &Params,
     parameter: &'static str,
     dimension: Dimension,
@@ -69,21 +69,21 @@ fn values(
     Ok(values)
 }
 
-/// The selection from `of`, `id` and the filters. Values are not checked against the configuration, because
+/// The selection from `group_by`, `id` and the filters. Values are not checked against the configuration, because
 /// statistics outlive queues and agents.
 pub(super) fn selection(params: &Params) -> Result<Selection, Problem> {
-    let of = params.choice("of", &Dimension::ALL.map(|dimension| (dimension.name(), dimension)))?;
-    let ids = match of {
-        Some(dimension) => values(params, "id", dimension)?,
+    let group_by = params.choice("of", &Dimension::ALL.map(|dimension| (dimension.name(), dimension)))?;
+    let ids = match group_by {
+        Some(dimension) => dimension_values(params, "id", dimension)?,
         None if names(params, "id")?.is_empty() => BTreeSet::new(),
         None => return Err(malformed("of", "`id` requires `of`, the dimension that it belongs to".into())),
     };
     let mut filters = BTreeMap::new();
     for dimension in Dimension::ALL.into_iter().filter(|dimension| *dimension != Dimension::Unit) {
-        filters.insert(dimension, values(params, dimension.name(), dimension)?);
+        filters.insert(dimension, dimension_values(params, dimension.name(), dimension)?);
     }
     filters.retain(|_, values| !values.is_empty());
-    Ok(Selection { units: names(params, "unit")?, filters, group_by: of, group_ids: ids })
+    Ok(Selection { units: names(params, "unit")?, filters, group_by, group_ids: ids })
 }
 
 pub(super) fn options(params: &Params) -> Result<Options, Problem> {

@@ -129,7 +129,7 @@ async fn statistics(
 ) -> Result<Response, Problem> {
     let basis = params.choice("time", &[("clock", TimeBasis::Clock), ("business", TimeBasis::Business)])?;
     let record = caller.record_permit(session, through_session(&params)?, ReadKind::Summary).await?;
-    let _turn = REPORT_LIMITER.admit(&*state.runtime).await?;
+    let _permit = REPORT_LIMITER.admit(&*state.runtime).await?;
     let (breakdown, seq) = record.figures().await?;
     let options = Options { basis: basis.unwrap_or_default(), threshold: None };
     Ok(Json(RecordStatistics::new(session, seq, &breakdown, options)).into_response())

@@ -176,12 +176,12 @@ async fn report(state: SharedState, caller: Caller, params: Params) -> Result<Re
     let selection = params::selection(&params)?;
     let period = params::period(&center, &params)?;
     let step = params.choice("step", &Step::NAMES)?;
-    let columns = columns(&params)?;
+    let columns = parse_columns(&params)?;
     let formats =
         [("json", None), ("csv", Some(params::csv_format(&params)?)), ("parquet", Some(Format::Parquet))];
     let format = params.choice("format", &formats)?.flatten();
 
-    let mut turn = REPORT_LIMITER.admit(&*state.runtime).await?;
+    let mut permit = REPORT_LIMITER.admit(&*state.runtime).await?;
     // The status is read first, so that the rows are at least as current as it claims.
     let status = reports.status().await?;
     let is_sample = reports.is_sample().await?;
@@ -191,24 +191,24 @@ async fn report(state: SharedState, caller: Caller, params: Params) -> Result<Re
         > UNSTREAMED_VALUES_MAX
     {
         if let Some(free) = LARGE_REPORT_LIMITER.try_admit() {
-            turn = free;
+            permit = free;
         } else {
             // A waiting request must hold no rows.
-            drop((report, turn));
-            turn = LARGE_REPORT_LIMITER.admit(&*state.runtime).await?;
+            drop((report, permit));
+            permit = LARGE_REPORT_LIMITER.admit(&*state.runtime).await?;
             report = reports.report(selection, &period, step).await?;
         }
     }
 
-    let output = Output { center, report, columns, status, is_sample };
-    let body = turn.stream(&state.runtime, move |writer| output.write(format, writer)).await?;
+    let output = ReportWriter { center, report, columns, status, is_sample };
+    let body = permit.stream(&state.runtime, move |writer| output.write(format, writer)).await?;
     Ok(match format {
         Some(format) => params::attachment("report", format, body),
         None => json_response(body),
     })
 }
 
-fn columns(params: &Params) -> Result<Columns, Problem> {
+fn parse_columns(params: &Params) -> Result<Columns, Problem> {
     let names = params::names(params, "metrics")?;
     match names.iter().find(|name| Metric::named(name).is_none() && Breakdown::named(name).is_none()) {
         Some(name) => Err(params::unknown_metric("metrics", name)),
@@ -218,7 +218,7 @@ fn columns(params: &Params) -> Result<Columns, Problem> {
     }
 }
 
-struct Output {
+struct ReportWriter {
     center: Arc<Center>,
     report: query::Report,
     columns: Columns,
@@ -226,7 +226,7 @@ struct Output {
     is_sample: bool,
 }
 
-impl Output {
+impl ReportWriter {
     fn write(&self, format: Option<Format>, writer: &mut BodyWriter) -> io::Result<()> {
         match format {
             Some(format) => self.report.write_table(&self.columns, format, writer),
@@ -255,10 +255,10 @@ impl Output {
 
     fn row<'a>(&'a self, row: &'a query::ReportRow) -> ReportRow<'a> {
         let id = row.id.as_deref();
-        let of = self.report.of;
+        let of = self.report.group_by;
         let zone = self.report.period.zone();
         let queue = id.filter(|_| of == Some(Dimension::Queue)).and_then(|id| self.center.queues.get(id));
-        let threshold = self.columns.options.threshold.map(Threshold::millis);
+        let threshold = self.columns.options.threshold.map(Threshold::as_millis);
         let (span, time_of_week) = match row.interval {
             Interval::Whole => (None, None),
             Interval::Span { start, end } => (Some((zone.format(start), zone.format(end))), None),

@@ -18,10 +18,10 @@ use utoipa::ToSchema;
 
 use super::params::{names, period};
 use crate::http::Params;
-use crate::policy::search::run;
+use crate::policy::search::run_search;
 use crate::policy::{Caller, ListPurpose, Permission, RecordScope};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::routes::staff::knowledge::problem;
+use crate::routes::staff::knowledge::to_problem;
 
 const QUESTIONS_MAX: usize = 200;
 const QUESTION_CHARS: usize = 500;
@@ -80,11 +80,11 @@ async fn list_unanswered_questions(
         caller.record_scope(&params, &RecordQuery::default(), ListPurpose::Search).await?.narrowed_to(&units);
     let search =
         records.search(Request { filters, from, to, limit: QUESTIONS_MAX, ..Request::default() }).await?;
-    let results = run(&state, search, |id| questions_of(&records, SessionId(id))).await?;
+    let results = run_search(&state, search, |id| questions_of(&records, SessionId(id))).await?;
     let mut questions: Vec<UnansweredQuestion> = results.entries.into_iter().flatten().collect();
     questions.sort_by_key(|question| Reverse((question.at.0.0, question.seq)));
     questions.truncate(QUESTIONS_MAX);
-    let catalog = state.knowledge.get().ok_or(Code::Closing)?.latest_catalog().await.map_err(problem)?;
+    let catalog = state.knowledge.get().ok_or(Code::Closing)?.latest_catalog().await.map_err(to_problem)?;
     for question in &mut questions {
         let article = question
             .article
@@ -101,11 +101,11 @@ async fn questions_of(
     session: SessionId,
 ) -> Result<Option<Vec<UnansweredQuestion>>, Problem> {
     let Some(scan) = records.scan(session).await? else { return Ok(None) };
-    let questions = read(&scan).await.map_err(|_| Code::Unknown)?;
+    let questions = read_unanswered(&scan).await.map_err(|_| Code::Unknown)?;
     Ok((!questions.is_empty()).then_some(questions))
 }
 
-async fn read(scan: &Scan) -> Result<Vec<UnansweredQuestion>, SourceError> {
+async fn read_unanswered(scan: &Scan) -> Result<Vec<UnansweredQuestion>, SourceError> {
     let mut lookups = BTreeMap::<Seq, KnowledgeLookup>::new();
     let collecting = scan.for_each(|event| {
         if let Some(lookup) = KnowledgeLookup::from_event(event) {
@@ -120,7 +120,7 @@ async fn read(scan: &Scan) -> Result<Vec<UnansweredQuestion>, SourceError> {
     let reading = scan.for_each(|event| {
         if let Some(lookup) = lookups.get(&event.seq).filter(|_| event.audience == Audience::All)
             && let Some(event) = amendments.apply(event).filter(|_| questions.len() < QUESTIONS_MAX)
-            && let Some(text) = event.what.unfolded_text().filter(|text| text.contains(char::is_alphanumeric))
+            && let Some(text) = event.kind.unfolded_text().filter(|text| text.contains(char::is_alphanumeric))
         {
             questions.push(UnansweredQuestion {
                 session: scan.state.id().to_string(),

@@ -8,9 +8,9 @@ use crate::center::reader::shape::Shape;
 use crate::center::reader::written::ExportedValue;
 use crate::center::values::{FILE_PREFIX, Secret, SecretValidator, is_secret_file_name};
 
-/// A secret of at most `limit` bytes. `check` applies to a literal value and to the content of a file.
-pub fn secret(limit: usize, check: SecretValidator) -> SecretText {
-    SecretText { limit, check, warn_if: |_| true, hide_if: |_| true }
+/// A secret of at most `max_bytes` bytes. `check` applies to a literal value and to the content of a file.
+pub fn secret(max_bytes: usize, check: SecretValidator) -> SecretText {
+    SecretText { max_bytes, check, warn_if: |_| true, hide_if: |_| true }
 }
 
 /// Removes surrounding whitespace, as an argument of [`Format::refine`].
@@ -20,7 +20,7 @@ pub fn trim_secret(secret: Secret, _: &mut Input<'_>) -> Option<Secret> {
 
 /// The format that [`secret`] returns.
 pub struct SecretText {
-    limit: usize,
+    max_bytes: usize,
     check: SecretValidator,
     warn_if: fn(&str) -> bool,
     hide_if: fn(&str) -> bool,
@@ -42,7 +42,7 @@ impl Format for SecretText {
     type Value = Secret;
 
     fn read(&self, input: &mut Input<'_>) -> Option<Secret> {
-        let text = Text(self.limit).read(input)?;
+        let text = Text(self.max_bytes).read(input)?;
         if let Some(name) = text.strip_prefix(FILE_PREFIX) {
             if is_secret_file_name(name) {
                 return Some(Secret::reference(name, self.check));
@@ -70,7 +70,7 @@ impl Format for SecretText {
     }
 
     fn shape(&self) -> Shape {
-        Shape::Secret(self.limit)
+        Shape::Secret(self.max_bytes)
     }
 
     fn visit_secrets(&self, secret: &mut Secret, visitor: &mut SecretVisitor<'_>) -> bool {

@@ -80,19 +80,19 @@ impl TableName for AgentId {
 
 /// Tables by name, such as `[queue.NAME]`.
 pub const fn named<K, T>() -> Named<K, T> {
-    Named { rule: Some(TABLE_NAME_RULE), types: PhantomData }
+    Named { name_rule: Some(TABLE_NAME_RULE), types: PhantomData }
 }
 
 /// The format that [`named`] returns.
 pub struct Named<K, T> {
-    rule: Option<NameRule>,
+    name_rule: Option<NameRule>,
     types: PhantomData<(K, T)>,
 }
 
 impl<K, T> Named<K, T> {
     /// Sets the rule for the names; `None` allows any.
     pub const fn with_name_rule(self, rule: Option<NameRule>) -> Self {
-        Self { rule, ..self }
+        Self { name_rule: rule, ..self }
     }
 }
 
@@ -104,7 +104,13 @@ impl<K: TableName, T: Section> Format for Named<K, T> {
         let read = |entry: &mut Input<'_>| {
             Table::read(entry, format_args!("a table such as [{key}.name]"), T::from_table)
         };
-        read_named(input, &format!("tables such as [{key}.name]"), self.rule, |value| value.is_table(), read)
+        read_named(
+            input,
+            &format!("tables such as [{key}.name]"),
+            self.name_rule,
+            |value| value.is_table(),
+            read,
+        )
     }
 
     fn write(&self, tables: &Self::Value) -> ExportedValue {
@@ -114,7 +120,7 @@ impl<K: TableName, T: Section> Format for Named<K, T> {
     }
 
     fn shape(&self) -> Shape {
-        Shape::NamedTables(Box::new(Shape::Table(T::info())), self.rule.map(NameRule::pattern))
+        Shape::NamedTables(Box::new(Shape::Table(T::info())), self.name_rule.map(NameRule::pattern))
     }
 
     fn merge(&self, old: &mut Self::Value, new: Self::Value) {
@@ -162,9 +168,9 @@ fn define(entry: &mut Input<'_>, rule: Option<NameRule>) -> Option<()> {
     Some(())
 }
 
-/// A list of at most `max` tables.
+/// A list of at most `max_items` tables.
 pub struct TableList<T> {
-    pub max: usize,
+    pub max_items: usize,
     /// Checks an item against the earlier ones.
     pub check: fn(&T, &[T], &mut Table<'_>),
 }
@@ -173,8 +179,8 @@ impl<T: Section> Format for TableList<T> {
     type Value = Vec<T>;
 
     fn read(&self, input: &mut Input<'_>) -> Option<Vec<T>> {
-        if input.value.as_array().is_none_or(|items| items.len() > self.max) {
-            return input.wrong_type(format!("a list of at most {} tables", self.max));
+        if input.value.as_array().is_none_or(|items| items.len() > self.max_items) {
+            return input.wrong_type(format!("a list of at most {} tables", self.max_items));
         }
         Some(read_items(input, self.check))
     }
@@ -184,7 +190,7 @@ impl<T: Section> Format for TableList<T> {
     }
 
     fn shape(&self) -> Shape {
-        Shape::TableList(T::info(), self.max)
+        Shape::TableList(T::info(), self.max_items)
     }
 
     fn visit_secrets(&self, items: &mut Vec<T>, visitor: &mut SecretVisitor<'_>) -> bool {

@@ -5,12 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::limits;
 use holdfast_text::normalize::fold_name;
 
-use super::formats::{check_template, email_text, is_userdata_key, message, template};
+use super::formats::{check_template, email_text, is_userdata_key, localized_template, template};
 use crate::center::reader::formats::{
-    Choice, Duration, List, MINUTE, Map, Reference, SECOND, Scalar, TITLE, Text, Verbatim,
+    Choice, Duration, List, MINUTE_MS, Map, Reference, SECOND_MS, Scalar, TITLE, Text, Verbatim,
 };
 use crate::center::reader::{ExportedValue, Format, Input, Requirement, Section, Shape, Table};
-use crate::center::sections::routing::queue::{OVERFLOW, Overflow, PREFER_FOR, RELAX_EVERY, check_overflow};
+use crate::center::sections::routing::queue::{
+    OVERFLOW_FORMAT, Overflow, PREFER_FOR_FORMAT, RELAX_EVERY_FORMAT, check_overflow,
+};
 use crate::center::sections::routing::skill::{SKILL_LEVEL_MAX, required_skills};
 use crate::center::sections::service::timers::Timers;
 use crate::center::templates::is_template;
@@ -20,7 +22,7 @@ use crate::center::values::{TranslatedText, format_duration_ms, parse_duration_m
 pub(super) const ACTION_KEYS: [&str; 9] =
     ["say", "set", "ask", "queue", "bot", "call", "mail", "wait", "close"];
 const CHOICES_MAX: usize = 20;
-const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX_MS);
+const TIMER_FORMAT: Duration = Duration(SECOND_MS..=limits::CONFIG_DURATION_MAX_MS);
 
 /// What a step does.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -44,10 +46,10 @@ pub enum StepAction {
     /// Sends the transcript by email. It requires the `[mail]` table.
     Mail(Mail),
     /// Waits for a duration or, after the chat, for the end of the agent's `wrap-up`.
-    #[key(WaitFormat, required, default = WaitFor::Millis(SECOND))]
+    #[key(WaitFormat, required, default = WaitFor::Millis(SECOND_MS))]
     Wait(WaitFor),
     /// Sends this message and closes the chat.
-    #[key(message(), required)]
+    #[key(localized_template(), required)]
     Close(TranslatedText),
 }
 
@@ -83,7 +85,7 @@ fn select_action(table: &mut Table<'_>) -> &'static str {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Say {
     /// The message, as a template.
-    #[key(message(), name = "say")]
+    #[key(localized_template(), name = "say")]
     pub text: TranslatedText,
     /// Who sees it. `staff` hides it from the customer.
     #[key(Choice(&[("all", false), ("staff", true)]), name = "to")]
@@ -129,20 +131,20 @@ pub struct SetValues {
 #[section(validate)]
 pub struct Ask {
     /// The question, as a template.
-    #[key(message(), name = "ask", required)]
+    #[key(localized_template(), name = "ask", required)]
     pub text: TranslatedText,
     /// Up to 20 answers, shown as buttons. Without them, any text is an answer.
     #[key(List(Verbatim))]
     pub choices: Vec<String>,
     /// The userdata key that stores the answer, such as `customer.topic`.
-    #[key(Text(limits::USERDATA_KEY_BYTES).refine(save_key))]
+    #[key(Text(limits::USERDATA_KEY_BYTES).refine(check_save_key))]
     pub save: Option<String>,
     /// The kind of answer, for a question without choices. By default `email` if the answer is saved or used
     /// as an email address.
     #[key(Choice(&[("text", AnswerKind::Text), ("email", AnswerKind::Email)]))]
     pub expect: Option<AnswerKind>,
     /// Sent after an unrecognized answer, as a template. By default the question is repeated.
-    #[key(message())]
+    #[key(localized_template())]
     pub retry: TranslatedText,
 }
 
@@ -170,7 +172,7 @@ impl Ask {
     }
 }
 
-fn save_key(key: String, input: &mut Input<'_>) -> Option<String> {
+fn check_save_key(key: String, input: &mut Input<'_>) -> Option<String> {
     if !is_userdata_key(&key) {
         input.error(format!("must be a userdata key such as \"customer.email\", not \"{key}\""));
     }
@@ -191,25 +193,25 @@ pub struct QueueStep {
     #[key(template())]
     pub prefer: Option<String>,
     /// A message that is sent at the start of the wait and then repeated, as a template.
-    #[key(message())]
+    #[key(localized_template())]
     pub announce: TranslatedText,
     /// The interval between announcements.
-    #[key(Duration(10 * SECOND..=limits::CONFIG_DURATION_MAX_MS), default = MINUTE, always)]
+    #[key(Duration(10 * SECOND_MS..=limits::CONFIG_DURATION_MAX_MS), default = MINUTE_MS, always)]
     pub every: u64,
     /// A bot that talks with the customer until an agent joins.
     #[key(Reference("bot"))]
     pub bot: Option<String>,
     /// Overrides the queue's `skills`. A level may be a template, and 0 means that the skill is not required.
-    #[key(required_skills(template().refine(skill_level)))]
+    #[key(required_skills(template().refine(check_skill_level)))]
     pub skills: Option<BTreeMap<String, String>>,
     /// Overrides the queue's `relax_every`.
-    #[key(RELAX_EVERY)]
+    #[key(RELAX_EVERY_FORMAT)]
     pub relax_every: Option<u64>,
     /// Overrides the queue's `overflow`.
-    #[key(OVERFLOW)]
+    #[key(OVERFLOW_FORMAT)]
     pub overflow: Option<Vec<Overflow>>,
     /// Overrides the queue's `prefer_for`.
-    #[key(PREFER_FOR)]
+    #[key(PREFER_FOR_FORMAT)]
     pub prefer_for: Option<u64>,
 }
 
@@ -219,7 +221,7 @@ impl QueueStep {
     }
 }
 
-fn skill_level(level: String, input: &mut Input<'_>) -> Option<String> {
+fn check_skill_level(level: String, input: &mut Input<'_>) -> Option<String> {
     if is_template(&level) || level.trim().parse().is_ok_and(|level: u8| level <= SKILL_LEVEL_MAX) {
         return Some(level);
     }
@@ -237,11 +239,11 @@ pub struct Call {
     pub send: BTreeMap<String, String>,
     /// Userdata to take from the JSON response, each with its path there: `{ "system.tier" = "customer.tier"
     /// }`.
-    #[key(Map(Scalar(limits::TITLE_CHARS_MAX).refine(response_path)))]
+    #[key(Map(Scalar(limits::TITLE_CHARS_MAX).refine(check_response_path)))]
     pub keep: BTreeMap<String, String>,
 }
 
-fn response_path(path: String, input: &mut Input<'_>) -> Option<String> {
+fn check_response_path(path: String, input: &mut Input<'_>) -> Option<String> {
     if !is_userdata_key(input.name) {
         let example = "{ \"system.tier\" = \"customer.tier\" }";
         input.error(format!("must map a userdata key to a path in the response, such as {example}"));
@@ -280,7 +282,7 @@ pub enum WaitFor {
 }
 
 fn read_timer(text: &str) -> Option<u64> {
-    parse_duration_ms(text).filter(|millis| TIMER.0.contains(millis))
+    parse_duration_ms(text).filter(|millis| TIMER_FORMAT.0.contains(millis))
 }
 
 struct WaitFormat;
@@ -299,15 +301,15 @@ impl Format for WaitFormat {
         }
     }
 
-    fn write(&self, pause: &WaitFor) -> ExportedValue {
-        match pause {
-            WaitFor::Millis(millis) => TIMER.write(millis),
+    fn write(&self, wait: &WaitFor) -> ExportedValue {
+        match wait {
+            WaitFor::Millis(millis) => TIMER_FORMAT.write(millis),
             WaitFor::WrapUp => ExportedValue::text("wrap-up"),
         }
     }
 
     fn shape(&self) -> Shape {
-        Shape::OrWord(Box::new(TIMER.shape()), "wrap-up")
+        Shape::OrWord(Box::new(TIMER_FORMAT.shape()), "wrap-up")
     }
 }
 
@@ -317,7 +319,7 @@ impl Format for SetFormat {
     type Value = SetValues;
 
     fn read(&self, input: &mut Input<'_>) -> Option<SetValues> {
-        let mut data = Map(Scalar(limits::SERVICE_TEXT_BYTES).refine(assignment)).read(input)?;
+        let mut data = Map(Scalar(limits::SERVICE_TEXT_BYTES).refine(check_assignment)).read(input)?;
         let mut timer = |key| data.remove(key).and_then(|text| idle_timer(key, &text));
         let idle_alert_after = timer("idle_alert_after");
         let idle_close_after = timer("idle_close_after");
@@ -346,7 +348,7 @@ fn idle_timer(key: &str, text: &str) -> Option<u64> {
     if key == "idle_alert_after" && fold_name(text) == "off" { Some(Timers::OFF) } else { read_timer(text) }
 }
 
-fn assignment(value: String, input: &mut Input<'_>) -> Option<String> {
+fn check_assignment(value: String, input: &mut Input<'_>) -> Option<String> {
     let key = input.name;
     let special = ["disposition", "idle_alert_after", "idle_close_after"];
     if !special.contains(&key) && !is_userdata_key(key) {

@@ -6,7 +6,7 @@ use holdfast_text::normalize::did_you_mean;
 
 use super::steps::{ANSWERED_RESULT, CLOSED_STEP, Flow, OTHER_RESULT, Step, StepAction, WaitFor};
 use crate::center::reader::{Findings, Problem, SourceLocation};
-use crate::center::templates::{arguments_of, is_template};
+use crate::center::templates::{is_template, literal_arguments};
 
 /// The template functions that take the name of a table, with its section.
 const LOOKUP_FUNCTIONS: [(&str, &str); 2] = [("open", "hours"), ("queue", "queue")];
@@ -28,12 +28,12 @@ fn order_errors(flow: &Flow, locations: &[SourceLocation]) -> Vec<Problem> {
     let mut problems = Vec::new();
     for (index, (step, at)) in flow.steps.iter().zip(locations).enumerate() {
         let mut report = |key: &str, message: String| problems.push(problem(at, key, message));
-        if flow.find(&step.name) != Some(index) && !step.name.is_empty() {
+        if flow.step_index(&step.name) != Some(index) && !step.name.is_empty() {
             report("step", format!("there is another step `{}` above; step names must be unique", step.name));
         }
         let names = flow.steps.iter().map(|step| step.name.as_str());
         for to in step.on.values().chain(&step.next) {
-            match flow.find(to) {
+            match flow.step_index(to) {
                 None => report("next", format!("there is no step `{to}`{}", did_you_mean(to, names.clone()))),
                 Some(target) if flow.is_after_chat(index) && target <= index => {
                     report(
@@ -77,21 +77,21 @@ fn order_errors(flow: &Flow, locations: &[SourceLocation]) -> Vec<Problem> {
 
 /// Whether a step can reach itself through steps that may all end immediately.
 fn loops_without_waiting(flow: &Flow, from: usize) -> bool {
-    let (mut to_see, mut seen) = (vec![from], BTreeSet::new());
-    while let Some(index) = to_see.pop() {
+    let (mut pending, mut seen) = (vec![from], BTreeSet::new());
+    while let Some(index) = pending.pop() {
         let step = &flow.steps[index];
         let below = Some(index + 1).filter(|next| *next < flow.steps.len());
         // A full queue ends its step immediately.
         let passes = step.verb.is_instant() || matches!(step.verb, StepAction::Queue(_));
         let mut next: Vec<usize> = below.filter(|_| step.condition.is_some()).into_iter().collect();
         if passes && !matches!(step.verb, StepAction::Close(_)) {
-            next.extend(step.on.values().chain(&step.next).filter_map(|name| flow.find(name)));
+            next.extend(step.on.values().chain(&step.next).filter_map(|name| flow.step_index(name)));
             next.extend(below.filter(|_| step.next.is_none()));
         }
         if next.contains(&from) {
             return true;
         }
-        to_see.extend(next.into_iter().filter(|index| seen.insert(*index)));
+        pending.extend(next.into_iter().filter(|index| seen.insert(*index)));
     }
     false
 }
@@ -114,7 +114,7 @@ fn misspelling_warnings(flow: &Flow, locations: &[SourceLocation], findings: &Fi
         for (source, (function, section)) in
             step.templates().flat_map(|source| LOOKUP_FUNCTIONS.map(|lookup| (source, lookup)))
         {
-            let mut names = arguments_of(function, source);
+            let mut names = literal_arguments(function, source);
             names.retain(|name| !findings.references.is_defined(section, name));
             warnings.extend(
                 names

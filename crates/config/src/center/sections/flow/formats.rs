@@ -28,7 +28,7 @@ pub(in crate::center) fn template() -> impl Format<Value = String> {
 }
 
 /// A template, or one for each language.
-pub(super) fn message() -> impl Format<Value = TranslatedText> {
+pub(super) fn localized_template() -> impl Format<Value = TranslatedText> {
     Localized(limits::SERVICE_TEXT_BYTES).refine(check_templates)
 }
 

@@ -7,9 +7,9 @@ use super::actions::ACTION_KEYS;
 pub use super::actions::{AnswerKind, Ask, Call, Mail, QueueStep, Say, Set, SetValues, StepAction, WaitFor};
 use holdfast_base::limits;
 
-use crate::center::reader::formats::{Duration, Map, SECOND, Scalar, TITLE, Text};
+use crate::center::reader::formats::{Duration, Map, SECOND_MS, Scalar, TITLE, Text};
 use crate::center::reader::{Format as _, Input, Section, Table};
-use crate::center::templates::{arguments_of, check_condition};
+use crate::center::templates::{check_condition, literal_arguments};
 use crate::center::values::TABLE_NAME_RULE;
 
 /// The step at which a flow continues after the chat.
@@ -34,20 +34,20 @@ pub struct Flow {
 #[section(validate)]
 pub struct Step {
     /// The step's name, unique in its flow. After the chat, the flow continues at the step named `closed`.
-    #[key(TITLE.refine(step_name), name = "step", required)]
+    #[key(TITLE.refine(check_step_name), name = "step", required)]
     pub name: String,
     /// Makes the step a target to which agents can transfer a customer, with this label.
     #[key(TITLE)]
     pub title: Option<String>,
     /// A condition such as `open('office')`. If it is false, the step is skipped.
-    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(condition), name = "if")]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(refine_condition), name = "if")]
     pub condition: Option<String>,
     /// What the step does.
     #[key(flatten)]
     pub verb: StepAction,
     /// Time limit of an `ask`, `queue`, `bot`, `call` or `mail` step, which then ends with `timeout`. The
     /// default depends on the action.
-    #[key(Duration(SECOND..=limits::CONFIG_DURATION_MAX_MS), when = self.verb.can_time_out())]
+    #[key(Duration(SECOND_MS..=limits::CONFIG_DURATION_MAX_MS), when = self.verb.can_time_out())]
     pub within: Option<u64>,
     /// The channel's template that is sent instead of the step's message when the reply window is closed.
     #[key(TITLE)]
@@ -60,7 +60,7 @@ pub struct Step {
     pub next: Option<String>,
 }
 
-fn step_name(name: String, input: &mut Input<'_>) -> Option<String> {
+fn check_step_name(name: String, input: &mut Input<'_>) -> Option<String> {
     if name == "woken" {
         input.error("`woken` is a reserved name");
     } else if !name.is_empty() && !TABLE_NAME_RULE.allows(&name) {
@@ -69,7 +69,7 @@ fn step_name(name: String, input: &mut Input<'_>) -> Option<String> {
     Some(name)
 }
 
-fn condition(text: String, input: &mut Input<'_>) -> Option<String> {
+fn refine_condition(text: String, input: &mut Input<'_>) -> Option<String> {
     crate::center::sections::rule::check_languages(&text, input);
     if let Err(error) = check_condition(&text, &mut input.findings.template_budget) {
         input.reject_if_new(format!("must be a condition such as \"open('office')\": {error}"));
@@ -165,25 +165,24 @@ impl Flow {
 
     fn branch_targets(&self, step: &Step) -> Vec<usize> {
         let StepAction::Ask(ask) = &step.verb else { return Vec::new() };
-        ask.choices.iter().filter_map(|choice| self.find(step.on.get(choice)?)).collect()
+        ask.choices.iter().filter_map(|choice| self.step_index(step.on.get(choice)?)).collect()
     }
 
-    /// The index of a step.
     #[must_use]
-    pub fn find(&self, name: &str) -> Option<usize> {
+    pub fn step_index(&self, name: &str) -> Option<usize> {
         self.steps.iter().position(|step| step.name == name)
     }
 
     /// Whether a step runs after the chat.
     #[must_use]
     pub fn is_after_chat(&self, index: usize) -> bool {
-        self.find(CLOSED_STEP).is_some_and(|closed| index >= closed)
+        self.step_index(CLOSED_STEP).is_some_and(|closed| index >= closed)
     }
 
     /// The steps that run after the chat.
     #[must_use]
     pub fn steps_after_chat(&self) -> &[Step] {
-        self.find(CLOSED_STEP).map_or(&[], |closed| &self.steps[closed..])
+        self.step_index(CLOSED_STEP).map_or(&[], |closed| &self.steps[closed..])
     }
 
     /// Whether a step after the chat waits for staff or for time to pass.
@@ -199,7 +198,7 @@ impl Flow {
     pub fn checks_hours(&self, hours: &str) -> bool {
         let during_chat = self.steps.iter().take_while(|step| step.name != CLOSED_STEP);
         let mut conditions = during_chat.filter_map(|step| step.condition.as_ref());
-        conditions.any(|condition| arguments_of("open", condition).iter().any(|name| *name == hours))
+        conditions.any(|condition| literal_arguments("open", condition).iter().any(|name| *name == hours))
     }
 
     /// The next step after one has ended with a result; `None` at the end of the flow.
@@ -207,7 +206,7 @@ impl Flow {
     pub fn next_step(&self, index: usize, result: &str) -> Option<usize> {
         let step = self.steps.get(index)?;
         match step.on.get(result).or(step.next.as_ref()) {
-            Some(name) => self.find(name),
+            Some(name) => self.step_index(name),
             None => Some(index + 1).filter(|next| *next < self.steps.len()),
         }
     }
@@ -228,5 +227,5 @@ impl Flow {
 fn is_variable(template: &str, variable: &str) -> bool {
     let inner = template.trim().strip_prefix("{{").and_then(|rest| rest.strip_suffix("}}"));
     let mut alternatives = inner.unwrap_or_default().split(" or ");
-    alternatives.any(|one| one.split('|').next().is_some_and(|name| name.trim() == variable))
+    alternatives.any(|alternative| alternative.split('|').next().is_some_and(|name| name.trim() == variable))
 }

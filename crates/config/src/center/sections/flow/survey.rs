@@ -13,7 +13,7 @@ pub const FLOW_NAME: &str = "built-in.survey";
 pub const STARS_STEP: &str = "survey.stars";
 /// The step that asks for the comment.
 pub const COMMENT_STEP: &str = "survey.comment";
-const THANKS: &str = "survey.thanks";
+const THANKS_STEP: &str = "survey.thanks";
 /// The userdata key of the comment.
 pub const COMMENT_KEY: &str = "customer.comment";
 /// The userdata key that a client sets to `false` if it cannot show the survey.
@@ -41,7 +41,7 @@ pub fn flow() -> &'static Flow {
             },
             Step {
                 condition: Some(format!("result == '{ANSWERED_RESULT}'")),
-                ..step(THANKS, StepAction::Say(Say::default()))
+                ..step(THANKS_STEP, StepAction::Say(Say::default()))
             },
         ];
         Flow { steps }
@@ -51,11 +51,11 @@ pub fn flow() -> &'static Flow {
 
 /// The text that a step of the survey sends; `None` for any other step.
 #[must_use]
-pub fn text(step: &str) -> Option<ServiceText> {
+pub fn step_text(step: &str) -> Option<ServiceText> {
     match step {
         STARS_STEP => Some(ServiceText::Survey),
         COMMENT_STEP => Some(ServiceText::SurveyComment),
-        THANKS => Some(ServiceText::SurveyThanks),
+        THANKS_STEP => Some(ServiceText::SurveyThanks),
         _ => None,
     }
 }

@@ -11,7 +11,7 @@ use serde_json::{Map as Object, Value};
 use super::credentials::{CREDENTIAL_BYTES_MAX, endpoint, secret_token};
 use super::parameters::{Parameters, ParametersFormat};
 use crate::center::reader::formats::{
-    Choice, Duration, List, Localized, Map, NonEmpty, Reference, SECOND, TITLE, Text,
+    Choice, Duration, List, Localized, Map, NonEmpty, Reference, SECOND_MS, TITLE, Text,
 };
 use crate::center::reader::{Section, Table};
 use crate::center::templates::{TemplateError, arguments};
@@ -74,7 +74,7 @@ pub struct Action {
     #[key(Text(limits::SERVICE_TEXT_BYTES), group = Basics)]
     pub approve_if: Option<String>,
     /// Deadline for the response, including retries.
-    #[key(Duration(SECOND..=300 * SECOND), default = 30 * SECOND)]
+    #[key(Duration(SECOND_MS..=300 * SECOND_MS), default = 30 * SECOND_MS)]
     pub within: u64,
 }
 
@@ -115,7 +115,7 @@ pub enum BindSource {
     VerifiedCustomer,
 }
 
-fn word<T: PartialEq>(words: &[(&'static str, T)], value: &T) -> &'static str {
+fn name_of<T: PartialEq>(words: &[(&'static str, T)], value: &T) -> &'static str {
     words.iter().find(|(_, known)| known == value).map_or("", |(word, _)| word)
 }
 
@@ -123,7 +123,7 @@ impl ActionEffect {
     /// Its name in the configuration and the API.
     #[must_use]
     pub fn name(self) -> &'static str {
-        word(EFFECTS, &self)
+        name_of(EFFECTS, &self)
     }
 
     /// Whether it changes anything.
@@ -143,7 +143,7 @@ impl BindSource {
     /// Its name in the configuration.
     #[must_use]
     pub fn name(self) -> &'static str {
-        word(SOURCES, &self)
+        name_of(SOURCES, &self)
     }
 }
 
@@ -210,7 +210,7 @@ impl Action {
 
     /// The question to the customer, in their language; `None` if the action needs no confirmation.
     #[must_use]
-    pub fn confirmation(
+    pub fn render_confirmation(
         &self,
         arguments: &Object<String, Value>,
         language: &str,

@@ -12,8 +12,8 @@ use super::knowledge::KnowledgeBot;
 use super::request_fields::RequestField;
 use super::webhook::SigningSecrets;
 use crate::center::reader::formats::{
-    Duration, Flag, HOUR, Integer, List, Map, Reference, SECOND, Scalar, TITLE, Text, Verbatim, or_default,
-    secret,
+    Duration, Flag, HOUR_MS, Integer, List, Map, Reference, SECOND_MS, Scalar, TITLE, Text, Verbatim,
+    or_default, secret,
 };
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::values::Secret;
@@ -27,7 +27,7 @@ const KNOWLEDGE_CONTEXT_MIN: u32 = 4;
 pub struct Bot {
     /// The URL that receives the turns. Each kind but `webhook` appends the path of its API. Required, except
     /// that a `knowledge` bot has none.
-    #[key(endpoint(), required, when = has_url(table), group = Basics)]
+    #[key(endpoint(), required, when = needs_url(table), group = Basics)]
     pub url: Secret,
     /// Its API.
     #[key(flatten)]
@@ -36,7 +36,7 @@ pub struct Bot {
     #[key(Text(limits::NICK_CHARS), fallback = table.input.name.to_owned(), group = Basics)]
     pub nick: String,
     /// Deadline for each turn, including retries. After it, the step ends with `failed`.
-    #[key(Duration(SECOND..=HOUR), default = 10 * SECOND, always)]
+    #[key(Duration(SECOND_MS..=HOUR_MS), default = 10 * SECOND_MS, always)]
     pub answer_within: u64,
     /// Number of earlier transcript entries that are sent with each turn.
     #[key(Integer(0..=200), default = 40, always)]
@@ -131,7 +131,7 @@ pub struct Lex {
     pub credentials: Option<AwsKey>,
     /// The intents that end the step, with their results: `{ Goodbye = "solved" }`. After any other fulfilled
     /// intent, the conversation continues.
-    #[key(Map(Scalar(limits::NAME_CHARS).refine(step_result)))]
+    #[key(Map(Scalar(limits::NAME_CHARS).refine(check_step_result)))]
     pub ends: BTreeMap<String, String>,
 }
 
@@ -179,7 +179,7 @@ impl Lex {
     }
 }
 
-fn has_url(table: &mut Table<'_>) -> bool {
+fn needs_url(table: &mut Table<'_>) -> bool {
     table.input_at("kind").value.as_str().is_none_or(|kind| fold_name(kind) != "knowledge")
 }
 
@@ -188,7 +188,7 @@ pub(super) fn check_header(name: &str) -> Result<(), &'static str> {
     if valid { Ok(()) } else { Err("must be the name of an HTTP header, such as \"api-key\"") }
 }
 
-fn step_result(result: String, input: &mut Input<'_>) -> Option<String> {
+fn check_step_result(result: String, input: &mut Input<'_>) -> Option<String> {
     if result.is_empty() || result.contains(|c: char| c.is_whitespace() || c.is_control()) {
         input.error("must be a one-word result, such as \"solved\" or \"agent\"");
     }

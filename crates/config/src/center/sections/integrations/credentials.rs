@@ -9,28 +9,28 @@ use crate::center::values::Secret;
 
 pub(in crate::center) const CREDENTIAL_BYTES_MAX: usize = 8 * 1024;
 
-type Checked = Result<(), &'static str>;
+type CheckResult = Result<(), &'static str>;
 
-const fn require(valid: bool, expected: &'static str) -> Checked {
+const fn require(valid: bool, expected: &'static str) -> CheckResult {
     if valid { Ok(()) } else { Err(expected) }
 }
 
-pub(in crate::center) fn check_line(value: &str) -> Checked {
+pub(in crate::center) fn check_line(value: &str) -> CheckResult {
     require(!value.trim().contains(char::is_control), "must be a single line, as the provider issued it")
 }
 
-fn check_token(value: &str) -> Checked {
+fn check_token(value: &str) -> CheckResult {
     let valid = value.trim().bytes().all(|byte| byte.is_ascii_graphic());
     require(valid, "must be ASCII without spaces, as the provider issued it")
 }
 
-pub(super) fn check_private_key(key: &str) -> Checked {
+pub(super) fn check_private_key(key: &str) -> CheckResult {
     let expected =
         "must be the `private_key` value of the service account's JSON file: a PEM key with line breaks";
     require(key.contains("PRIVATE KEY-----\n"), expected)
 }
 
-pub(in crate::center) fn check_signing_secret(secret: &str) -> Checked {
+pub(in crate::center) fn check_signing_secret(secret: &str) -> CheckResult {
     let expected = "must be `whsec_` followed by 24 to 64 random bytes in Base64; generate one with: \
                     echo whsec_$(openssl rand -base64 24)";
     let key = secret.strip_prefix("whsec_").unwrap_or_default();
@@ -41,7 +41,7 @@ pub(in crate::center) fn check_signing_secret(secret: &str) -> Checked {
     require(key.len() >= 32 && is_base64, expected)
 }
 
-pub(in crate::center) fn check_url(url: &str) -> Checked {
+pub(in crate::center) fn check_url(url: &str) -> CheckResult {
     let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     let valid = rest.is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'))
         && !url.contains(|c: char| c.is_whitespace() || c.is_control())
@@ -51,7 +51,7 @@ pub(in crate::center) fn check_url(url: &str) -> Checked {
 
 /// Whether a URL has the form `scheme://user:password@host`, or a query parameter that is named like a
 /// credential.
-fn has_password(url: &str) -> bool {
+fn has_credentials(url: &str) -> bool {
     const CREDENTIALS: [&str; 6] = ["token", "key", "secret", "password", "sig", "code"];
     let query = url.split_once('?').map_or("", |(_, query)| query).to_ascii_lowercase();
     let mut names = query.split('&').filter_map(|pair| Some(pair.split_once('=')?.0));
@@ -59,7 +59,7 @@ fn has_password(url: &str) -> bool {
         || names.any(|name| CREDENTIALS.iter().any(|word| name.contains(word)))
 }
 
-pub(super) fn check_smtp_url(url: &str) -> Checked {
+pub(super) fn check_smtp_url(url: &str) -> CheckResult {
     let valid =
         ["smtps://", "smtp://"].iter().any(|scheme| url.len() > scheme.len() && url.starts_with(scheme));
     require(valid, "must be an SMTP URL, such as \"smtp://mail.example.com:587\"")?;
@@ -75,17 +75,17 @@ fn smtp_tls_parameter(url: &str) -> Option<&str> {
 /// The URL of a bot or webhook. It is no template, so a conversation cannot influence where a request goes.
 /// Any query may hold a token, so a diff hides it.
 pub(in crate::center) fn endpoint() -> impl Format<Value = Secret> {
-    secret(limits::URL_BYTES, check_url).warn_if(has_password).hide_if(|url| url.contains(['@', '?']))
+    secret(limits::URL_BYTES, check_url).warn_if(has_credentials).hide_if(|url| url.contains(['@', '?']))
 }
 
 /// An identifier that a provider issued. It becomes part of a header.
-pub(in crate::center) fn token(limit: usize) -> impl Format<Value = String> {
-    Text(limit).check(check_token).refine(|token, _| Some(token.trim().to_owned()))
+pub(in crate::center) fn token(max_bytes: usize) -> impl Format<Value = String> {
+    Text(max_bytes).check(check_token).refine(|token, _| Some(token.trim().to_owned()))
 }
 
 /// The same for a confidential value.
-pub(in crate::center) fn secret_token(limit: usize) -> impl Format<Value = Secret> {
-    secret(limit, check_token).refine(trim_secret)
+pub(in crate::center) fn secret_token(max_bytes: usize) -> impl Format<Value = Secret> {
+    secret(max_bytes, check_token).refine(trim_secret)
 }
 
 /// The id of a key. It is not confidential, but it may be a reference, because it is rotated with the key.

@@ -38,7 +38,7 @@ pub enum DuplicatePolicy {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Upstream {
     /// The server's URL including its prefix, such as `https://gms.example.com/genesys`.
-    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(upstream_url), name = "upstream", required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(check_upstream_url), name = "upstream", required)]
     pub url: String,
     /// Percentage of new chats that start on Holdfast. The others are forwarded to that server.
     #[key(Integer(0..=100), default = 100, always)]
@@ -52,7 +52,7 @@ fn check_prefix(prefix: &str) -> Result<(), &'static str> {
     if is_segment && !["v1", "chat", "pages", ".", ".."].contains(&prefix) { Ok(()) } else { Err(expected) }
 }
 
-fn upstream_url(url: String, input: &mut Input<'_>) -> Option<String> {
+fn check_upstream_url(url: String, input: &mut Input<'_>) -> Option<String> {
     let host = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://")).unwrap_or_default();
     if host.is_empty() || host.starts_with('/') || url.contains(['?', '#', ' ', '@']) {
         input

@@ -8,8 +8,8 @@ use super::bot::check_header;
 use super::credentials::{CREDENTIAL_BYTES_MAX, check_line, endpoint};
 use super::request_fields::RequestField;
 use crate::center::reader::formats::{
-    Duration, Integer, List, MINUTE, Map, Reference, SECOND, Scalar, TITLE, Text, Translatable, Verbatim,
-    nested, or_default, secret, trim_secret,
+    Duration, Integer, List, MINUTE_MS, Map, Reference, SECOND_MS, Scalar, TITLE, Text, Translatable,
+    Verbatim, nested, or_default, secret, trim_secret,
 };
 use crate::center::reader::{Format, Section};
 use crate::center::values::{Secret, TranslatedText};
@@ -31,7 +31,7 @@ pub struct Model {
     #[key(TITLE.check(check_header))]
     pub key_header: Option<String>,
     /// Deadline for a draft, a summary, a translation or a batch of embeddings.
-    #[key(Duration(SECOND..=5 * MINUTE), default = 30 * SECOND)]
+    #[key(Duration(SECOND_MS..=5 * MINUTE_MS), default = 30 * SECOND_MS)]
     pub answer_within: u64,
     /// Maximum size of the conversation in a request, in characters. Older messages are dropped.
     #[key(Integer(100..=1_000_000), default = 24_000)]
@@ -69,19 +69,19 @@ pub struct KnowledgeSettings {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct AnswerTexts {
     /// Asks for the question, if the customer has not written yet.
-    #[key(message())]
+    #[key(message_format())]
     pub welcome: Option<TranslatedText>,
     /// Asks for more detail when no article fits.
-    #[key(message())]
+    #[key(message_format())]
     pub clarify: Option<TranslatedText>,
     /// Precedes the titles of articles.
-    #[key(message())]
+    #[key(message_format())]
     pub choose: Option<TranslatedText>,
     /// The choice that rejects all titles.
     #[key(Translatable(TITLE))]
     pub none: Option<TranslatedText>,
     /// Asks whether the answer helped.
-    #[key(message())]
+    #[key(message_format())]
     pub helped: Option<TranslatedText>,
     /// The choice that confirms it.
     #[key(Translatable(TITLE))]
@@ -93,10 +93,10 @@ pub struct AnswerTexts {
     #[key(Translatable(TITLE))]
     pub person: Option<TranslatedText>,
     /// Sent when the bot hands over.
-    #[key(message())]
+    #[key(message_format())]
     pub handover: Option<TranslatedText>,
     /// Sent when the question is answered.
-    #[key(message())]
+    #[key(message_format())]
     pub solved: Option<TranslatedText>,
     /// Precedes the sources of a generated answer.
     #[key(Translatable(TITLE))]
@@ -117,7 +117,7 @@ pub struct KnowledgeBot {
     pub turns: u32,
 }
 
-fn message() -> impl Format<Value = TranslatedText> {
+fn message_format() -> impl Format<Value = TranslatedText> {
     Translatable(Text(limits::SERVICE_TEXT_BYTES))
 }
 

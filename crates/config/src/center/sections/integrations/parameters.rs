@@ -31,7 +31,8 @@ impl Format for ParametersFormat {
 
     fn read(&self, input: &mut Input<'_>) -> Option<Parameters> {
         let text = Text(SCHEMA_BYTES_MAX).read(input)?;
-        let parameters = Parameters::parse(text).map_or_else(|problem| input.invalid(clip(problem)), Some)?;
+        let parameters =
+            Parameters::parse(text).map_or_else(|problem| input.invalid(truncate_problem(problem)), Some)?;
         parameters.over_limit_reason.iter().for_each(|problem| input.reject_if_new(problem));
         Some(parameters)
     }
@@ -58,11 +59,11 @@ impl Parameters {
         if json["type"] != "object" {
             return Err("must be a JSON Schema with \"type\": \"object\"".to_owned());
         }
-        let excess = check_compile_cost(&json).err();
-        if excess.is_none() {
+        let over_limit_reason = check_compile_cost(&json).err();
+        if over_limit_reason.is_none() {
             compile(&json)?;
         }
-        Ok(Self { text, json, over_limit_reason: excess })
+        Ok(Self { text, json, over_limit_reason })
     }
 
     /// The schema as it is configured.
@@ -94,7 +95,7 @@ impl Parameters {
     pub(super) fn check(&self, arguments: &Map<String, Value>) -> Result<(), String> {
         if !arguments.keys().all(|name| self.names().any(|known| known == name)) {
             let names: Vec<_> = self.names().collect();
-            return Err(clip(format!("unknown argument; expected only [{}]", names.join(", "))));
+            return Err(truncate_problem(format!("unknown argument; expected only [{}]", names.join(", "))));
         }
         let compiled = self.over_limit_reason.clone().map_or_else(|| compile(&self.json), Err);
         let (schemas, index) = compiled.map_err(|problem| format!("the schema {problem}"))?;
@@ -110,7 +111,7 @@ impl Parameters {
             // The validator's order is random.
             problems.sort();
             problems.dedup();
-            clip(problems.join("; "))
+            truncate_problem(problems.join("; "))
         })
     }
 }
@@ -156,7 +157,7 @@ fn collect_problems(error: &ValidationError<'_, '_>, problems: &mut Vec<String>)
     problems.push(format!("arguments{}: {problem}", error.instance_location));
 }
 
-fn clip(mut problem: String) -> String {
+fn truncate_problem(mut problem: String) -> String {
     problem.truncate(problem.floor_char_boundary(PROBLEM_BYTES_MAX));
     problem
 }

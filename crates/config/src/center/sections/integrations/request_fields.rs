@@ -7,7 +7,7 @@ use crate::center::reader::{ExportedValue, Format, Input, Shape};
 
 /// The fields that Holdfast sets, and those that would change the format of the response.
 const RESERVED_FIELDS: [&str; 5] = ["model", "messages", "input", "stream", "encoding_format"];
-const VALUE: Scalar = Scalar(4096);
+const VALUE_FORMAT: Scalar = Scalar(4096);
 
 /// One field's value as text. A request has it as JSON if it is valid JSON, and otherwise as a string.
 pub(super) struct RequestField;
@@ -25,16 +25,18 @@ impl Format for RequestField {
                 input.wrong_type(r#"a single value, or JSON in quotes such as '{"effort": "low"}'"#)
             }
             // JSON has neither digit separators nor a leading plus.
-            DeValue::Integer(_) | DeValue::Float(_) => Some(VALUE.read(input)?.replace(['_', '+'], "")),
-            _ => VALUE.read(input),
+            DeValue::Integer(_) | DeValue::Float(_) => {
+                Some(VALUE_FORMAT.read(input)?.replace(['_', '+'], ""))
+            }
+            _ => VALUE_FORMAT.read(input),
         }
     }
 
     fn write(&self, value: &String) -> ExportedValue {
-        VALUE.write(value)
+        VALUE_FORMAT.write(value)
     }
 
     fn shape(&self) -> Shape {
-        VALUE.shape()
+        VALUE_FORMAT.shape()
     }
 }

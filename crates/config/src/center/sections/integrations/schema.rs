@@ -110,8 +110,9 @@ fn restore_within<'a>(value: &mut Value, schemas: Vec<&'a Value>, root: &'a Valu
     };
     match value {
         Value::Object(members) => members.iter_mut().for_each(|(name, member)| {
-            let own = below(&|schema| schema["properties"].get(name).or(schema.get("additionalProperties")));
-            restore_within(member, own, root);
+            let member_schemas =
+                below(&|schema| schema["properties"].get(name).or(schema.get("additionalProperties")));
+            restore_within(member, member_schemas, root);
         }),
         Value::Array(items) => items.iter_mut().enumerate().for_each(|(index, item)| {
             restore_within(
@@ -146,7 +147,7 @@ fn with_alternatives<'a>(mut schemas: Vec<&'a Value>, root: &'a Value) -> Vec<&'
 
 /// `types` is one name or a list.
 fn includes_type(types: &Value, name: &str) -> bool {
-    types == name || types.as_array().is_some_and(|types| types.iter().any(|one| one == name))
+    types == name || types.as_array().is_some_and(|types| types.iter().any(|entry| entry == name))
 }
 
 #[cfg(test)]

@@ -15,8 +15,8 @@ const VISIT_WORK: usize = 64;
 /// Subschemas within each other, including those behind references. The validator is recursive.
 const DEPTH_MAX: usize = 100;
 
-const FOR_ITEMS: [&str; 4] = ["items", "additionalItems", "unevaluatedItems", "contains"];
-const FOR_MEMBERS: [&str; 2] = ["additionalProperties", "unevaluatedProperties"];
+const ITEM_KEYWORDS: [&str; 4] = ["items", "additionalItems", "unevaluatedItems", "contains"];
+const MEMBER_KEYWORDS: [&str; 2] = ["additionalProperties", "unevaluatedProperties"];
 
 pub(super) fn check_compile_cost(schema: &Value) -> Result<(), String> {
     if nesting(schema) > NESTING_MAX {
@@ -45,70 +45,77 @@ fn pattern_bytes(pattern: &str) -> usize {
 }
 
 pub(super) fn is_validation_affordable(schema: &Value, value: &Value) -> bool {
-    let is_named = |it: &&Value| std::ptr::eq(*it, schema) || names(it).next().is_some();
+    let is_named = |it: &&Value| std::ptr::eq(*it, schema) || ids_and_anchors(it).next().is_some();
     let named = descendants(schema).into_iter().filter(is_named).collect();
-    Walk { ref_targets: named, in_progress: Vec::new(), left: WORK_MAX }.visit(schema, value, 0).is_some()
+    CostWalk { ref_targets: named, in_progress: Vec::new(), work_left: WORK_MAX }
+        .visit(schema, value, 0)
+        .is_some()
 }
 
-struct Walk<'a> {
+struct CostWalk<'a> {
     /// The root, and the subschemas with an id or an anchor.
     ref_targets: Vec<&'a Value>,
     /// The subschemas that are being applied, each with its value.
     in_progress: Vec<(&'a Value, *const Value)>,
-    left: usize,
+    work_left: usize,
 }
 
-impl<'a> Walk<'a> {
-    /// `None` if it exceeds a limit. `path` is the size of the value's location.
-    fn visit(&mut self, schema: &'a Value, value: &Value, path: usize) -> Option<()> {
-        let Some(keywords) = schema.as_object() else { return self.spend(VISIT_WORK + path) };
-        self.spend(VISIT_WORK + path + approx_json_bytes(value))?;
+impl<'a> CostWalk<'a> {
+    /// `None` if it exceeds a limit. `path_bytes` is the size of the value's location.
+    fn visit(&mut self, schema: &'a Value, value: &Value, path_bytes: usize) -> Option<()> {
+        let Some(keywords) = schema.as_object() else { return self.spend(VISIT_WORK + path_bytes) };
+        self.spend(VISIT_WORK + path_bytes + approx_json_bytes(value))?;
         if self.in_progress.iter().any(|open| std::ptr::eq(open.0, schema) && std::ptr::eq(open.1, value)) {
             // The validator reports the cycle, with the way to it.
             return self.spend(VISIT_WORK * self.in_progress.len());
         }
         (self.in_progress.len() < DEPTH_MAX).then(|| self.in_progress.push((schema, value)))?;
-        for (keyword, own) in keywords {
+        for (keyword, subschema) in keywords {
             self.spend(1)?;
-            self.apply(keyword, own, value, path)?;
+            self.apply(keyword, subschema, value, path_bytes)?;
         }
         for (name, member) in value.as_object().into_iter().flatten() {
             let declared = schema["properties"].get(name);
-            let others = FOR_MEMBERS.iter().filter(|_| declared.is_none()).filter_map(|it| schema.get(it));
-            for own in declared.into_iter().chain(others).chain(children(&schema["patternProperties"])) {
-                self.visit(own, member, path + 8 + name.len())?;
+            let others =
+                MEMBER_KEYWORDS.iter().filter(|_| declared.is_none()).filter_map(|it| schema.get(it));
+            for subschema in declared.into_iter().chain(others).chain(children(&schema["patternProperties"]))
+            {
+                self.visit(subschema, member, path_bytes + 8 + name.len())?;
             }
         }
         self.in_progress.pop().map(drop)
     }
 
-    fn apply(&mut self, keyword: &str, own: &'a Value, value: &Value, path: usize) -> Option<()> {
+    fn apply(&mut self, keyword: &str, subschema: &'a Value, value: &Value, path_bytes: usize) -> Option<()> {
         let mut items = value.as_array().into_iter().flatten();
-        match (keyword, own) {
-            ("items" | "prefixItems", Value::Array(all)) => {
-                all.iter().zip(items).try_for_each(|(own, item)| self.visit(own, item, path + 8))
+        match (keyword, subschema) {
+            ("items" | "prefixItems", Value::Array(all)) => all
+                .iter()
+                .zip(items)
+                .try_for_each(|(subschema, item)| self.visit(subschema, item, path_bytes + 8)),
+            _ if ITEM_KEYWORDS.contains(&keyword) => {
+                items.try_for_each(|item| self.visit(subschema, item, path_bytes + 8))
             }
-            _ if FOR_ITEMS.contains(&keyword) => items.try_for_each(|item| self.visit(own, item, path + 8)),
             ("propertyNames", _) => {
                 let mut names = value.as_object().into_iter().flat_map(|members| members.keys());
-                names.try_for_each(|name| self.visit(own, &name.as_str().into(), path))
+                names.try_for_each(|name| self.visit(subschema, &name.as_str().into(), path_bytes))
             }
             ("allOf" | "anyOf" | "oneOf" | "dependencies" | "dependentSchemas", _) => {
-                children(own).try_for_each(|own| self.visit(own, value, path))
+                children(subschema).try_for_each(|subschema| self.visit(subschema, value, path_bytes))
             }
-            ("not" | "if" | "then" | "else", _) => self.visit(own, value, path),
+            ("not" | "if" | "then" | "else", _) => self.visit(subschema, value, path_bytes),
             ("$ref" | "$dynamicRef" | "$recursiveRef", Value::String(reference)) => {
-                self.follow_reference(reference, value, path)
+                self.follow_reference(reference, value, path_bytes)
             }
             ("enum" | "const" | "required" | "dependentRequired" | "pattern", _) => {
-                self.spend(approx_json_bytes(own))
+                self.spend(approx_json_bytes(subschema))
             }
             _ => Some(()),
         }
     }
 
     /// Visits everything that a reference may mean, whatever its base is.
-    fn follow_reference(&mut self, reference: &str, value: &Value, path: usize) -> Option<()> {
+    fn follow_reference(&mut self, reference: &str, value: &Value, path_bytes: usize) -> Option<()> {
         let (document, fragment) = reference.split_once('#').unwrap_or((reference, ""));
         // Another document may be one of the standard's own schemas.
         if !document.is_empty() {
@@ -118,19 +125,19 @@ impl<'a> Walk<'a> {
         self.spend(reference.len() * self.ref_targets.len())?;
         let fragment = percent_decode_str(fragment).decode_utf8_lossy();
         let target = |it: &&'a Value| {
-            let has_anchor = names(it).any(|name| name.rsplit('#').next() == Some(&*fragment));
+            let has_anchor = ids_and_anchors(it).any(|name| name.rsplit('#').next() == Some(&*fragment));
             it.pointer(&fragment).or(has_anchor.then_some(*it))
         };
         let targets: Vec<&'a Value> = self.ref_targets.iter().filter_map(target).collect();
-        targets.into_iter().try_for_each(|target| self.visit(target, value, path))
+        targets.into_iter().try_for_each(|target| self.visit(target, value, path_bytes))
     }
 
     fn spend(&mut self, work: usize) -> Option<()> {
-        self.left.checked_sub(work).map(|left| self.left = left)
+        self.work_left.checked_sub(work).map(|left| self.work_left = left)
     }
 }
 
-fn names(schema: &Value) -> impl Iterator<Item = &str> {
+fn ids_and_anchors(schema: &Value) -> impl Iterator<Item = &str> {
     ["$id", "id", "$anchor", "$dynamicAnchor"].into_iter().filter_map(|keyword| schema[keyword].as_str())
 }
 

@@ -7,14 +7,14 @@ use holdfast_text::normalize::did_you_mean;
 use super::credentials::{check_signing_secret, endpoint};
 use super::event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 use crate::center::reader::formats::{
-    Choice, Duration, HOUR, List, NonEmpty, Reference, SECOND, TITLE, secret,
+    Choice, Duration, HOUR_MS, List, NonEmpty, Reference, SECOND_MS, TITLE, secret,
 };
 use crate::center::reader::{Section, Table};
 use crate::center::values::Secret;
 
 /// How long a delivery may be retried.
-pub(in crate::center) const RETRY_FOR_FORMAT: Duration = Duration(SECOND..=7 * 24 * HOUR);
-pub(in crate::center) const RETRY_FOR_DEFAULT_MS: u64 = 24 * HOUR;
+pub(in crate::center) const RETRY_FOR_FORMAT: Duration = Duration(SECOND_MS..=7 * 24 * HOUR_MS);
+pub(in crate::center) const RETRY_FOR_DEFAULT_MS: u64 = 24 * HOUR_MS;
 
 /// An endpoint that flows call, or that receives events.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

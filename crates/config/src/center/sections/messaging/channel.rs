@@ -8,15 +8,15 @@ use holdfast_base::types::Time;
 use super::formats::{base_url, hosts};
 use super::mailbox::Mailbox;
 use super::providers::{Apple, Instagram, Messenger, Open, Smpp, Telegram, Twilio, Wechat, Whatsapp, X};
-use crate::center::reader::formats::{Choice, Flag, HOUR, Integer, List, Reference, TITLE, Text, named};
+use crate::center::reader::formats::{Choice, Flag, HOUR_MS, Integer, List, Reference, TITLE, Text, named};
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::sections::flow::formats::template;
 use crate::center::sections::integrations::credentials::{check_url, endpoint, token};
 use crate::center::sections::integrations::{RETRY_FOR_DEFAULT_MS, RETRY_FOR_FORMAT};
-use crate::center::sections::routing::deadlines::DEADLINE;
+use crate::center::sections::routing::deadlines::DEADLINE_FORMAT;
 use crate::center::values::Secret;
 
-const DAY: u64 = 24 * HOUR;
+const DAY_MS: u64 = 24 * HOUR_MS;
 const TEMPLATE_VALUES_MAX: usize = 20;
 
 /// An account at a messaging provider. Durations are milliseconds.
@@ -33,7 +33,7 @@ pub struct Channel {
     #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
     /// Time for a reply in the inbox, in opening hours. By default the queue's or the service's.
-    #[key(DEADLINE, group = Deadlines)]
+    #[key(DEADLINE_FORMAT, group = Deadlines)]
     pub reply_target: Option<u64>,
     /// The base URL of the provider's API, for a proxy or a simulator. By default the provider's own.
     #[key(base_url())]
@@ -62,7 +62,7 @@ pub struct Channel {
     #[key(Integer(0..=100), default = 100)]
     pub share: u32,
     /// The day on which the access token expires, such as `"2027-03-01"`. An alert fires 14 days earlier.
-    #[key(TITLE.refine(date))]
+    #[key(TITLE.refine(check_date))]
     pub token_expires: Option<String>,
     /// A message that the provider has approved for use outside the reply window.
     #[key(named(), name = "template", group = Messages)]
@@ -284,15 +284,17 @@ impl Channel {
     /// `None` if replies are accepted at any time.
     #[must_use]
     pub fn reply_window(&self) -> Option<ReplyWindow> {
-        let fixed = |length| ReplyWindow { automated_ms: length, agent_ms: length, messages_max: None };
+        let fixed =
+            |window_ms| ReplyWindow { automated_ms: window_ms, agent_ms: window_ms, messages_max: None };
         match &self.provider {
             Provider::Open(open) => open.reply_window.map(fixed),
-            Provider::Whatsapp(_) => Some(fixed(DAY)),
+            Provider::Whatsapp(_) => Some(fixed(DAY_MS)),
             Provider::Messenger(Messenger { human_agent, .. })
-            | Provider::Instagram(Instagram { human_agent, .. }) => {
-                Some(ReplyWindow { agent_ms: if *human_agent { 7 * DAY } else { DAY }, ..fixed(DAY) })
-            }
-            Provider::Wechat(_) => Some(ReplyWindow { messages_max: Some(5), ..fixed(2 * DAY) }),
+            | Provider::Instagram(Instagram { human_agent, .. }) => Some(ReplyWindow {
+                agent_ms: if *human_agent { 7 * DAY_MS } else { DAY_MS },
+                ..fixed(DAY_MS)
+            }),
+            Provider::Wechat(_) => Some(ReplyWindow { messages_max: Some(5), ..fixed(2 * DAY_MS) }),
             Provider::Twilio(_)
             | Provider::Telegram(_)
             | Provider::Apple(_)
@@ -362,7 +364,7 @@ pub(super) fn start_of_day(date: &str) -> Option<Time> {
     u64::try_from(start.timestamp().as_millisecond()).ok().map(Time)
 }
 
-fn date(text: String, input: &mut Input<'_>) -> Option<String> {
+fn check_date(text: String, input: &mut Input<'_>) -> Option<String> {
     if start_of_day(&text).is_none() {
         input.error("must be a date such as \"2027-03-01\"");
     }

@@ -6,7 +6,7 @@ use holdfast_text::email;
 
 use super::channel::start_of_day;
 use crate::center::integrations::Mail;
-use crate::center::reader::formats::{Duration, Flag, List, MINUTE, SECOND, TITLE, Text, secret};
+use crate::center::reader::formats::{Duration, Flag, List, MINUTE_MS, SECOND_MS, TITLE, Text, secret};
 use crate::center::reader::{Section, Table};
 use crate::center::sections::integrations::credentials::{
     CREDENTIAL_BYTES_MAX, check_line, secret_token, token,
@@ -68,10 +68,10 @@ pub struct Mailbox {
     #[key(TITLE.check(check_folder), default = "Review")]
     pub review_folder: String,
     /// How often the mailbox is checked for new email.
-    #[key(Duration(100..=5 * MINUTE), default = 10 * SECOND)]
+    #[key(Duration(100..=5 * MINUTE_MS), default = 10 * SECOND_MS)]
     pub poll_every: u64,
     /// How long a reply waits for further messages and files, which are sent in the same email.
-    #[key(Duration(0..=MINUTE), default = 10 * SECOND)]
+    #[key(Duration(0..=MINUTE_MS), default = 10 * SECOND_MS)]
     pub send_delay: u64,
 }
 
@@ -147,7 +147,7 @@ pub(in crate::center) fn parse_day_or_time(text: &str) -> Option<Time> {
     // IMAP states whole seconds.
     u64::try_from(text.parse::<jiff::Timestamp>().ok()?.as_second())
         .ok()
-        .map(|seconds| Time(seconds * SECOND))
+        .map(|seconds| Time(seconds * SECOND_MS))
 }
 
 pub(in crate::center) fn check_day_or_time(text: &str) -> Result<(), &'static str> {

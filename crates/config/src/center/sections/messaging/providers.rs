@@ -4,7 +4,7 @@ use holdfast_base::limits;
 
 use super::formats::{provider_id, rotating_secrets, sms_sender};
 use crate::center::reader::formats::{
-    Choice, Duration, Flag, HOUR, Integer, List, SECOND, Scalar, Text, secret, sorted, trim_secret,
+    Choice, Duration, Flag, HOUR_MS, Integer, List, SECOND_MS, Scalar, Text, secret, sorted, trim_secret,
 };
 use crate::center::reader::{Format, Input, Section, Table};
 use crate::center::sections::integrations::credentials::{
@@ -38,7 +38,7 @@ pub struct Open {
     #[key(Integer(100..=32_768), default = 4_000)]
     pub max_length: u32,
     /// How long after a customer's message replies are accepted. By default there is no limit.
-    #[key(Duration(SECOND..=366 * 24 * HOUR))]
+    #[key(Duration(SECOND_MS..=366 * 24 * HOUR_MS))]
     pub reply_window: Option<u64>,
     /// Whether the partner sends delivery receipts.
     #[key(Flag)]

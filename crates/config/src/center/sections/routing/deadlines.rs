@@ -1,20 +1,20 @@
 //! Reply deadlines: keys that both a queue and a service may have.
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Choice, Duration, HOUR, SECOND};
+use crate::center::reader::formats::{Choice, Duration, HOUR_MS, SECOND_MS};
 
-pub(in crate::center) const DEADLINE: Duration = Duration(SECOND..=30 * 24 * HOUR);
+pub(in crate::center) const DEADLINE_FORMAT: Duration = Duration(SECOND_MS..=30 * 24 * HOUR_MS);
 
 /// How long a customer may wait for an agent's reply, in milliseconds of opening hours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Section)]
 pub struct ReplyDeadlines {
     /// Time from entering the queue to an agent's first reply, in opening hours. A queue's value overrides
     /// the service's.
-    #[key(DEADLINE, group = Deadlines)]
+    #[key(DEADLINE_FORMAT, group = Deadlines)]
     pub first_reply: Option<u64>,
     /// Time from a later customer message to the agent's reply, in opening hours. A queue's value overrides
     /// the service's.
-    #[key(DEADLINE, group = Deadlines)]
+    #[key(DEADLINE_FORMAT, group = Deadlines)]
     pub next_reply: Option<u64>,
     /// What a missed reply deadline does: `alert` (the default) alerts the agent and supervisors, and
     /// `requeue` also gives the conversation to another agent.

@@ -17,7 +17,7 @@ const LOOKAHEAD_DAYS: u32 = 400;
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Hours {
     /// An IANA time zone, such as `Europe/Berlin`.
-    #[key(TITLE.refine(zone), required)]
+    #[key(TITLE.refine(check_zone), required)]
     pub zone: String,
     /// Ranges such as `mon-fri 08:00-17:30`. A day may have several, and `fri 22:00-02:00` ends on Saturday.
     ///
@@ -25,7 +25,7 @@ pub struct Hours {
     #[key(OpenRangesFormat.refine(sorted), always)]
     pub open: Vec<(u8, u16, u16)>,
     /// Holidays and other dates that are closed all day, such as `2026-12-25`.
-    #[key(List(Verbatim.refine(date)).refine(sorted), always)]
+    #[key(List(Verbatim.refine(check_date)).refine(sorted), always)]
     pub closed: Vec<String>,
 }
 
@@ -33,14 +33,14 @@ impl Hours {
     /// Whether it is open at `now`.
     #[must_use]
     pub fn is_open(&self, now: Time) -> bool {
-        self.local(now).is_some_and(|local| self.opens_at(&local))
+        self.local_time(now).is_some_and(|local| self.is_open_at(&local))
     }
 
     /// The first moment at or after `now` at which it is open; `None` if there is none for more than a year.
     #[must_use]
     pub fn next_open(&self, now: Time) -> Option<Time> {
-        let local = self.local(now)?;
-        if self.opens_at(&local) {
+        let local = self.local_time(now)?;
+        if self.is_open_at(&local) {
             return Some(now);
         }
         let mut date = local.date();
@@ -56,24 +56,24 @@ impl Hours {
     /// The next opening in local time, written out in a language.
     #[must_use]
     pub fn describe_next_open(&self, now: Time, language: &str) -> Option<String> {
-        let local = self.local(self.next_open(now).filter(|at| *at > now)?)?;
+        let local = self.local_time(self.next_open(now).filter(|at| *at > now)?)?;
         Some(holdfast_text::date::format_date(&local, language))
     }
 
     /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.
     #[must_use]
     pub fn after_open_time(&self, from: Time, millis: u64) -> Option<Time> {
-        let mut date = self.local(from)?.date();
+        let mut date = self.local_time(from)?.date();
         let mut counted_to = from;
-        let mut left = millis;
+        let mut remaining_ms = millis;
         for _ in 0..LOOKAHEAD_DAYS {
             for (start, end) in self.ranges_on(date) {
                 // Ranges may overlap.
                 let start = start.max(counted_to);
-                if end.since(start) >= left {
-                    return Some(start.plus(left));
+                if end.since(start) >= remaining_ms {
+                    return Some(start.plus(remaining_ms));
                 }
-                left -= end.since(start);
+                remaining_ms -= end.since(start);
                 counted_to = counted_to.max(end);
             }
             date = date.tomorrow().ok()?;
@@ -84,7 +84,7 @@ impl Hours {
     /// The milliseconds between `from` and `to` during which it is open.
     #[must_use]
     pub fn open_ms_between(&self, from: Time, to: Time) -> u64 {
-        let (Some(first), Some(last)) = (self.local(from), self.local(to)) else { return 0 };
+        let (Some(first), Some(last)) = (self.local_time(from), self.local_time(to)) else { return 0 };
         let dates = first.date().series(1.day()).take_while(|date| *date <= last.date());
         let mut counted_to = from;
         let mut open = 0;
@@ -98,41 +98,41 @@ impl Hours {
 
     /// The start and end of each range of this day, in the order of their starts.
     fn ranges_on(&self, date: Date) -> impl Iterator<Item = (Time, Time)> {
-        let weekday = number(date.weekday());
+        let weekday = weekday_number(date.weekday());
         let is_closed = self.closed.contains(&date.to_string());
         let ranges = self.open.iter().filter(move |(day, _, _)| *day == weekday && !is_closed);
         ranges.filter_map(move |(_, from, to)| {
             let end =
-                if *to < 24 * 60 { self.moment(date, *to) } else { self.moment(date.tomorrow().ok()?, 0) };
-            Some((self.moment(date, *from)?, end?))
+                if *to < 24 * 60 { self.time_at(date, *to) } else { self.time_at(date.tomorrow().ok()?, 0) };
+            Some((self.time_at(date, *from)?, end?))
         })
     }
 
     /// The first opening of this day that is not before `now`.
     fn first_opening(&self, date: Date, now: Time) -> Option<Time> {
-        let weekday = number(date.weekday());
+        let weekday = weekday_number(date.weekday());
         let starts = self.open.iter().filter(|(day, _, _)| *day == weekday);
-        let times = starts.filter_map(|(_, from, _)| self.moment(date, *from));
+        let times = starts.filter_map(|(_, from, _)| self.time_at(date, *from));
         // A start that daylight saving time skips moves to after the gap, where its range may have ended.
         times.filter(|at| *at >= now && self.is_open(*at)).min()
     }
 
-    fn moment(&self, date: Date, minute: u16) -> Option<Time> {
+    fn time_at(&self, date: Date, minute: u16) -> Option<Time> {
         let hour = i8::try_from(minute / 60).ok()?;
         let minute = i8::try_from(minute % 60).ok()?;
         let local = date.at(hour, minute, 0, 0).to_zoned_datetime(self.time_zone()).ok()?;
         u64::try_from(local.timestamp().as_millisecond()).ok().map(Time)
     }
 
-    fn local(&self, now: Time) -> Option<ZonedDateTime> {
+    fn local_time(&self, now: Time) -> Option<ZonedDateTime> {
         let at = Timestamp::from_millisecond(i64::try_from(now.0).ok()?).ok()?;
         Some(at.to_zoned_datetime(self.time_zone()))
     }
 
-    fn opens_at(&self, local: &ZonedDateTime) -> bool {
+    fn is_open_at(&self, local: &ZonedDateTime) -> bool {
         let date = local.date().to_string();
         let minute = u16::from(local.hour().unsigned_abs()) * 60 + u16::from(local.minute().unsigned_abs());
-        let weekday = number(local.weekday());
+        let weekday = weekday_number(local.weekday());
         let mut ranges = self.open.iter();
         !self.closed.contains(&date)
             && ranges.any(|(day, from, to)| *day == weekday && (*from..*to).contains(&minute))
@@ -158,11 +158,11 @@ fn find_zone(text: &str) -> Option<String> {
     cities.next().filter(|_| cities.next().is_none())
 }
 
-fn number(weekday: Weekday) -> u8 {
+fn weekday_number(weekday: Weekday) -> u8 {
     weekday.to_monday_one_offset().unsigned_abs()
 }
 
-pub(in crate::center) fn zone(written: String, input: &mut Input<'_>) -> Option<String> {
+pub(in crate::center) fn check_zone(written: String, input: &mut Input<'_>) -> Option<String> {
     let Some(zone) = find_zone(&written) else {
         let expected = "must be an IANA time zone such as \"Europe/Berlin\" or \"UTC\"";
         return input.invalid(format!("{expected}, not \"{written}\""));
@@ -173,8 +173,8 @@ pub(in crate::center) fn zone(written: String, input: &mut Input<'_>) -> Option<
     Some(zone)
 }
 
-fn date(written: String, input: &mut Input<'_>) -> Option<String> {
-    let date = read_date(&written).map_err(|why| input.error(why)).ok()?;
+fn check_date(written: String, input: &mut Input<'_>) -> Option<String> {
+    let date = read_date(&written).map_err(|reason| input.error(reason)).ok()?;
     if date != written {
         input.replace_with(toml_string(&date));
     }
@@ -192,7 +192,7 @@ impl Format for OpenRangesFormat {
             let written = entry.string()?;
             let expected = "expected ranges such as \"mon-fri 09:00-17:30\"";
             let ranges = parse_opening_hours(written)
-                .map_err(|why| entry.error(format!("\"{written}\" {why}; {expected}")))
+                .map_err(|reason| entry.error(format!("\"{written}\" {reason}; {expected}")))
                 .ok()?;
             let canonical: Vec<String> = ranges.iter().map(ToString::to_string).collect();
             if canonical != [written] {

@@ -2,13 +2,13 @@
 
 use holdfast_base::types::{AgentId, Time};
 
-use crate::center::reader::formats::HOUR;
+use crate::center::reader::formats::HOUR_MS;
 use crate::center::{Agent, Center, Hours, Service, StaffRole};
 
 /// The default reply target of emails and left messages.
-const EMAIL_REPLY_TARGET_MS: u64 = 8 * HOUR;
+const EMAIL_REPLY_TARGET_MS: u64 = 8 * HOUR_MS;
 /// The default reply target on other channels.
-const MESSENGER_REPLY_TARGET_MS: u64 = HOUR;
+const MESSENGER_REPLY_TARGET_MS: u64 = HOUR_MS;
 
 impl Center {
     /// Whether this is a human agent or supervisor of the unit, and not disabled.
@@ -32,7 +32,7 @@ impl Center {
     /// The time for a reply in the inbox, in milliseconds of [`Self::reply_hours`]: the channel's, else the
     /// queue's, else the service's. A tag can only shorten it.
     #[must_use]
-    pub fn reply_target(
+    pub fn reply_target_ms(
         &self,
         service: &Service,
         channel: Option<&str>,

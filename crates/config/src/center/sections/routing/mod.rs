@@ -8,14 +8,14 @@ pub mod skill;
 pub mod workbin;
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, SECOND};
+use crate::center::reader::formats::{Duration, Flag, HOUR_MS, Integer, SECOND_MS};
 
 /// `[routing]`: rules for all queues. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Routing {
     /// The waiting time that equals one priority point, so that a long wait outranks a higher priority. By
     /// default priority is strict.
-    #[key(Duration(SECOND..=24 * HOUR))]
+    #[key(Duration(SECOND_MS..=24 * HOUR_MS))]
     pub priority_aging: Option<u64>,
     /// Whether offers go to the agent with the lowest share of capacity in use. Idle time and `skill_weight`
     /// then decide between equal shares. It is on by default.

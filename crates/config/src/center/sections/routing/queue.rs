@@ -2,14 +2,17 @@
 
 use holdfast_base::limits;
 
-use super::deadlines::{DEADLINE, ReplyDeadlines};
+use super::deadlines::{DEADLINE_FORMAT, ReplyDeadlines};
 use super::skill::{SKILL_LEVEL_MAX, SkillLevels, required_skills};
-use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, Reference, SECOND, TITLE, TableList};
+use crate::center::reader::formats::{
+    Duration, Flag, HOUR_MS, Integer, Reference, SECOND_MS, TITLE, TableList,
+};
 use crate::center::reader::{Section, Table};
 
-pub(in crate::center) const RELAX_EVERY: Duration = Duration(SECOND..=24 * HOUR);
-pub(in crate::center) const PREFER_FOR: Duration = Duration(0..=24 * HOUR);
-pub(in crate::center) const OVERFLOW: TableList<Overflow> = TableList { max: 3, check: check_distinct };
+pub(in crate::center) const RELAX_EVERY_FORMAT: Duration = Duration(SECOND_MS..=24 * HOUR_MS);
+pub(in crate::center) const PREFER_FOR_FORMAT: Duration = Duration(0..=24 * HOUR_MS);
+pub(in crate::center) const OVERFLOW_FORMAT: TableList<Overflow> =
+    TableList { max_items: 3, check: check_distinct };
 
 /// A queue. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -22,11 +25,11 @@ pub struct Queue {
     #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
     /// Time that an agent has to accept an offer.
-    #[key(Duration(SECOND..=limits::OFFER_TIMEOUT_MAX_MS), default = 30 * SECOND, always, group = Basics)]
+    #[key(Duration(SECOND_MS..=limits::OFFER_TIMEOUT_MAX_MS), default = 30 * SECOND_MS, always, group = Basics)]
     pub offer_timeout: u64,
     /// Maximum number of waiting conversations. Beyond it, new chats are closed with the service's
     /// `texts.full`.
-    #[key(Integer(1..=limits::QUEUE_LIMIT_MAX), default = 1_000, always, group = Basics)]
+    #[key(Integer(1..=limits::QUEUED_SESSIONS_MAX), default = 1_000, always, group = Basics)]
     pub limit: u32,
     /// An agent who serves several queues is offered customers from the one with the highest priority first.
     #[key(Integer(-1_000_000..=1_000_000), always, group = Basics)]
@@ -39,21 +42,21 @@ pub struct Queue {
     #[key(required_skills(Integer(1..=SKILL_LEVEL_MAX)), group = Basics)]
     pub skills: SkillLevels,
     /// After each such wait, the required levels drop by one, but not below 1. By default they never drop.
-    #[key(RELAX_EVERY, group = Routing)]
+    #[key(RELAX_EVERY_FORMAT, group = Routing)]
     pub relax_every: Option<u64>,
     /// Other queues whose agents may also be offered a conversation after it has waited.
-    #[key(OVERFLOW, group = Routing)]
+    #[key(OVERFLOW_FORMAT, group = Routing)]
     pub overflow: Vec<Overflow>,
     /// How long a returning customer waits for the agent who served them last, regardless of skills. By
     /// default they do not wait.
-    #[key(PREFER_FOR, group = Routing)]
+    #[key(PREFER_FOR_FORMAT, group = Routing)]
     pub prefer_for: Option<u64>,
     /// The idle time that equals one skill level when agents are compared. With `0s` the agent who has been
     /// idle longest is chosen.
-    #[key(Duration(0..=24 * HOUR), group = Routing)]
+    #[key(Duration(0..=24 * HOUR_MS), group = Routing)]
     pub skill_weight: u64,
     /// Time without offers after an agent concludes a conversation of this queue.
-    #[key(Duration(0..=HOUR), group = Routing)]
+    #[key(Duration(0..=HOUR_MS), group = Routing)]
     pub cooldown: u64,
     /// Consecutive missed offers after which an agent is set to not ready. With 0, `routing.missed_max`
     /// applies.
@@ -63,20 +66,20 @@ pub struct Queue {
     #[key(Flag, group = Routing)]
     pub pull: bool,
     /// Reports count a conversation toward the service level if it is answered within this time.
-    #[key(Duration(SECOND..=7 * 24 * HOUR), default = 30 * SECOND, group = Deadlines)]
+    #[key(Duration(SECOND_MS..=7 * 24 * HOUR_MS), default = 30 * SECOND_MS, group = Deadlines)]
     pub service_level: u64,
     /// The service level, in percent, below which reports highlight the queue.
     #[key(Integer(1..=100), default = 80, group = Deadlines)]
     pub service_level_target: u32,
     /// A customer who leaves within this time does not count against the service level or abandon rate.
-    #[key(Duration(0..=HOUR), default = 5 * SECOND, group = Deadlines)]
+    #[key(Duration(0..=HOUR_MS), default = 5 * SECOND_MS, group = Deadlines)]
     pub short_abandon: u64,
     /// The opening hours in which reply times count. By default the service's, which still decide when
     /// customers can chat.
     #[key(Reference("hours"), group = Basics, order = 2, level = 7)]
     pub hours: Option<String>,
     /// Time for a reply in the inbox, in opening hours. By default the service's.
-    #[key(DEADLINE, group = Basics, order = 3, level = 7)]
+    #[key(DEADLINE_FORMAT, group = Basics, order = 3, level = 7)]
     pub reply_target: Option<u64>,
     /// Overrides the reply deadlines of the service.
     #[key(flatten)]

@@ -21,14 +21,14 @@ pub struct Skill {
 }
 
 pub(in crate::center) fn skill_levels() -> impl Format<Value = SkillLevels> {
-    Map(Integer(1..=SKILL_LEVEL_MAX).refine(defined_skill))
+    Map(Integer(1..=SKILL_LEVEL_MAX).refine(require_skill))
 }
 
 /// The skills that a conversation requires, with levels in the given format.
 pub(in crate::center) fn required_skills<F: Format>(
     level: F,
 ) -> impl Format<Value = BTreeMap<String, F::Value>> {
-    Map(level.refine(defined_skill)).refine(|skills, input| {
+    Map(level.refine(require_skill)).refine(|skills, input| {
         if skills.len() > REQUIRED_SKILLS_MAX {
             input.error(format!("must require at most {REQUIRED_SKILLS_MAX} skills"));
         }
@@ -36,7 +36,7 @@ pub(in crate::center) fn required_skills<F: Format>(
     })
 }
 
-fn defined_skill<T>(level: T, input: &mut Input<'_>) -> Option<T> {
+fn require_skill<T>(level: T, input: &mut Input<'_>) -> Option<T> {
     input.require(Requirement::NamedTable { section: "skill", name: input.name.to_owned() });
     Some(level)
 }

@@ -1,13 +1,13 @@
 //! The keys of a service whose conversations stay open for days.
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Duration, Flag, HOUR, MINUTE, Reference, SECOND, TITLE};
+use crate::center::reader::formats::{Duration, Flag, HOUR_MS, MINUTE_MS, Reference, SECOND_MS, TITLE};
 
-const DAY: u64 = 24 * HOUR;
+const DAY_MS: u64 = 24 * HOUR_MS;
 /// How far ahead a parked conversation may be due, in milliseconds.
-pub const PARK_FOR_MAX_MS: u64 = 30 * DAY;
-pub(super) const IDLE_ALERT_AFTER: u64 = DAY;
-pub(super) const IDLE_CLOSE_AFTER: u64 = 6 * DAY;
+pub const PARK_FOR_MAX_MS: u64 = 30 * DAY_MS;
+pub(super) const IDLE_ALERT_AFTER_MS: u64 = DAY_MS;
+pub(super) const IDLE_CLOSE_AFTER_MS: u64 = 6 * DAY_MS;
 
 /// Asynchronous chat. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -17,21 +17,21 @@ pub struct Asynchronous {
     #[key(Flag, name = "async", group = Asynchronous)]
     pub enabled: bool,
     /// The default time until a snoozed conversation is due.
-    #[key(Duration(SECOND..=PARK_FOR_MAX_MS), default = DAY, group = Asynchronous)]
+    #[key(Duration(SECOND_MS..=PARK_FOR_MAX_MS), default = DAY_MS, group = Asynchronous)]
     pub park_for: u64,
     /// How long the agent has to resume a conversation that a customer woke in their personal folder, before
     /// it is routed.
-    #[key(Duration(0..=HOUR), group = Asynchronous)]
+    #[key(Duration(0..=HOUR_MS), group = Asynchronous)]
     pub alert_for: u64,
     /// How long a woken conversation waits for the agent who had it.
-    #[key(Duration(0..=DAY), default = 2 * MINUTE, group = Asynchronous)]
+    #[key(Duration(0..=DAY_MS), default = 2 * MINUTE_MS, group = Asynchronous)]
     pub wake_prefer_for: u64,
     /// The step of the service's flow at which a woken conversation continues. By default it returns to its
     /// last queue.
     #[key(TITLE, group = Asynchronous)]
     pub wake_step: Option<String>,
     /// How long after the close a customer may continue the thread in a new conversation. `0s` disables it.
-    #[key(Duration(0..=366 * DAY), default = 30 * DAY, group = Asynchronous)]
+    #[key(Duration(0..=366 * DAY_MS), default = 30 * DAY_MS, group = Asynchronous)]
     pub reopen_within: u64,
     /// Emails unread messages, with a link to the conversation, to a web customer who has left. It requires
     /// `async`, a public URL, and `[mail]` or a mailbox.

@@ -54,5 +54,5 @@ pub struct Features {
     /// Whether it runs the built-in survey.
     pub ask_rating: bool,
     /// Whether its asynchronous conversations enter the inbox.
-    pub inbox: bool,
+    pub has_inbox: bool,
 }

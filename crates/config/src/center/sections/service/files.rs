@@ -3,7 +3,7 @@
 use holdfast_base::limits;
 
 use crate::center::reader::formats::{
-    Choice, Duration, Flag, HOUR, Integer, List, Size, Verbatim, or_default,
+    Choice, Duration, Flag, HOUR_MS, Integer, List, Size, Verbatim, or_default,
 };
 use crate::center::reader::{Format as _, Input, Section, Table};
 
@@ -31,28 +31,28 @@ pub struct Files {
     pub with_agent: bool,
     /// Virus scanning. `must` shows only scanned files; `try` also passes unscanned ones, and marks them. By
     /// default `must` if the node has a scanner.
-    #[key(Choice(&[("must", Scan::Required), ("try", Scan::BestEffort), ("off", Scan::Off)]))]
-    pub scan: Option<Scan>,
+    #[key(Choice(&[("must", ScanPolicy::Required), ("try", ScanPolicy::BestEffort), ("off", ScanPolicy::Off)]))]
+    pub scan: Option<ScanPolicy>,
     /// Retention period, for files that are sent after it is set. By default files are kept forever.
-    #[key(Duration(HOUR..=limits::FILE_RETENTION_MAX_MS))]
+    #[key(Duration(HOUR_MS..=limits::FILE_RETENTION_MAX_MS))]
     pub keep: Option<u64>,
 }
 
 /// The [`Files`] of one conversation, with the defaults of its medium.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileRules {
-    pub count: u32,
-    pub largest: u64,
-    pub together: u64,
+    pub max_count: u32,
+    pub max_file_bytes: u64,
+    pub max_total_bytes: u64,
     pub types: Vec<String>,
-    pub with_agent: bool,
-    pub scan: Option<Scan>,
-    pub keep: Option<u64>,
+    pub requires_agent: bool,
+    pub scan: Option<ScanPolicy>,
+    pub retention_ms: Option<u64>,
 }
 
 /// Whether files are scanned for viruses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scan {
+pub enum ScanPolicy {
     /// A file is shown only after it was scanned.
     Required,
     /// While the scanner is unavailable, files pass and are marked as unscanned.
@@ -147,22 +147,32 @@ impl FileRules {
     /// and messengers carry files of up to 100 MB.
     #[must_use]
     pub fn with_defaults(configured: Option<&Files>, is_on_channel: bool) -> Self {
-        let Files { count, largest, together, types, with_agent, scan, keep } =
+        let Files { count, largest, together, types, with_agent: requires_agent, scan, keep: retention_ms } =
             configured.cloned().unwrap_or_default();
         let default: (u32, u64, u64) = if is_on_channel {
             (limits::SESSION_FILES_MAX as u32, 100 << 20, 1 << 30)
         } else {
             (20, 10 << 20, 100 << 20)
         };
-        let largest = largest.unwrap_or_else(|| default.1.min(together.unwrap_or(u64::MAX)));
-        let together = together.unwrap_or_else(|| default.2.max(largest));
-        Self { count: count.unwrap_or(default.0), largest, together, types, with_agent, scan, keep }
+        let max_file_bytes = largest.unwrap_or_else(|| default.1.min(together.unwrap_or(u64::MAX)));
+        let max_total_bytes = together.unwrap_or_else(|| default.2.max(max_file_bytes));
+        Self {
+            max_count: count.unwrap_or(default.0),
+            max_file_bytes,
+            max_total_bytes,
+            types,
+            requires_agent,
+            scan,
+            retention_ms,
+        }
     }
 
     /// Whether it allows all the photos, recordings and documents that the default does.
     #[must_use]
     pub fn admits_documents(&self) -> bool {
-        DEFAULT_MEDIA_TYPES.iter().all(|usual| *usual == ZIP || self.types.iter().any(|own| own == usual))
+        DEFAULT_MEDIA_TYPES
+            .iter()
+            .all(|default_type| *default_type == ZIP || self.types.iter().any(|own| own == default_type))
     }
 
     /// Checks that a customer may send another file, whose size so far is `bytes`. Called before the upload,
@@ -170,18 +180,18 @@ impl FileRules {
     ///
     /// # Errors
     /// The first rule that the file violates.
-    pub const fn admit(&self, sent: FilesSent, served: bool, bytes: u64) -> Result<(), FileRejection> {
-        if self.count == 0 {
+    pub const fn admit(&self, sent: FilesSent, has_agent: bool, bytes: u64) -> Result<(), FileRejection> {
+        if self.max_count == 0 {
             return Err(FileRejection::Disabled);
         }
-        if self.with_agent && !served {
+        if self.requires_agent && !has_agent {
             return Err(FileRejection::NoAgent);
         }
-        if sent.count >= self.count {
-            return Err(FileRejection::TooMany { limit: self.count as u64 });
+        if sent.count >= self.max_count {
+            return Err(FileRejection::TooMany { limit: self.max_count as u64 });
         }
-        if bytes <= self.largest && sent.bytes.saturating_add(bytes) > self.together {
-            return Err(FileRejection::TotalTooLarge { limit: self.together });
+        if bytes <= self.max_file_bytes && sent.bytes.saturating_add(bytes) > self.max_total_bytes {
+            return Err(FileRejection::TotalTooLarge { limit: self.max_total_bytes });
         }
         self.admit_size(bytes)
     }
@@ -191,10 +201,14 @@ impl FileRules {
     /// # Errors
     /// The first rule that the file violates.
     pub const fn admit_size(&self, bytes: u64) -> Result<(), FileRejection> {
-        if self.count == 0 {
+        if self.max_count == 0 {
             return Err(FileRejection::Disabled);
         }
-        if bytes > self.largest { Err(FileRejection::TooLarge { limit: self.largest }) } else { Ok(()) }
+        if bytes > self.max_file_bytes {
+            Err(FileRejection::TooLarge { limit: self.max_file_bytes })
+        } else {
+            Ok(())
+        }
     }
 
     /// Checks a media type. SVG can contain scripts, so `image/*` does not include it.

@@ -6,7 +6,7 @@ use crate::center::reader::formats::{Choice, Flag, List, Localized, TableList, T
 use crate::center::reader::{Section, Table};
 use crate::center::values::{TABLE_NAME_RULE, TranslatedText};
 
-pub(super) const FORM: TableList<FormField> = TableList { max: 30, check: check_field };
+pub(super) const FORM_FORMAT: TableList<FormField> = TableList { max_items: 30, check: check_field };
 const CHOICES_MAX: usize = 100;
 
 /// One field of a service's form.

@@ -14,18 +14,18 @@ use self::appearance::Appearance;
 use self::asynchronous::Asynchronous;
 use self::features::FeatureKeys;
 use self::files::Files;
-use self::form::{FORM, FormField};
+use self::form::{FORM_FORMAT, FormField};
 use self::texts::{ServiceText, Texts, message_format};
 use self::timers::Timers;
 use super::contacts::phone_region;
 use super::integrations::gms::Upstream;
 use super::reports::Survey;
-use super::routing::deadlines::{DEADLINE, ReplyDeadlines};
+use super::routing::deadlines::{DEADLINE_FORMAT, ReplyDeadlines};
 use crate::center::reader::formats::{
-    Choice, CodeList, Duration, Flag, HOUR, Integer, List, Reference, TITLE, nested, secret,
+    Choice, CodeList, Duration, Flag, HOUR_MS, Integer, List, Reference, TITLE, nested, secret,
 };
 use crate::center::reader::{Format, Section, Table};
-use crate::center::templates::{Budget, Context};
+use crate::center::templates::{FuelBudget, TemplateContext};
 use crate::center::values::{Secret, TranslatedText};
 
 /// The most capacity that one conversation may take.
@@ -49,7 +49,7 @@ pub struct Service {
     pub appearance: Option<Appearance>,
     /// The pre-chat form. `name`, `email` and `phone` identify the contact; any other field becomes the
     /// userdata key `customer.NAME`.
-    #[key(FORM, group = PreChatForm)]
+    #[key(FORM_FORMAT, group = PreChatForm)]
     pub fields: Vec<FormField>,
     /// The first message to the customer, as a template. By default there is none.
     #[key(message_format(), group = Basics, order = 2)]
@@ -120,7 +120,7 @@ pub struct Service {
     #[key(Flag, group = Privacy, level = 7)]
     pub typing_preview: bool,
     /// How long an agent may retract their own message in web chat. `0s` disables it.
-    #[key(Duration(0..=24 * HOUR), group = Messages)]
+    #[key(Duration(0..=24 * HOUR_MS), group = Messages)]
     pub retract_within: u64,
     /// Whether and how conversations are parked and reopened.
     #[key(flatten)]
@@ -130,7 +130,7 @@ pub struct Service {
     pub deadlines: ReplyDeadlines,
     /// Time for an inbox reply, in opening hours; after half of it, colleagues see the conversation. By default
     /// 8 hours, or 1 hour on messengers and SMS.
-    #[key(DEADLINE, group = Deadlines)]
+    #[key(DEADLINE_FORMAT, group = Deadlines)]
     pub reply_target: Option<u64>,
     /// The timeouts that end a wait, an absence, a silence or a wrap-up.
     #[key(nested::<Timers>(), always, group = Deadlines)]
@@ -199,17 +199,17 @@ impl Service {
         let timers = table.input_at("timers");
         let is_set = |key: &str| timers.value.as_table().is_some_and(|timers| timers.contains_key(key));
         if !is_set("idle_alert_after") {
-            self.timers.idle_alert_after = asynchronous::IDLE_ALERT_AFTER;
+            self.timers.idle_alert_after = asynchronous::IDLE_ALERT_AFTER_MS;
         }
         if !is_set("idle_close_after") {
-            self.timers.idle_close_after = asynchronous::IDLE_CLOSE_AFTER;
+            self.timers.idle_close_after = asynchronous::IDLE_CLOSE_AFTER_MS;
         }
     }
 
     /// One of its texts. Only the greeting can be missing.
     #[must_use]
-    pub const fn text(&self, which: ServiceText) -> Option<&TranslatedText> {
-        match which {
+    pub const fn text(&self, kind: ServiceText) -> Option<&TranslatedText> {
+        match kind {
             ServiceText::Greeting => self.greeting.as_ref(),
             ServiceText::Closed => Some(&self.texts.closed),
             ServiceText::Full => Some(&self.texts.full),
@@ -245,23 +245,23 @@ impl Service {
 
     /// Whether a text differs from its default. An export contains some defaults, which are not customized.
     #[must_use]
-    pub fn is_customized(&self, which: ServiceText) -> bool {
-        self.text(which) != which.default_label()
+    pub fn is_customized(&self, kind: ServiceText) -> bool {
+        self.text(kind) != kind.default_text()
     }
 
     /// One of its texts in a language: as configured, or else the built-in translation.
     #[must_use]
-    pub fn localized(&self, which: ServiceText, language: &str) -> &str {
-        match self.text(which).filter(|_| self.is_customized(which)) {
+    pub fn localized(&self, kind: ServiceText, language: &str) -> &str {
+        match self.text(kind).filter(|_| self.is_customized(kind)) {
             Some(label) => label.text([language]),
-            None => which.built_in(language),
+            None => kind.built_in_text(language),
         }
     }
 
     /// The language of the text that [`Self::localized`] selects, or the customer's if it names none.
-    pub fn language_of<'a>(&'a self, which: ServiceText, language: &'a str) -> &'a str {
-        let selected = self.localized(which, language);
-        let mut texts = self.text(which).into_iter().flat_map(|label| &label.0);
+    pub fn language_of<'a>(&'a self, kind: ServiceText, language: &'a str) -> &'a str {
+        let selected = self.localized(kind, language);
+        let mut texts = self.text(kind).into_iter().flat_map(|label| &label.0);
         texts
             .find(|(key, text)| !key.is_empty() && *text == selected)
             .map_or(language, |(key, _)| key.as_str())
@@ -274,6 +274,6 @@ impl Service {
         if !ServiceText::is_rendered(text) {
             return Some(text.to_owned());
         }
-        Context::default().render_within(text, &mut Budget::minimal()).ok()
+        TemplateContext::default().render_within(text, &mut FuelBudget::minimal()).ok()
     }
 }

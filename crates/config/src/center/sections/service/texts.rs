@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use super::Service;
 use crate::center::reader::formats::{Text, Translatable};
 use crate::center::reader::{Format, Section};
-use crate::center::templates::{Budget, TemplateError, TemplateKind, check_text, is_template};
+use crate::center::templates::{FuelBudget, TemplateError, TemplateKind, check_text, is_template};
 use crate::center::values::TranslatedText;
 
 pub(in crate::center) static TRANSLATIONS: LazyLock<BTreeMap<String, TranslatedText>> = LazyLock::new(|| {
@@ -253,17 +253,17 @@ impl ServiceText {
         }
     }
 
-    pub(super) fn default_label(self) -> Option<&'static TranslatedText> {
+    pub(super) fn default_text(self) -> Option<&'static TranslatedText> {
         static DEFAULT: LazyLock<Service> = LazyLock::new(Service::default);
         DEFAULT.text(self)
     }
 
     /// The default text in a language, or else in English. There is no default greeting.
     #[must_use]
-    pub fn built_in(self, language: &str) -> &'static str {
+    pub fn built_in_text(self, language: &str) -> &'static str {
         let name = self.key().trim_start_matches("texts.");
         let translated = TRANSLATIONS.get(name).and_then(|label| label.translation(language));
-        translated.or_else(|| Some(self.default_label()?.text([]))).unwrap_or_default()
+        translated.or_else(|| Some(self.default_text()?.text([]))).unwrap_or_default()
     }
 
     /// Whether a text is rendered. Earlier releases sent all of them as written, so one with braces that are
@@ -272,7 +272,7 @@ impl ServiceText {
     pub fn is_rendered(text: &str) -> bool {
         is_template(text)
             && !matches!(
-                check_text(text, TemplateKind::Flow, &mut Budget::minimal()),
+                check_text(text, TemplateKind::Flow, &mut FuelBudget::minimal()),
                 Err(TemplateError::Syntax(_) | TemplateError::UnknownName(_))
             )
     }

@@ -2,43 +2,43 @@
 
 use holdfast_base::limits;
 
-use super::asynchronous::{IDLE_ALERT_AFTER, IDLE_CLOSE_AFTER};
-use crate::center::reader::formats::{Choice, Duration, DurationOrWord, HOUR, MINUTE, SECOND};
+use super::asynchronous::{IDLE_ALERT_AFTER_MS, IDLE_CLOSE_AFTER_MS};
+use crate::center::reader::formats::{Choice, Duration, DurationOrWord, HOUR_MS, MINUTE_MS, SECOND_MS};
 use crate::center::reader::{Section, Table};
 
-const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX_MS);
+const TIMER_FORMAT: Duration = Duration(SECOND_MS..=limits::CONFIG_DURATION_MAX_MS);
 
 /// A service's timeouts, in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 #[section(validate)]
 pub struct Timers {
     /// Time after which a disconnected participant is shown as away.
-    #[key(TIMER, default = 20 * SECOND, always)]
+    #[key(TIMER_FORMAT, default = 20 * SECOND_MS, always)]
     pub absent_after: u64,
     /// Time after which a disconnected participant leaves the chat. It must be longer than `absent_after`.
-    #[key(TIMER, default = 5 * MINUTE, always)]
+    #[key(TIMER_FORMAT, default = 5 * MINUTE_MS, always)]
     pub leave_after: u64,
     /// Maximum time in the queue. The chat is then closed with `texts.waited`.
-    #[key(TIMER, default = 30 * MINUTE, always)]
+    #[key(TIMER_FORMAT, default = 30 * MINUTE_MS, always)]
     pub longest_wait: u64,
     /// With `leave_message`: the time in the queue after which a message is taken, or `longest_wait` if that is
     /// shorter. It also limits an ignored flow question.
-    #[key(TIMER, default = 5 * MINUTE)]
+    #[key(TIMER_FORMAT, default = 5 * MINUTE_MS)]
     pub leave_message_after: u64,
     /// Inactivity after which `texts.idle` is sent. With `off`, an idle chat stays open.
-    #[key(DurationOrWord(TIMER, "off", Timers::OFF), default = 10 * MINUTE, always)]
+    #[key(DurationOrWord(TIMER_FORMAT, "off", Timers::OFF), default = 10 * MINUTE_MS, always)]
     pub idle_alert_after: u64,
     /// Time from the last idle alert to the close.
-    #[key(TIMER, default = 2 * MINUTE, always)]
+    #[key(TIMER_FORMAT, default = 2 * MINUTE_MS, always)]
     pub idle_close_after: u64,
     /// Maximum wrap-up time after the close. The assignment is then concluded without the agent.
-    #[key(TIMER, default = 10 * MINUTE, always)]
+    #[key(TIMER_FORMAT, default = 10 * MINUTE_MS, always)]
     pub wrap_up_max: u64,
     /// Maximum time from the close to the end of the interaction. It must be at least `wrap_up_max`.
-    #[key(TIMER, default = 24 * HOUR, always)]
+    #[key(TIMER_FORMAT, default = 24 * HOUR_MS, always)]
     pub post_max: u64,
     /// Time from the first idle alert to a second one. By default there is no second alert.
-    #[key(TIMER)]
+    #[key(TIMER_FORMAT)]
     pub idle_alert2_after: Option<u64>,
     /// What happens if the assigned agent sends the customer nothing within `idle_alert_after`: `requeue`
     /// finds another agent, and `close` treats the chat as idle.
@@ -63,7 +63,7 @@ impl Timers {
     /// `idle_alert_after` and `idle_close_after` of a left message: at least those of an asynchronous service.
     #[must_use]
     pub fn left_message_idle_timers(&self) -> (u64, u64) {
-        (self.idle_alert_after.max(IDLE_ALERT_AFTER), self.idle_close_after.max(IDLE_CLOSE_AFTER))
+        (self.idle_alert_after.max(IDLE_ALERT_AFTER_MS), self.idle_close_after.max(IDLE_CLOSE_AFTER_MS))
     }
 
     fn validate(&self, table: &mut Table<'_>) {

@@ -13,7 +13,7 @@ use crate::center::sections::integrations::credentials::check_url;
 use crate::center::sections::messaging::formats::base_url;
 use crate::center::values::Secret;
 
-const SECOND_FACTOR: [(&str, SecondFactorRule); 3] = [
+const SECOND_FACTOR_RULES: [(&str, SecondFactorRule); 3] = [
     ("optional", SecondFactorRule::Optional),
     ("admins", SecondFactorRule::Admins),
     ("all", SecondFactorRule::All),
@@ -24,7 +24,7 @@ const SECOND_FACTOR: [(&str, SecondFactorRule); 3] = [
 pub struct AccountRules {
     /// Who must use an authenticator app in addition to their password, from their next sign-in on. It does
     /// not apply to bots, API keys and single sign-on.
-    #[key(Choice(&SECOND_FACTOR))]
+    #[key(Choice(&SECOND_FACTOR_RULES))]
     pub second_factor: SecondFactorRule,
     /// Where staff open Holdfast, such as `https://desk.example.com`. Links in emails start with it. Staff
     /// need it and a mail server to reset their passwords.

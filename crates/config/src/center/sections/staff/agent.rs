@@ -10,9 +10,9 @@ use crate::center::reader::{Requirement, Section, Table};
 use crate::center::sections::messaging::{check_day_or_time, parse_day_or_time};
 use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
 
-pub(super) const UNITS: NonEmpty<Reference> =
+pub(super) const UNITS_FORMAT: NonEmpty<Reference> =
     NonEmpty(List(Reference("unit")), "must list at least one unit; the first is the home unit");
-pub(super) const CAPACITY: Integer<u32> = Integer(0..=limits::AGENT_CAPACITY_MAX);
+pub(super) const CAPACITY_FORMAT: Integer<u32> = Integer(0..=limits::AGENT_CAPACITY_MAX);
 
 /// An agent, supervisor or admin.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -28,7 +28,7 @@ pub struct Agent {
     #[key(Flag)]
     pub notify: Option<bool>,
     /// The units whose conversations and records the agent sees. The first is the home unit.
-    #[key(UNITS, required)]
+    #[key(UNITS_FORMAT, required)]
     pub units: Vec<String>,
     /// What the agent may do. No role includes another. `bot` marks a program that serves customers, and
     /// cannot be combined with others.
@@ -41,7 +41,7 @@ pub struct Agent {
     #[key(List(Reference("queue")), always, group = Basics)]
     pub queues: Vec<String>,
     /// Number of concurrent chats, each counted with the `weight` of its service. With 0 the agent receives no offers.
-    #[key(CAPACITY, default = 1, always, group = Basics)]
+    #[key(CAPACITY_FORMAT, default = 1, always, group = Basics)]
     pub capacity: u32,
     /// The agent's skills, each with a level from 1 to 5: `{ contracts = 4 }`.
     #[key(skill_levels(), group = Basics)]

@@ -3,7 +3,7 @@
 use crate::center::reader::formats::{Choice, List, NonEmpty, sorted};
 use crate::center::reader::{ExportedValue, Format, Input, Shape};
 
-const NO_ROLE: &str = "must list at least one of agent, supervisor, admin";
+const NO_ROLE_ERROR: &str = "must list at least one of agent, supervisor, admin";
 
 /// What a person or program may do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +30,7 @@ impl StaffRole {
 
 pub(super) fn roles() -> impl Format<Value = Vec<StaffRole>> {
     use StaffRole::{Admin, Agent, Supervisor};
-    NonEmpty(List(Choice(&[("agent", Agent), ("supervisor", Supervisor), ("admin", Admin)])), NO_ROLE)
+    NonEmpty(List(Choice(&[("agent", Agent), ("supervisor", Supervisor), ("admin", Admin)])), NO_ROLE_ERROR)
         .refine(sorted)
 }
 
@@ -50,7 +50,7 @@ impl Format for AgentRoles {
     type Value = (Vec<StaffRole>, bool);
 
     fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
-        match NonEmpty(Self::WORDS, NO_ROLE).refine(sorted).read(input)?.as_slice() {
+        match NonEmpty(Self::WORDS, NO_ROLE_ERROR).refine(sorted).read(input)?.as_slice() {
             [None] => Some((vec![StaffRole::Agent], true)),
             [None, ..] => input.invalid("cannot combine `bot` with other roles: write roles = [\"bot\"]"),
             roles => Some((roles.iter().flatten().copied().collect(), false)),
@@ -66,7 +66,7 @@ impl Format for AgentRoles {
     }
 
     fn missing_message(&self) -> &'static str {
-        NO_ROLE
+        NO_ROLE_ERROR
     }
 }
 
@@ -86,7 +86,7 @@ impl Format for KeyRoles {
     type Value = (Vec<StaffRole>, bool);
 
     fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
-        match NonEmpty(Self::WORDS, NO_ROLE).refine(sorted).read(input)?.as_slice() {
+        match NonEmpty(Self::WORDS, NO_ROLE_ERROR).refine(sorted).read(input)?.as_slice() {
             [None] => {
                 input.require_level(7);
                 Some((Vec::new(), true))
@@ -106,6 +106,6 @@ impl Format for KeyRoles {
     }
 
     fn missing_message(&self) -> &'static str {
-        NO_ROLE
+        NO_ROLE_ERROR
     }
 }

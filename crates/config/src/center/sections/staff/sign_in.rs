@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Time};
 
-use super::agent::{Agent, CAPACITY, UNITS};
+use super::agent::{Agent, CAPACITY_FORMAT, UNITS_FORMAT};
 use super::roles::{StaffRole, roles};
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, List, Reference, TITLE, Text, named, secret};
@@ -56,7 +56,7 @@ pub struct SignIn {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Group {
     /// The units whose conversations the members see. The first is their home unit.
-    #[key(UNITS, required)]
+    #[key(UNITS_FORMAT, required)]
     pub units: Vec<String>,
     /// What the members may do. No role includes another.
     #[key(roles(), required)]
@@ -65,7 +65,7 @@ pub struct Group {
     #[key(List(Reference("queue")), always)]
     pub queues: Vec<String>,
     /// Concurrent chats of each member. The highest value of a user's groups applies.
-    #[key(CAPACITY, default = 1, always)]
+    #[key(CAPACITY_FORMAT, default = 1, always)]
     pub capacity: u32,
     /// The members' skills, each with a level from 1 to 5. The highest level of a user's groups applies.
     #[key(skill_levels())]
@@ -164,10 +164,10 @@ pub struct SsoUser {
 
 impl SignIn {
     /// Combines the access of a user's groups; `None` if none of them is configured.
-    pub(in crate::center) fn agent_for(&self, person: &SsoUser) -> Option<Agent> {
-        let groups: Vec<&Group> = person.groups.iter().filter_map(|name| self.group.get(name)).collect();
+    pub(in crate::center) fn agent_for(&self, user: &SsoUser) -> Option<Agent> {
+        let groups: Vec<&Group> = user.groups.iter().filter_map(|name| self.group.get(name)).collect();
         let capacity = groups.iter().map(|group| group.capacity).max()?;
-        let mut agent = Agent { nick: person.nick.clone(), capacity, ..Agent::default() };
+        let mut agent = Agent { nick: user.nick.clone(), capacity, ..Agent::default() };
         for group in groups {
             add_missing(&mut agent.units, &group.units);
             add_missing(&mut agent.roles, &group.roles);

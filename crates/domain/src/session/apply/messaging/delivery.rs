@@ -18,20 +18,20 @@ const TRACKED_MESSAGES_MAX: usize = 128;
 
 impl Session {
     pub(super) fn apply_delivery(&mut self, event: &Event) {
-        if let EventKind::DeliveryTargetAdded(added) = &event.what {
+        if let EventKind::DeliveryTargetAdded(added) = &event.kind {
             self.apply_target_added(event, added);
         } else if self.messaging.delivery.targets.is_empty() {
             return;
-        } else if let EventKind::DeliveryTargetRemoved(removed) = &event.what {
+        } else if let EventKind::DeliveryTargetRemoved(removed) = &event.kind {
             self.messaging.delivery.targets.retain(|state| state.id != removed.target);
             if self.channel_target().is_none() {
                 self.messaging.delivery.outbox = None;
             }
-        } else if let EventKind::DeliveryRecorded(record) = &event.what {
+        } else if let EventKind::DeliveryRecorded(record) = &event.kind {
             self.apply_delivery_record(event, record);
-        } else if let EventKind::DeliveryStatus(receipt) = &event.what {
+        } else if let EventKind::DeliveryStatus(receipt) = &event.kind {
             self.apply_delivery_status(event, receipt);
-        } else if let EventKind::ResendRequested(resend) = &event.what {
+        } else if let EventKind::ResendRequested(resend) = &event.kind {
             self.apply_resend(event, resend.seq);
         } else {
             self.update_reply_address(event);
@@ -75,19 +75,19 @@ impl Session {
         let target = &state.target;
         match target.kind {
             TargetKind::Webhook => {
-                event.what.is_one_of(&target.event_types)
+                event.kind.is_one_of(&target.event_types)
                     && Reader::for_webhook(target.sees_staff_events).may_see(event)
             }
             TargetKind::Channel => {
                 let is_content = matches!(
-                    event.what,
+                    event.kind,
                     EventKind::Message { .. } | EventKind::Notice(Notice::Url(_) | Notice::File { .. })
                 );
                 let customer = target.party.map(Actor::Party).filter(|customer| *customer != event.by);
                 is_content
-                    && !event.what.meta().is_some_and(|meta| meta.is_from_channel())
+                    && !event.kind.meta().is_some_and(|meta| meta.is_from_channel())
                     && customer
-                        .is_some_and(|who| self.reader(&who, false).is_ok_and(|own| own.may_see(event)))
+                        .is_some_and(|actor| self.reader(&actor, false).is_ok_and(|own| own.may_see(event)))
             }
             // These depend on the customer's presence; see `notify`.
             TargetKind::Push | TargetKind::Email => false,
@@ -96,20 +96,22 @@ impl Session {
 
     fn joinable_bytes(&self, event: &Event) -> Option<u32> {
         if self.is_on_email() {
-            return super::email::content_bytes(&event.what);
+            return super::email::content_bytes(&event.kind);
         }
-        let EventKind::Message { text, rich: None, meta: None } = &event.what else { return None };
-        u32::try_from(text.len()).ok().filter(|_| matches!(self.sender(&event.by), ChannelSender::Automatic))
+        let EventKind::Message { text, rich: None, meta: None } = &event.kind else { return None };
+        u32::try_from(text.len())
+            .ok()
+            .filter(|_| matches!(self.sender_kind(&event.by), ChannelSender::Automatic))
     }
 
     /// An agent is the same author inside and outside the conversation. Flows and bots sign nothing.
     pub(in crate::session) fn email_author_hash(&self, by: &Actor) -> Option<u64> {
         let has_inbox = self.inbox().is_some() || self.channel().is_some_and(|origin| origin.topic.is_some());
-        if !has_inbox || !self.is_on_email() || self.sender(by) == ChannelSender::Automatic {
+        if !has_inbox || !self.is_on_email() || self.sender_kind(by) == ChannelSender::Automatic {
             return None;
         }
         let name = match by {
-            Actor::Party(party) => self.find(*party)?.party.agent.as_ref()?.0.clone(),
+            Actor::Party(party) => self.present_party(*party)?.party.agent.as_ref()?.0.clone(),
             Actor::Staff(agent) => agent.0.clone(),
             Actor::Integration(key) => format!("key {key}"),
             Actor::System => return None,
@@ -129,7 +131,7 @@ impl Session {
             }
             (TargetKind::Channel, Some(outbox)) => {
                 let mut queued =
-                    QueuedMessage { joinable_bytes, author_hash: author, ..QueuedMessage::of(event) };
+                    QueuedMessage { joinable_bytes, author_hash: author, ..QueuedMessage::from_event(event) };
                 let previous = outbox.queue.back();
                 if let Some(part) =
                     previous.filter(|it| it.email_range.is_some_and(|(_, last)| event.seq <= last))
@@ -144,7 +146,7 @@ impl Session {
 
     fn update_reply_address(&mut self, event: &Event) {
         let Some(meta) =
-            event.what.meta().filter(|meta| !meta.is_sent_externally && meta.attachment_seq.is_none())
+            event.kind.meta().filter(|meta| !meta.is_sent_externally && meta.attachment_seq.is_none())
         else {
             return;
         };
@@ -165,34 +167,34 @@ impl Session {
         let Some(state) = delivery.targets.iter_mut().find(|state| state.id == record.target) else { return };
         if let (TargetKind::Channel, Some(outbox)) = (state.target.kind, &mut delivery.outbox) {
             // A message that is sent out of turn shared the request of the first one, and so used no quota.
-            let is_joined = outbox.queue.front().is_some_and(|first| first.message != record.seq);
+            let is_joined = outbox.queue.front().is_some_and(|first| first.message_seq != record.seq);
             let history = self.messaging.sending.send_history.as_mut();
             if let Some(history) = history.filter(|_| is_joined && record.outcome == DeliveryOutcome::Sent) {
                 history.sent_since_inbound = history.sent_since_inbound.saturating_sub(1);
             }
-            outbox.record(event, record);
+            outbox.apply_record(event, record);
             let unsettled = outbox.queue.front().map(|next| Seq(next.send_position.0.saturating_sub(1)));
             state.sent_seq = unsettled.unwrap_or(state.pending_seq);
         } else if record.outcome.is_final() {
             state.sent_seq = state.sent_seq.max(record.seq);
         }
         if record.outcome == DeliveryOutcome::Failed {
-            self.note_failure(event, record.target);
+            self.record_failure(event, record.target);
         }
     }
 
     fn apply_delivery_status(&mut self, event: &Event, receipt: &DeliveryStatus) {
         let Some(outbox) = &mut self.messaging.delivery.outbox else { return };
-        let named = outbox.find(receipt.seq).map_or(receipt.seq, |tracked| tracked.position);
+        let named = outbox.find(receipt.seq).map_or(receipt.seq, |tracked| tracked.send_position);
         for tracked in &mut outbox.tracked {
-            let is_covered = tracked.message == receipt.seq
-                || receipt.covers_earlier && tracked.position < named && tracked.follows_watermarks();
+            let is_covered = tracked.message_seq == receipt.seq
+                || receipt.covers_earlier && tracked.send_position < named && tracked.follows_watermarks();
             if is_covered && tracked.is_advanced_by(receipt.status) {
                 tracked.advance(receipt.status);
             }
         }
         if receipt.status == ReceiptStatus::Failed {
-            self.note_failure(event, receipt.target);
+            self.record_failure(event, receipt.target);
         } else {
             self.forget_repaired_failures();
         }
@@ -202,20 +204,20 @@ impl Session {
         let channel =
             self.messaging.delivery.targets.iter_mut().find(|state| state.target.kind == TargetKind::Channel);
         let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
-        let mut queued = QueuedMessage { message, ..QueuedMessage::of(event) };
+        let mut queued = QueuedMessage { message_seq: message, ..QueuedMessage::from_event(event) };
         if let Some(tracked) = outbox.find(message) {
             queued.next_part = tracked.failed_part.unwrap_or(0);
             queued.retries = if event.by == Actor::System { tracked.retries.saturating_add(1) } else { 0 };
             queued.had_unknown_outcome = tracked.latest_accepted_at.is_some();
             queued.email_range = tracked.email_range;
         }
-        outbox.tracked.retain(|tracked| tracked.message != message);
+        outbox.tracked.retain(|tracked| tracked.message_seq != message);
         outbox.enqueue(event, queued);
         state.pending_seq = event.seq;
         self.forget_repaired_failures();
     }
 
-    fn note_failure(&mut self, event: &Event, id: TargetId) {
+    fn record_failure(&mut self, event: &Event, id: TargetId) {
         let Some(TargetState { target, .. }) = self.target(id) else { return };
         let kind = target.kind;
         let name = target.name.clone();
@@ -257,8 +259,10 @@ impl ChannelOutbox {
         self.queue.push_back(queued);
     }
 
-    fn record(&mut self, event: &Event, record: &DeliveryRecorded) {
-        let Some(index) = self.queue.iter().position(|queued| queued.message == record.seq) else { return };
+    fn apply_record(&mut self, event: &Event, record: &DeliveryRecorded) {
+        let Some(index) = self.queue.iter().position(|queued| queued.message_seq == record.seq) else {
+            return;
+        };
         let queued = self.queue[index];
         let before = self.head_progress;
         let mut head = HeadProgress::starting_at(event);
@@ -316,8 +320,8 @@ impl ChannelOutbox {
 
     /// The entry of a message, which is added if it has none. Failed messages are forgotten last.
     fn track(&mut self, queued: QueuedMessage) -> &mut TrackedMessage {
-        let QueuedMessage { message, send_position: position, queued_at: at, .. } = queued;
-        if let Some(index) = self.tracked.iter().position(|tracked| tracked.message == message) {
+        let QueuedMessage { message_seq: message, send_position: position, queued_at: at, .. } = queued;
+        if let Some(index) = self.tracked.iter().position(|tracked| tracked.message_seq == message) {
             return &mut self.tracked[index];
         }
         if self.tracked.len() >= TRACKED_MESSAGES_MAX {
@@ -330,8 +334,8 @@ impl ChannelOutbox {
             if self.head_progress.is_outcome_unknown { at } else { at.max(self.head_progress.changed_at) };
         let index = self.tracked.len();
         self.tracked.push_back(TrackedMessage {
-            message,
-            position,
+            message_seq: message,
+            send_position: position,
             earliest_accepted_at: not_before,
             status: None,
             failed_part: None,
@@ -347,17 +351,17 @@ impl ChannelOutbox {
 }
 
 impl QueuedMessage {
-    fn of(event: &Event) -> Self {
-        let envelope = event.what.envelope();
+    fn from_event(event: &Event) -> Self {
+        let envelope = event.kind.envelope();
         let bcc = envelope.map(|it| &it.bcc).filter(|bcc| !bcc.is_empty());
-        let cc = event.what.meta().and_then(|meta| meta.cc.as_ref()).or(bcc).map(|cc| xxh3_64(cc.as_bytes()));
+        let cc = event.kind.meta().and_then(|meta| meta.cc.as_ref()).or(bcc).map(|cc| xxh3_64(cc.as_bytes()));
         let email =
             envelope.map(|it| (event.seq, Seq(event.seq.0 + u64::from(it.part_count.saturating_sub(1)))));
-        let message = event.seq;
+        let message_seq = event.seq;
         let position = event.seq;
         let at = event.at;
         Self {
-            message,
+            message_seq,
             send_position: position,
             queued_at: at,
             next_part: 0,

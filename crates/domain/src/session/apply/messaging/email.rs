@@ -12,28 +12,28 @@ const KNOWN_PICTURES_MAX: usize = 64;
 
 impl Session {
     pub(super) fn apply_email(&mut self, event: &Event) {
-        if let (EventKind::UserdataChanged { set, .. }, Actor::System) = (&event.what, &event.by)
+        if let (EventKind::UserdataChanged { set, .. }, Actor::System) = (&event.kind, &event.by)
             && let Some(copy) = set.get(email::FORWARDED_TO_KEY).filter(|id| SessionId::parse(id).is_some())
             && !self.messaging.forwards.contains(copy)
             && self.messaging.forwards.len() < email::FORWARDS_MAX
         {
             self.messaging.forwards.push(copy.clone());
         }
-        if let Some(meta) = event.what.meta().filter(|meta| meta.is_email() && !meta.is_sent_externally) {
+        if let Some(meta) = event.kind.meta().filter(|meta| meta.is_email() && !meta.is_sent_externally) {
             return self.apply_received_email(event, meta);
         }
         let is_reply = self.messaging.email.is_some()
-            && matches!(event.what, EventKind::Message { .. } | EventKind::Notice(Notice::File { .. }))
+            && matches!(event.kind, EventKind::Message { .. } | EventKind::Notice(Notice::File { .. }))
             && event.audience == Audience::All
-            && self.sender(&event.by) == ChannelSender::Agent;
+            && self.sender_kind(&event.by) == ChannelSender::Agent;
         let Some(state) = self.messaging.email.as_deref_mut() else { return };
-        state.has_skipped_auto_reply |= event.what.meta().is_some_and(|meta| meta.skip_reason.is_some());
-        if let EventKind::DeliveryRecorded(record) = &event.what {
+        state.has_skipped_auto_reply |= event.kind.meta().is_some_and(|meta| meta.skip_reason.is_some());
+        if let EventKind::DeliveryRecorded(record) = &event.kind {
             state.has_skipped_auto_reply |=
                 state.awaits_agent && record.reason == Some(UndeliveredReason::AutomaticLimit);
         }
-        state.has_skipped_auto_reply &= !is_reply && !matches!(event.what, EventKind::Assigned { .. });
-        state.is_handed_over |= matches!(&event.what, EventKind::Step { state: StepState::Done(result), .. } if result == HANDED_OVER_RESULT);
+        state.has_skipped_auto_reply &= !is_reply && !matches!(event.kind, EventKind::Assigned { .. });
+        state.is_handed_over |= matches!(&event.kind, EventKind::Step { state: StepState::Done(result), .. } if result == HANDED_OVER_RESULT);
         if is_reply && std::mem::take(&mut state.awaits_agent) {
             self.allow_resume_emails();
         }
@@ -52,7 +52,7 @@ impl Session {
             meta.facts.get(email::KIND_FACT).is_some_and(|kind| kind == email::KIND_PERSONAL);
         state.is_machine_mail = meta.facts.contains_key(email::MACHINE_MAIL_FACT);
         (state.has_skipped_auto_reply, state.is_handed_over) = (false, false);
-        if let EventKind::AttachmentPending(pending) = &event.what {
+        if let EventKind::AttachmentPending(pending) = &event.kind {
             state.picture_hashes.extend(pending.media.details.get(email::PICTURE_HASH_DETAIL).cloned());
             let excess = state.picture_hashes.len().saturating_sub(KNOWN_PICTURES_MAX);
             state.picture_hashes.drain(..excess);
@@ -71,10 +71,10 @@ impl Session {
 }
 
 /// The size that an event adds to an email; `None` if it is skipped.
-pub(super) fn content_bytes(what: &EventKind) -> Option<u32> {
-    if let EventKind::Notice(Notice::File { bytes, .. }) = what {
+pub(super) fn content_bytes(kind: &EventKind) -> Option<u32> {
+    if let EventKind::Notice(Notice::File { bytes, .. }) = kind {
         return Some(u32::try_from(*bytes).unwrap_or(u32::MAX));
     }
-    let bytes = u32::try_from(what.redactable_text().map_or(0, str::len)).ok();
-    bytes.filter(|_| what.meta().is_none_or(|meta| meta.skip_reason.is_none()))
+    let bytes = u32::try_from(kind.redactable_text().map_or(0, str::len)).ok();
+    bytes.filter(|_| kind.meta().is_none_or(|meta| meta.skip_reason.is_none()))
 }

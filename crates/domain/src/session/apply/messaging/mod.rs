@@ -30,7 +30,7 @@ impl Session {
 impl Session {
     fn apply_attachments(&mut self, event: &Event) {
         let state = &mut self.messaging.attachments;
-        if let EventKind::AttachmentPending(attachment) = &event.what {
+        if let EventKind::AttachmentPending(attachment) = &event.kind {
             return state.pending.push(PendingAttachment {
                 seq: event.seq,
                 media: attachment.media.clone(),
@@ -40,12 +40,12 @@ impl Session {
                 is_sent_externally: attachment.meta.is_sent_externally,
             });
         }
-        let settled = if let EventKind::AttachmentFailed(failed) = &event.what {
+        let settled = if let EventKind::AttachmentFailed(failed) = &event.kind {
             let mut pending = state.pending.iter().filter(|it| !is_signature_file(&it.media));
             state.has_failed |=
-                pending.any(|pending| pending.seq == failed.attachment && !pending.is_sent_externally);
-            Some(failed.attachment)
-        } else if let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &event.what {
+                pending.any(|pending| pending.seq == failed.attachment_seq && !pending.is_sent_externally);
+            Some(failed.attachment_seq)
+        } else if let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &event.kind {
             meta.attachment_seq
         } else {
             return;
@@ -61,7 +61,7 @@ impl Session {
         if self.channel().is_none() {
             return;
         }
-        match &event.what {
+        match &event.kind {
             EventKind::Joined(party) if party.role == Role::Customer => {
                 self.messaging.inbound.channel_party.get_or_insert(party.id);
             }
@@ -82,7 +82,7 @@ impl Session {
         let asked = self.question.as_ref().map(|question| question.seq);
         let is_answer =
             rich.and_then(RichPart::answer).is_some_and(|answer| Some(answer.question_seq) == asked);
-        let author = if let Actor::Party(party) = event.by { self.find(party) } else { None };
+        let author = if let Actor::Party(party) = event.by { self.present_party(party) } else { None };
         let is_agents = event.audience == Audience::All
             && author.is_some_and(|author| author.is_serving() && PresentParty::is_person(author));
         if asked == Some(event.seq) {
@@ -95,9 +95,9 @@ impl Session {
 
 impl Session {
     fn apply_moderation(&mut self, event: &Event) {
-        if let (EventKind::Message { .. }, Actor::Party(author)) = (&event.what, &event.by) {
+        if let (EventKind::Message { .. }, Actor::Party(author)) = (&event.kind, &event.by) {
             if self
-                .find(*author)
+                .present_party(*author)
                 .is_some_and(|here| matches!(here.party.role, Role::Agent | Role::Supervisor))
             {
                 let messages = &mut self.messaging.moderation.retractable;
@@ -111,18 +111,18 @@ impl Session {
                     audience: event.audience,
                 });
             }
-        } else if let EventKind::MessageDeleted(deleted) = &event.what {
+        } else if let EventKind::MessageDeleted(deleted) = &event.kind {
             if deleted.retracted {
                 self.messaging
                     .moderation
                     .retractions
-                    .push(Retraction { message: deleted.seq, retraction_seq: event.seq });
+                    .push(Retraction { message_seq: deleted.seq, retraction_seq: event.seq });
                 self.forget_question(deleted.seq);
             }
-        } else if let EventKind::MessageRedacted(redaction) = &event.what {
+        } else if let EventKind::MessageRedacted(redaction) = &event.kind {
             self.messaging.moderation.redactions.push(redaction.clone());
             self.redact_state(redaction);
-        } else if let EventKind::Closed { .. } = &event.what {
+        } else if let EventKind::Closed { .. } = &event.kind {
             self.messaging.moderation.retractable = Vec::new();
         }
     }

@@ -6,26 +6,28 @@ use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryTargetAdded, Event, EventKind, LeaveReason, Notice, TargetKind,
     TargetRemoval,
 };
-use crate::session::state::messaging::notify::{Emails, Notified, OPENING_HOLD_MS, REMOVED_EMAIL_KEY};
+use crate::session::state::messaging::notify::{
+    NotifiedCustomer, OPENING_HOLD_MS, REMOVED_EMAIL_KEY, ResumeEmailState,
+};
 use crate::session::{Phase, Session};
 
 impl Session {
     pub(super) fn apply_notify(&mut self, event: &Event) {
-        if let EventKind::DeliveryTargetAdded(added) = &event.what {
+        if let EventKind::DeliveryTargetAdded(added) = &event.kind {
             self.start_notifying(event, added);
         }
         if self.messaging.notify.customers.is_empty() {
             return;
         }
         self.count_emails(event);
-        self.hold_opening(event);
+        self.hold_email_after_greeting(event);
         self.forget_wrong_recipient(event);
         let mut customers = std::mem::take(&mut self.messaging.notify.customers);
         customers.retain_mut(|customer| {
             let stays = customer.track_event(event);
             // No `back` follows the close, so a receipt or an answer to the survey is the only sign of a return.
             let has_returned = self.phase != Phase::Online && event.by == Actor::Party(customer.party);
-            if has_returned && let EventKind::Notice(Notice::Read(seq)) = event.what {
+            if has_returned && let EventKind::Notice(Notice::Read(seq)) = event.kind {
                 customer.seen_seq = customer.seen_seq.max(seq);
             } else {
                 customer.is_away &= !has_returned;
@@ -38,19 +40,24 @@ impl Session {
 
     fn start_notifying(&mut self, event: &Event, DeliveryTargetAdded { id, target }: &DeliveryTargetAdded) {
         let Some(party) = target.party.filter(|party| target.notifies(*party)) else { return };
-        if self.notified(party).is_none() {
-            let is_away = self.find(party).is_some_and(|here| here.away.is_some());
-            let customer =
-                Notified { party, seen_seq: event.seq, last_message: Seq(0), last_event: Seq(0), is_away };
+        if self.notified_customer(party).is_none() {
+            let is_away = self.present_party(party).is_some_and(|here| here.away_since.is_some());
+            let customer = NotifiedCustomer {
+                party,
+                seen_seq: event.seq,
+                last_message_seq: Seq(0),
+                last_event_seq: Seq(0),
+                is_away,
+            };
             self.messaging.notify.customers.reserve_exact(1);
             self.messaging.notify.customers.push(customer);
         }
         if target.kind == TargetKind::Email {
-            let emails = Emails {
+            let emails = ResumeEmailState {
                 party,
                 target: *id,
                 sent_while_away: 0,
-                last_at: None,
+                last_sent_at: None,
                 is_unsubscribed: false,
                 skips_wait: false,
                 held_until: None,
@@ -67,11 +74,12 @@ impl Session {
 
     /// When staff correct the address, what its owner received, read or unsubscribed from no longer counts.
     fn forget_wrong_recipient(&mut self, event: &Event) {
-        if !matches!(&event.what, EventKind::UserdataChanged { set, .. } if set.contains_key(REMOVED_EMAIL_KEY))
+        if !matches!(&event.kind, EventKind::UserdataChanged { set, .. } if set.contains_key(REMOVED_EMAIL_KEY))
         {
             return;
         }
-        let is_customer = |party| self.find(party).is_none_or(|here| here.party.role == Role::Customer);
+        let is_customer =
+            |party| self.present_party(party).is_none_or(|here| here.party.role == Role::Customer);
         if matches!(event.by, Actor::Party(party) if is_customer(party)) {
             return;
         }
@@ -79,17 +87,17 @@ impl Session {
         let Some(emails) = &mut notify.email else { return };
         (emails.sent_while_away, emails.is_unsubscribed, emails.skips_wait) = (0, false, true);
         let customer = notify.customers.iter_mut().find(|customer| customer.party == emails.party);
-        if let Some(customer) = customer.filter(|_| emails.last_at.is_some()) {
-            (customer.seen_seq, customer.last_message) = (Seq(0), event.seq);
+        if let Some(customer) = customer.filter(|_| emails.last_sent_at.is_some()) {
+            (customer.seen_seq, customer.last_message_seq) = (Seq(0), event.seq);
         }
     }
 
-    fn hold_opening(&mut self, event: &Event) {
-        let is_reply = event.audience == Audience::All && is_message(&event.what);
-        if self.messaging.notify.email.is_none() || !is_reply || self.agent_behind(&event.by).is_none() {
+    fn hold_email_after_greeting(&mut self, event: &Event) {
+        let is_reply = event.audience == Audience::All && is_message(&event.kind);
+        if self.messaging.notify.email.is_none() || !is_reply || self.acting_agent(&event.by).is_none() {
             return;
         }
-        let is_opening = matches!(&event.what, EventKind::Message { text, .. }
+        let is_opening = matches!(&event.kind, EventKind::Message { text, .. }
             if text.trim_end().ends_with([',', ':', '，', '、', '،']) || self.is_greeting(text));
         if let Some(emails) = &mut self.messaging.notify.email {
             emails.held_until = is_opening.then(|| event.at.plus(OPENING_HOLD_MS));
@@ -98,29 +106,32 @@ impl Session {
 
     fn count_emails(&mut self, event: &Event) {
         let Some(emails) = &mut self.messaging.notify.email else { return };
-        if let EventKind::DeliveryRecorded(record) = &event.what
+        if let EventKind::DeliveryRecorded(record) = &event.kind
             && record.target == emails.target
             && matches!(record.outcome, DeliveryOutcome::Sent | DeliveryOutcome::Failed)
         {
-            (emails.sent_while_away, emails.last_at, emails.skips_wait) =
+            (emails.sent_while_away, emails.last_sent_at, emails.skips_wait) =
                 (emails.sent_while_away.saturating_add(1), Some(event.at), false);
-        } else if let EventKind::DeliveryTargetRemoved(removed) = &event.what {
+        } else if let EventKind::DeliveryTargetRemoved(removed) = &event.kind {
             emails.is_unsubscribed |=
-                removed.target == emails.target && removed.why == TargetRemoval::CustomerRequest;
-        } else if matches!(event.what, EventKind::Returned(party) if party == emails.party) {
+                removed.target == emails.target && removed.reason == TargetRemoval::CustomerRequest;
+        } else if matches!(event.kind, EventKind::Returned(party) if party == emails.party) {
             emails.sent_while_away = 0;
-        } else if matches!(event.what, EventKind::Closed { .. }) {
+        } else if matches!(event.kind, EventKind::Closed { .. }) {
             emails.skips_wait = true;
         }
     }
 
     /// What is pending follows from the customer's state, so a return cancels it.
-    fn update_pending(&mut self, customer: &Notified, event: &Event) {
-        let is_removal = matches!(event.what, EventKind::MessageDeleted(_) | EventKind::FileDeleted { .. });
+    fn update_pending(&mut self, customer: &NotifiedCustomer, event: &Event) {
+        let is_removal = matches!(event.kind, EventKind::MessageDeleted(_) | EventKind::FileDeleted { .. });
         let targets = self.messaging.delivery.targets.iter_mut();
         for state in targets.filter(|state| state.target.notifies(customer.party)) {
-            let latest =
-                if state.target.is_payload_push() { customer.last_event } else { customer.last_message };
+            let latest = if state.target.is_payload_push() {
+                customer.last_event_seq
+            } else {
+                customer.last_message_seq
+            };
             let is_unseen = customer.is_away && latest > customer.seen_seq;
             state.pending_seq =
                 if latest <= state.sent_seq || !is_unseen && !state.target.is_pushed_while_present() {
@@ -135,27 +146,27 @@ impl Session {
     }
 }
 
-impl Notified {
+impl NotifiedCustomer {
     /// Returns false if the customer has left while the chat continues.
     fn track_event(&mut self, event: &Event) -> bool {
-        if is_visible(event, self.party) && is_chat_event(&event.what) {
-            self.last_event = event.seq;
-            if is_message(&event.what) && event.by != Actor::Party(self.party) {
-                self.last_message = event.seq;
+        if is_visible(event, self.party) && is_chat_event(&event.kind) {
+            self.last_event_seq = event.seq;
+            if is_message(&event.kind) && event.by != Actor::Party(self.party) {
+                self.last_message_seq = event.seq;
             }
         }
-        if let EventKind::Away { party, seen_seq } = event.what
+        if let EventKind::Away { party, seen_seq } = event.kind
             && party == self.party
         {
             // Without `seen_seq`, the customer had no target.
             (self.is_away, self.seen_seq) = (true, self.seen_seq.max(seen_seq.unwrap_or(event.seq)));
-        } else if matches!(event.what, EventKind::Returned(party) if party == self.party) {
+        } else if matches!(event.kind, EventKind::Returned(party) if party == self.party) {
             self.is_away = false;
-        } else if let EventKind::Left { party, reason, .. } = event.what
+        } else if let EventKind::Left { party, reason, .. } = event.kind
             && party == self.party
             && !matches!(reason, LeaveReason::ChatClosed | LeaveReason::Idle)
         {
-            (self.is_away, self.last_event) = (false, Seq(0));
+            (self.is_away, self.last_event_seq) = (false, Seq(0));
             return false;
         }
         true

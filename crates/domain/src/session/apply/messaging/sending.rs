@@ -10,42 +10,42 @@ use crate::session::state::messaging::sending::ChannelSender;
 
 impl Session {
     pub(super) fn apply_sending(&mut self, event: &Event) {
-        if let EventKind::Created(init) = &event.what {
+        if let EventKind::Created(init) = &event.kind {
             self.messaging.sending.send_history =
                 init.channel.as_ref().map(|channel| Box::new(channel.send_history));
-        } else if let EventKind::OptOutChanged(change) = &event.what {
+        } else if let EventKind::OptOutChanged(change) = &event.kind {
             self.messaging.sending.opted_out = change.opted_out;
         } else if self.messaging.sending.send_history.is_some() {
-            self.messaging.sending.opted_out |= is_opt_out_failure(&event.what);
+            self.messaging.sending.opted_out |= is_opt_out_failure(&event.kind);
             self.update_send_history(event);
         }
     }
 
     fn update_send_history(&mut self, event: &Event) {
-        let is_customers = self.channel_party().is_some_and(|party| event.by == Actor::Party(party));
-        let sender = self.channel_sender(&event.by, event.audience, &event.what);
+        let is_from_customer = self.channel_party().is_some_and(|party| event.by == Actor::Party(party));
+        let sender = self.channel_sender(&event.by, event.audience, &event.kind);
         let batch = sender.and_then(|_| self.last_batch());
         let sending = &mut self.messaging.sending;
         let Some(history) = &mut sending.send_history else { return };
-        if is_customers && opens_window(&event.what) {
+        if is_from_customer && opens_window(&event.kind) {
             // The provider counts from its own time, and its message may have arrived much later.
             let at = event
-                .what
+                .kind
                 .meta()
                 .and_then(|meta| meta.provider_sent_at)
                 .map_or(event.at, |at| at.min(event.at));
             (history.last_inbound_at, history.sent_since_inbound) =
                 (history.last_inbound_at.max(Some(at)), 0);
         }
-        if sender.is_some() || matches!(event.what, EventKind::ResendRequested(_)) {
+        if sender.is_some() || matches!(event.kind, EventKind::ResendRequested(_)) {
             history.sent_since_inbound = history.sent_since_inbound.saturating_add(1);
         }
-        if event.what.is_template() {
-            sending.last_template = event.seq;
+        if event.kind.is_template() {
+            sending.last_template_seq = event.seq;
         }
         match sender {
-            Some(ChannelSender::Agent) => history.automatic = 0,
-            Some(ChannelSender::Automatic) => match batch.map(|batch| batch.messages) {
+            Some(ChannelSender::Agent) => history.automatic_count = 0,
+            Some(ChannelSender::Automatic) => match batch.map(|batch| batch.message_count) {
                 None => history.count_automatic(AUTOMATIC_MESSAGE_RATE_MAX.1, event.at),
                 Some(1) => history.count_automatic(AUTOMATIC_EMAIL_RATE_MAX.1, event.at),
                 Some(_) => {}
@@ -55,18 +55,18 @@ impl Session {
     }
 }
 
-const fn opens_window(what: &EventKind) -> bool {
+const fn opens_window(kind: &EventKind) -> bool {
     matches!(
-        what,
+        kind,
         EventKind::Message { .. }
             | EventKind::AttachmentPending(_)
             | EventKind::Reaction(Reaction { emoji: Some(_), .. })
     )
 }
 
-const fn is_opt_out_failure(what: &EventKind) -> bool {
+const fn is_opt_out_failure(kind: &EventKind) -> bool {
     matches!(
-        what,
+        kind,
         EventKind::DeliveryRecorded(DeliveryRecorded {
             outcome: DeliveryOutcome::Failed,
             reason: Some(UndeliveredReason::OptedOut),

@@ -13,7 +13,7 @@ use crate::session::input::ActRequest;
 use crate::session::{ActionStage, Decision, DecisionContext, Draft, OpenAction, Presence, Session, email};
 
 const CONFIRM_CHOICE_ID: &str = "confirm";
-const DECLINE: &str = "decline";
+const DECLINE_CHOICE_ID: &str = "decline";
 /// Milliseconds by which a provider's time of a message may be too early.
 const SENT_AT_TOLERANCE_MS: u64 = 2_000;
 
@@ -21,16 +21,16 @@ const SENT_AT_TOLERANCE_MS: u64 = 2_000;
 pub(in crate::session::decide) enum ConfirmationReply {
     Yes,
     /// A yes from a client that may not have got the question.
-    UnprovenYes,
+    UnverifiedYes,
     No,
     Other,
 }
 
 impl ConfirmationReply {
-    fn of(answer: &Answer) -> Self {
+    fn from_answer(answer: &Answer) -> Self {
         match answer.picked_ids.as_slice() {
             [id] if id == CONFIRM_CHOICE_ID => Self::Yes,
-            [id] if id == DECLINE => Self::No,
+            [id] if id == DECLINE_CHOICE_ID => Self::No,
             _ => Self::Other,
         }
     }
@@ -68,7 +68,7 @@ impl Session {
     pub(in crate::session::decide) fn is_cited(&self, message: Seq, cited: &str, center: &Center) -> bool {
         // A reply can overtake the record that its email was sent.
         let is_joined = || self.joined_messages(center).is_some_and(|joined| joined.contains(&message));
-        let sending = self.next_send().filter(|next| next.message == message || is_joined());
+        let sending = self.next_send().filter(|next| next.message_seq == message || is_joined());
         let position = self.accepted_send_position(message).or(sending.map(|next| next.send_position));
         position.is_some_and(|position| cited == format!("{} {}", self.id, position.0))
     }
@@ -76,7 +76,7 @@ impl Session {
     /// The position of the request in which the provider accepted a message, unless that has failed since.
     fn accepted_send_position(&self, message: Seq) -> Option<Seq> {
         let tracked = self.messaging.delivery.outbox.as_ref()?.find(message)?;
-        tracked.follows_watermarks().then(|| tracked.joined_to.unwrap_or(tracked.position))
+        tracked.follows_watermarks().then(|| tracked.joined_to.unwrap_or(tracked.send_position))
     }
 
     /// Whether a typed message can be the answer to this question. One that cites a message answers only that.
@@ -105,7 +105,8 @@ impl Session {
         presence: &Presence,
     ) -> Option<ConfirmationReply> {
         let question = self.confirmation_question()?;
-        let Draft { by, what, .. } = decision.drafts.first().filter(|it| it.audience == Audience::All)?;
+        let Draft { by, kind: what, .. } =
+            decision.drafts.first().filter(|it| it.audience == Audience::All)?;
         if !self.is_customer_request(by, what) {
             return None;
         }
@@ -114,7 +115,7 @@ impl Session {
                 .then_some(ConfirmationReply::Other);
         };
         let reply = if let Some(answer) = rich.as_deref().and_then(RichPart::answer) {
-            (answer.question_seq == question.seq).then(|| ConfirmationReply::of(answer))?
+            (answer.question_seq == question.seq).then(|| ConfirmationReply::from_answer(answer))?
         } else {
             let mut titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
             let without_code = titles.first()?.strip_suffix(&self.open_action()?.confirmation_code());
@@ -129,7 +130,7 @@ impl Session {
                 Match::One(1) => ConfirmationReply::No,
                 Match::One(0) if without_code.is_some() => ConfirmationReply::Yes,
                 Match::One(_) if is_delivered => ConfirmationReply::Yes,
-                Match::One(_) => ConfirmationReply::UnprovenYes,
+                Match::One(_) => ConfirmationReply::UnverifiedYes,
                 Match::Ambiguous | Match::None => ConfirmationReply::Other,
             }
         };
@@ -150,10 +151,10 @@ impl Session {
     ) -> Option<ConfirmationReply> {
         let question = self.confirmation_question()?.seq;
         if matches!(event.kind, ChannelEventKind::Choice { .. }) {
-            return answer.map(ConfirmationReply::of);
+            return answer.map(ConfirmationReply::from_answer);
         }
         let counts = self.last_asked_at().is_some() && self.may_answer_question(event, question, center);
-        Some(answer.filter(|_| counts).map_or(ConfirmationReply::Other, ConfirmationReply::of))
+        Some(answer.filter(|_| counts).map_or(ConfirmationReply::Other, ConfirmationReply::from_answer))
     }
 
     pub(in crate::session::decide) fn with_confirmation_reply(
@@ -164,7 +165,7 @@ impl Session {
         now: Time,
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        for Draft { by, audience, what, .. } in decision.drafts {
+        for Draft { by, audience, kind: what, .. } in decision.drafts {
             builder.push(by, audience, what);
         }
         builder.on_confirmation_reply(reply);
@@ -178,7 +179,8 @@ impl DecisionBuilder<'_> {
         let (yes, no) = (title(ServiceText::ConfirmYes) + code, title(ServiceText::ConfirmNo));
         // The last lines are for clients that cannot show buttons.
         let text = format!("{question}\n{yes}\n{no}");
-        let content = Content::quick_replies([(CONFIRM_CHOICE_ID.to_owned(), yes), (DECLINE.to_owned(), no)]);
+        let content =
+            Content::quick_replies([(CONFIRM_CHOICE_ID.to_owned(), yes), (DECLINE_CHOICE_ID.to_owned(), no)]);
         let rich = Some(Box::new(RichPart::Content(content)));
         self.push(Actor::Party(bot), Audience::All, EventKind::Message { text, rich, meta: None });
     }
@@ -188,7 +190,7 @@ impl DecisionBuilder<'_> {
         let open = self.state.open_action()?;
         let action = self.state.unchanged_action(self.rules)?;
         let arguments = action.check_arguments(&open.proposal.arguments).ok()?;
-        let question = action.confirmation(&arguments, self.state.language())?.ok()?;
+        let question = action.render_confirmation(&arguments, self.state.language())?.ok()?;
         let (bot, code) = (open.proposing_bot?, open.confirmation_code());
         self.ask_confirmation(bot, &question, &code);
         Some(())
@@ -201,8 +203,8 @@ impl DecisionBuilder<'_> {
             ConfirmationReply::No => {
                 self.end_action(by, ActionOutcome::Declined, ActionEnd::CustomerDeclined, "")
             }
-            ConfirmationReply::UnprovenYes if self.repeat_confirmation().is_some() => {}
-            ConfirmationReply::UnprovenYes | ConfirmationReply::Other => {
+            ConfirmationReply::UnverifiedYes if self.repeat_confirmation().is_some() => {}
+            ConfirmationReply::UnverifiedYes | ConfirmationReply::Other => {
                 self.end_action(Actor::System, ActionOutcome::Declined, ActionEnd::OtherMessage, "")
             }
         }

@@ -14,7 +14,7 @@ use crate::session::event::{
 };
 use crate::session::input::ActRequest;
 use crate::session::sanitize::make_storable;
-use crate::session::state::action::is_once;
+use crate::session::state::action::is_once_id;
 use crate::session::waiting::returned_wait_data;
 use crate::session::{ActionStage, Decision, DecisionContext, Phase, Rejection, Session};
 
@@ -32,9 +32,9 @@ pub(super) enum ActionMove {
 }
 
 impl Session {
-    pub(super) fn action_move(&self, rules: &DecisionContext<'_>) -> Option<ActionMove> {
+    pub(super) fn next_action_move(&self, rules: &DecisionContext<'_>) -> Option<ActionMove> {
         let open = self.open_action().filter(|_| self.phase != Phase::Stopped)?;
-        let expire = |why| Some(ActionMove::End(ActionOutcome::Expired, why));
+        let expire = |reason| Some(ActionMove::End(ActionOutcome::Expired, reason));
         match open.stage {
             _ if open.was_open_in_backup(rules) && open.proposal.effect.is_write() => {
                 Some(ActionMove::End(ActionOutcome::Unknown, ActionEnd::Restored))
@@ -95,7 +95,10 @@ impl Session {
         if !happened {
             builder.wait_for_explanation();
         }
-        builder.push_action(by, ActionEvent { proposal, action, step: ActionStep::Resolved { happened } });
+        builder.push_action(
+            by,
+            ActionEvent { proposal_seq: proposal, action, step: ActionStep::Resolved { happened } },
+        );
         builder.drafts.last_mut().into_iter().for_each(|draft| draft.request_id = Some(request.id.clone()));
         Ok(builder.finish())
     }
@@ -104,7 +107,7 @@ impl Session {
 impl Caller<'_> {
     /// The author of a person's step. All staff see it, so a silent supervisor cannot take one.
     fn as_person(&self, rules: &DecisionContext<'_>) -> Result<Actor, Rejection> {
-        let is_person = matches!(self.rank, Privilege::Agent | Privilege::Supervisor)
+        let is_person = matches!(self.privilege, Privilege::Agent | Privilege::Supervisor)
             && self.agent.is_some_and(|agent| !rules.is_bot(agent))
             && self.staff_audience() == Audience::Staff;
         is_person.then(|| self.named_actor()).ok_or(Rejection::NotAllowed)
@@ -112,7 +115,7 @@ impl Caller<'_> {
 }
 
 impl DecisionBuilder<'_> {
-    pub(super) fn action_command(
+    pub(super) fn handle_action_command(
         &mut self,
         caller: &Caller<'_>,
         command: &ActionCommand,
@@ -123,7 +126,7 @@ impl DecisionBuilder<'_> {
             self.state.open_action().is_some_and(|open| (open.proposal_seq, open.stage) == (*proposal, stage))
         };
         match command {
-            ActionCommand::Run { action, .. } if is_once(id) && self.state.has_run_once(action) => {
+            ActionCommand::Run { action, .. } if is_once_id(id) && self.state.has_run_once(action) => {
                 return person.map(drop);
             }
             ActionCommand::Run { action, arguments } => self.run_action(person?, action, arguments)?,
@@ -148,7 +151,7 @@ impl DecisionBuilder<'_> {
                 self.drafts.last_mut().into_iter().for_each(|draft| draft.request_id = Some(id.clone()));
             }
             ActionCommand::Report { .. } if caller.by != Actor::System => return Err(Rejection::NotAllowed),
-            ActionCommand::Report { proposal, call, result }
+            ActionCommand::Report { proposal, outcome: call, result }
                 if is_at(proposal, ActionStage::AwaitingResponse) =>
             {
                 self.report_action(*call, result);
@@ -163,7 +166,7 @@ impl DecisionBuilder<'_> {
         match next {
             ActionMove::Start => self.step_action(Actor::System, ActionStep::Started),
             ActionMove::HandOver => self.hand_over_for_review(),
-            ActionMove::End(outcome, why) => self.end_action(Actor::System, outcome, why, ""),
+            ActionMove::End(outcome, reason) => self.end_action(Actor::System, outcome, reason, ""),
         }
     }
 
@@ -177,7 +180,7 @@ impl DecisionBuilder<'_> {
 
     fn report_action(&mut self, call: CallOutcome, result: &str) {
         let is_write = self.state.open_action().is_some_and(|open| open.proposal.effect.is_write());
-        let (outcome, why) = match call {
+        let (outcome, reason) = match call {
             CallOutcome::Ok => (ActionOutcome::Ok, ActionEnd::Responded),
             CallOutcome::Rejected => (ActionOutcome::Rejected, ActionEnd::Responded),
             CallOutcome::NotSent => (ActionOutcome::Rejected, ActionEnd::NotSent),
@@ -188,25 +191,25 @@ impl DecisionBuilder<'_> {
         if is_write && outcome == ActionOutcome::Rejected && !self.state.bot_gets_result() {
             self.wait_for_explanation();
         }
-        self.end_action(Actor::System, outcome, why, result);
+        self.end_action(Actor::System, outcome, reason, result);
     }
 
     /// Makes the customer wait for a person, because a change that they expect was not made. It precedes the
     /// step that says so, which a torn decision may lack.
     fn wait_for_explanation(&mut self) {
-        self.system(
+        self.push_system(
             Audience::Staff,
             EventKind::UserdataChanged { set: returned_wait_data(self.now), removed: Vec::new() },
         );
     }
 
-    fn end_action(&mut self, by: Actor, outcome: ActionOutcome, why: ActionEnd, result: &str) {
+    fn end_action(&mut self, by: Actor, outcome: ActionOutcome, reason: ActionEnd, result: &str) {
         let mut result = result.to_owned();
         make_storable(&mut result);
-        let is_cut = result.len() > RESULT_BYTES_MAX;
+        let is_truncated = result.len() > RESULT_BYTES_MAX;
         result.truncate(result.floor_char_boundary(RESULT_BYTES_MAX));
-        self.step_action(by, ActionStep::Ended { outcome, why, result, is_truncated: is_cut });
-        if outcome == ActionOutcome::Unknown || why == ActionEnd::OtherOutcomeUnknown {
+        self.step_action(by, ActionStep::Ended { outcome, reason, result, is_truncated });
+        if outcome == ActionOutcome::Unknown || reason == ActionEnd::OtherOutcomeUnknown {
             self.hand_over_for_review();
         }
     }
@@ -230,7 +233,7 @@ impl DecisionBuilder<'_> {
         if let Some((proposal, action)) =
             self.state.open_action().map(|open| (open.proposal_seq, open.name.clone()))
         {
-            self.push_action(by, ActionEvent { proposal, action, step });
+            self.push_action(by, ActionEvent { proposal_seq: proposal, action, step });
         }
     }
 

@@ -63,7 +63,7 @@ impl Session {
             BindSource::Identity => self.init.as_ref()?.signed_subject.clone(),
             BindSource::ContactId => self
                 .contact
-                .link
+                .identification
                 .as_ref()
                 .filter(|link| link.verified && !link.is_manually_chosen)
                 .map(|link| link.contact_id.to_string()),
@@ -133,7 +133,7 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Result<(Proposal, Option<String>), Rejection> {
         let (proposal, arguments) = self.check_proposal(name, action, json, rules)?;
-        let question = action.confirmation(&arguments, self.language()).transpose();
+        let question = action.render_confirmation(&arguments, self.language()).transpose();
         let question = question.map_err(|error| invalid(format!("no confirmation can be shown: {error}")))?;
         let needs_approval = proposal.is_duplicate || action.needs_approval(&arguments);
         Ok((Proposal { needs_confirmation: question.is_some(), needs_approval, ..proposal }, question))
@@ -151,10 +151,10 @@ fn storable_arguments(json: &str, rules: &DecisionContext<'_>) -> Result<String,
 }
 
 /// `None` if it is not JSON, or too large.
-fn storable_extra(json: &str, masks: &Masks) -> Option<String> {
-    let mut extra = serde_json::from_str(json).ok()?;
-    mask_reasoning(&mut extra, masks);
-    let mut text = extra.to_string();
+fn storable_model_data(json: &str, masks: &Masks) -> Option<String> {
+    let mut model_data = serde_json::from_str(json).ok()?;
+    mask_reasoning(&mut model_data, masks);
+    let mut text = model_data.to_string();
     make_storable(&mut text);
     (text.len() <= MODEL_DATA_BYTES_MAX).then_some(text)
 }
@@ -183,41 +183,46 @@ impl DecisionBuilder<'_> {
     }
 
     /// Stores the proposal of the flow's bot. An invalid one ends at once, so that the bot learns its mistake.
-    pub(in crate::session::decide) fn propose_action(&mut self, bot: PartyId, asked: &BotProposal) {
-        let (proposals, mistakes) =
+    pub(in crate::session::decide) fn propose_action(&mut self, bot: PartyId, requested: &BotProposal) {
+        let (proposals, invalid_count) =
             self.state.actions.as_ref().map_or((0, 0), |it| (it.proposal_count, it.invalid_proposal_count));
         if proposals >= PROPOSALS_PER_MESSAGE_MAX {
             return self.hand_over_bot();
         }
         let rules = self.rules;
-        let own = self.state.outbound_destination().and_then(|name| rules.center.bot(name, rules.service));
-        let is_listed = own.is_some_and(|own| own.actions.contains(&asked.action));
-        let action = rules.center.action(&asked.action, self.state.unit()).filter(|_| is_listed);
-        let name = if action.is_some() { asked.action.as_str() } else { UNKNOWN_ACTION };
+        let bot_config =
+            self.state.outbound_destination().and_then(|name| rules.center.bot(name, rules.service));
+        let is_listed = bot_config.is_some_and(|bot_config| bot_config.actions.contains(&requested.action));
+        let action = rules.center.action(&requested.action, self.state.unit()).filter(|_| is_listed);
+        let name = if action.is_some() { requested.action.as_str() } else { UNKNOWN_ACTION };
         let checked = action
             .ok_or(Rejection::NoAction)
-            .and_then(|action| self.state.check_bot_proposal(name, action, &asked.arguments, rules));
-        let extra = storable_extra(&asked.model_data, rules.masks).unwrap_or_default();
+            .and_then(|action| self.state.check_bot_proposal(name, action, &requested.arguments, rules));
+        let model_data = storable_model_data(&requested.model_data, rules.masks).unwrap_or_default();
         match checked {
             Ok((proposal, question)) => {
-                self.push_proposal(Actor::Party(bot), name, Proposal { model_data: extra, ..proposal });
+                self.push_proposal(Actor::Party(bot), name, Proposal { model_data, ..proposal });
                 question.iter().for_each(|question| self.ask_confirmation(bot, question, ""));
             }
             Err(rejection) => {
                 let arguments =
-                    storable_arguments(&asked.arguments, rules).unwrap_or_else(|_| "{}".to_owned());
+                    storable_arguments(&requested.arguments, rules).unwrap_or_else(|_| "{}".to_owned());
                 let effect = action.map(|action| action.effect).unwrap_or_default();
                 self.push_proposal(
                     Actor::Party(bot),
                     name,
-                    Proposal { arguments, effect, model_data: extra, ..Proposal::default() },
+                    Proposal { arguments, effect, model_data, ..Proposal::default() },
                 );
                 let (outcome, why) = (ActionOutcome::Rejected, ActionEnd::InvalidProposal);
-                let step =
-                    ActionStep::Ended { outcome, why, result: rejection.to_string(), is_truncated: false };
-                let ended = ActionEvent { proposal: self.state.seq, action: name.to_owned(), step };
+                let step = ActionStep::Ended {
+                    outcome,
+                    reason: why,
+                    result: rejection.to_string(),
+                    is_truncated: false,
+                };
+                let ended = ActionEvent { proposal_seq: self.state.seq, action: name.to_owned(), step };
                 self.push_action(Actor::System, ended);
-                if mistakes >= INVALID_PROPOSALS_MAX - 1 {
+                if invalid_count >= INVALID_PROPOSALS_MAX - 1 {
                     self.hand_over_bot();
                 }
             }
@@ -226,6 +231,9 @@ impl DecisionBuilder<'_> {
 
     fn push_proposal(&mut self, by: Actor, name: &str, proposal: Proposal) {
         let step = ActionStep::Proposed(proposal);
-        self.push_action(by, ActionEvent { proposal: self.state.seq.next(), action: name.to_owned(), step });
+        self.push_action(
+            by,
+            ActionEvent { proposal_seq: self.state.seq.next(), action: name.to_owned(), step },
+        );
     }
 }

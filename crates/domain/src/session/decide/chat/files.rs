@@ -17,17 +17,17 @@ impl Session {
         notice: &Notice,
         rules: &DecisionContext<'_>,
     ) -> Result<(), Rejection> {
-        let Notice::File { file, bytes, mime, .. } = notice else { return Ok(()) };
+        let Notice::File { file_id: file, bytes, mime, .. } = notice else { return Ok(()) };
         let configured = rules.service.files.as_ref();
         if FileId::parse(file).is_none() {
             // An external file. If the service restricts files, only programs are trusted to describe one.
             let is_trusted = !configured.is_some_and(|files| files.has_restrictions())
-                || caller.rank == Privilege::Program;
+                || caller.privilege == Privilege::Program;
             return if is_trusted { Ok(()) } else { Err(Rejection::NotAllowed) };
         }
         let files = FileRules::with_defaults(configured, self.channel().is_some());
         files.admit_type(mime)?;
-        if caller.rank == Privilege::Customer {
+        if caller.privilege == Privilege::Customer {
             files.admit(
                 self.files_sent(),
                 self.has_serving_party_except(None) || self.park.current.is_some(),
@@ -42,7 +42,7 @@ impl DecisionBuilder<'_> {
     /// Deletes a file, which its sender and staff may do.
     pub fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Rejection> {
         let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Rejection::NoFile)?;
-        let why = match caller.rank {
+        let reason = match caller.privilege {
             _ if shared.by == caller.by => DeletionReason::Sender,
             Privilege::Program if caller.by == Actor::System => DeletionReason::Retention,
             // Customers must not learn of files that staff send each other.
@@ -54,14 +54,14 @@ impl DecisionBuilder<'_> {
         // The event would name the consultant to the customer.
         if !caller.is_visible_to_customer()
             && self.state.is_consult_participant(caller)
-            && why != DeletionReason::Sender
+            && reason != DeletionReason::Sender
         {
             return Err(Rejection::NotAllowed);
         }
-        if why != DeletionReason::Retention {
+        if reason != DeletionReason::Retention {
             self.state.check_may_edit(caller)?;
         }
-        self.push(caller.by.clone(), audience, EventKind::FileDeleted { file, why });
+        self.push(caller.by.clone(), audience, EventKind::FileDeleted { file_seq: file, reason });
         Ok(())
     }
 }

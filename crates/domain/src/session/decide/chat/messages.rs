@@ -17,7 +17,7 @@ use crate::session::{
 };
 
 impl Session {
-    pub(in crate::session::decide) fn message(
+    pub(in crate::session::decide) fn decide_message(
         &self,
         caller: &Caller<'_>,
         (text, rich, reply_to): (&str, Option<&RichPart>, Option<Seq>),
@@ -43,7 +43,7 @@ impl Session {
         Ok(Box::new(rich.clone()))
     }
 
-    pub(in crate::session::decide) fn notice(
+    pub(in crate::session::decide) fn decide_notice(
         &self,
         caller: &Caller<'_>,
         notice: &Notice,
@@ -51,24 +51,24 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Result<Decision, Rejection> {
         self.check_may_share(caller, notice, rules)?;
-        validate::notice(notice)?;
+        validate::check_notice(notice)?;
         let audience = self.effective_audience(caller, audience)?;
         if let Notice::Read(seq) = notice {
-            let here = caller.here.ok_or(Rejection::NotInSession)?;
+            let present = caller.present.ok_or(Rejection::NotInSession)?;
             if *seq > self.seq {
                 return Err(Rejection::Malformed {
                     field: "read",
-                    wants: "names something that has not been said yet",
+                    requirement: "names something that has not been said yet",
                 });
             }
-            if *seq <= here.read_seq {
+            if *seq <= present.read_seq {
                 return Ok(Decision::default());
             }
         }
         Ok(caller.decision_with_event(audience, EventKind::Notice(notice.clone())))
     }
 
-    pub(in crate::session::decide) fn typing(
+    pub(in crate::session::decide) fn decide_typing(
         &self,
         caller: &Caller<'_>,
         on: bool,
@@ -79,12 +79,12 @@ impl Session {
         validate::check_preview(preview.unwrap_or_default())?;
         let ephemeral = TypingSignal {
             party,
-            agent: caller.agent.filter(|_| caller.here.is_none()).cloned(),
+            agent: caller.agent.filter(|_| caller.present.is_none()).cloned(),
             audience: self.effective_audience(caller, Audience::All)?,
             is_typing: on,
             preview: preview.filter(|_| rules.service.typing_preview).map(str::to_owned),
         };
-        Ok(Decision { ephemeral: vec![ephemeral], ..Decision::default() })
+        Ok(Decision { typing_signals: vec![ephemeral], ..Decision::default() })
     }
 
     /// Changes in the customer's namespace are visible to all. The others are a separate event for staff.
@@ -96,7 +96,7 @@ impl Session {
     ) -> Result<Decision, Rejection> {
         self.check_may_edit(caller)?;
         for key in set.keys().chain(remove) {
-            if !may_write_key(caller.rank, key) {
+            if !may_write_key(caller.privilege, key) {
                 return Err(Rejection::WrongNamespace);
             }
         }
@@ -104,8 +104,8 @@ impl Session {
         let mut decision = Decision::default();
         for (shared, audience) in [(true, Audience::All), (false, Audience::Staff)] {
             let audience = if caller.is_visible_to_customer() { audience } else { caller.staff_audience() };
-            if let Some(what) = self.data_change(set, remove, shared) {
-                decision.drafts.extend(caller.decision_with_event(audience, what).drafts);
+            if let Some(kind) = self.data_change(set, remove, shared) {
+                decision.drafts.extend(caller.decision_with_event(audience, kind).drafts);
             }
         }
         Ok(decision)
@@ -117,12 +117,17 @@ impl Session {
         remove: &[String],
         shared: bool,
     ) -> Option<EventKind> {
-        let of = |key: &str| is_customer_visible_key(key) == shared;
-        let removed: Vec<String> =
-            remove.iter().filter(|key| of(key) && self.data.contains_key(*key)).cloned().collect();
+        let is_in_namespace = |key: &str| is_customer_visible_key(key) == shared;
+        let removed: Vec<String> = remove
+            .iter()
+            .filter(|key| is_in_namespace(key) && self.data.contains_key(*key))
+            .cloned()
+            .collect();
         let set: BTreeMap<String, String> = set
             .iter()
-            .filter(|(key, value)| of(key) && !remove.contains(key) && self.data.get(*key) != Some(value))
+            .filter(|(key, value)| {
+                is_in_namespace(key) && !remove.contains(key) && self.data.get(*key) != Some(value)
+            })
             .map(|(key, value)| (key.clone(), value.clone()))
             .collect();
         (!set.is_empty() || !removed.is_empty()).then_some(EventKind::UserdataChanged { set, removed })
@@ -131,42 +136,42 @@ impl Session {
     /// Whether the caller may edit the interaction: parties, supervisors and programs, the assigned agent,
     /// and after the close any agent who served it.
     pub(in crate::session::decide) fn check_may_edit(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
-        if caller.here.is_some() || caller.can_act_for_others() || caller.is_inbox_member {
+        if caller.present.is_some() || caller.can_act_for_others() || caller.is_inbox_member {
             return Ok(());
         }
         let agent = caller.agent.ok_or(Rejection::NotInSession)?;
-        let assigned = self.line.work.as_ref().is_some_and(|work| work.agent == *agent);
+        let assigned = self.routing.assignment.as_ref().is_some_and(|work| work.agent == *agent);
         let served = self.phase >= Phase::Offline && self.has_served(agent);
         if assigned || served { Ok(()) } else { Err(Rejection::NotInSession) }
     }
 
     /// The requested audience, narrowed to the caller's own.
-    fn effective_audience(&self, caller: &Caller<'_>, asked: Audience) -> Result<Audience, Rejection> {
-        if caller.here.is_none() && caller.rank != Privilege::Program && !caller.is_inbox_member {
+    fn effective_audience(&self, caller: &Caller<'_>, requested: Audience) -> Result<Audience, Rejection> {
+        if caller.present.is_none() && caller.privilege != Privilege::Program && !caller.is_inbox_member {
             return Err(Rejection::NotInSession);
         }
-        match asked {
+        match requested {
             Audience::Nobody => Err(Rejection::NotAllowed),
-            Audience::Only(party) => self.check_may_whisper(caller, party).map(|()| asked),
-            Audience::Staff | Audience::Supervisors if caller.rank == Privilege::Customer => {
+            Audience::Only(party) => self.check_may_whisper(caller, party).map(|()| requested),
+            Audience::Staff | Audience::Supervisors if caller.privilege == Privilege::Customer => {
                 Err(Rejection::NotAllowed)
             }
             Audience::All | Audience::Staff | Audience::Supervisors => {
                 // An agent without a party is hidden from the customer.
                 let absent = if caller.is_inbox_member { Audience::Staff } else { Audience::All };
-                let own = caller.here.map_or(absent, |here| here.party.audience);
-                Ok(narrower(own, asked))
+                let own = caller.present.map_or(absent, |present| present.party.audience);
+                Ok(narrower(own, requested))
             }
         }
     }
 
     fn check_may_whisper(&self, caller: &Caller<'_>, to: PartyId) -> Result<(), Rejection> {
-        let target = &self.find(to).ok_or(Rejection::NoParty)?.party;
-        let own = caller.here.map_or(Audience::All, |here| here.party.audience);
+        let target = &self.present_party(to).ok_or(Rejection::NoParty)?.party;
+        let own = caller.present.map_or(Audience::All, |present| present.party.audience);
         let hidden = target.audience != Audience::All;
         match own {
             // A customer must not learn of a hidden party.
-            _ if caller.rank == Privilege::Customer && hidden => Err(Rejection::NoParty),
+            _ if caller.privilege == Privilege::Customer && hidden => Err(Rejection::NoParty),
             Audience::Staff if target.role == Role::Customer => Err(Rejection::NotAllowed),
             Audience::Supervisors if target.role != Role::Supervisor => Err(Rejection::NotAllowed),
             Audience::All
@@ -181,24 +186,24 @@ impl Session {
 impl Caller<'_> {
     /// The party that is shown as typing. Agents who have not joined an inbox conversation share party 0.
     fn typing_party(&self) -> Option<PartyId> {
-        self.here.map(|here| here.party.id).or(self.is_inbox_member.then_some(PartyId(0)))
+        self.present.map(|present| present.party.id).or(self.is_inbox_member.then_some(PartyId(0)))
     }
 
     /// A decision with one event of the caller. A party that was away is back.
-    fn decision_with_event(&self, audience: Audience, what: EventKind) -> Decision {
+    fn decision_with_event(&self, audience: Audience, kind: EventKind) -> Decision {
         let mut drafts = Vec::with_capacity(1);
         drafts.push(Draft {
             by: self.by.clone(),
             audience,
             request_id: None,
-            what,
-            hidden: MaskedParts::default(),
+            kind,
+            masked_parts: MaskedParts::default(),
         });
-        if let Some(here) = self.here.filter(|here| here.away.is_some()) {
-            let what = EventKind::Returned(here.party.id);
-            let audience = here.party.audience;
+        if let Some(present) = self.present.filter(|present| present.away_since.is_some()) {
+            let kind = EventKind::Returned(present.party.id);
+            let audience = present.party.audience;
             let hidden = MaskedParts::default();
-            drafts.push(Draft { by: Actor::System, audience, request_id: None, what, hidden });
+            drafts.push(Draft { by: Actor::System, audience, request_id: None, kind, masked_parts: hidden });
         }
         Decision { drafts, ..Decision::default() }
     }
@@ -214,27 +219,27 @@ pub(in crate::session::decide) fn check_rate(
     now: Time,
 ) -> Result<(), Rejection> {
     let Some(bucket) = act.properties().rate_limit else { return Ok(()) };
-    let Some(party) = caller.typing_party().filter(|_| caller.here.is_none_or(PresentParty::is_person))
+    let Some(party) = caller.typing_party().filter(|_| caller.present.is_none_or(PresentParty::is_person))
     else {
         return Ok(());
     };
-    if matches!(act, Act::Typing { on: true, .. }) && caller.is_visible_to_customer() {
+    if matches!(act, Act::Typing { is_typing: true, .. }) && caller.is_visible_to_customer() {
         presence.typed_at = Some(now);
     }
     presence.consume_rate_limit(party, rate, now, bucket)
 }
 
-pub(in crate::session::decide) fn may_write_key(rank: Privilege, key: &str) -> bool {
+pub(in crate::session::decide) fn may_write_key(privilege: Privilege, key: &str) -> bool {
     match key.split_once('.') {
         Some(("customer", name)) => !name.is_empty(),
-        Some(("staff", name)) => rank != Privilege::Customer && !name.is_empty(),
-        Some(("system", name)) => rank == Privilege::Program && !name.is_empty(),
+        Some(("staff", name)) => privilege != Privilege::Customer && !name.is_empty(),
+        Some(("system", name)) => privilege == Privilege::Program && !name.is_empty(),
         _ => false,
     }
 }
 
-const fn narrower(own: Audience, asked: Audience) -> Audience {
-    match (own, asked) {
+const fn narrower(own: Audience, requested: Audience) -> Audience {
+    match (own, requested) {
         (Audience::Supervisors, _) | (_, Audience::Supervisors) => Audience::Supervisors,
         (Audience::Staff, _) | (_, Audience::Staff) => Audience::Staff,
         _ => Audience::All,

@@ -25,18 +25,18 @@ impl DecisionBuilder<'_> {
         }
         let by_customer = matches!(by, Actor::Party(_));
         if by_customer && customer.is_none() {
-            return Err(Rejection::Malformed { field: "nick", wants: "is missing" });
+            return Err(Rejection::Malformed { field: "nick", requirement: "is missing" });
         }
-        customer.map_or(Ok(()), validate::nick)?;
+        customer.map_or(Ok(()), validate::check_nick)?;
         text.map_or(Ok(()), |text| validate::check_text("text", text))?;
         validate::check_contact_attributes(&init.contact_attributes)?;
-        let rank = match by {
+        let privilege = match by {
             Actor::Party(_) => Privilege::Customer,
             Actor::Staff(_) => Privilege::Agent,
             Actor::Integration(_) | Actor::System => Privilege::Program,
         };
         if !init.data.keys().all(|key| {
-            messages::may_write_key(rank, key)
+            messages::may_write_key(privilege, key)
                 || init.signed_subject.is_some()
                     && (signed::is_signed_key(key) || signed::is_untrusted_key(key))
                 || by_customer && crate::session::email::is_continuation_key(key)
@@ -48,7 +48,7 @@ impl DecisionBuilder<'_> {
         let by = if by_customer { Actor::Party(PartyId(1)) } else { by.clone() };
         // For staff only, because it contains contact attributes and namespaces that the customer must not
         // see.
-        let has_excerpt = self.rules.features().inbox;
+        let has_excerpt = self.rules.features().has_inbox;
         let mut created = SessionInit { creator: by.clone(), has_excerpt, ..init.clone() };
         if self.rules.has_storage_level(7) {
             let thread = init.reopened.as_ref().map_or(self.state.id, |reopened| reopened.thread);
@@ -61,7 +61,7 @@ impl DecisionBuilder<'_> {
             reopened.waiting_since = reopened.waiting_since.filter(|_| inherits).map(|at| at.min(self.now));
         }
         self.push(by.clone(), Audience::Staff, EventKind::Created(created));
-        self.first_parties(&by, customer, text);
+        self.add_first_parties(&by, customer, text);
         let given = init
             .contact_attributes
             .get(CONTACT_ATTRIBUTE)
@@ -71,7 +71,7 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    fn first_parties(&mut self, by: &Actor, customer: Option<&str>, text: Option<&str>) {
+    fn add_first_parties(&mut self, by: &Actor, customer: Option<&str>, text: Option<&str>) {
         let mut speaker = by.clone();
         if let Actor::Staff(agent) = by {
             let party =
@@ -96,7 +96,7 @@ impl DecisionBuilder<'_> {
         audience: Audience,
     ) -> Party {
         Party {
-            id: PartyId(self.state.next_party),
+            id: PartyId(self.state.next_party_id),
             role,
             nick,
             agent: agent.cloned(),
@@ -128,9 +128,9 @@ impl DecisionBuilder<'_> {
         holder: Option<&MessageId>,
         audience: Audience,
     ) -> Result<(), Rejection> {
-        validate::nick(nick)?;
+        validate::check_nick(nick)?;
         let agent = agent.or(caller.agent);
-        self.may_join(caller, role, agent, audience)?;
+        self.check_may_join(caller, role, agent, audience)?;
         let agent = agent.filter(|_| matches!(role, Role::Agent | Role::Supervisor));
         if let Some(party) = agent.and_then(|agent| self.state.party_of(agent)) {
             self.receipt = ReceiptDetail::Joined { party };
@@ -155,14 +155,14 @@ impl DecisionBuilder<'_> {
         PartyId(u32::try_from(seconds).unwrap_or(u32::MAX / 2))
     }
 
-    fn may_join(
+    fn check_may_join(
         &self,
         caller: &Caller<'_>,
         role: Role,
         agent: Option<&AgentId>,
         audience: Audience,
     ) -> Result<(), Rejection> {
-        let program = caller.rank == Privilege::Program;
+        let program = caller.privilege == Privilege::Program;
         let is_self = agent.is_some() && agent == caller.agent;
         let allowed = match role {
             // An edge can forge an invitation, and learns the ids of a channel's sessions from receipts.
@@ -172,11 +172,11 @@ impl DecisionBuilder<'_> {
             Role::Agent => {
                 program && agent.is_some()
                     || is_self
-                        && (caller.can_act_for_others() || caller.here.is_some() || caller.is_inbox_member)
+                        && (caller.can_act_for_others() || caller.present.is_some() || caller.is_inbox_member)
                     || is_self && agent.is_some_and(|agent| self.state.has_served(agent))
             }
             Role::Supervisor => {
-                agent.is_some() && (program || is_self && caller.rank == Privilege::Supervisor)
+                agent.is_some() && (program || is_self && caller.privilege == Privilege::Supervisor)
             }
             Role::Flow => false,
         };
@@ -190,7 +190,7 @@ impl DecisionBuilder<'_> {
     }
 
     pub(crate) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Rejection> {
-        let here = caller.here.ok_or(Rejection::NotInSession)?;
+        let here = caller.present.ok_or(Rejection::NotInSession)?;
         let party = here.party.id;
         let audience = here.party.audience;
         // Neither a hidden party nor an invited colleague can end the chat by leaving.
@@ -206,13 +206,14 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(crate) fn remove(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Rejection> {
-        let staff =
-            caller.here.is_some() && caller.rank == Privilege::Agent && caller.is_visible_to_customer();
+    pub(crate) fn remove_on_request(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Rejection> {
+        let staff = caller.present.is_some()
+            && caller.privilege == Privilege::Agent
+            && caller.is_visible_to_customer();
         if !staff && !caller.can_act_for_others() {
             return Err(Rejection::NotAllowed);
         }
-        let audience = self.state.find(party).ok_or(Rejection::NoParty)?.party.audience;
+        let audience = self.state.present_party(party).ok_or(Rejection::NoParty)?.party.audience;
         // An agent must not learn of a silent supervisor.
         if staff && audience == Audience::Supervisors {
             return Err(Rejection::NoParty);
@@ -223,17 +224,17 @@ impl DecisionBuilder<'_> {
     }
 
     pub(crate) fn close(&mut self, caller: &Caller<'_>) -> Result<(), Rejection> {
-        let hidden_agent = caller.rank == Privilege::Agent && !caller.is_visible_to_customer();
-        if caller.rank == Privilege::Bot || hidden_agent {
+        let hidden_agent = caller.privilege == Privilege::Agent && !caller.is_visible_to_customer();
+        if caller.privilege == Privilege::Bot || hidden_agent {
             return Err(Rejection::NotAllowed);
         }
-        if caller.here.is_none() && !caller.can_act_for_others() && !caller.is_inbox_member {
+        if caller.present.is_none() && !caller.can_act_for_others() && !caller.is_inbox_member {
             return Err(Rejection::NotInSession);
         }
         self.push(
             caller.by.clone(),
             Audience::All,
-            EventKind::Closed { why: CloseReason::Requested, verdict: None },
+            EventKind::Closed { reason: CloseReason::Requested, verdict: None },
         );
         Ok(())
     }
@@ -243,6 +244,6 @@ impl crate::session::Session {
     /// Whether this agent was assigned the interaction, or created it.
     pub(crate) fn has_served(&self, agent: &AgentId) -> bool {
         let creator = self.init.as_ref().map(|init| &init.creator);
-        self.tally.agents.contains(agent) || creator == Some(&Actor::Staff(agent.clone()))
+        self.totals.agents.contains(agent) || creator == Some(&Actor::Staff(agent.clone()))
     }
 }

@@ -1,6 +1,6 @@
 //! How consults and conferences end: on request, by a deadline, or because the conversation has moved on.
 
-use holdfast_base::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time, Via};
+use holdfast_base::types::{AgentId, AssignedVia, Audience, ConsultMode, ReservationId, Seq, Time};
 
 use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
@@ -21,8 +21,8 @@ impl Session {
         let is_orphaned = consults.first()?.is_orphaned || !self.has_assistable_agent();
         let ending =
             |consult: &OpenConsult| Some((consult.request_seq, self.consult_ending(consult, is_orphaned)?));
-        if let Some((seq, why)) = consults.iter().find_map(ending) {
-            return Some(ConsultMove::End(seq, why));
+        if let Some((seq, reason)) = consults.iter().find_map(ending) {
+            return Some(ConsultMove::End(seq, reason));
         }
         if !is_orphaned {
             return None;
@@ -55,7 +55,7 @@ impl Session {
             here.is_serving()
                 && here.party.agent.as_ref().is_none_or(|agent| self.active_consult(agent).is_none())
         };
-        self.line.work.is_some() || self.present.iter().any(is_host)
+        self.routing.assignment.is_some() || self.present.iter().any(is_host)
     }
 
     pub(in crate::session::decide) fn is_consult_participant(&self, caller: &Caller<'_>) -> bool {
@@ -81,10 +81,13 @@ impl Session {
 impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn move_consult(&mut self, next: ConsultMove) {
         match next {
-            ConsultMove::End(seq, why) => self.end_consult(&Actor::System, seq, why),
+            ConsultMove::End(seq, reason) => self.end_consult(&Actor::System, seq, reason),
             ConsultMove::Promote(Colleague { agent, reservation, .. }) => {
                 self.withdraw_offer(OfferEnd::Withdrawn);
-                self.system(Audience::Staff, EventKind::Assigned { reservation, agent, via: Via::Promoted });
+                self.push_system(
+                    Audience::Staff,
+                    EventKind::Assigned { reservation, agent, via: AssignedVia::Promoted },
+                );
             }
         }
     }
@@ -104,7 +107,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Rejection> {
-        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) {
+        if matches!(caller.privilege, Privilege::Customer | Privilege::Bot) {
             return Err(Rejection::NotAllowed);
         }
         let colleague = self.state.find_consult(seq).and_then(OpenConsult::accepted_colleague);
@@ -128,8 +131,8 @@ impl DecisionBuilder<'_> {
         disposition: Option<&str>,
         note: Option<&str>,
     ) -> Result<(), Rejection> {
-        disposition.map_or(Ok(()), |code| self.disposition(caller, code))?;
-        note.map_or(Ok(()), |note| self.note(caller, note, &[]))?;
+        disposition.map_or(Ok(()), |code| self.set_disposition(caller, code))?;
+        note.map_or(Ok(()), |note| self.add_note(caller, note, &[]))?;
         self.leave(caller, AfterLeave::Keep)
     }
 
@@ -143,7 +146,11 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn end_consult(&mut self, by: &Actor, seq: Seq, why: ConsultEnd) {
         let colleague = self.state.find_consult(seq).and_then(OpenConsult::accepted_colleague);
         let party = colleague.and_then(|colleague| self.state.party_of(&colleague.agent));
-        self.push(by.clone(), Audience::Staff, EventKind::ConsultEnded(ConsultEnded { consult: seq, why }));
+        self.push(
+            by.clone(),
+            Audience::Staff,
+            EventKind::ConsultEnded(ConsultEnded { consult_seq: seq, reason: why }),
+        );
         let reason = match why {
             ConsultEnd::Assigned | ConsultEnd::Replaced => return,
             ConsultEnd::Left => LeaveReason::Requested,
@@ -186,7 +193,11 @@ impl DecisionBuilder<'_> {
 
     /// Handles a colleague who signs out or loses access to the unit: ends their consult, or their offer if
     /// they have not accepted it yet.
-    pub(in crate::session::decide) fn lose_colleague(&mut self, reservation: ReservationId, agent: &AgentId) {
+    pub(in crate::session::decide) fn on_colleague_lost(
+        &mut self,
+        reservation: ReservationId,
+        agent: &AgentId,
+    ) {
         let Some(consult) = self.state.consult_for_reservation(reservation, agent) else { return };
         let seq = consult.request_seq;
         if consult.accepted_colleague().is_some() {

@@ -133,8 +133,8 @@ impl DecisionBuilder<'_> {
         {
             return ReservationReply::Denied;
         }
-        let offered = ConsultOffered { consult, reservation, agent: agent.clone(), deadline };
-        self.system(Audience::Staff, EventKind::ConsultOffered(offered));
+        let offered = ConsultOffered { consult_seq: consult, reservation, agent: agent.clone(), deadline };
+        self.push_system(Audience::Staff, EventKind::ConsultOffered(offered));
         ReservationReply::Held
     }
 
@@ -156,7 +156,7 @@ impl DecisionBuilder<'_> {
         let mode = consult.mode;
         let replaced = self.state.active_consult(agent).map(|consult| consult.request_seq);
         let by = Actor::Staff(agent.clone());
-        let accepted = ConsultAccepted { consult: seq, reservation, agent: agent.clone() };
+        let accepted = ConsultAccepted { consult_seq: seq, reservation, agent: agent.clone() };
         self.push(by.clone(), Audience::Staff, EventKind::ConsultAccepted(accepted));
         if let Some(replaced) = replaced {
             self.end_consult(&by, replaced, ConsultEnd::Replaced);
@@ -196,7 +196,7 @@ impl DecisionBuilder<'_> {
         let Some(consult) = self.state.find_consult(seq) else { return };
         let Some(reservation) = consult.colleague.as_ref().map(|known| known.reservation) else { return };
         let is_named = matches!(consult.target, ConsultTarget::Agent(_));
-        let ended = ConsultOfferEnded { consult: seq, reservation, why };
+        let ended = ConsultOfferEnded { consult_seq: seq, reservation, reason: why };
         self.push(by.clone(), Audience::Staff, EventKind::ConsultOfferEnded(ended));
         if is_named {
             let why = match why {

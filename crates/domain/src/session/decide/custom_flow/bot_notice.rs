@@ -35,7 +35,7 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn announce_joined_bot(&mut self, party: PartyId) {
         let state = &self.state;
         let is_bot = state
-            .find(party)
+            .present_party(party)
             .is_some_and(|here| here.party.role == Role::Bot && here.party.audience == Audience::All);
         if is_bot
             && !(state.is_on_email() && state.flow_bot_party() == Some(party))

@@ -63,12 +63,12 @@ impl Session {
             return Some(FlowPosition { name, flow, step_index: None });
         };
         let (name, flow) = rules.center.flow(&at.custom_step.as_ref()?.flow)?;
-        Some(FlowPosition { name, flow, step_index: Some(flow.find(&at.step)?) })
+        Some(FlowPosition { name, flow, step_index: Some(flow.step_index(&at.step)?) })
     }
 
     /// The custom step that the session has entered and not yet left.
     pub(crate) fn custom_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
-        let begun = self.flow.as_ref().is_some_and(|at| at.begun);
+        let begun = self.flow.as_ref().is_some_and(|at| at.is_in_step);
         let position = self.flow_position(rules).filter(|_| begun)?;
         position.flow.steps.get(position.step_index?)
     }
@@ -79,25 +79,25 @@ impl Session {
         position: FlowPosition<'_>,
         rules: &DecisionContext<'_>,
     ) -> Option<FlowMove> {
-        let FlowPosition { flow, step_index: place, .. } = position;
-        let Some(place) = place else {
+        let FlowPosition { flow, step_index, .. } = position;
+        let Some(step_index) = step_index else {
             // An agent joined the chat before the flow started.
             if self.phase == Phase::Online && self.has_serving_party_except(None) {
                 return flow.step_on_agent_join(0).map(FlowMove::WaitInQueue);
             }
             return (self.phase == Phase::Offline || self.has_customer()).then_some(FlowMove::Advance);
         };
-        let step = &flow.steps[place];
-        let begun = self.flow.as_ref().is_some_and(|at| at.begun) && !step.verb.is_instant();
+        let step = &flow.steps[step_index];
+        let begun = self.flow.as_ref().is_some_and(|at| at.is_in_step) && !step.verb.is_instant();
         if self.phase == Phase::Offline {
-            if !flow.is_after_chat(place) || !begun {
+            if !flow.is_after_chat(step_index) || !begun {
                 return Some(FlowMove::Advance);
             }
             return match &step.verb {
                 StepAction::Ask(_) if self.surveyed_party().is_none() => Some(FlowMove::EndStep("left")),
                 StepAction::Queue(_) => self.follow_up_move(rules),
                 StepAction::Wait(WaitFor::WrapUp) => {
-                    self.line.work.is_none().then_some(FlowMove::EndStep("done"))
+                    self.routing.assignment.is_none().then_some(FlowMove::EndStep("done"))
                 }
                 StepAction::Pass
                 | StepAction::Say(_)
@@ -116,14 +116,14 @@ impl Session {
         let is_queue = begun && matches!(step.verb, StepAction::Queue(_));
         match (self.has_or_awaits_agent(), is_queue) {
             (true, false) if position.name == answers::FLOW_NAME => Some(FlowMove::Advance),
-            (true, false) => flow.step_on_agent_join(place).map(FlowMove::WaitInQueue),
+            (true, false) => flow.step_on_agent_join(step_index).map(FlowMove::WaitInQueue),
             (true, true) if self.has_serving_party_except(None) && self.flow_bot_party().is_some() => {
                 Some(FlowMove::RemoveBot)
             }
             (true, true) => self.is_queue_removed(rules).then_some(FlowMove::EndStep("timeout")),
             (false, true) if self.needs_message_to_queue() => None,
             (false, true) => Some(FlowMove::Requeue),
-            (false, false) if self.is_flow_muted() => Some(FlowMove::HandOver(place)),
+            (false, false) if self.is_flow_muted() => Some(FlowMove::HandOver(step_index)),
             // The step fails if its bot was removed.
             (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
                 self.flow_bot_party().is_none().then_some(FlowMove::EndStep("failed"))
@@ -145,14 +145,18 @@ impl Session {
 
     fn has_or_awaits_agent(&self) -> bool {
         self.has_serving_party_except(None)
-            || self.line.waiting
-            || self.line.offer.is_some()
-            || self.line.work.is_some()
+            || self.routing.is_waiting
+            || self.routing.offer.is_some()
+            || self.routing.assignment.is_some()
     }
 
     pub(super) fn is_queue_removed(&self, rules: &DecisionContext<'_>) -> bool {
-        let place = self.line.queue_entry.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
-        place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
+        let step_index = self
+            .routing
+            .queue_entry
+            .as_ref()
+            .filter(|_| self.routing.is_waiting && self.routing.offer.is_none());
+        step_index.is_some_and(|step_index| !rules.center.queues.contains_key(&step_index.queue))
     }
 
     /// The customer who may answer a survey. Only a customer who was present when the chat ended qualifies.
@@ -172,7 +176,7 @@ impl Session {
     /// The current step's deadline, and the result with which the step ends when the deadline passes.
     pub(crate) fn step_deadline(&self, rules: &DecisionContext<'_>) -> Option<(Time, &'static str)> {
         let step = self.custom_step(rules)?;
-        let since = self.flow.as_ref()?.custom_step.as_ref()?.since;
+        let since = self.flow.as_ref()?.custom_step.as_ref()?.entered_at;
         match &step.verb {
             StepAction::Ask(_) => {
                 let fallback = (self.phase == Phase::Offline).then(|| self.survey_wait_ms(rules));
@@ -183,8 +187,9 @@ impl Session {
             }
             // The step does not time out while an offer to an agent is open.
             StepAction::Queue(_) => {
-                let waits =
-                    self.line.waiting && self.line.offer.is_none() && !self.has_serving_party_except(None);
+                let waits = self.routing.is_waiting
+                    && self.routing.offer.is_none()
+                    && !self.has_serving_party_except(None);
                 self.wait_ends_at(step.within, rules).filter(|_| waits).map(|at| (at, "timeout"))
             }
             StepAction::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
@@ -203,15 +208,18 @@ impl Session {
     }
 
     pub(super) fn announcement_due_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
-        let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
+        let Some(Step { verb: StepAction::Queue(queue_step), .. }) = self.custom_step(rules) else {
+            return None;
+        };
+        let waits =
+            self.routing.is_waiting && self.routing.offer.is_none() && !queue_step.announce.0.is_empty();
         let at = self.flow.as_ref().filter(|_| waits && !self.is_on_paid_channel(rules))?;
         if self.deferral().is_some() || self.is_on_email() {
             return None;
         }
         let announced_at =
-            at.last_sent_at.max(at.custom_step.as_ref()?.since).max(self.line.unassigned_since);
-        Some(announced_at.plus(line.every))
+            at.last_sent_at.max(at.custom_step.as_ref()?.entered_at).max(self.routing.unassigned_since);
+        Some(announced_at.plus(queue_step.every))
     }
 }
 
@@ -222,24 +230,26 @@ impl<'a> DecisionBuilder<'a> {
             FlowMove::Advance => self.advance_flow(),
             FlowMove::QueueFollowUp => self.queue_follow_up(),
             FlowMove::RemoveBot => self.remove_bot(),
-            FlowMove::HandOver(place) => {
+            FlowMove::HandOver(step_index) => {
                 self.end_step(HANDED_OVER_RESULT);
                 if let Some(position) = self.state.flow_position(self.rules) {
-                    self.hand_over_question(position, place);
+                    self.hand_over_question(position, step_index);
                 }
             }
-            FlowMove::WaitInQueue(place) => {
+            FlowMove::WaitInQueue(step_index) => {
                 self.remove_bot();
                 if let Some(position) = self.state.flow_position(self.rules) {
-                    self.push_entered(position, place, StepEntry::default());
+                    self.push_entered(position, step_index, StepEntry::default());
                 }
             }
             FlowMove::Requeue => {
                 if self.state.deferral().is_none() {
                     self.send_service_text(ServiceText::Again);
                 }
-                if let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.custom_step(self.rules) {
-                    self.line_up(line);
+                if let Some(Step { verb: StepAction::Queue(queue_step), .. }) =
+                    self.state.custom_step(self.rules)
+                {
+                    self.enqueue_for_step(queue_step);
                 }
             }
         }
@@ -249,7 +259,7 @@ impl<'a> DecisionBuilder<'a> {
         self.remove_bot();
         let asks =
             self.state.custom_step(self.rules).is_some_and(|step| matches!(step.verb, StepAction::Ask(_)));
-        self.at_step_for(step_audience(asks), self.step_name(), StepState::Done(result.to_owned()));
+        self.push_step(step_audience(asks), self.step_name(), StepState::Done(result.to_owned()));
     }
 
     /// Enters the next step whose condition holds. After the last step, the chat closes and the session
@@ -259,24 +269,30 @@ impl<'a> DecisionBuilder<'a> {
         let flow = position.flow;
         let is_online = self.state.phase == Phase::Online;
         let next = match position.step_index {
-            place if !is_online && !place.is_some_and(|place| flow.is_after_chat(place)) => {
+            step_index
+                if !is_online && !step_index.is_some_and(|step_index| flow.is_after_chat(step_index)) =>
+            {
                 return self.start_after_chat(Some(position));
             }
             None => {
                 self.send_greeting(position);
                 Some(0)
             }
-            Some(place) => {
-                let own =
-                    self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.custom_step.as_ref());
-                let result = own.map_or("", |own| &own.result);
+            Some(step_index) => {
+                let custom = self
+                    .state
+                    .flow
+                    .as_ref()
+                    .filter(|at| !at.is_in_step)
+                    .and_then(|at| at.custom_step.as_ref());
+                let result = custom.map_or("", |custom| &custom.result);
                 if position.name == answers::FLOW_NAME && result != answers::SOLVED_RESULT {
                     return self.leave_answer_bot();
                 }
-                match (flow.is_unanswered(place, result), is_online) {
-                    (true, true) => return self.hand_over_question(position, place),
-                    (true, false) => flow.merge_step(place),
-                    (false, _) => flow.next_step(place, result),
+                match (flow.is_unanswered(step_index, result), is_online) {
+                    (true, true) => return self.hand_over_question(position, step_index),
+                    (true, false) => flow.merge_step(step_index),
+                    (false, _) => flow.next_step(step_index, result),
                 }
             }
         };
@@ -301,25 +317,30 @@ impl<'a> DecisionBuilder<'a> {
         let Some((name, flow)) = service.flow.as_ref().and_then(|name| flows.get_key_value(name)) else {
             return false;
         };
-        let step = service.asynchronous.wake_step.as_ref().and_then(|step| flow.find(step));
+        let step = service.asynchronous.wake_step.as_ref().and_then(|step| flow.step_index(step));
         // When the business sends the first message on a channel, the conversation is parked (set aside)
         // before its flow begins. Such a conversation has no step to end. Without a `wake_step`, it starts at
         // the first step.
         let is_new = self.state.flow.is_none() && self.state.channel().is_some();
         let step = step.or(is_new.then_some(0));
-        let Some(place) = step.filter(|place| !flow.is_after_chat(*place)) else { return false };
+        let Some(step_index) = step.filter(|step_index| !flow.is_after_chat(*step_index)) else {
+            return false;
+        };
         if !is_new {
             self.end_step(result);
         }
-        self.enter_first_matching_step(FlowPosition { name, flow, step_index: None }, Some(place));
+        self.enter_first_matching_step(FlowPosition { name, flow, step_index: None }, Some(step_index));
         true
     }
 
     fn enter_first_matching_step(&mut self, position: FlowPosition<'a>, next: Option<usize>) {
         match self.first_matching_step(position.flow, next) {
-            Some(place) => self.enter_step(position, place),
+            Some(step_index) => self.enter_step(position, step_index),
             None if self.state.phase == Phase::Online => {
-                self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
+                self.push_system(
+                    Audience::All,
+                    EventKind::Closed { reason: CloseReason::Flow, verdict: None },
+                );
             }
             None => self.enter_next_after_chat(position),
         }
@@ -330,15 +351,15 @@ impl<'a> DecisionBuilder<'a> {
     fn first_matching_step(&mut self, flow: &Flow, next: Option<usize>) -> Option<usize> {
         let is_online = self.state.phase == Phase::Online;
         let mut places =
-            (next?..flow.steps.len()).take_while(|place| !is_online || !flow.is_after_chat(*place));
-        places.find(|place| self.holds(&flow.steps[*place]))
+            (next?..flow.steps.len()).take_while(|step_index| !is_online || !flow.is_after_chat(*step_index));
+        places.find(|step_index| self.condition_holds(&flow.steps[*step_index]))
     }
 
-    fn push_entered(&mut self, position: FlowPosition<'_>, place: usize, entered: StepEntry) {
+    fn push_entered(&mut self, position: FlowPosition<'_>, step_index: usize, entered: StepEntry) {
         let entered = StepEntry { flow: position.name.to_owned(), ..entered };
-        let step = &position.flow.steps[place];
+        let step = &position.flow.steps[step_index];
         let audience = step_audience(matches!(step.verb, StepAction::Ask(_)));
-        self.at_step_for(audience, step.name.clone(), StepState::CustomEntered(Box::new(entered)));
+        self.push_step(audience, step.name.clone(), StepState::CustomEntered(Box::new(entered)));
     }
 }
 
@@ -364,6 +385,6 @@ impl DecisionBuilder<'_> {
         self.remove_bot();
         let step =
             if self.rules.is_service_open || self.state.has_or_awaits_agent() { "queue" } else { "greet" };
-        self.at_step_for(Audience::Staff, step.to_owned(), StepState::BuiltInEntered);
+        self.push_step(Audience::Staff, step.to_owned(), StepState::BuiltInEntered);
     }
 }

@@ -20,7 +20,7 @@ const BOT_FAILED_RESULT: &str = "failed";
 impl Session {
     /// The bot's deadline: immediately if it is no longer configured or has too many unanswered turns.
     pub(crate) fn bot_deadline(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        let bot = self.flow.as_ref().filter(|at| at.begun)?.custom_step.as_ref()?.bot.as_ref()?;
+        let bot = self.flow.as_ref().filter(|at| at.is_in_step)?.custom_step.as_ref()?.bot.as_ref()?;
         let known = rules
             .center
             .bot(&bot.name, rules.service)
@@ -30,12 +30,17 @@ impl Session {
             Some(known) => {
                 (!bot.pending_turns.is_empty()).then(|| bot.turn_started_at.plus(known.answer_within))
             }
-            None => Some(self.last_at),
+            None => Some(self.last_event_at),
         }
     }
 
     /// Whether a bot's response is acceptable.
-    pub fn check_turn(&self, acts: &[BotAct], done: Option<&str>, center: &Center) -> Result<(), Rejection> {
+    pub fn check_turn(
+        &self,
+        acts: &[BotAct],
+        result: Option<&str>,
+        center: &Center,
+    ) -> Result<(), Rejection> {
         if acts.len() > ACTS_PER_TURN_MAX {
             return Err(Rejection::TooLarge { field: "acts", limit: ACTS_PER_TURN_MAX as u64 });
         }
@@ -50,16 +55,16 @@ impl Session {
                 }
                 BotAct::SetUserdata(_) => return Err(Rejection::WrongNamespace),
                 BotAct::ChangeTags(change) => self.check_tags(change, center)?,
-                BotAct::Propose(_) if done.is_some() => {
+                BotAct::Propose(_) if result.is_some() => {
                     return Err(Rejection::Malformed {
                         field: "done",
-                        wants: "cannot be combined with an action",
+                        requirement: "cannot be combined with an action",
                     });
                 }
                 BotAct::Propose(_) => {}
             }
         }
-        done.map_or(Ok(()), |done| validate::check_name("done", done, limits::NICK_CHARS))
+        result.map_or(Ok(()), |result| validate::check_name("done", result, limits::NICK_CHARS))
     }
 
     /// Why the clock is about to fail the bot, unless the failure of the request itself reports that.
@@ -94,15 +99,15 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
         result: &str,
-        keep: &BTreeMap<String, String>,
+        userdata: &BTreeMap<String, String>,
     ) -> Result<(), Rejection> {
-        if caller.rank != Privilege::Program {
+        if caller.privilege != Privilege::Program {
             return Err(Rejection::NotAllowed);
         }
-        let at = self.state.flow.as_ref().filter(|at| at.begun);
-        let own = at.and_then(|at| at.custom_step.as_ref());
-        if own.is_some_and(|own| own.entered_seq == seq && !own.outbound_request.is_empty()) {
-            self.store_userdata(keep.clone());
+        let at = self.state.flow.as_ref().filter(|at| at.is_in_step);
+        let custom = at.and_then(|at| at.custom_step.as_ref());
+        if custom.is_some_and(|custom| custom.entered_seq == seq && !custom.outbound_request.is_empty()) {
+            self.store_userdata(userdata.clone());
             self.end_step(result);
         }
         Ok(())
@@ -115,20 +120,22 @@ impl DecisionBuilder<'_> {
         party: PartyId,
         seq: Seq,
         acts: &[BotAct],
-        done: Option<&str>,
+        result: Option<&str>,
     ) -> Result<(), Rejection> {
-        if caller.rank != Privilege::Program {
+        if caller.privilege != Privilege::Program {
             return Err(Rejection::NotAllowed);
         }
-        let own = self.state.flow.as_ref().filter(|at| at.begun).and_then(|at| at.custom_step.as_ref());
-        let bot = own.and_then(|own| own.bot.as_ref()).filter(|_| !self.state.is_bot_awaiting_action());
+        let custom =
+            self.state.flow.as_ref().filter(|at| at.is_in_step).and_then(|at| at.custom_step.as_ref());
+        let bot =
+            custom.and_then(|custom| custom.bot.as_ref()).filter(|_| !self.state.is_bot_awaiting_action());
         if !bot.is_some_and(|bot| bot.party == party && bot.pending_turns.front() == Some(&seq)) {
             return Ok(());
         }
-        let checked = self.state.check_turn(acts, done, self.rules.center);
+        let checked = self.state.check_turn(acts, result, self.rules.center);
         // If the node fetched the response itself, nobody would receive a rejection, and the customer would
         // wait in vain.
-        if done == Some(BOT_FAILED_RESULT) || (checked.is_err() && caller.by == Actor::System) {
+        if result == Some(BOT_FAILED_RESULT) || (checked.is_err() && caller.by == Actor::System) {
             self.fail_bot();
             return Ok(());
         }
@@ -153,8 +160,8 @@ impl DecisionBuilder<'_> {
         if let Some(proposal) = proposal {
             self.propose_action(party, proposal);
         }
-        if let Some(done) = done {
-            self.end_bot_step(done);
+        if let Some(result) = result {
+            self.end_bot_step(result);
         }
         Ok(())
     }
@@ -178,7 +185,7 @@ impl DecisionBuilder<'_> {
 
     pub(crate) fn remove_bot(&mut self) {
         let Some(party) = self.state.flow_bot_party() else { return };
-        if self.state.find(party).is_some() {
+        if self.state.present_party(party).is_some() {
             let what = EventKind::Left { party, reason: LeaveReason::Requested, then: AfterLeave::Keep };
             self.push(Actor::Party(party), Audience::All, what);
         }

@@ -23,9 +23,9 @@ impl Session {
     /// the customer may still send a message.
     #[must_use]
     pub fn is_asking(&self, center: &Center) -> bool {
-        let step = self.flow.as_ref().filter(|at| at.begun).and_then(|at| {
+        let step = self.flow.as_ref().filter(|at| at.is_in_step).and_then(|at| {
             let flow = center.flow(&at.custom_step.as_ref()?.flow)?.1;
-            flow.steps.get(flow.find(&at.step)?)
+            flow.steps.get(flow.step_index(&at.step)?)
         });
         let can_answer = match self.phase {
             Phase::Online => self.has_customer(),
@@ -71,7 +71,7 @@ fn declines_address(flow: &Flow, step: &Step, ask: &Ask, text: &str) -> bool {
 }
 
 impl<'a> DecisionBuilder<'a> {
-    pub(super) fn put_question(&mut self, ask: &Ask, is_retry: bool) {
+    pub(super) fn send_question(&mut self, ask: &Ask, is_retry: bool) {
         let retry = if is_retry { self.render_message(&ask.retry) } else { String::new() };
         let mut text = if retry.trim().is_empty() { self.render_message(&ask.text) } else { retry };
         let content =
@@ -131,7 +131,7 @@ impl<'a> DecisionBuilder<'a> {
                 self.end_step(result);
             }
             None if repeats < QUESTION_RETRIES_MAX && flow.requires_answer(step) => {
-                self.put_question(ask, true)
+                self.send_question(ask, true)
             }
             None => self.end_step(OTHER_RESULT),
         }
@@ -142,18 +142,22 @@ impl<'a> DecisionBuilder<'a> {
     pub(super) fn hand_over_question(&mut self, position: FlowPosition<'a>, question: usize) {
         let steps = &position.flow.steps;
         let mut queues: Vec<(bool, bool, usize)> = Vec::new();
-        for (place, step) in steps.iter().enumerate() {
-            if let StepAction::Queue(line) = &step.verb
-                && !position.flow.is_after_chat(place)
+        for (step_index, step) in steps.iter().enumerate() {
+            if let StepAction::Queue(queue_step) = &step.verb
+                && !position.flow.is_after_chat(step_index)
             {
-                queues.push((line.queue != self.rules.service.queue, place < question, place));
+                queues.push((
+                    queue_step.queue != self.rules.service.queue,
+                    step_index < question,
+                    step_index,
+                ));
             }
         }
         queues.sort_unstable();
-        match queues.into_iter().find(|(.., place)| self.holds(&steps[*place])) {
-            Some((.., place)) => self.enter_step(position, place),
+        match queues.into_iter().find(|(.., step_index)| self.condition_holds(&steps[*step_index])) {
+            Some((.., step_index)) => self.enter_step(position, step_index),
             // The built-in flow takes over.
-            None => self.at_step_for(Audience::Staff, "queue".to_owned(), StepState::BuiltInEntered),
+            None => self.push_step(Audience::Staff, "queue".to_owned(), StepState::BuiltInEntered),
         }
     }
 }

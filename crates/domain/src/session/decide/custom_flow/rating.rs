@@ -64,7 +64,7 @@ impl Session {
         }
         validate::check_text("text", text)?;
         if step == survey::STARS_STEP && !self.is_valid_answer(text, rules) {
-            return Err(Rejection::Malformed { field: "score", wants: "must be from 1 to 5" });
+            return Err(Rejection::Malformed { field: "score", requirement: "must be from 1 to 5" });
         }
         builder.push(Actor::Party(party), Audience::All, EventKind::message(text));
         builder.drafts[0].request_id = Some(id.clone());
@@ -88,9 +88,9 @@ impl Session {
 
     /// Whether a number in this message can be the score. In an email, it must answer the survey's own email:
     /// a reply may have asked for a number too.
-    pub(in crate::session::decide) fn may_be_score(&self, event: &ChannelEvent, center: &Center) -> bool {
-        let own = self.flow.as_ref().and_then(|at| at.custom_step.as_ref());
-        let Some(step) = own.filter(|own| own.flow == survey::FLOW_NAME) else { return true };
+    pub(in crate::session::decide) fn may_be_rating(&self, event: &ChannelEvent, center: &Center) -> bool {
+        let custom = self.flow.as_ref().and_then(|at| at.custom_step.as_ref());
+        let Some(step) = custom.filter(|custom| custom.flow == survey::FLOW_NAME) else { return true };
         if !self.is_on_email() || !self.is_at_step(survey::STARS_STEP) {
             return true;
         }
@@ -104,7 +104,7 @@ impl Session {
     }
 
     fn is_at_step(&self, step: &str) -> bool {
-        self.flow.as_ref().is_some_and(|at| at.begun && at.step == step)
+        self.flow.as_ref().is_some_and(|at| at.is_in_step && at.step == step)
     }
 
     /// Whether one of these messages is the survey's open question for the rating.
@@ -148,22 +148,22 @@ impl DecisionBuilder<'_> {
         let joined = state.joined_messages(self.rules.center).map_or(0, |further| further.len());
         let started = if outbox.head_progress.is_email_started { 1 + joined } else { 0 };
         let last = outbox.queue.back().filter(|_| outbox.queue.len() > started)?;
-        (last.author_hash.is_some() && last.cc_hash.is_none() && last.send_position == last.message)
-            .then_some(last.message)
+        (last.author_hash.is_some() && last.cc_hash.is_none() && last.send_position == last.message_seq)
+            .then_some(last.message_seq)
     }
 
     /// That message, if closing the conversation now would start the survey.
     pub(in crate::session::decide) fn reply_before_survey(&self, by: Actor) -> Option<Seq> {
         let reply = self.reply_to_carry_rating()?;
         let mut closed = DecisionBuilder::new(&self.state, self.rules, self.now);
-        closed.push(by, Audience::All, EventKind::Closed { why: CloseReason::Requested, verdict: None });
+        closed.push(by, Audience::All, EventKind::Closed { reason: CloseReason::Requested, verdict: None });
         closed.settle();
         closed.state.is_at_step(survey::STARS_STEP).then_some(reply)
     }
 
     /// Whether the flow is in the survey, and the customer gets its text in a reply or on the rating page.
     pub(in crate::session::decide) fn is_survey_shown_elsewhere(&self) -> bool {
-        let Some(at) = self.state.flow.as_ref().filter(|at| survey::text(&at.step).is_some()) else {
+        let Some(at) = self.state.flow.as_ref().filter(|at| survey::step_text(&at.step).is_some()) else {
             return false;
         };
         if at.step == survey::STARS_STEP {

@@ -7,14 +7,14 @@ use holdfast_base::limits;
 use holdfast_base::types::routing::Skills;
 use holdfast_config::center::flow::steps::Step;
 use holdfast_config::center::flow::survey;
-use holdfast_config::center::flow::templates::{Budget, Context, TemplateError, is_template};
+use holdfast_config::center::flow::templates::{FuelBudget, TemplateContext, TemplateError, is_template};
 use holdfast_config::center::{SKILL_LEVEL_MAX, ServiceText, TranslatedText};
 
 use crate::session::TemplateFailure;
 use crate::session::decide::DecisionBuilder;
 
 impl DecisionBuilder<'_> {
-    pub(super) fn holds(&mut self, step: &Step) -> bool {
+    pub(super) fn condition_holds(&mut self, step: &Step) -> bool {
         let Some(condition) = &step.condition else { return true };
         let result = self.context().evaluate(condition);
         self.or_report(&step.name, result)
@@ -46,7 +46,7 @@ impl DecisionBuilder<'_> {
         templates: &BTreeMap<String, String>,
     ) -> Skills {
         let levels = templates.iter().map(|(skill, template)| {
-            let level = skill_level(skill, self.render(template).trim());
+            let level = parse_skill_level(skill, self.render(template).trim());
             (skill.clone(), self.or_report(&self.step_name(), level))
         });
         levels.filter(|(_, level)| *level > 0).collect()
@@ -54,14 +54,14 @@ impl DecisionBuilder<'_> {
 
     /// Renders a message of the current step in the customer's language.
     pub(super) fn render_message(&mut self, label: &TranslatedText) -> String {
-        if let Some(which) = survey::text(&self.step_name()) {
+        if let Some(which) = survey::step_text(&self.step_name()) {
             return self.render_service_text(which);
         }
-        let text = self.markdown(label.text([self.state.language()]));
+        let text = self.render_markdown(label.text([self.state.language()]));
         self.or_report(&self.step_name(), text)
     }
 
-    pub(super) fn url(&mut self, template: &str) -> String {
+    pub(super) fn render_url(&mut self, template: &str) -> String {
         let result = self.context().render_url(template);
         self.or_report(&self.step_name(), result)
     }
@@ -78,26 +78,26 @@ impl DecisionBuilder<'_> {
         let source = self.rules.service.localized(which, self.state.language());
         let mut text = source.to_owned();
         if ServiceText::is_rendered(source) {
-            text = self.markdown(source).unwrap_or_else(|error| {
+            text = self.render_markdown(source).unwrap_or_else(|error| {
                 let template = format!("service.{}.{}", self.state.service(), which.key());
                 self.template_failures.push(TemplateFailure { config_path: template, error });
                 String::new()
             });
         }
         if text.trim().is_empty() {
-            which.built_in(self.state.language()).clone_into(&mut text);
+            which.built_in_text(self.state.language()).clone_into(&mut text);
         }
         text
     }
 
-    fn markdown(&self, template: &str) -> Result<String, TemplateError> {
+    fn render_markdown(&self, template: &str) -> Result<String, TemplateError> {
         if !is_template(template) {
-            return sendable(template.to_owned());
+            return check_size(template.to_owned());
         }
-        self.context().render_markdown(template, &mut Budget::default()).and_then(sendable)
+        self.context().render_markdown(template, &mut FuelBudget::default()).and_then(check_size)
     }
 
-    fn context(&self) -> Context {
+    fn context(&self) -> TemplateContext {
         self.state.template_context(self.rules, self.now)
     }
 
@@ -115,7 +115,7 @@ impl DecisionBuilder<'_> {
     }
 }
 
-fn skill_level(skill: &str, text: &str) -> Result<u8, TemplateError> {
+fn parse_skill_level(skill: &str, text: &str) -> Result<u8, TemplateError> {
     let level = if text.is_empty() { Some(0) } else { text.parse().ok() };
     level.filter(|level| *level <= SKILL_LEVEL_MAX).ok_or_else(|| {
         TemplateError::LimitExceeded(format!(
@@ -124,7 +124,7 @@ fn skill_level(skill: &str, text: &str) -> Result<u8, TemplateError> {
     })
 }
 
-fn sendable(text: String) -> Result<String, TemplateError> {
+fn check_size(text: String) -> Result<String, TemplateError> {
     if text.len() > limits::TEXT_BYTES {
         return Err(TemplateError::LimitExceeded(format!(
             "a message of more than {} bytes",

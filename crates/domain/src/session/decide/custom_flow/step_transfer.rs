@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, PartyId};
 
 use super::FlowPosition;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{ConcludeReason, EventKind, OfferEnd, Target};
+use crate::session::event::{ConcludeReason, EventKind, OfferEnd, TransferTarget};
 use crate::session::{AcceptedOffer, Rejection, Session};
 
 /// How long the next wait is reserved for the agent who transferred the customer, in milliseconds.
@@ -24,21 +24,21 @@ impl<'a> DecisionBuilder<'a> {
         &mut self,
         caller: &Caller<'_>,
         step: &str,
-        returns: bool,
+        returns_to_agent: bool,
     ) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
-        let (position, place) = self.find_target_step(step).ok_or(Rejection::UnknownTarget)?;
+        let (position, step_index) = self.find_target_step(step).ok_or(Rejection::UnknownTarget)?;
         if !self.state.has_customer() {
             return Err(Rejection::NoParty);
         }
         let by = caller.named_actor();
-        let target = Target::Step { step: step.to_owned(), returns_to_agent: returns };
+        let target = TransferTarget::Step { step: step.to_owned(), returns_to_agent };
         self.push(by.clone(), Audience::Staff, EventKind::Transferred(target));
         self.withdraw_offer(OfferEnd::Withdrawn);
         self.end_consults();
-        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.routing.assignment.clone() {
             let why = ConcludeReason::Transferred;
-            self.push(by, Audience::Staff, EventKind::Concluded { reservation, agent, why });
+            self.push(by, Audience::Staff, EventKind::Concluded { reservation, agent, reason: why });
         }
         let serving = self.state.present.iter().filter(|here| here.is_serving());
         let serving: Vec<PartyId> = serving.map(|here| here.party.id).collect();
@@ -46,14 +46,15 @@ impl<'a> DecisionBuilder<'a> {
         if self.state.custom_step(self.rules).is_some() {
             self.end_step("transferred");
         }
-        self.enter_step(position, place);
+        self.enter_step(position, step_index);
         Ok(())
     }
 
     /// A step of the service's flow that is listed as a transfer target.
     fn find_target_step(&self, step: &str) -> Option<(FlowPosition<'a>, usize)> {
         let (name, flow) = self.rules.center.flows.get_key_value(self.rules.service.flow.as_ref()?)?;
-        let place = flow.find(step).filter(|place| flow.steps[*place].title.is_some())?;
-        Some((FlowPosition { name, flow, step_index: Some(place) }, place))
+        let step_index =
+            flow.step_index(step).filter(|step_index| flow.steps[*step_index].title.is_some())?;
+        Some((FlowPosition { name, flow, step_index: Some(step_index) }, step_index))
     }
 }

@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
-    Actor, AfterLeave, EventKind, FollowUpResolved, InboxReason, LeaveReason, Notice, Pull, Target,
+    Actor, AfterLeave, EventKind, FollowUpResolved, InboxReason, LeaveReason, Notice, Pull, TransferTarget,
     UnparkReason,
 };
 use crate::session::input::{Act, ActRequest};
@@ -24,40 +24,44 @@ impl Session {
         caller: &Caller<'_>,
         request: &ActRequest,
     ) -> Result<(), Rejection> {
-        let (act, after) = (&request.act, request.known_seq);
+        let (act, known_seq) = (&request.act, request.known_seq);
         let is_guarded =
             matches!(act, Act::Reply { ignores_collision: false, .. } | Act::GuardedNotice { .. });
-        if is_guarded && caller.rank == Privilege::Customer {
+        if is_guarded && caller.privilege == Privilege::Customer {
             return Err(Rejection::NotAllowed);
         }
         let is_reply = matches!(act, Act::Reply { .. })
             || matches!(act, Act::Send { audience, .. } if self.reaches_customer(*audience));
-        let is_agent = matches!(caller.rank, Privilege::Agent | Privilege::Supervisor);
-        let failure = self.actions.as_ref().and_then(|actions| actions.last_failure);
-        if after.is_some() && failure > after && (is_guarded || is_reply && is_agent) {
+        let is_agent = matches!(caller.privilege, Privilege::Agent | Privilege::Supervisor);
+        let failure = self.actions.as_ref().and_then(|actions| actions.last_failure_seq);
+        if known_seq.is_some() && failure > known_seq && (is_guarded || is_reply && is_agent) {
             return Err(Rejection::UnreadMessages);
         }
         if !is_guarded {
             return Ok(());
         }
-        if after.is_none() {
-            return Err(Rejection::Malformed { field: "after", wants: "is required with `unless_answered`" });
+        if known_seq.is_none() {
+            return Err(Rejection::Malformed {
+                field: "after",
+                requirement: "is required with `unless_answered`",
+            });
         }
         let state = &self.inbox;
         let is_own = caller.agent.is_some() && caller.agent == state.last_replier.as_ref();
-        let latest = if is_own { state.last_other_reply } else { state.reply };
-        if latest > after {
+        let latest = if is_own { state.last_other_reply_seq } else { state.last_reply_seq };
+        if latest > known_seq {
             return Err(Rejection::AlreadyAnswered);
         }
-        let Some(after) = after.filter(|_| act.email().is_some_and(|(_, whole)| whole.is_bulk)) else {
+        let Some(known_seq) = known_seq.filter(|_| act.whole_email().is_some_and(|(_, whole)| whole.is_bulk))
+        else {
             return Ok(());
         };
         let assignee =
-            self.inbox().filter(|it| it.last_assignment.seq > after).and_then(|it| it.assignee.as_ref());
+            self.inbox().filter(|it| it.last_assignment.seq > known_seq).and_then(|it| it.assignee.as_ref());
         if assignee.is_some() && assignee != caller.agent {
             return Err(Rejection::AlreadyAssigned);
         }
-        if self.park.last_customer_seq > after { Err(Rejection::UnreadMessages) } else { Ok(()) }
+        if self.park.last_customer_seq > known_seq { Err(Rejection::UnreadMessages) } else { Ok(()) }
     }
 }
 
@@ -75,7 +79,7 @@ impl<'a> Caller<'a> {
                 }
         );
         self.agent.filter(|_| {
-            self.is_inbox_member && self.here.is_none() && is_reply && !act.is_contentless_reply()
+            self.is_inbox_member && self.present.is_none() && is_reply && !act.is_contentless_reply()
         })
     }
 }
@@ -138,14 +142,14 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn transfer_in_inbox(
         &mut self,
         caller: &Caller<'_>,
-        target: &Target,
+        target: &TransferTarget,
     ) -> Result<(), Rejection> {
         self.push(caller.named_actor(), Audience::Staff, EventKind::Transferred(target.clone()));
-        let assignee = if let Target::Agent(agent) = target {
+        let assignee = if let TransferTarget::Agent(agent) = target {
             self.require_team_member(agent)?;
             Some(agent.clone())
         } else {
-            let (queue, priority) = self.destination(target)?;
+            let (queue, priority) = self.target_queue(target)?;
             let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
             self.push(caller.named_actor(), Audience::Staff, queued);
             None
@@ -160,15 +164,15 @@ impl DecisionBuilder<'_> {
         &mut self,
         caller: &Caller<'_>,
         agent: &AgentId,
-        listed: Seq,
+        listed_seq: Seq,
     ) -> Result<(), Rejection> {
         if caller.by != Actor::System {
             return Err(Rejection::NotAllowed);
         }
         let is_free = self.state.inbox().is_some_and(|inbox| {
-            let is_answered = self.state.inbox.reply.is_some() && inbox.last_unread.is_none();
+            let is_answered = self.state.inbox.last_reply_seq.is_some() && inbox.last_unread.is_none();
             inbox.open_since.is_some()
-                && inbox.last_assignment.seq <= listed
+                && inbox.last_assignment.seq <= listed_seq
                 && (inbox.assignee.is_none() && !is_answered || inbox.wait.is_some())
         });
         if !is_free || self.state.completion().is_some() {
@@ -189,7 +193,7 @@ impl DecisionBuilder<'_> {
 
     /// Whether what this agent parks or starts enters the inbox.
     pub(in crate::session::decide) fn works_in_inbox(&self, agent: &AgentId) -> bool {
-        self.rules.features().inbox && self.require_team_member(agent).is_ok()
+        self.rules.features().has_inbox && self.require_team_member(agent).is_ok()
     }
 
     /// Concludes, and resolves the follow-up that the close causes.
@@ -213,7 +217,7 @@ impl DecisionBuilder<'_> {
         let code = self.disposition_code(SPAM_DISPOSITION).unwrap_or_else(|_| SPAM_DISPOSITION.to_owned());
         self.push(by, audience, EventKind::Disposition { code });
         let set = BTreeMap::from([(SPAM_KEY.to_owned(), "true".to_owned())]);
-        self.system(Audience::Staff, EventKind::UserdataChanged { set, removed: Vec::new() });
+        self.push_system(Audience::Staff, EventKind::UserdataChanged { set, removed: Vec::new() });
     }
 
     /// Resolves the follow-up that the close has caused, as dismissed or as moved to another thread.

@@ -4,14 +4,14 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, Seq, Time, WorkbinId};
-use holdfast_config::center::templates::{Budget, TemplateError, is_template};
+use holdfast_config::center::templates::{FuelBudget, TemplateError, is_template};
 use holdfast_config::center::{RULES_PER_SERVICE_MAX, Rule, Trigger};
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::decide::{DecisionBuilder, validate};
 use crate::session::event::{
-    Actor, CloseReason, EventKind, InboxReason, OnDue, Parked, RuleApplied, TagChange, TagScope, Target,
-    UnparkReason,
+    Actor, CloseReason, EventKind, InboxReason, OnDue, Parked, RuleApplied, TagChange, TagScope,
+    TransferTarget, UnparkReason,
 };
 use crate::session::state::inbox::UNSEEN_MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Draft, Phase, Session, TemplateFailure};
@@ -25,8 +25,8 @@ const DISMISSED_DISPOSITION: &str = "rule";
 /// What the rules of one decision share.
 #[derive(Default)]
 struct RuleBudget {
-    budget: Budget,
-    events: usize,
+    templates: FuelBudget,
+    used_events: usize,
     is_exceeded: bool,
 }
 
@@ -44,7 +44,7 @@ impl<'a> MatchedRule<'a> {
         Self { rule, report, report_index: None }
     }
 
-    fn skip(&mut self, effect: &str) {
+    fn record_skipped(&mut self, effect: &str) {
         self.report.skipped_effects.push(effect.to_owned());
     }
 }
@@ -73,7 +73,7 @@ impl Session {
             return decision;
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
-        for Draft { by, audience, what, .. } in decision.drafts {
+        for Draft { by, audience, kind: what, .. } in decision.drafts {
             builder.push(by, audience, what);
         }
         builder.finish()
@@ -82,7 +82,7 @@ impl Session {
     /// The candidates for the messages among these drafts, or for their other triggers, in order.
     fn triggered_rules(&self, drafts: &[Draft], by_message: bool, rules: &DecisionContext<'_>) -> Vec<usize> {
         let mut positions = Vec::new();
-        for Draft { by, audience, what, .. } in drafts {
+        for Draft { by, audience, kind: what, .. } in drafts {
             if let Some(trigger) = self.event_trigger(by, *audience, what)
                 && (trigger == Trigger::Message) == by_message
             {
@@ -109,13 +109,13 @@ impl<'a> DecisionBuilder<'a> {
         }
         self.settle();
         let later = self.state.triggered_rules(&self.drafts, false, self.rules);
-        self.defer_rules_until_inbox(&mut runs, was_before_flow, &mut allowance.budget);
+        self.defer_rules_until_inbox(&mut runs, was_before_flow, &mut allowance.templates);
         for run in &mut runs {
-            self.act_in_inbox(run, &mut allowance.budget);
+            self.apply_inbox_effects(run, &mut allowance.templates);
         }
         for position in later {
             if let Some(mut run) = self.start_rule(position, &mut allowance) {
-                self.act_in_inbox(&mut run, &mut allowance.budget);
+                self.apply_inbox_effects(&mut run, &mut allowance.templates);
                 runs.push(run);
             }
         }
@@ -155,7 +155,7 @@ impl<'a> DecisionBuilder<'a> {
                 && rule.covers(self.state.service(), self.state.unit())
             {
                 let report = RuleApplied { is_deferred: true, ..MatchedRule::new(name, rule).report };
-                self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
+                self.push_system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
             }
         }
         positions
@@ -167,12 +167,12 @@ impl<'a> DecisionBuilder<'a> {
         &mut self,
         runs: &mut Vec<MatchedRule<'a>>,
         was_before_flow: bool,
-        budget: &mut Budget,
+        budget: &mut FuelBudget,
     ) {
         let rules: &'a DecisionContext<'a> = self.rules;
         let deferred = self.state.inbox.deferred_rules.clone();
         let enters = |it: &Draft| {
-            self.state.event_trigger(&it.by, it.audience, &it.what) == Some(Trigger::EnteredInbox)
+            self.state.event_trigger(&it.by, it.audience, &it.kind) == Some(Trigger::EnteredInbox)
         };
         if !deferred.is_empty() && self.drafts.iter().any(enters) {
             let all = rules.center.rules.all();
@@ -197,7 +197,7 @@ impl<'a> DecisionBuilder<'a> {
             };
             for run in runs.iter().filter(is_new) {
                 let report = RuleApplied { is_deferred: true, ..run.report.clone() };
-                self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
+                self.push_system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
             }
         }
     }
@@ -209,22 +209,24 @@ impl<'a> DecisionBuilder<'a> {
         if rule.disabled || allowance.is_exceeded || self.state.phase != Phase::Online {
             return None;
         }
-        let matches = self.state.matches_rule(rule, rules, self.now, &mut allowance.budget);
-        self.or_failure(name, matches).filter(|matches| *matches)?;
+        let matches = self.state.matches_rule(rule, rules, self.now, &mut allowance.templates);
+        self.ok_or_report(name, matches).filter(|matches| *matches)?;
         let mut run = MatchedRule::new(name, rule);
-        if allowance.events >= RULE_EVENTS_MAX {
+        if allowance.used_events >= RULE_EVENTS_MAX {
             allowance.is_exceeded = true;
             let error = TemplateError::LimitExceeded(format!(
                 "the rules of one decision exceed {RULE_EVENTS_MAX} events"
             ));
-            self.or_failure::<()>(name, Err(error));
-            self.with_rule_report(&mut run, |_, run| run.skip("limit"));
+            self.ok_or_report::<()>(name, Err(error));
+            self.with_rule_report(&mut run, |_, run| run.record_skipped("limit"));
             return None;
         }
         let before = self.drafts.len();
         run.report.language_queue = self.queue_by_language(rule);
-        self.with_rule_report(&mut run, |builder, run| builder.label(run, &mut allowance.budget));
-        allowance.events +=
+        self.with_rule_report(&mut run, |builder, run| {
+            builder.apply_tags_and_userdata(run, &mut allowance.templates)
+        });
+        allowance.used_events +=
             self.drafts.len() - before + RESERVED_EVENTS_PER_EFFECT * rule.inbox_effect_count();
         Some(run)
     }
@@ -237,7 +239,7 @@ impl<'a> DecisionBuilder<'a> {
     ) {
         let position = run.report_index.unwrap_or(self.drafts.len());
         if run.report_index.is_none() {
-            self.system(Audience::Staff, EventKind::RuleApplied(Box::new(run.report.clone())));
+            self.push_system(Audience::Staff, EventKind::RuleApplied(Box::new(run.report.clone())));
         }
         effects(self, run);
         let is_idle = run.report.skipped_effects.is_empty() && run.report.language_queue.is_none();
@@ -247,11 +249,11 @@ impl<'a> DecisionBuilder<'a> {
             state.seq = Seq(state.seq.0 - 1);
         } else {
             run.report_index = Some(position);
-            self.drafts[position].what = EventKind::RuleApplied(Box::new(run.report.clone()));
+            self.drafts[position].kind = EventKind::RuleApplied(Box::new(run.report.clone()));
         }
     }
 
-    fn or_failure<T>(&mut self, rule: &str, result: Result<T, TemplateError>) -> Option<T> {
+    fn ok_or_report<T>(&mut self, rule: &str, result: Result<T, TemplateError>) -> Option<T> {
         match result {
             Ok(value) => Some(value),
             Err(error) => {
@@ -261,15 +263,20 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    fn rule_text(&mut self, run: &MatchedRule<'_>, template: &str, budget: &mut Budget) -> Option<String> {
+    fn render_rule_text(
+        &mut self,
+        run: &MatchedRule<'_>,
+        template: &str,
+        budget: &mut FuelBudget,
+    ) -> Option<String> {
         if !is_template(template) {
             return Some(template.to_owned());
         }
         let text = self.state.rule_context(self.rules, self.now).render_within(template, budget);
-        self.or_failure(&run.report.rule, text)
+        self.ok_or_report(&run.report.rule, text)
     }
 
-    fn label(&mut self, run: &mut MatchedRule<'_>, budget: &mut Budget) {
+    fn apply_tags_and_userdata(&mut self, run: &mut MatchedRule<'_>, budget: &mut FuelBudget) {
         let rule = run.rule;
         let add = rule
             .add_tags
@@ -277,22 +284,22 @@ impl<'a> DecisionBuilder<'a> {
             .filter(|tag| !self.state.tags.removed_by_staff.contains(tag))
             .cloned()
             .collect();
-        let change = TagChange { of: TagScope::Conversation, add, remove: rule.remove_tags.clone() };
+        let change = TagChange { scope: TagScope::Conversation, add, remove: rule.remove_tags.clone() };
         self.tag_automatically(Actor::System, &change);
         if !change.add.iter().all(|tag| self.state.tags.names.contains(tag)) {
-            run.skip("tags");
+            run.record_skipped("tags");
         }
         let mut values = BTreeMap::new();
         let edited = &self.state.inbox.staff_edited_keys;
         let wanted: Vec<_> = rule.set.iter().filter(|(key, _)| !edited.contains(key)).collect();
         for &(key, template) in &wanted {
-            values.extend(self.rule_text(run, template, budget).map(|value| (key.clone(), value)));
+            values.extend(self.render_rule_text(run, template, budget).map(|value| (key.clone(), value)));
         }
         self.store_userdata(values.clone());
         let data = &self.state.data;
         let stored = values.iter().filter(|(key, value)| data.get(*key).map_or("", String::as_str) == *value);
         if stored.count() < wanted.len() {
-            run.skip("set");
+            run.record_skipped("set");
         }
     }
 
@@ -301,7 +308,7 @@ impl<'a> DecisionBuilder<'a> {
         self.state.inbox().is_some() && self.state.completion().is_none()
     }
 
-    fn act_in_inbox(&mut self, run: &mut MatchedRule<'a>, budget: &mut Budget) {
+    fn apply_inbox_effects(&mut self, run: &mut MatchedRule<'a>, budget: &mut FuelBudget) {
         if self.is_in_inbox() && run.rule.inbox_effect_count() > 0 {
             self.with_rule_report(run, |builder, run| {
                 builder.write_note(run, budget);
@@ -312,7 +319,7 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    fn write_note(&mut self, run: &mut MatchedRule<'_>, budget: &mut Budget) {
+    fn write_note(&mut self, run: &mut MatchedRule<'_>, budget: &mut FuelBudget) {
         let rule = run.rule;
         if rule.note.is_none() && rule.mention.is_empty() {
             return;
@@ -324,14 +331,14 @@ impl<'a> DecisionBuilder<'a> {
             mentions.clear();
         }
         if mentions.len() < rule.mention.len() {
-            run.skip("mention");
+            run.record_skipped("mention");
         }
         let render =
             |note: &String| self.state.rule_context(self.rules, self.now).render_markdown(note, budget);
         let text = rule.note.as_ref().map(render);
-        let text = text.and_then(|text| self.or_failure(&run.report.rule, text));
+        let text = text.and_then(|text| self.ok_or_report(&run.report.rule, text));
         let text = text.filter(|text| is_storable(text)).unwrap_or_else(|| run.report.title.clone());
-        self.system(Audience::Staff, EventKind::Note { text, mentions, envelope: None });
+        self.push_system(Audience::Staff, EventKind::Note { text, mentions, envelope: None });
     }
 
     /// Assigns the conversation, or moves it to a queue. Neither counts as a transfer.
@@ -346,21 +353,21 @@ impl<'a> DecisionBuilder<'a> {
             if is_overruled || current.is_none() && self.state.last_queue() == Some(queue.as_str()) {
                 return;
             }
-            let Ok((queue, priority)) = self.destination(&Target::Queue(queue.clone())) else {
-                return run.skip("queue");
+            let Ok((queue, priority)) = self.target_queue(&TransferTarget::Queue(queue.clone())) else {
+                return run.record_skipped("queue");
             };
             if rule.routes_by_language() && self.state.known_language().is_none() {
                 run.report.language_queue = Some(queue.clone());
             }
             let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
             self.unpark(&Actor::System, UnparkReason::Due);
-            self.system(Audience::Staff, queued);
+            self.push_system(Audience::Staff, queued);
             self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
         } else if let Some(agent) = self.pick_agent(&rule.assign, current.as_ref()) {
             self.unpark(&Actor::System, UnparkReason::Due);
             self.assign_in_inbox(Actor::System, Some(agent), InboxReason::Assigned);
         } else if rule.assign.iter().any(|agent| Some(agent) != current.as_ref()) {
-            run.skip("assign");
+            run.record_skipped("assign");
         }
     }
 
@@ -373,7 +380,7 @@ impl<'a> DecisionBuilder<'a> {
         Some(available[position as usize].clone())
     }
 
-    fn reply_by_rule(&mut self, run: &mut MatchedRule<'_>, budget: &mut Budget) {
+    fn reply_by_rule(&mut self, run: &mut MatchedRule<'_>, budget: &mut FuelBudget) {
         let rule = run.rule;
         let Some(label) = &rule.say else { return };
         let state = &self.state;
@@ -392,13 +399,13 @@ impl<'a> DecisionBuilder<'a> {
                 && builder.fit_to_channel(&Actor::System, Audience::All, message.clone()) == message
         };
         let text = state.rule_context(self.rules, self.now).render_message(template, budget);
-        match self.or_failure(&run.report.rule, text) {
+        match self.ok_or_report(&run.report.rule, text) {
             Some(text) if text.trim().is_empty() => {}
             Some(text) if is_sendable(self, &text) => {
                 run.report.has_replied = true;
                 self.send_as_flow(&text);
             }
-            Some(_) | None => run.skip("say"),
+            Some(_) | None => run.record_skipped("say"),
         }
     }
 
@@ -411,10 +418,10 @@ impl<'a> DecisionBuilder<'a> {
             || self.state.is_forward()
             || self.state.check_may_close(None).is_err()
         {
-            return run.skip("dismiss");
+            return run.record_skipped("dismiss");
         }
-        self.system(Audience::Staff, EventKind::Disposition { code: DISMISSED_DISPOSITION.to_owned() });
-        self.system(Audience::All, EventKind::Closed { why: CloseReason::Requested, verdict: None });
+        self.push_system(Audience::Staff, EventKind::Disposition { code: DISMISSED_DISPOSITION.to_owned() });
+        self.push_system(Audience::All, EventKind::Closed { reason: CloseReason::Requested, verdict: None });
         self.drop_follow_up(Actor::System, None);
     }
 
@@ -422,7 +429,7 @@ impl<'a> DecisionBuilder<'a> {
         let assignee = self.state.inbox_assignee().cloned();
         let is_usable = |workbin: &WorkbinId| self.rules.center.has_workbin(workbin, self.state.unit());
         let workbin = assignee.clone().map(WorkbinId::Agent).filter(is_usable);
-        let parked = Parked { workbin, due: self.now.plus(duration), on_due: OnDue::Route };
+        let parked = Parked { workbin, due_at: self.now.plus(duration), on_due: OnDue::Route };
         self.park_as(&Actor::System, parked);
         self.assign_in_inbox(Actor::System, assignee, InboxReason::Snoozed);
     }

@@ -6,7 +6,7 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 use super::UnscheduledWait;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    ConcludeReason, Correction, EventKind, InboxChanged, InboxReason, InboxWait, Target,
+    ConcludeReason, Correction, EventKind, InboxChanged, InboxReason, InboxWait, TransferTarget,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::email::HANDED_OVER_RESULT;
@@ -26,7 +26,7 @@ impl Session {
         self.is_open_on_channel()
             && self.is_bound_for_inbox(rules)
             && self.paused_parking().is_none()
-            && !self.line.waiting
+            && !self.routing.is_waiting
             && !self.present.iter().any(|here| here.is_serving() && here.is_person())
             && is_automatic()
     }
@@ -67,7 +67,7 @@ impl Session {
             matches!(
                 act,
                 Act::Pull(_)
-                    | Act::Transfer { target: Target::Agent(_) | Target::Queue(_) }
+                    | Act::Transfer { target: TransferTarget::Agent(_) | TransferTarget::Queue(_) }
                     | Act::Park(_)
                     | Act::Conclude { .. }
                     | Act::Dismiss { .. }
@@ -107,11 +107,11 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
-    pub(super) fn report_bot(&mut self) {
+    pub(super) fn report_bot_listing(&mut self) {
         let is_listed = self.state.belongs_to_bot(self.rules);
         let wait = self.state.wait_with_bot(self.rules, self.now).filter(|_| is_listed);
         let changed = InboxChanged {
-            why: if is_listed { InboxReason::WithBot } else { InboxReason::Routed },
+            reason: if is_listed { InboxReason::WithBot } else { InboxReason::Routed },
             is_open: true,
             assignee: None,
             is_unread: false,
@@ -119,7 +119,7 @@ impl DecisionBuilder<'_> {
             wait,
             urgency: self.state.urgency(self.rules),
         };
-        self.system(Audience::Staff, EventKind::InboxChanged(Box::new(changed)));
+        self.push_system(Audience::Staff, EventKind::InboxChanged(Box::new(changed)));
     }
 
     /// Ends the flow's step or releases the bot account, and enters the inbox.
@@ -128,18 +128,18 @@ impl DecisionBuilder<'_> {
             self.end_step(HANDED_OVER_RESULT);
         }
         // A queue entry would start a wait. Without one, the whole unit is its team.
-        if self.state.customers_wait(self.rules).is_some() {
+        if self.state.customer_wait(self.rules).is_some() {
             let queue = self.state.routed_queue(&self.rules.service.queue, self.rules).to_owned();
             let priority = self.rules.center.queues.get(&queue).unwrap_or(self.rules.service_queue).priority;
-            self.system(
+            self.push_system(
                 Audience::Staff,
                 EventKind::Queued { queue, priority, since: self.now, requirements: None },
             );
         }
-        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.routing.assignment.clone() {
             let party = self.state.party_of(&agent);
             let why = ConcludeReason::Transferred;
-            self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
+            self.push_system(Audience::Staff, EventKind::Concluded { reservation, agent, reason: why });
             party.into_iter().for_each(|party| self.leave_transferred(party));
         }
         self.enter_inbox(assignee);

@@ -37,17 +37,12 @@ impl DecisionBuilder<'_> {
         let is_dismissed = outcome == CompleteAs::Done && self.state.is_forward();
         let outcome = if is_dismissed { CompleteAs::Dismissed } else { outcome };
         let closes_at = self.now.plus(UNDO_WINDOW_MS.max(self.state.email_delay_ms().unwrap_or(0)));
-        let rating_with =
+        let rating_message =
             if outcome == CompleteAs::Done { self.reply_before_survey(caller.named_actor()) } else { None };
         self.push(
             caller.named_actor(),
             Audience::Staff,
-            EventKind::Completing(CompletionStarted {
-                closes_at,
-                outcome,
-                reply_after,
-                rating_message: rating_with,
-            }),
+            EventKind::Completing(CompletionStarted { closes_at, outcome, reply_after, rating_message }),
         );
         Ok(())
     }
@@ -75,7 +70,7 @@ impl DecisionBuilder<'_> {
         if completion.plan.outcome == CompleteAs::Spam {
             self.mark_spam(completion.by.clone(), Audience::Staff);
         }
-        let closed = EventKind::Closed { why: CloseReason::Requested, verdict: None };
+        let closed = EventKind::Closed { reason: CloseReason::Requested, verdict: None };
         self.push(completion.by.clone(), Audience::All, closed);
         if completion.plan.outcome != CompleteAs::Done {
             self.drop_follow_up(completion.by, None);

@@ -30,7 +30,7 @@ impl Session {
                 return Some(self.start_on_channel(request, start, rules, now));
             }
             Correction::LinkCopy { copy } => builder.link_copy(&request.by, *copy),
-            Correction::LateNote { text } => caller().and_then(|caller| builder.note(&caller, text, &[])),
+            Correction::LateNote { text } => caller().and_then(|caller| builder.add_note(&caller, text, &[])),
             Correction::LateTags(change) => caller().and_then(|caller| builder.change_tags(&caller, change)),
         };
         Some(amended.map(|()| builder.finish()))
@@ -38,31 +38,31 @@ impl Session {
 
     /// A forward's thread is erased with its source and hidden from exports, so it stays apart.
     fn check_mergeable(&self, other: SessionId) -> Result<(), Rejection> {
-        let wants = if other == self.id {
+        let requirement = if other == self.id {
             "must be another conversation"
         } else if !self.is_on_email() || self.is_forward() {
             "and this conversation must both be email conversations, and not forwards"
         } else {
             return Ok(());
         };
-        Err(Rejection::Malformed { field: "into", wants })
+        Err(Rejection::Malformed { field: "into", requirement })
     }
 }
 
 impl DecisionBuilder<'_> {
-    /// `after` is the last event that the caller has seen.
+    /// `known_seq` is the last event that the caller has seen.
     pub(in crate::session::decide) fn apply_correction(
         &mut self,
         caller: &Caller<'_>,
         correction: &Correction,
-        after: Option<Seq>,
+        known_seq: Option<Seq>,
     ) -> Result<(), Rejection> {
         match correction {
             Correction::Complete { disposition, note, outcome, reply_after } => {
                 self.complete(caller, disposition.as_deref(), note.as_deref(), *outcome, *reply_after)
             }
             Correction::Link(link) => self.link(caller, *link),
-            Correction::Merge(merge) => self.merge(caller, merge, after),
+            Correction::Merge(merge) => self.merge(caller, merge, known_seq),
             // Decided earlier.
             Correction::LateNote { .. }
             | Correction::LateTags(_)
@@ -96,10 +96,10 @@ impl DecisionBuilder<'_> {
     }
 
     /// A link counts like a message, so of merges that would form a cycle at least one is rejected.
-    fn merge(&mut self, caller: &Caller<'_>, merge: &Merge, after: Option<Seq>) -> Result<(), Rejection> {
+    fn merge(&mut self, caller: &Caller<'_>, merge: &Merge, known_seq: Option<Seq>) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
         self.state.check_mergeable(merge.into)?;
-        self.state.check_may_close(Some(after.unwrap_or_default()))?;
+        self.state.check_may_close(Some(known_seq.unwrap_or_default()))?;
         let own = self.state.waiting_since(self.rules.service);
         let has_moved = own.is_none_or(|own| merge.waiting_since.is_some_and(|moved| moved <= own));
         if !has_moved {
@@ -111,10 +111,10 @@ impl DecisionBuilder<'_> {
         let link = SessionLinked { session: merge.into, kind: LinkKind::MergedInto, waiting_since: None };
         self.push(caller.named_actor(), Audience::Staff, EventKind::Linked(link));
         let closed =
-            EventKind::Closed { why: CloseReason::Requested, verdict: Some(CloseVerdict::AnsweredSoFar) };
+            EventKind::Closed { reason: CloseReason::Requested, verdict: Some(CloseVerdict::AnsweredSoFar) };
         self.push(caller.named_actor(), Audience::All, closed);
         // This also prevents the survey.
-        self.system(Audience::Staff, EventKind::Superseded);
+        self.push_system(Audience::Staff, EventKind::Superseded);
         self.drop_follow_up(caller.named_actor(), Some(merge.into));
         Ok(())
     }

@@ -30,7 +30,7 @@ impl Session {
         builder.push(
             request.by.clone(),
             Audience::Staff,
-            EventKind::Seen(Seen { agent: agent.clone(), through }),
+            EventKind::Seen(Seen { agent: agent.clone(), through_seq: through }),
         );
         Ok(builder.finish())
     }

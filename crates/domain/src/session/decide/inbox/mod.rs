@@ -51,12 +51,12 @@ impl UnscheduledWait {
 impl Session {
     /// Whether it is in the inbox, or goes there because its customer is on a channel.
     pub(crate) fn is_bound_for_inbox(&self, rules: &DecisionContext<'_>) -> bool {
-        self.inbox().is_some() || self.channel().is_some() && rules.features().inbox
+        self.inbox().is_some() || self.channel().is_some() && rules.features().has_inbox
     }
 
-    pub(super) fn inbox_move(&self, rules: &DecisionContext<'_>) -> Option<InboxMove> {
+    pub(super) fn next_inbox_move(&self, rules: &DecisionContext<'_>) -> Option<InboxMove> {
         match self.inbox() {
-            None if self.enters_inbox_at(rules).is_some_and(|at| at <= self.last_at) => {
+            None if self.enters_inbox_at(rules).is_some_and(|at| at <= self.last_event_at) => {
                 Some(InboxMove::Enter)
             }
             None => self.is_bot_report_due(rules).then_some(InboxMove::ReportBotListing),
@@ -64,9 +64,9 @@ impl Session {
             Some(inbox) => {
                 let reranked =
                     || (inbox.urgency != self.urgency(rules)).then_some(InboxReason::Reprioritized);
-                let why = self.inbox.unreported_change.or_else(|| self.outdated_reason(inbox, rules));
+                let reason = self.inbox.unreported_change.or_else(|| self.outdated_reason(inbox, rules));
                 let rerouted = || self.is_in_queue_of_wrong_guess(rules).then_some(InboxMove::Reroute);
-                why.or_else(reranked).map(InboxMove::Report).or_else(rerouted)
+                reason.or_else(reranked).map(InboxMove::Report).or_else(rerouted)
             }
         }
     }
@@ -74,13 +74,13 @@ impl Session {
     /// Why the latest report no longer holds although no event said so, as after a change of the configuration.
     fn outdated_reason(&self, inbox: &Inbox, rules: &DecisionContext<'_>) -> Option<InboxReason> {
         inbox.open_since?;
-        let is_current = match self.customers_wait(rules) {
+        let is_current = match self.customer_wait(rules) {
             Some(due) => inbox.wait.is_some_and(|wait| due.is_reported_by(wait)),
             None => inbox.wait.is_none_or(|wait| !wait.is_customer_waiting),
         };
         if is_current {
             let is_hidden = inbox.wait.is_some() && inbox.unattended_since.is_none();
-            (is_hidden && self.is_assignee_absent(inbox.assignee.as_ref(), rules, self.last_at))
+            (is_hidden && self.is_assignee_absent(inbox.assignee.as_ref(), rules, self.last_event_at))
                 .then_some(InboxReason::Unattended)
         } else {
             Some(InboxReason::CustomerMessage)
@@ -92,7 +92,7 @@ impl Session {
         assignee.is_none_or(|agent| !rules.center.is_at_work(agent, self.unit(), now))
     }
 
-    fn customers_wait(&self, rules: &DecisionContext<'_>) -> Option<UnscheduledWait> {
+    fn customer_wait(&self, rules: &DecisionContext<'_>) -> Option<UnscheduledWait> {
         let since = self.wait(rules.service, AnswerTrust::None)?.since;
         Some(match (self.waits.silent_since(), self.waits.replied_at()) {
             (Some(request), _) => {
@@ -113,16 +113,17 @@ impl Session {
     fn inbox_wait(&self, changed: &InboxChanged, rules: &DecisionContext<'_>) -> Option<InboxWait> {
         let current = changed.wait;
         let reported = self.inbox().and_then(|inbox| inbox.urgency.as_deref());
-        let customers = self.customers_wait(rules);
-        let is_renewed = customers.is_some() && changed.why == InboxReason::ReplyFailed
+        let customers = self.customer_wait(rules);
+        let is_renewed = customers.is_some() && changed.reason == InboxReason::ReplyFailed
             || Urgency::reply_terms(reported) != Urgency::reply_terms(changed.urgency.as_deref());
-        let of_staff = current.filter(|wait| !wait.is_customer_waiting);
-        let due = customers.or(of_staff.map(|it| UnscheduledWait {
+        let staff_wait = current.filter(|wait| !wait.is_customer_waiting);
+        let due = customers.or(staff_wait.map(|it| UnscheduledWait {
             since: it.since,
             target_start: it.since,
             has_deadline: false,
         }))?;
-        let kept = current.filter(|wait| due.is_reported_by(*wait) && wait.due > wait.since && !is_renewed);
+        let kept =
+            current.filter(|wait| due.is_reported_by(*wait) && wait.due_at > wait.since && !is_renewed);
         Some(kept.unwrap_or_else(|| self.with_deadlines(due, rules)))
     }
 
@@ -133,19 +134,19 @@ impl Session {
         };
         let wait = inbox.wait.filter(|_| inbox.open_since.is_some())?;
         if inbox.unattended_since.is_none() {
-            Some((wait.unattended_at.max(self.last_at), InboxMove::Report(InboxReason::Unattended)))
+            Some((wait.unattended_at.max(self.last_event_at), InboxMove::Report(InboxReason::Unattended)))
         } else {
             (wait.is_customer_waiting && !self.deadlines.is_miss_reported)
-                .then_some((wait.due.max(self.last_at), InboxMove::MissTarget))
+                .then_some((wait.due_at.max(self.last_event_at), InboxMove::MissTarget))
         }
     }
 
     pub(super) fn enters_inbox_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        let queue = self.queue().filter(|_| self.phase == Phase::Online && rules.features().inbox)?;
+        let queue = self.queue().filter(|_| self.phase == Phase::Online && rules.features().has_inbox)?;
         let at = if self.channel().is_some() { self.created_at } else { self.customers_gone_at(rules)? };
         let mut bots = rules.center.agents.values().filter(|agent| agent.is_bot);
         let is_routed = self.has_serving_party_except(None)
-            || self.line.work.is_some()
+            || self.routing.assignment.is_some()
             || self.custom_step(rules).is_some_and(|step| step.within.is_some())
             || bots.any(|bot| bot.served_queues().iter().any(|own| own == queue));
         (!is_routed).then_some(at)
@@ -155,7 +156,7 @@ impl Session {
     fn customers_gone_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let timers = &rules.service.timers;
         let mut customers = self.present.iter().filter(|here| here.party.role == Role::Customer);
-        let away = customers.try_fold(self.created_at, |latest, here| Some(latest.max(here.away?)))?;
+        let away = customers.try_fold(self.created_at, |latest, here| Some(latest.max(here.away_since?)))?;
         (self.has_customer() && self.is_asynchronous(rules.service) && !self.is_queued_without_message())
             .then(|| away.plus(timers.leave_after.saturating_sub(timers.absent_after)))
     }
@@ -166,19 +167,19 @@ impl Session {
         let parked_for = self.park.current.as_deref().and_then(Parking::workbin_agent);
         let previous = self.predecessor_agent();
         let candidates = if self.is_in_transfer() {
-            let returning = self.line.requirements.as_ref().and_then(|it| it.prefer.as_ref());
+            let returning = self.routing.requirements.as_ref().and_then(|it| it.preference.as_ref());
             [parked_for, returning.map(|it| &it.agent), None]
         } else {
             [parked_for, self.last_human_agent(), previous.as_ref()]
         };
-        let mut candidates = candidates.into_iter().flatten().chain(&self.line.prefer);
+        let mut candidates = candidates.into_iter().flatten().chain(&self.routing.preferred_agent);
         candidates.find(|agent| rules.center.is_team_member(agent, self.unit())).cloned()
     }
 
-    fn inbox_report(&self, why: InboxReason) -> InboxChanged {
+    fn inbox_report(&self, reason: InboxReason) -> InboxChanged {
         let inbox = self.inbox();
         InboxChanged {
-            why: if inbox.is_some() { why } else { InboxReason::Entered },
+            reason: if inbox.is_some() { reason } else { InboxReason::Entered },
             is_open: !self.is_parked(),
             assignee: self.inbox_assignee().cloned(),
             is_unread: inbox.is_some_and(|it| it.last_unread.is_some()),
@@ -207,7 +208,7 @@ impl Session {
         InboxWait {
             since: wait.since,
             unattended_at: after(2),
-            due: after(1),
+            due_at: after(1),
             is_customer_waiting: wait.has_deadline,
         }
     }
@@ -217,10 +218,12 @@ impl DecisionBuilder<'_> {
     pub(super) fn move_inbox(&mut self, next: InboxMove) {
         match next {
             InboxMove::Enter => self.enter_inbox(self.state.inherited_assignee(self.rules)),
-            InboxMove::ReportBotListing => self.report_bot(),
+            InboxMove::ReportBotListing => self.report_bot_listing(),
             InboxMove::LeaveBot => self.move_from_bot_to_inbox(self.state.inherited_assignee(self.rules)),
             InboxMove::Wake => self.unpark(&Actor::System, UnparkReason::Due),
-            InboxMove::Report(why) => self.push_inbox_change(Actor::System, self.state.inbox_report(why)),
+            InboxMove::Report(reason) => {
+                self.push_inbox_change(Actor::System, self.state.inbox_report(reason))
+            }
             InboxMove::Reroute => self.leave_guessed_queue(),
             InboxMove::MissTarget if self.state.deadlines.has_first_reply => {
                 self.report_missed(DeadlineKind::NextReply)
@@ -234,7 +237,7 @@ impl DecisionBuilder<'_> {
         let has_woken = state.park.current.is_some();
         let entered = InboxChanged {
             assignee,
-            is_unread: has_woken || state.customers_wait(self.rules).is_some(),
+            is_unread: has_woken || state.customer_wait(self.rules).is_some(),
             wait: has_woken.then(|| InboxWait::without_deadlines(self.now, false)),
             ..state.inbox_report(InboxReason::Entered)
         };
@@ -255,9 +258,9 @@ impl DecisionBuilder<'_> {
     }
 
     /// Sets the assignee, and enters the inbox if necessary. It becomes unread for anyone but `by`.
-    pub(super) fn assign_in_inbox(&mut self, by: Actor, assignee: Option<AgentId>, why: InboxReason) {
+    pub(super) fn assign_in_inbox(&mut self, by: Actor, assignee: Option<AgentId>, reason: InboxReason) {
         let is_own = matches!(&by, Actor::Staff(agent) if Some(agent) == assignee.as_ref());
-        let current = self.state.inbox_report(why);
+        let current = self.state.inbox_report(reason);
         self.push_inbox_change(
             by,
             InboxChanged { assignee, is_unread: current.is_open && !is_own, ..current },
@@ -280,12 +283,12 @@ impl DecisionBuilder<'_> {
         changed.urgency = state.urgency(rules);
         changed.wait = state.inbox_wait(&changed, rules).filter(|_| changed.is_open);
         let was_neglected = changed.is_unattended
-            && changed.why != InboxReason::Replied
+            && changed.reason != InboxReason::Replied
             && !state.is_assignee_absent(state.inbox_assignee(), rules, self.now);
         let is_absent = state.is_assignee_absent(changed.assignee.as_ref(), rules, self.now);
         // If a shorter target has passed, the timer reports it, which triggers the rules.
         let is_late =
-            |wait: InboxWait| wait.unattended_at <= self.now && changed.why != InboxReason::Reprioritized;
+            |wait: InboxWait| wait.unattended_at <= self.now && changed.reason != InboxReason::Reprioritized;
         let needs_team = changed.wait.is_some_and(|wait| was_neglected || is_absent || is_late(wait));
         changed.is_unattended = changed.is_open && (changed.assignee.is_none() || needs_team);
         self.push(by, Audience::Staff, EventKind::InboxChanged(Box::new(changed)));

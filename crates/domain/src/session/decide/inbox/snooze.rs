@@ -11,7 +11,7 @@ impl Session {
     /// What the event `parked` has replaced, while its snooze lasts and nobody has replied.
     pub(in crate::session::decide) fn undoable_snooze(&self, parked: Seq) -> Option<&BeforeSnooze> {
         let is_current = self.paused_parking().is_some_and(|parking| parking.seq == parked);
-        self.park.before_snooze.as_deref().filter(|_| is_current && self.inbox.reply < Some(parked))
+        self.park.before_snooze.as_deref().filter(|_| is_current && self.inbox.last_reply_seq < Some(parked))
     }
 }
 

@@ -23,7 +23,9 @@ impl DecisionBuilder<'_> {
         stored: &AttachmentStored,
     ) -> Result<(), Rejection> {
         require_system(caller)?;
-        let Some(pending) = self.state.pending_attachment(stored.attachment).cloned() else { return Ok(()) };
+        let Some(pending) = self.state.pending_attachment(stored.attachment_seq).cloned() else {
+            return Ok(());
+        };
         let is_signature = email::is_signature_file(&pending.media);
         let mark = is_signature.then(|| (email::SIGNATURE_FILE_DETAIL.to_owned(), String::new()));
         let meta = MessageMeta {
@@ -35,8 +37,8 @@ impl DecisionBuilder<'_> {
             ..MessageMeta::default()
         };
         let AttachmentStored { file_id: file, name, bytes, mime, .. } = stored.clone();
-        let notice = Notice::File { file, name, bytes, mime, meta: Some(Box::new(meta)) };
-        validate::notice(&notice)?;
+        let notice = Notice::File { file_id: file, name, bytes, mime, meta: Some(Box::new(meta)) };
+        validate::check_notice(&notice)?;
         match self.check_attachment(&pending, stored) {
             Ok(()) => {
                 self.push(pending.sender.clone(), audience_of(&pending), EventKind::Notice(notice));
@@ -56,13 +58,13 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(in crate::session::decide) fn attachment_failed(
+    pub(in crate::session::decide) fn on_attachment_failed(
         &mut self,
         caller: &Caller<'_>,
         failed: &AttachmentFailed,
     ) -> Result<(), Rejection> {
         require_system(caller)?;
-        self.fail_attachment(failed.attachment, failed.why, failed.exceeded_limit_bytes);
+        self.fail_attachment(failed.attachment_seq, failed.reason, failed.exceeded_limit_bytes);
         Ok(())
     }
 
@@ -98,31 +100,35 @@ impl DecisionBuilder<'_> {
         rules.admit(self.state.files_sent(), is_served, stored.bytes)
     }
 
-    fn fail_attachment(&mut self, attachment: Seq, why: AttachmentFailure, largest: Option<u64>) {
+    fn fail_attachment(&mut self, attachment: Seq, reason: AttachmentFailure, limit_bytes: Option<u64>) {
         let Some(pending) = self.state.pending_attachment(attachment) else { return };
         let should_notify = !pending.is_sent_externally
             && !email::is_signature_file(&pending.media)
             && !self.state.messaging.attachments.has_failed
             && self.state.phase == Phase::Online;
         let audience = audience_of(pending);
-        self.system(
+        self.push_system(
             audience,
-            EventKind::AttachmentFailed(AttachmentFailed { attachment, why, exceeded_limit_bytes: None }),
+            EventKind::AttachmentFailed(AttachmentFailed {
+                attachment_seq: attachment,
+                reason,
+                exceeded_limit_bytes: None,
+            }),
         );
         if should_notify {
-            self.explain_rejection(why, largest);
+            self.explain_rejection(reason, limit_bytes);
         }
     }
 
     /// Names the cause, such as the limit that a file exceeded, unless the service has only its own general text.
-    fn explain_rejection(&mut self, why: AttachmentFailure, largest: Option<u64>) {
+    fn explain_rejection(&mut self, reason: AttachmentFailure, limit_bytes: Option<u64>) {
         let service = self.rules.service;
-        let count = FileRules::with_defaults(service.files.as_ref(), true).count;
+        let count = FileRules::with_defaults(service.files.as_ref(), true).max_count;
         let is_full =
-            why == AttachmentFailure::NotAllowed && count > 0 && self.state.files_sent().count >= count;
-        let cause = match largest {
+            reason == AttachmentFailure::NotAllowed && count > 0 && self.state.files_sent().count >= count;
+        let cause = match limit_bytes {
             Some(bytes) => Some((ServiceText::FileTooLarge, Some(format_size(bytes)))),
-            None if why == AttachmentFailure::Unavailable => Some((ServiceText::FileUnavailable, None)),
+            None if reason == AttachmentFailure::Unavailable => Some((ServiceText::FileUnavailable, None)),
             None => is_full.then(|| (ServiceText::FileTooMany, Some(count.to_string()))),
         };
         let has_own_text = service.is_customized(ServiceText::FileRejected);

@@ -15,11 +15,11 @@ use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Draft, MaskedParts, Rejection, Session};
 
-const INVALID: Rejection = Rejection::Malformed {
+const INVALID_CC: Rejection = Rejection::Malformed {
     field: "cc",
-    wants: "must be at most 10 email addresses that no masking rule hides",
+    requirement: "must be at most 10 email addresses that no masking rule hides",
 };
-const UNSUPPORTED: Rejection = Rejection::Malformed { field: "cc", wants: "needs an email conversation" };
+const NOT_EMAIL: Rejection = Rejection::Malformed { field: "cc", requirement: "needs an email conversation" };
 
 impl Session {
     /// Adds the Cc addresses to the message or file of a request, and checks changes of the email userdata.
@@ -32,30 +32,30 @@ impl Session {
     ) -> Result<(), Rejection> {
         let is_person = || matches!(&request.by, Actor::Staff(agent) if rules.center.agents.get(agent).is_some_and(|it| !it.is_bot));
         let list = match &request.act {
-            act if act.email().is_some() => None,
+            act if act.whole_email().is_some() => None,
             Act::StartOnChannel(start)
                 if start.init.channel.as_ref().is_some_and(|it| it.topic.is_some()) =>
             {
-                start.init.data.get(REPLY_CC_KEY).map(|list| checked(list)).transpose()?
+                start.init.data.get(REPLY_CC_KEY).map(|list| check_cc(list)).transpose()?
             }
             Act::ChangeUserdata { set, .. }
                 if set.contains_key(FORWARDED_TO_KEY) && self.messaging.forwards.len() >= FORWARDS_MAX =>
             {
                 return Err(Rejection::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
             }
-            Act::Reply { cc: Some(_), .. } if !self.is_on_email() => return Err(UNSUPPORTED),
+            Act::Reply { cc: Some(_), .. } if !self.is_on_email() => return Err(NOT_EMAIL),
             Act::Reply { cc: Some(list), .. } if !rules.masks.mask(list).matched_rules.is_empty() => {
-                return Err(INVALID);
+                return Err(INVALID_CC);
             }
             _ if !self.is_on_email() => None,
             Act::ChangeUserdata { set, .. } => {
-                return set.get(REPLY_CC_KEY).map_or(Ok(()), |list| checked(list).map(drop));
+                return set.get(REPLY_CC_KEY).map_or(Ok(()), |list| check_cc(list).map(drop));
             }
             Act::Reply { cc: Some(list), .. } => {
                 if is_person() {
                     decision.drafts.extend(self.remember_cc(list)?);
                 }
-                Some(checked(list)?)
+                Some(check_cc(list)?)
             }
             Act::Send { .. }
             | Act::Reply { .. }
@@ -72,7 +72,7 @@ impl Session {
         };
         for draft in decision.drafts.iter_mut().filter(|draft| draft.audience == Audience::All) {
             if let EventKind::Message { meta, .. } | EventKind::Notice(Notice::File { meta, .. }) =
-                &mut draft.what
+                &mut draft.kind
             {
                 meta.get_or_insert_default().cc = Some(cc);
                 break;
@@ -92,8 +92,8 @@ impl Session {
             by: Actor::System,
             audience: Audience::Staff,
             request_id: None,
-            what,
-            hidden: MaskedParts::default(),
+            kind: what,
+            masked_parts: MaskedParts::default(),
         }))
     }
 
@@ -108,10 +108,10 @@ impl Session {
     }
 }
 
-fn checked(list: &str) -> Result<&str, Rejection> {
+fn check_cc(list: &str) -> Result<&str, Rejection> {
     if split_addresses(list).count() <= CC_ADDRESSES_MAX && split_addresses(list).all(is_recipient) {
         Ok(list)
     } else {
-        Err(INVALID)
+        Err(INVALID_CC)
     }
 }

@@ -30,12 +30,15 @@ impl Session {
             let text = message.text.as_str();
             let new = event.main_text(text);
             let answer = question.and_then(|question| question.parse_answer(new));
-            Some(ParsedMessage { text: Cow::Borrowed(text), ..self.reading(new, &message.files, answer) })
+            Some(ParsedMessage {
+                text: Cow::Borrowed(text),
+                ..self.parsed_message(new, &message.files, answer)
+            })
         } else if let ChannelEventKind::Choice { text, answer } = &event.kind {
             let answer = self.question().and_then(|question| resolve_positions(question, answer));
-            let reading = self.reading(text, &[], answer);
+            let parsed = self.parsed_message(text, &[], answer);
             // Providers shorten the titles of buttons.
-            Some(ParsedMessage { text: reading.flow_text.clone(), ..reading })
+            Some(ParsedMessage { text: parsed.flow_text.clone(), ..parsed })
         } else {
             None
         }
@@ -46,17 +49,17 @@ impl Session {
     pub(super) fn answers_survey(
         &self,
         event: &ChannelEvent,
-        reading: &ParsedMessage<'_>,
+        parsed: &ParsedMessage<'_>,
         rules: &DecisionContext<'_>,
     ) -> bool {
-        let Some(party) = self.channel_party().filter(|_| reading.files.iter().all(email::is_signature_file))
+        let Some(party) = self.channel_party().filter(|_| parsed.files.iter().all(email::is_signature_file))
         else {
             return false;
         };
-        let text = &reading.flow_text;
+        let text = &parsed.flow_text;
         self.is_expected_goodbye(party, text, rules)
             || self.may_answer_survey(party, rules)
-                && (self.is_valid_answer(text, rules) && self.may_be_score(event, rules.center)
+                && (self.is_valid_answer(text, rules) && self.may_be_rating(event, rules.center)
                     || self.is_courtesy(text, rules))
     }
 
@@ -68,13 +71,18 @@ impl Session {
         (!asks || step.is_some_and(|step| step.entered_seq < question.seq)).then_some(question)
     }
 
-    fn reading<'a>(&self, text: &'a str, files: &'a [MediaRef], answer: Option<Answer>) -> ParsedMessage<'a> {
+    fn parsed_message<'a>(
+        &self,
+        text: &'a str,
+        files: &'a [MediaRef],
+        answer: Option<Answer>,
+    ) -> ParsedMessage<'a> {
         let picked = answer.as_ref().map_or(&[][..], |answer| &answer.picked_ids);
         let choices = self.question().map_or(&[][..], |question| &question.choices);
         let titles: Vec<&str> =
             choices.iter().filter(|(id, _)| picked.contains(id)).map(|(_, title)| title.as_str()).collect();
-        let meaning = if titles.is_empty() { Cow::Borrowed(text) } else { Cow::Owned(titles.join(", ")) };
-        ParsedMessage { text: Cow::Borrowed(text), files, answer, flow_text: meaning }
+        let flow_text = if titles.is_empty() { Cow::Borrowed(text) } else { Cow::Owned(titles.join(", ")) };
+        ParsedMessage { text: Cow::Borrowed(text), files, answer, flow_text }
     }
 }
 

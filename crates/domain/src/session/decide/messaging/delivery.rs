@@ -21,7 +21,7 @@ pub(super) const QUEUED_MESSAGES_MAX: usize = 1_000;
 impl Session {
     /// Handles the worker's report of a delivery attempt. The report may arrive after `Stopped`, and changes
     /// nothing if it is outdated.
-    pub(super) fn record_delivery(
+    pub(super) fn on_delivery_report(
         &self,
         request: &ActRequest,
         record: &DeliveryRecorded,
@@ -39,13 +39,13 @@ impl Session {
     pub(super) fn on_target_gone(
         &self,
         id: TargetId,
-        why: TargetRemoval,
+        reason: TargetRemoval,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
         if self.takes_reports(id) {
-            builder.remove_target(id, why);
+            builder.remove_target(id, reason);
         }
         builder.finish()
     }
@@ -64,24 +64,24 @@ impl Session {
         tracked.retries < receipt.retries_max
             && tracked.status == Some(ReceiptStatus::Sent)
             && !tracked.is_split
-            && !self.is_message_queued(tracked.message)
+            && !self.is_message_queued(tracked.message_seq)
             && channel.is_some_and(|channel| total <= channel.retry_for)
     }
 
     pub(in crate::session::decide) fn is_message_queued(&self, message: Seq) -> bool {
         let outbox = self.messaging.delivery.outbox.as_ref();
-        outbox.is_some_and(|outbox| outbox.queue.iter().any(|queued| queued.message == message))
+        outbox.is_some_and(|outbox| outbox.queue.iter().any(|queued| queued.message_seq == message))
     }
 
     /// The failure record for the newest message, if too many messages are waiting for the channel.
     pub(in crate::session::decide) fn excess_message_failure(&self) -> Option<DeliveryRecorded> {
         let queue = &self.messaging.delivery.outbox.as_ref()?.queue;
         let newest = queue.back().filter(|_| queue.len() > QUEUED_MESSAGES_MAX)?;
-        Some(failure(self.channel_target()?.id, newest.message, UndeliveredReason::RateLimited))
+        Some(failure_record(self.channel_target()?.id, newest.message_seq, UndeliveredReason::RateLimited))
     }
 }
 
-fn failure(target: TargetId, seq: Seq, reason: UndeliveredReason) -> DeliveryRecorded {
+fn failure_record(target: TargetId, seq: Seq, reason: UndeliveredReason) -> DeliveryRecorded {
     DeliveryRecorded { reason: Some(reason), ..DeliveryRecorded::new(target, seq, DeliveryOutcome::Failed) }
 }
 
@@ -111,28 +111,31 @@ impl DecisionBuilder<'_> {
             None if self.state.messaging.delivery.targets.len() >= TARGETS_MAX => {
                 return Err(Rejection::Malformed {
                     field: "target",
-                    wants: "exceeds the limit of 8 delivery targets",
+                    requirement: "exceeds the limit of 8 delivery targets",
                 });
             }
             None => TargetId(self.state.messaging.delivery.last_target_id.0.saturating_add(1)),
         };
         let audience = target_audience(target.kind);
-        self.system(audience, EventKind::DeliveryTargetAdded(Box::new(DeliveryTargetAdded { id, target })));
+        self.push_system(
+            audience,
+            EventKind::DeliveryTargetAdded(Box::new(DeliveryTargetAdded { id, target })),
+        );
         Ok(id)
     }
 
-    pub(in crate::session::decide) fn remove_target(&mut self, target: TargetId, why: TargetRemoval) {
+    pub(in crate::session::decide) fn remove_target(&mut self, target: TargetId, reason: TargetRemoval) {
         if let Some(kind) = self.state.target(target).map(|state| state.target.kind) {
-            self.system(
+            self.push_system(
                 target_audience(kind),
-                EventKind::DeliveryTargetRemoved(DeliveryTargetRemoved { target, why }),
+                EventKind::DeliveryTargetRemoved(DeliveryTargetRemoved { target, reason }),
             );
         }
     }
 
     /// If this decision creates the conversation, adds the service's event webhooks as delivery targets.
     pub(in crate::session::decide) fn add_webhooks_if_created(&mut self) {
-        let creates = self.drafts.first().is_some_and(|draft| matches!(draft.what, EventKind::Created(_)));
+        let creates = self.drafts.first().is_some_and(|draft| matches!(draft.kind, EventKind::Created(_)));
         if !creates {
             return;
         }
@@ -162,9 +165,9 @@ impl DecisionBuilder<'_> {
             }
             return;
         }
-        let Some(next) = self.state.next_send().filter(|next| next.message == record.seq) else { return };
+        let Some(next) = self.state.next_send().filter(|next| next.message_seq == record.seq) else { return };
         if record.outcome == DeliveryOutcome::Retrying && self.state.has_unstarted_email() {
-            self.system(Audience::Nobody, EventKind::DeliveryRecorded(record.clone()));
+            self.push_system(Audience::Nobody, EventKind::DeliveryRecorded(record.clone()));
             return;
         }
         let is_sent = record.outcome == DeliveryOutcome::Sent;
@@ -198,7 +201,7 @@ impl DecisionBuilder<'_> {
         id: Option<&MessageId>,
     ) {
         let Some(kind) = self.state.target(record.target).map(|state| state.target.kind) else { return };
-        self.system(target_audience(kind), EventKind::DeliveryRecorded(record));
+        self.push_system(target_audience(kind), EventKind::DeliveryRecorded(record));
         if let Some(draft) = self.drafts.last_mut() {
             draft.request_id = id.cloned();
         }
@@ -237,26 +240,29 @@ impl DecisionBuilder<'_> {
             let retrying = DeliveryRecorded {
                 reason: receipt.reason,
                 error_code: receipt.error_code.clone(),
-                ..DeliveryRecorded::new(state.id, tracked.message, DeliveryOutcome::Retrying)
+                ..DeliveryRecorded::new(state.id, tracked.message_seq, DeliveryOutcome::Retrying)
             };
             let resend = ResendRequested { target: retrying.target, seq: retrying.seq };
-            self.system(Audience::Staff, EventKind::ResendRequested(resend));
+            self.push_system(Audience::Staff, EventKind::ResendRequested(resend));
             return self.record_delivery(retrying, None);
         }
         let status = DeliveryStatus {
             target: state.id,
-            seq: tracked.message,
+            seq: tracked.message_seq,
             covers_earlier: receipt.correlation.is_none(),
             status: receipt.status,
             reason: is_failure.then(|| receipt.reason.unwrap_or(UndeliveredReason::Rejected)),
             error_code: receipt.error_code.clone().filter(|_| is_failure),
         };
         let joined = outbox.tracked.iter().filter(|other| {
-            is_failure && other.joined_to == Some(tracked.position) && other.failed_part.is_none()
+            is_failure && other.joined_to == Some(tracked.send_position) && other.failed_part.is_none()
         });
-        let messages: Vec<Seq> = std::iter::once(tracked).chain(joined).map(|it| it.message).collect();
+        let messages: Vec<Seq> = std::iter::once(tracked).chain(joined).map(|it| it.message_seq).collect();
         for seq in messages {
-            self.system(Audience::Staff, EventKind::DeliveryStatus(DeliveryStatus { seq, ..status.clone() }));
+            self.push_system(
+                Audience::Staff,
+                EventKind::DeliveryStatus(DeliveryStatus { seq, ..status.clone() }),
+            );
         }
     }
 
@@ -271,13 +277,13 @@ impl DecisionBuilder<'_> {
             let reason = receipt.reason.unwrap_or(UndeliveredReason::Rejected);
             DeliveryRecorded {
                 error_code: receipt.error_code.clone(),
-                ..failure(next.target, next.message, reason)
+                ..failure_record(next.target, next.message_seq, reason)
             }
         } else {
             // Only the adapter knows the number of parts, so the worker asks it for the next one.
             DeliveryRecorded {
                 has_more_parts: true,
-                ..DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent)
+                ..DeliveryRecorded::new(next.target, next.message_seq, DeliveryOutcome::Sent)
             }
         };
         let provider_id = provider.map(|(id, _)| id.to_owned());
@@ -298,7 +304,7 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Rejection> {
-        self.may_manage_deliveries(caller)?;
+        self.check_may_manage_deliveries(caller)?;
         let (Some(state), Some(outbox)) =
             (self.state.channel_target(), &self.state.messaging.delivery.outbox)
         else {
@@ -331,12 +337,12 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Rejection> {
-        self.may_manage_deliveries(caller)?;
+        self.check_may_manage_deliveries(caller)?;
         let target = self.state.channel_target().ok_or(Rejection::NoChannel)?.id;
         let deleted = MessageDeleted { seq, retracted: true };
         self.push(caller.by.clone(), Audience::All, EventKind::MessageDeleted(deleted));
         let skipped = DeliveryRecorded::new(target, seq, DeliveryOutcome::Skipped);
-        let part = self.state.next_send().filter(|next| next.message == seq).map_or(0, |next| next.part);
+        let part = self.state.next_send().filter(|next| next.message_seq == seq).map_or(0, |next| next.part);
         self.record_delivery(
             DeliveryRecorded { part, reason: Some(UndeliveredReason::Cancelled), ..skipped },
             None,
@@ -344,8 +350,8 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    fn may_manage_deliveries(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
-        if matches!(caller.rank, Privilege::Customer) || !caller.is_visible_to_customer() {
+    fn check_may_manage_deliveries(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
+        if matches!(caller.privilege, Privilege::Customer) || !caller.is_visible_to_customer() {
             return Err(Rejection::NotAllowed);
         }
         self.state.check_may_edit(caller)
@@ -359,12 +365,12 @@ impl DecisionBuilder<'_> {
             self.state.pending_deliveries().find(|(state, _)| state.target.kind != TargetKind::Webhook);
         let record = awaited.map(|(state, _)| {
             let next = self.state.next_send().filter(|next| next.target == state.id);
-            let (seq, part) = next.map_or((state.pending_seq, 0), |next| (next.message, next.part));
-            DeliveryRecorded { part, ..failure(state.id, seq, UndeliveredReason::Expired) }
+            let (seq, part) = next.map_or((state.pending_seq, 0), |next| (next.message_seq, next.part));
+            DeliveryRecorded { part, ..failure_record(state.id, seq, UndeliveredReason::Expired) }
         });
         match record {
             Some(record) => self.record_delivery(record, None),
-            None => self.system(Audience::Staff, EventKind::Stopped { why: StopReason::TimedOut }),
+            None => self.push_system(Audience::Staff, EventKind::Stopped { reason: StopReason::TimedOut }),
         }
     }
 }
@@ -378,8 +384,9 @@ impl ChannelOutbox {
             let still_applies = |tracked: &TrackedMessage| {
                 receipt.status != ReceiptStatus::Failed || part < tracked.first_part
             };
-            return advanced
-                .find(|tracked| tracked.position == seq || tracked.message == seq && still_applies(tracked));
+            return advanced.find(|tracked| {
+                tracked.send_position == seq || tracked.message_seq == seq && still_applies(tracked)
+            });
         }
         let watermark = receipt.watermark.filter(|_| receipt.status != ReceiptStatus::Failed)?;
         advanced.rfind(|tracked| tracked.follows_watermarks() && tracked.earliest_accepted_at <= watermark)

@@ -18,7 +18,8 @@ use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
 use crate::session::state::messaging::sending::ChannelSender;
 use crate::session::{DecisionContext, Draft, Rejection, Session};
 
-const UNSUPPORTED: Rejection = Rejection::Malformed { field: "email", wants: "needs an email conversation" };
+const NOT_EMAIL: Rejection =
+    Rejection::Malformed { field: "email", requirement: "needs an email conversation" };
 
 impl Session {
     /// The author of a whole reply. An agent who may take a queued web chat sends it a bulk reply as a program
@@ -32,26 +33,26 @@ impl Session {
         let caller = self.caller(&request.by, rules)?;
         let may_take = |(agent, queue): (&AgentId, &str)| {
             rules.center.is_team_member(agent, self.unit())
-                && (caller.rank == Privilege::Supervisor || rules.center.allows_pull(agent, queue))
+                && (caller.privilege == Privilege::Supervisor || rules.center.allows_pull(agent, queue))
         };
         let is_in_queue = whole.is_bulk
-            && rules.features().inbox
+            && rules.features().has_inbox
             && self.channel().is_none()
-            && caller.here.is_none()
+            && caller.present.is_none()
             && caller.agent.zip(self.queue()).is_some_and(may_take);
-        Ok(if is_in_queue { Caller { rank: Privilege::Program, ..caller } } else { caller })
+        Ok(if is_in_queue { Caller { privilege: Privilege::Program, ..caller } } else { caller })
     }
 
     /// The envelope of an outgoing email, without the number of its parts.
     fn outgoing_envelope(
         &self,
-        asked: &Envelope,
+        requested: &Envelope,
         rules: &DecisionContext<'_>,
     ) -> Result<Envelope, Rejection> {
-        let target = &self.channel_target().filter(|_| self.is_on_email()).ok_or(UNSUPPORTED)?.target;
+        let target = &self.channel_target().filter(|_| self.is_on_email()).ok_or(NOT_EMAIL)?.target;
         let mailbox = rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
         let mut count = 0;
-        for (field, list) in [("cc", &asked.cc), ("bcc", &asked.bcc)] {
+        for (field, list) in [("cc", &requested.cc), ("bcc", &requested.bcc)] {
             count += split_addresses(list).count();
             if count > CC_ADDRESSES_MAX
                 || !split_addresses(list).all(is_recipient)
@@ -59,20 +60,20 @@ impl Session {
             {
                 let wants =
                     "must be email addresses that no masking rule hides, at most 10 in `cc` and `bcc`";
-                return Err(Rejection::Malformed { field, wants });
+                return Err(Rejection::Malformed { field, requirement: wants });
             }
         }
         let is_hidden =
-            |address: &&str| !split_addresses(&asked.cc).any(|it| it.eq_ignore_ascii_case(address));
-        let bcc: Vec<&str> = split_addresses(&asked.bcc).filter(is_hidden).collect();
+            |address: &&str| !split_addresses(&requested.cc).any(|it| it.eq_ignore_ascii_case(address));
+        let bcc: Vec<&str> = split_addresses(&requested.bcc).filter(is_hidden).collect();
         Ok(Envelope {
             from: mailbox.ok_or(Rejection::NoChannel)?.address().to_owned(),
             to: rules.masks.mask(ChannelAddress::split_email(&target.address).0).text.into_owned(),
-            cc: self.cleaned_recipients(&asked.cc),
+            cc: self.cleaned_recipients(&requested.cc),
             bcc: self.cleaned_recipients(&bcc.join(",")),
             subject: self.data.get(SUBJECT_KEY).cloned().unwrap_or_default(),
-            signature: asked.signature.clone(),
-            quotes_history: asked.quotes_history,
+            signature: requested.signature.clone(),
+            quotes_history: requested.quotes_history,
             ..Envelope::default()
         })
     }
@@ -87,18 +88,18 @@ impl Session {
     ) -> Result<(Vec<Draft>, Option<Draft>), Rejection> {
         let mut drafts = Vec::new();
         if !message.0.is_empty() || email.files.is_empty() {
-            drafts = self.message(caller, message, Audience::All)?.drafts;
+            drafts = self.decide_message(caller, message, Audience::All)?.drafts;
         }
         for file in &email.files {
             if !matches!(file, Notice::File { .. }) {
                 return Err(Rejection::NotAllowed);
             }
-            drafts.extend(self.notice(caller, file, Audience::All, rules)?.drafts);
+            drafts.extend(self.decide_notice(caller, file, Audience::All, rules)?.drafts);
         }
         let (mut returns, parts): (Vec<Draft>, Vec<Draft>) =
-            drafts.into_iter().partition(|draft| matches!(draft.what, EventKind::Returned(_)));
-        let is_staff =
-            caller.rank != Privilege::Customer && self.sender(&caller.by) != ChannelSender::Automatic;
+            drafts.into_iter().partition(|draft| matches!(draft.kind, EventKind::Returned(_)));
+        let is_staff = caller.privilege != Privilege::Customer
+            && self.sender_kind(&caller.by) != ChannelSender::Automatic;
         if !is_staff || parts.iter().any(|part| part.audience != Audience::All) {
             return Err(Rejection::NotAllowed);
         }
@@ -113,19 +114,23 @@ impl Session {
     /// The events of the whole email that starts with this one; `None` if it is part of none.
     pub(super) fn email_parts(&self, seq: Seq) -> Result<Option<Vec<Seq>>, Rejection> {
         let Some(outbox) = self.messaging.delivery.outbox.as_deref() else { return Ok(None) };
-        let queued = outbox.queue.iter().find(|it| it.message == seq).map(|it| it.email_range);
+        let queued = outbox.queue.iter().find(|it| it.message_seq == seq).map(|it| it.email_range);
         match queued.or_else(|| outbox.find(seq).map(|it| it.email_range)).flatten() {
             None => Ok(None),
             Some((first, last)) if first == seq => Ok(Some((first.0..=last.0).map(Seq).collect())),
-            Some(_) => {
-                Err(Rejection::Malformed { field: "seq", wants: "must be the first event of its email" })
-            }
+            Some(_) => Err(Rejection::Malformed {
+                field: "seq",
+                requirement: "must be the first event of its email",
+            }),
         }
     }
 }
 
 impl DecisionBuilder<'_> {
-    pub(in crate::session::decide) fn whole_reply(&mut self, request: &ActRequest) -> Result<(), Rejection> {
+    pub(in crate::session::decide) fn push_whole_reply(
+        &mut self,
+        request: &ActRequest,
+    ) -> Result<(), Rejection> {
         let Act::Reply { text, rich, reply_to, email: Some(email), .. } = &request.act else { return Ok(()) };
         let stays_unassigned = email.is_bulk && self.state.inbox().is_some_and(|it| it.assignee.is_none());
         let first = if request.act.is_contentless_reply() {
@@ -152,23 +157,23 @@ impl DecisionBuilder<'_> {
         if self.state.is_on_email() {
             return Err(Rejection::Malformed {
                 field: "message",
-                wants: "must be `email` in this conversation",
+                requirement: "must be `email` in this conversation",
             });
         }
         // An absent customer is emailed only what follows their delivery target.
         if whole.is_bulk
             && let Some(next) = self.state.email_target_change(self.rules, true)
         {
-            self.move_email(next);
+            self.change_email_target(next);
         }
         let caller = self.state.reply_author(request, whole, self.rules)?;
-        let (parts, back) = self.state.email_drafts(&caller, message, whole, self.rules)?;
+        let (parts, returned) = self.state.email_drafts(&caller, message, whole, self.rules)?;
         let (first, position) = (self.state.seq.next(), self.drafts.len());
-        for draft in parts.into_iter().chain(back) {
-            if self.state.channel_sender(&draft.by, draft.audience, &draft.what).is_some() {
+        for draft in parts.into_iter().chain(returned) {
+            if self.state.channel_sender(&draft.by, draft.audience, &draft.kind).is_some() {
                 self.state.require_sendable(&draft.by, false, self.rules, self.now)?;
             }
-            self.push(draft.by, draft.audience, draft.what);
+            self.push(draft.by, draft.audience, draft.kind);
         }
         self.drafts[position].request_id = Some(request.id.clone());
         Ok(first)
@@ -203,25 +208,26 @@ impl DecisionBuilder<'_> {
 
     /// Adds the request's whole email, if it has one, and returns its first event.
     pub(super) fn push_email(&mut self, request: &ActRequest) -> Result<Option<Seq>, Rejection> {
-        let Some((text, email)) = request.act.email() else { return Ok(None) };
+        let Some((text, email)) = request.act.whole_email() else { return Ok(None) };
         let caller = self.state.caller(&request.by, self.rules)?;
         let envelope = self.state.outgoing_envelope(&email.envelope, self.rules)?;
-        let (mut parts, back) = self.state.email_drafts(&caller, (text, None, None), email, self.rules)?;
+        let (mut parts, returned) =
+            self.state.email_drafts(&caller, (text, None, None), email, self.rules)?;
         self.state.require_sendable(&caller.by, false, self.rules, self.now)?;
-        let is_person = self.state.sender(&caller.by) == ChannelSender::Agent;
+        let is_person = self.state.sender_kind(&caller.by) == ChannelSender::Agent;
         let cc_change = if is_person { self.state.remember_cc(&envelope.cc)? } else { None };
         let count = parts.len() as u32;
         if let Some(first) = parts.first_mut() {
             if let EventKind::Message { meta, .. } | EventKind::Notice(Notice::File { meta, .. }) =
-                &mut first.what
+                &mut first.kind
             {
                 meta.get_or_insert_default().cc = Some(envelope.cc.clone()).filter(|cc| !cc.is_empty());
             }
-            first.what.set_envelope(Envelope { part_count: count, ..envelope });
+            first.kind.set_envelope(Envelope { part_count: count, ..envelope });
         }
         let (first, position) = (self.state.seq.next(), self.drafts.len());
-        for draft in parts.into_iter().chain(back).chain(cc_change) {
-            self.push(draft.by, draft.audience, draft.what);
+        for draft in parts.into_iter().chain(returned).chain(cc_change) {
+            self.push(draft.by, draft.audience, draft.kind);
         }
         self.drafts[position].request_id = Some(request.id.clone());
         Ok(Some(first))
@@ -233,7 +239,7 @@ impl DecisionBuilder<'_> {
         request: &ActRequest,
         first: Option<Seq>,
     ) -> Result<(), Rejection> {
-        let then = request.act.email().and_then(|(_, email)| email.then.as_ref());
+        let then = request.act.whole_email().and_then(|(_, email)| email.after_sending.as_ref());
         let Some((then, first)) = then.zip(first) else { return Ok(()) };
         if request.known_seq.is_some_and(|after| self.state.park.last_customer_seq > after) {
             return Err(Rejection::UnreadMessages);
@@ -255,7 +261,7 @@ impl DecisionBuilder<'_> {
     /// Cancels all parts of an email, and a snooze that followed it. A retraction also ends a completion.
     pub(super) fn undo_email(&mut self, caller: &Caller<'_>, parts: &[Seq]) -> Result<(), Rejection> {
         let Some(first) = parts.first().copied() else { return Ok(()) };
-        let is_next = self.state.next_send().is_some_and(|next| next.message == first);
+        let is_next = self.state.next_send().is_some_and(|next| next.message_seq == first);
         if !self.state.is_message_queued(first) || is_next && !self.state.has_unstarted_email() {
             return Err(Rejection::AlreadySent);
         }
@@ -283,13 +289,13 @@ impl DecisionBuilder<'_> {
             return;
         };
         let is_part = |draft: &Draft| {
-            matches!(draft.what, EventKind::Note { .. })
-                || draft.what.meta().is_some_and(MessageMeta::is_from_channel)
+            matches!(draft.kind, EventKind::Note { .. })
+                || draft.kind.meta().is_some_and(MessageMeta::is_from_channel)
         };
         let Some(first) = self.drafts.iter().position(is_part) else { return };
         let parts = self.drafts[first..].iter().take_while(|draft| is_part(draft)).count() as u32;
         let mut envelope = Envelope { part_count: parts, html_probe_text: String::new(), ..envelope.clone() };
         envelope.omit_unstorable_html(!self.state.messaging.moderation.redactions.is_empty());
-        self.drafts[first].what.set_envelope(envelope);
+        self.drafts[first].kind.set_envelope(envelope);
     }
 }

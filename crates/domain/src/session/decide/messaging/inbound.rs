@@ -18,7 +18,7 @@ use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 use crate::session::{Decision, DecisionContext, Phase, Rejection, Session, TypingSignal, email, language};
 
-const NO_CONTENT: Rejection = Rejection::Malformed { field: "text", wants: "is empty" };
+const NO_CONTENT: Rejection = Rejection::Malformed { field: "text", requirement: "is empty" };
 
 impl Session {
     pub(super) fn receive_channel_event(
@@ -31,19 +31,19 @@ impl Session {
         if request.by != Actor::System {
             return Err(Rejection::NotAllowed);
         }
-        let reading =
+        let parsed =
             self.parse_message(event, rules).filter(|_| !event.is_automatic_reply() && !event.is_note());
         let answers_survey = !event.starts_new_topic(&self.data)
-            && reading.as_ref().is_some_and(|reading| self.answers_survey(event, reading, rules));
+            && parsed.as_ref().is_some_and(|parsed| self.answers_survey(event, parsed, rules));
         self.check_channel_event(event, answers_survey, now)?;
         let mut builder = DecisionBuilder::new(self, rules, now);
-        match (&event.kind, reading) {
+        match (&event.kind, parsed) {
             (ChannelEventKind::Message(message), None) if event.is_note() => {
                 builder.store_email_as_note(event, message)?;
             }
-            (_, Some(reading)) => builder.customer_message(&request.id, event, reading)?,
+            (_, Some(parsed)) => builder.store_customer_message(&request.id, event, parsed)?,
             (ChannelEventKind::Message(automatic), None) => {
-                builder.system(Audience::Staff, EventKind::note(clip_to_event(&automatic.text)));
+                builder.push_system(Audience::Staff, EventKind::note(clip_to_event(&automatic.text)));
             }
             (ChannelEventKind::Receipt(bounce), None) if self.channel().is_none() => {
                 builder.record_resume_bounce(bounce)
@@ -56,7 +56,7 @@ impl Session {
                 let correlation = *correlation;
                 let receipt = ChannelReceipt {
                     status,
-                    of: None,
+                    message_id: None,
                     correlation,
                     watermark: None,
                     reason: None,
@@ -66,12 +66,12 @@ impl Session {
                 builder.report_receipt(event, &receipt, Some(&request.id));
             }
             (ChannelEventKind::Receipt(receipt), None) => {
-                builder.report_receipt(event, receipt, receipt.of.as_ref());
+                builder.report_receipt(event, receipt, receipt.message_id.as_ref());
             }
             (ChannelEventKind::Reaction { emoji, .. }, None) => builder.react(event, emoji.as_deref())?,
             (ChannelEventKind::Edit { text, .. }, None) => builder.edit(event, text)?,
             (ChannelEventKind::Unsend { .. }, None) => builder.unsend(event)?,
-            (ChannelEventKind::Typing { on }, None) => return Ok(self.channel_typing(*on)),
+            (ChannelEventKind::Typing { is_typing: on }, None) => return Ok(self.channel_typing(*on)),
             (ChannelEventKind::Consent, None) => builder.update_address(event)?,
             (ChannelEventKind::Supersede, None) => builder.supersede_session(),
             // Choices always have a reading, and a lookup is always redirected.
@@ -100,18 +100,18 @@ impl Session {
             is_typing: on,
             preview: None,
         });
-        Decision { ephemeral: typing.into_iter().collect(), ..Decision::default() }
+        Decision { typing_signals: typing.into_iter().collect(), ..Decision::default() }
     }
 }
 
 impl DecisionBuilder<'_> {
-    fn customer_message(
+    fn store_customer_message(
         &mut self,
         id: &MessageId,
         event: &ChannelEvent,
-        reading: ParsedMessage<'_>,
+        parsed: ParsedMessage<'_>,
     ) -> Result<(), Rejection> {
-        let ParsedMessage { text, files, answer, flow_text: meaning } = reading;
+        let ParsedMessage { text, files, answer, flow_text } = parsed;
         // The first message cannot answer a question that the flow has yet to ask.
         let may_answer = self.state.phase != Phase::NotCreated && self.state.paused_parking().is_none();
         let by = Actor::Party(self.open_on_channel(&Actor::Party(PartyId(1)), event)?);
@@ -126,8 +126,8 @@ impl DecisionBuilder<'_> {
             self.on_confirmation_reply(reply);
         } else if self.state.is_parked() {
             self.wake_by_message();
-        } else if may_answer && !meaning.trim().is_empty() {
-            self.on_answer(clip_to_event(&meaning));
+        } else if may_answer && !flow_text.trim().is_empty() {
+            self.on_answer(clip_to_event(&flow_text));
         }
         Ok(())
     }
@@ -153,7 +153,7 @@ impl DecisionBuilder<'_> {
         }
         if is_new {
             let due = self.now.plus(self.rules.service.asynchronous.park_for);
-            self.park_as(&Actor::System, Parked { workbin: None, due, on_due: OnDue::Close });
+            self.park_as(&Actor::System, Parked { workbin: None, due_at: due, on_due: OnDue::Close });
         }
         Ok(())
     }
@@ -173,7 +173,7 @@ impl DecisionBuilder<'_> {
         let meta = MessageMeta { is_sent_externally: true, ..MessageMeta::default() };
         for what in message_events(&message.text, None, &message.files, meta) {
             if let EventKind::Message { text, .. } = what {
-                self.system(Audience::Staff, EventKind::note(text));
+                self.push_system(Audience::Staff, EventKind::note(text));
             } else if let EventKind::AttachmentPending(mut pending) = what {
                 pending.media.details.insert(email::STAFF_FILE_DETAIL.to_owned(), String::new());
                 self.push(
@@ -188,7 +188,7 @@ impl DecisionBuilder<'_> {
         let meant_for = event.facts.get(email::INTENDED_SESSION_FACT).and_then(|id| SessionId::parse(id));
         if let Some(session) = meant_for {
             let link = SessionLinked { session, kind: LinkKind::Redirected, waiting_since: Some(self.now) };
-            self.system(Audience::Staff, EventKind::Linked(link));
+            self.push_system(Audience::Staff, EventKind::Linked(link));
         }
         self.flag_for_staff();
         Ok(())
@@ -228,7 +228,7 @@ impl DecisionBuilder<'_> {
         if opted_out != self.state.is_opted_out()
             && consent_at >= self.state.messaging.inbound.consent_changed_at
         {
-            self.system(
+            self.push_system(
                 Audience::Staff,
                 EventKind::OptOutChanged(OptOutChanged { opted_out, consent_changed_at: consent_at }),
             );
@@ -315,9 +315,12 @@ impl DecisionBuilder<'_> {
         }
         if self.state.phase == Phase::Online {
             // Staff removed the customer.
-            self.system(Audience::All, EventKind::Closed { why: CloseReason::NoPartiesLeft, verdict: None });
+            self.push_system(
+                Audience::All,
+                EventKind::Closed { reason: CloseReason::NoPartiesLeft, verdict: None },
+            );
         }
-        self.system(Audience::Staff, EventKind::Superseded);
+        self.push_system(Audience::Staff, EventKind::Superseded);
     }
 }
 

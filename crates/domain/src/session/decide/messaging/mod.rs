@@ -31,7 +31,7 @@ impl Session {
             return Ok(decision);
         };
         let is_by_person =
-            matches!(first.what, EventKind::MessageEdited(_)) || matches!(act, Act::Correct(_));
+            matches!(first.kind, EventKind::MessageEdited(_)) || matches!(act, Act::Correct(_));
         let limit = if is_by_person { LATE_EVENTS_MAX / 2 } else { LATE_EVENTS_MAX };
         let is_limited = act.may_follow_stop() && !matches!(act, Act::Redact { .. });
         if is_limited && self.seq.0 - stopped.0 >= limit {
@@ -51,8 +51,9 @@ impl Session {
         if let Act::ReceiveChannelEvent(event) = &request.act {
             Some(self.receive_channel_event(request, event, rules, now))
         } else if let Act::RecordDelivery(record) = &request.act {
-            Some(self.record_delivery(request, record, rules, now))
-        } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), why, .. }) = &request.act
+            Some(self.on_delivery_report(request, record, rules, now))
+        } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), reason: why, .. }) =
+            &request.act
             && request.by == Actor::System
         {
             Some(Ok(self.on_target_gone(*id, *why, rules, now)))

@@ -28,7 +28,7 @@ impl DecisionBuilder<'_> {
             return self.cancel_delivery(caller, seq);
         }
         let message = self.state.require_own_message(caller, seq)?;
-        if retractions.iter().any(|retraction| retraction.message == seq) {
+        if retractions.iter().any(|retraction| retraction.message_seq == seq) {
             return Ok(());
         }
         if self.state.channel().is_some() && self.state.reaches_customer(message.audience) {
@@ -96,7 +96,7 @@ impl Session {
     /// Message `seq`, if the caller wrote it, in this stay or an earlier one.
     fn require_own_message(&self, caller: &Caller<'_>, seq: Seq) -> Result<StaffMessage, Rejection> {
         let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
-        caller.here.ok_or(Rejection::NotInSession)?;
+        caller.present.ok_or(Rejection::NotInSession)?;
         let messages = &self.messaging.moderation.retractable;
         let is_own =
             |message: &&StaffMessage| self.parties_of(agent).iter().any(|(id, _)| *id == message.author);
@@ -119,7 +119,7 @@ impl Session {
 
     /// Ends the open chat of a blocked visitor. A channel's blocks apply before its messages are stored.
     pub(in crate::session::decide) fn close_if_blocked<'a>(&self) -> Option<NextChange<'a>> {
-        let is_blocked = self.contact.link.as_ref().is_some_and(|link| link.is_blocked);
+        let is_blocked = self.contact.identification.as_ref().is_some_and(|link| link.is_blocked);
         (is_blocked && self.channel().is_none())
             .then_some(NextChange::Flow(Command::SendAndClose(ServiceText::Blocked)))
     }

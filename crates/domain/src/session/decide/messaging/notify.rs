@@ -54,7 +54,7 @@ impl Session {
         Ok(builder.finish())
     }
 
-    pub(in crate::session::decide) fn email_move(
+    pub(in crate::session::decide) fn next_email_target_change(
         &self,
         rules: &DecisionContext<'_>,
     ) -> Option<EmailTargetChange> {
@@ -68,7 +68,7 @@ impl Session {
         is_reply_next: bool,
     ) -> Option<EmailTargetChange> {
         if self.phase == Phase::Offline {
-            return self.corrected_after_close();
+            return self.email_correction_after_close();
         }
         let emails = self.messaging.notify.email.as_deref();
         // A node that cannot read the mail server's secret must not remove the target.
@@ -96,7 +96,7 @@ impl Session {
             && !emails.is_some_and(|it| it.is_unsubscribed);
         // The address never passes to a guest who stays after its owner has left.
         let mut customers =
-            self.present.iter().map(|here| &here.party).filter(|it| it.role == Role::Customer);
+            self.present.iter().map(|present| &present.party).filter(|it| it.role == Role::Customer);
         let customer = customers.find(|customer| emails.is_none_or(|emails| emails.party == customer.id));
         let wanted = customer.filter(|_| is_wanted).and_then(|it| Some((it.id, self.email_address()?)));
         match (wanted, emails.and_then(|emails| self.target(emails.target))) {
@@ -109,7 +109,7 @@ impl Session {
         }
     }
 
-    fn corrected_after_close(&self) -> Option<EmailTargetChange> {
+    fn email_correction_after_close(&self) -> Option<EmailTargetChange> {
         let emails = self
             .messaging
             .notify
@@ -132,13 +132,16 @@ impl Session {
     ) -> Option<(PartyId, Seq)> {
         let is_reply = matches!(act, Act::Reply { .. }) && !act.is_contentless_reply();
         self.messaging.notify.customers.iter().find_map(|customer| {
-            let here = self.find(customer.party).filter(|here| here.away.is_none())?;
-            let handed = presence.last_handed(customer.party);
-            let is_gone = presence.disconnected_since(customer.party, here.since)? <= now;
+            let present =
+                self.present_party(customer.party).filter(|present| present.away_since.is_none())?;
+            let last_sent_seq = presence.last_sent_seq(customer.party);
+            let is_gone = presence.disconnected_since(customer.party, present.joined_at)? <= now;
             let applies =
                 || rules.features().leave_message || presence.background_until(customer.party) > Time(0);
-            (is_gone && (is_reply || customer.last_message > handed.max(here.read_seq)) && applies())
-                .then_some((customer.party, handed))
+            (is_gone
+                && (is_reply || customer.last_message_seq > last_sent_seq.max(present.read_seq))
+                && applies())
+            .then_some((customer.party, last_sent_seq))
         })
     }
 
@@ -146,14 +149,14 @@ impl Session {
     /// a message of which the customer must be notified.
     pub(in crate::session::decide) fn absent_since(
         &self,
-        here: &PresentParty,
+        present: &PresentParty,
         presence: &Presence,
     ) -> Option<Time> {
-        let party = here.party.id;
-        let quiet = presence.disconnected_since(party, here.since)?;
-        let shown = presence.last_handed(party).max(here.read_seq);
+        let party = present.party.id;
+        let quiet = presence.disconnected_since(party, present.joined_at)?;
+        let shown = presence.last_sent_seq(party).max(present.read_seq);
         let has_missed_message =
-            self.notified(party).is_some_and(|it| it.last_message > it.seen_seq.max(shown));
+            self.notified_customer(party).is_some_and(|it| it.last_message_seq > it.seen_seq.max(shown));
         let mut until = presence.background_until(party);
         if has_missed_message && self.can_be_notified(party) {
             until = until.min(self.last_activity_at);
@@ -211,10 +214,11 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         requested: &DeliveryTarget,
     ) -> Result<(), Rejection> {
-        let here =
-            caller.here.filter(|_| caller.rank == Privilege::Customer && self.state.channel().is_none());
+        let present = caller
+            .present
+            .filter(|_| caller.privilege == Privilege::Customer && self.state.channel().is_none());
         let is_device = requested.kind == TargetKind::Push && requested.device.is_some();
-        let party = here.filter(|_| is_device).ok_or(Rejection::NotAllowed)?.party.id;
+        let party = present.filter(|_| is_device).ok_or(Rejection::NotAllowed)?.party.id;
         let mut target = DeliveryTarget {
             party: Some(party),
             device: requested.device.clone(),
@@ -232,7 +236,7 @@ impl DecisionBuilder<'_> {
         self.add_target(target).map(drop)
     }
 
-    pub(in crate::session::decide) fn move_email(&mut self, next: EmailTargetChange) {
+    pub(in crate::session::decide) fn change_email_target(&mut self, next: EmailTargetChange) {
         match next {
             EmailTargetChange::Set(party, address) => {
                 let target = DeliveryTarget::new(TargetKind::Email, "", address);
@@ -246,11 +250,11 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// `handed` is the last event that this owner handed to the party. After a takeover only the read marker is
+    /// `last_sent_seq` is the last event that this owner handed to the party. After a takeover only the read marker is
     /// known.
-    pub(in crate::session::decide) fn mark_away(&mut self, party: PartyId, handed: Seq) {
-        let read = self.state.find(party).map_or(Seq(0), |here| here.read_seq);
-        let seen_seq = self.state.can_be_notified(party).then(|| handed.max(read).min(self.state.seq));
+    pub(in crate::session::decide) fn mark_away(&mut self, party: PartyId, last_sent_seq: Seq) {
+        let read = self.state.present_party(party).map_or(Seq(0), |present| present.read_seq);
+        let seen_seq = self.state.can_be_notified(party).then(|| last_sent_seq.max(read).min(self.state.seq));
         self.push_party_event(party, EventKind::Away { party, seen_seq });
     }
 }

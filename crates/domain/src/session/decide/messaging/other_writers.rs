@@ -49,7 +49,7 @@ impl DecisionBuilder<'_> {
             && !self.state.is_forward()
         {
             let set = BTreeMap::from([(RETURNED_WAIT_KEY.to_owned(), self.now.0.to_string())]);
-            self.system(Audience::Staff, EventKind::UserdataChanged { set, removed: Vec::new() });
+            self.push_system(Audience::Staff, EventKind::UserdataChanged { set, removed: Vec::new() });
         }
     }
 
@@ -69,7 +69,7 @@ impl DecisionBuilder<'_> {
             return Err(Rejection::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
         }
         let set = BTreeMap::from([(FORWARDED_TO_KEY.to_owned(), copy.to_string())]);
-        self.system(Audience::Staff, EventKind::UserdataChanged { set, removed: Vec::new() });
+        self.push_system(Audience::Staff, EventKind::UserdataChanged { set, removed: Vec::new() });
         Ok(())
     }
 }

@@ -10,7 +10,7 @@ use holdfast_config::center::templates::escape_markdown;
 use crate::session::content::{RichPart, Template};
 use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
-    AUTOMATIC_MESSAGE_RATE_MAX, Actor, EventKind, HOUR, MessageMeta, Notice, UndeliveredReason,
+    AUTOMATIC_MESSAGE_RATE_MAX, Actor, EventKind, HOUR_MS, MessageMeta, Notice, UndeliveredReason,
 };
 use crate::session::state::messaging::sending::ChannelSender;
 use crate::session::{Decision, DecisionContext, Rejection, Session};
@@ -25,23 +25,23 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
-        let Some(RichPart::Template(asked)) = rich else {
-            let decision = self.message(caller, (text, rich, reply_to), audience)?;
+        let Some(RichPart::Template(requested)) = rich else {
+            let decision = self.decide_message(caller, (text, rich, reply_to), audience)?;
             return self.check_channel_rules(decision, rules, now);
         };
-        if caller.rank == Privilege::Customer {
+        if caller.privilege == Privilege::Customer {
             return Err(Rejection::NotAllowed);
         }
-        let (text, template) = self.fill_template(asked, rules, now)?;
-        let mut decision = self.message(caller, (&text, None, reply_to), audience)?;
+        let (text, template) = self.fill_template(requested, rules, now)?;
+        let mut decision = self.decide_message(caller, (&text, None, reply_to), audience)?;
         let Some(draft) = decision.drafts.first_mut() else { return Ok(decision) };
-        if self.channel_sender(&draft.by, draft.audience, &draft.what).is_none() {
+        if self.channel_sender(&draft.by, draft.audience, &draft.kind).is_none() {
             return Err(Rejection::Malformed {
                 field: "template",
-                wants: "can be sent only to the customer",
+                requirement: "can be sent only to the customer",
             });
         }
-        if let EventKind::Message { rich, .. } = &mut draft.what {
+        if let EventKind::Message { rich, .. } = &mut draft.kind {
             *rich = Some(Box::new(RichPart::Template(template)));
         }
         self.check_channel_rules(decision, rules, now)
@@ -54,9 +54,9 @@ impl Session {
         now: Time,
     ) -> Result<Decision, Rejection> {
         if let Some(draft) = decision.drafts.first()
-            && self.channel_sender(&draft.by, draft.audience, &draft.what).is_some()
+            && self.channel_sender(&draft.by, draft.audience, &draft.kind).is_some()
         {
-            let is_template = draft.what.is_template();
+            let is_template = draft.kind.is_template();
             self.require_sendable(&draft.by, is_template, rules, now)?;
         }
         Ok(decision)
@@ -70,7 +70,7 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<(), Rejection> {
-        self.require_sendable(by, seq == self.messaging.sending.last_template, rules, now)
+        self.require_sendable(by, seq == self.messaging.sending.last_template_seq, rules, now)
     }
 
     pub(super) fn require_sendable(
@@ -80,17 +80,17 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<(), Rejection> {
-        match self.check_sending(self.sender(by), is_template, rules, now) {
+        match self.check_sending(self.sender_kind(by), is_template, rules, now) {
             Ok(()) => Ok(()),
             Err(UndeliveredReason::OptedOut) => Err(Rejection::OptedOut),
             Err(UndeliveredReason::AutomaticLimit) => {
-                Err(Rejection::TooFast { retry_ms: self.automatic_pause(now).unwrap_or(0) })
+                Err(Rejection::TooFast { retry_ms: self.automatic_pause_ms(now).unwrap_or(0) })
             }
             Err(_) => Err(Rejection::ReplyWindowClosed),
         }
     }
 
-    fn automatic_pause(&self, now: Time) -> Option<u64> {
+    fn automatic_pause_ms(&self, now: Time) -> Option<u64> {
         if self.is_on_email() {
             self.automatic_email_pause_ms(now)
         } else {
@@ -109,7 +109,7 @@ impl Session {
         if self.is_opted_out() {
             return Err(UndeliveredReason::OptedOut);
         }
-        if sender == ChannelSender::Automatic && self.automatic_pause(now).is_some() {
+        if sender == ChannelSender::Automatic && self.automatic_pause_ms(now).is_some() {
             return Err(UndeliveredReason::AutomaticLimit);
         }
         let window = self.channel_settings(rules).and_then(Channel::reply_window).filter(|_| !is_template);
@@ -119,19 +119,19 @@ impl Session {
     /// The text and the stored form of a template, with defaults in place of empty values.
     fn fill_template(
         &self,
-        asked: &Template,
+        requested: &Template,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<(String, Template), Rejection> {
         let channel = self.channel_settings(rules).ok_or(Rejection::NoChannel)?;
-        let template = channel.templates.get(&asked.key).ok_or(Rejection::NoTemplate)?;
-        if asked.values.len() > template.placeholder_count() {
+        let template = channel.templates.get(&requested.key).ok_or(Rejection::NoTemplate)?;
+        if requested.values.len() > template.placeholder_count() {
             let wants = "must not outnumber the template's placeholders";
-            return Err(Rejection::Malformed { field: "values", wants });
+            return Err(Rejection::Malformed { field: "values", requirement: wants });
         }
         let context = self.template_context(rules, now);
         let value = |at: usize| {
-            let given = asked.values.get(at).map(|value| Template::collapse_whitespace(value));
+            let given = requested.values.get(at).map(|value| Template::collapse_whitespace(value));
             let default = || {
                 let rendered = Template::collapse_whitespace(&context.render(template.values.get(at)?).ok()?);
                 // Collapsing may have joined the parts of a sensitive value.
@@ -141,14 +141,14 @@ impl Session {
         };
         let values: Option<Vec<String>> = (0..template.placeholder_count()).map(value).collect();
         let wants = "must fill every placeholder whose default is missing or empty";
-        let values = values.ok_or(Rejection::Malformed { field: "values", wants })?;
+        let values = values.ok_or(Rejection::Malformed { field: "values", requirement: wants })?;
         let text = template.fill(&values.iter().map(|value| escape_markdown(value)).collect::<Vec<_>>());
         if text.len() > limits::TEXT_BYTES {
             return Err(Rejection::TooLarge { field: "text", limit: limits::TEXT_BYTES as u64 });
         }
         let name = template.name.clone();
         let language = template.language.clone();
-        Ok((text, Template { key: asked.key.clone(), values, name, language }))
+        Ok((text, Template { key: requested.key.clone(), values, name, language }))
     }
 
     pub(in crate::session::decide) fn quote_meta(
@@ -159,7 +159,7 @@ impl Session {
             None => Ok(None),
             Some(seq) if seq == Seq(0) || seq > self.seq => Err(Rejection::Malformed {
                 field: "reply_to",
-                wants: "must be the seq of an earlier message",
+                requirement: "must be the seq of an earlier message",
             }),
             Some(_) => Ok(Some(Box::new(MessageMeta { reply_to, ..MessageMeta::default() }))),
         }
@@ -170,7 +170,7 @@ impl Session {
     pub(in crate::session::decide) fn idle_alert_time(&self, at: Time, rules: &DecisionContext<'_>) -> Time {
         let window = self.channel_settings(rules).and_then(Channel::reply_window);
         let end = window.and_then(|window| self.send_history().window_end(window, false));
-        let early = end.filter(|end| at >= *end).map(|end| Time(end.0.saturating_sub(HOUR)));
+        let early = end.filter(|end| at >= *end).map(|end| Time(end.0.saturating_sub(HOUR_MS)));
         // A customer who waits for the agent's first reply is not idle, and is requeued instead.
         let is_unanswered = self.deadlines.is_unanswered_since_assignment && self.assignment().is_some();
         early.filter(|early| *early > self.last_activity_at && !is_unanswered).unwrap_or(at)
@@ -204,9 +204,9 @@ impl DecisionBuilder<'_> {
             return what;
         };
         if matches!(reason, UndeliveredReason::ReplyWindowClosed | UndeliveredReason::QuotaExceeded)
-            && let Some(asked) = self.unsent_step_template()
+            && let Some(requested) = self.unsent_step_template()
         {
-            match self.state.fill_template(&asked, self.rules, self.now) {
+            match self.state.fill_template(&requested, self.rules, self.now) {
                 Ok((text, template)) => {
                     return EventKind::Message {
                         text,
@@ -234,8 +234,8 @@ impl DecisionBuilder<'_> {
         let entered = self.state.flow.as_ref()?.custom_step.as_ref()?.entered_seq;
         // The flow may have joined between the alert and its text.
         let is_alert =
-            self.drafts.iter().rev().take(2).any(|draft| matches!(draft.what, EventKind::IdleAlert { .. }));
-        let is_unused = self.state.messaging.sending.last_template < entered;
+            self.drafts.iter().rev().take(2).any(|draft| matches!(draft.kind, EventKind::IdleAlert { .. }));
+        let is_unused = self.state.messaging.sending.last_template_seq < entered;
         (is_unused && !is_alert).then(|| Template { key, ..Template::default() })
     }
 }

@@ -2,7 +2,7 @@
 //! key's conversation is parked until the customer replies. The reply to a web chat that needs a
 //! follow-up starts in the same way.
 
-use holdfast_base::types::{AgentId, Audience, Time, Via};
+use holdfast_base::types::{AgentId, AssignedVia, Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
@@ -56,7 +56,7 @@ impl Session {
             builder.assign_to_starter(agent, start.reservation)?;
         } else {
             let due = now.plus(rules.service.asynchronous.park_for);
-            builder.park_as(&request.by, Parked { workbin: None, due, on_due: OnDue::Close });
+            builder.park_as(&request.by, Parked { workbin: None, due_at: due, on_due: OnDue::Close });
         }
         builder.apply_after_sending(request, sent)?;
         Ok(builder.finish())
@@ -71,7 +71,7 @@ impl DecisionBuilder<'_> {
         let decision = self.state.decide_send(&caller, content, Audience::All, self.rules, self.now)?;
         let first = self.drafts.len();
         for draft in decision.drafts {
-            self.push(draft.by, draft.audience, draft.what);
+            self.push(draft.by, draft.audience, draft.kind);
         }
         if let Some(message) = self.drafts.get_mut(first) {
             message.request_id = Some(request.id.clone());
@@ -91,7 +91,7 @@ impl DecisionBuilder<'_> {
         }
         // The default flow would greet the customer after the agent's message. A custom flow does not.
         if self.state.flow_position(self.rules).is_none() {
-            self.at_step_for(Audience::Staff, AGENT_STEP.to_owned(), StepState::BuiltInEntered);
+            self.push_step(Audience::Staff, AGENT_STEP.to_owned(), StepState::BuiltInEntered);
         }
         Ok(())
     }
@@ -115,7 +115,8 @@ impl DecisionBuilder<'_> {
         if self.now >= reserved.deadline {
             return Err(Rejection::NoOffer);
         }
-        let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via: Via::Pull };
+        let assigned =
+            EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via: AssignedVia::Pull };
         self.push(Actor::Staff(agent.clone()), Audience::Staff, assigned);
         Ok(())
     }

@@ -2,13 +2,13 @@
 //! in the agent's own journal, which the session updates through its outbox.
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Via};
+use holdfast_base::types::{AgentId, AssignedVia, Audience, PartyId, ReservationId};
 use holdfast_config::center::StaffRole;
 use holdfast_text::normalize::fold_name;
 
 use crate::session::decide::{Caller, DecisionBuilder, Privilege, validate};
 use crate::session::event::{
-    Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull, Target,
+    Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull, TransferTarget,
 };
 use crate::session::{Phase, PresentParty, ReceiptDetail, Rejection};
 
@@ -22,8 +22,8 @@ impl DecisionBuilder<'_> {
         let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
         let is_assigned = self
             .state
-            .line
-            .work
+            .routing
+            .assignment
             .as_ref()
             .is_some_and(|work| work.reservation == reservation && work.agent == *agent);
         if is_assigned {
@@ -37,18 +37,18 @@ impl DecisionBuilder<'_> {
             return self.accept_consult(agent, reservation);
         }
         self.check_offer(agent, reservation)?;
-        let what = EventKind::Assigned { reservation, agent: agent.clone(), via: Via::Offer };
-        self.push(caller.by.clone(), Audience::Staff, what);
+        let kind = EventKind::Assigned { reservation, agent: agent.clone(), via: AssignedVia::Offer };
+        self.push(caller.by.clone(), Audience::Staff, kind);
         if self.state.phase == Phase::Offline {
             return Ok(());
         }
-        match caller.here {
+        match caller.present {
             Some(here) if here.is_serving() => {
                 self.receipt = ReceiptDetail::Joined { party: here.party.id };
                 return Ok(());
             }
             // A coach who accepts rejoins as a new, visible party.
-            Some(here) => self.remove_party(caller, here.party.id, LeaveReason::Requested),
+            Some(here) => self.push_left(caller, here.party.id, LeaveReason::Requested),
             None => {}
         }
         let by = Actor::Staff(agent.clone());
@@ -58,7 +58,7 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(crate) fn decline(
+    pub(crate) fn decline_offer(
         &mut self,
         caller: &Caller<'_>,
         reservation: ReservationId,
@@ -68,19 +68,19 @@ impl DecisionBuilder<'_> {
             return self.decline_consult(agent, reservation);
         }
         self.check_offer(agent, reservation)?;
-        let what = EventKind::OfferEnded { reservation, why: OfferEnd::Declined };
-        self.push(caller.by.clone(), Audience::Staff, what);
+        let kind = EventKind::OfferEnded { reservation, reason: OfferEnd::Declined };
+        self.push(caller.by.clone(), Audience::Staff, kind);
         Ok(())
     }
 
     fn check_offer(&self, agent: &AgentId, reservation: ReservationId) -> Result<(), Rejection> {
-        let offer = self.state.line.offer.as_ref().ok_or(Rejection::NoOffer)?;
+        let offer = self.state.routing.offer.as_ref().ok_or(Rejection::NoOffer)?;
         let is_callers = offer.reservation == reservation && offer.agent == *agent;
         if is_callers && self.now < offer.deadline { Ok(()) } else { Err(Rejection::NoOffer) }
     }
 
-    pub(crate) fn remove_party(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
-        let Some(audience) = self.state.find(party).map(|here| here.party.audience) else { return };
+    pub(crate) fn push_left(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
+        let Some(audience) = self.state.present_party(party).map(|here| here.party.audience) else { return };
         self.push(caller.by.clone(), audience, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
@@ -90,12 +90,12 @@ impl DecisionBuilder<'_> {
         &self,
         caller: &Caller<'_>,
     ) -> Result<Option<(AgentId, ReservationId)>, Rejection> {
-        let work = self.state.line.work.as_ref();
+        let work = self.state.routing.assignment.as_ref();
         let is_callers = work.is_some_and(|work| Some(&work.agent) == caller.agent);
         let unassigned = work.is_none()
-            && caller.rank == Privilege::Agent
-            && (caller.here.is_some_and(PresentParty::is_serving) || self.may_wrap_up(caller));
-        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) {
+            && caller.privilege == Privilege::Agent
+            && (caller.present.is_some_and(PresentParty::is_serving) || self.may_wrap_up(caller));
+        if matches!(caller.privilege, Privilege::Customer | Privilege::Bot) {
             return Err(Rejection::NotAllowed);
         }
         if is_callers || caller.can_act_for_others() || caller.is_inbox_member || unassigned {
@@ -120,15 +120,15 @@ impl DecisionBuilder<'_> {
         }
         let work = self.assignment_for(caller)?;
         let bot =
-            caller.here.filter(|here| here.is_bot_agent() && self.state.custom_step(self.rules).is_some());
+            caller.present.filter(|here| here.is_bot_agent() && self.state.custom_step(self.rules).is_some());
         if let (Some(bot), Some(work)) = (bot, &work) {
             return self.conclude_bot(caller, bot.party.id, work.clone(), disposition, note);
         }
         self.record_wrap_up(caller, disposition, note)?;
         let assignee = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
         if let Some((agent, reservation)) = work {
-            let what = EventKind::Concluded { reservation, agent, why: ConcludeReason::Done };
-            self.push(caller.by.clone(), Audience::Staff, what);
+            let kind = EventKind::Concluded { reservation, agent, reason: ConcludeReason::Done };
+            self.push(caller.by.clone(), Audience::Staff, kind);
         }
         if self.state.phase == Phase::Online {
             let party = assignee.and_then(|agent| self.state.party_of(&agent));
@@ -136,12 +136,12 @@ impl DecisionBuilder<'_> {
                 Some(party)
                     if self.state.has_serving_party_except(Some(party)) && self.state.inbox().is_none() =>
                 {
-                    self.remove_party(caller, party, LeaveReason::Requested)
+                    self.push_left(caller, party, LeaveReason::Requested)
                 }
                 _ => self.push(
                     caller.by.clone(),
                     Audience::All,
-                    EventKind::Closed { why: CloseReason::Requested, verdict: None },
+                    EventKind::Closed { reason: CloseReason::Requested, verdict: None },
                 ),
             }
         }
@@ -182,63 +182,63 @@ impl DecisionBuilder<'_> {
         self.push(
             caller.by.clone(),
             Audience::Staff,
-            EventKind::Concluded { reservation, agent, why: ConcludeReason::Done },
+            EventKind::Concluded { reservation, agent, reason: ConcludeReason::Done },
         );
         self.store_userdata(
             summary.iter().map(|summary| ("system.summary".to_owned(), (*summary).to_owned())).collect(),
         );
-        self.remove_party(caller, party, LeaveReason::Requested);
+        self.push_left(caller, party, LeaveReason::Requested);
         self.end_step(result);
         Ok(())
     }
 
     /// Transfers the interaction. The customer's waiting time so far still counts in the new queue.
-    pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Rejection> {
+    pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &TransferTarget) -> Result<(), Rejection> {
         let work = self.assignment_for(caller)?;
         if self.state.inbox().is_some() {
             return self.transfer_in_inbox(caller, target);
         }
-        if let Target::Agent(agent) = target
+        if let TransferTarget::Agent(agent) = target
             && self.state.active_consult(agent).is_some()
         {
             return self.pull(caller, &Pull { transfer_to: Some(agent.clone()), ..Pull::default() });
         }
-        let (queue, priority) = self.destination(target)?;
-        if let Some(offer) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
-            let what = EventKind::OfferEnded { reservation: offer, why: OfferEnd::Withdrawn };
-            self.push(caller.by.clone(), Audience::Staff, what);
+        let (queue, priority) = self.target_queue(target)?;
+        if let Some(offer) = self.state.routing.offer.as_ref().map(|offer| offer.reservation) {
+            let kind = EventKind::OfferEnded { reservation: offer, reason: OfferEnd::Withdrawn };
+            self.push(caller.by.clone(), Audience::Staff, kind);
         }
-        let own = caller.agent.filter(|_| caller.rank == Privilege::Agent).cloned();
+        let own = caller.agent.filter(|_| caller.privilege == Privilege::Agent).cloned();
         let assignee = work.as_ref().map(|(agent, _)| agent.clone()).or(own);
         if let Some((agent, reservation)) = work {
-            let what = EventKind::Concluded { reservation, agent, why: ConcludeReason::Transferred };
-            self.push(caller.by.clone(), Audience::Staff, what);
+            let kind = EventKind::Concluded { reservation, agent, reason: ConcludeReason::Transferred };
+            self.push(caller.by.clone(), Audience::Staff, kind);
         }
         self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));
         self.end_consults();
-        let since = self.state.line.queue_entry.as_ref().map_or(self.now, |place| place.since);
+        let since = self.state.routing.queue_entry.as_ref().map_or(self.now, |place| place.since);
         let queued = self.queued_event(queue, priority, since, None);
         self.push(caller.by.clone(), Audience::All, queued);
         if let Some(party) = assignee.and_then(|agent| self.state.party_of(&agent)) {
-            self.remove_party(caller, party, LeaveReason::Transferred);
+            self.push_left(caller, party, LeaveReason::Transferred);
         }
         Ok(())
     }
 
-    pub(in crate::session::decide) fn destination(
+    pub(in crate::session::decide) fn target_queue(
         &self,
-        target: &Target,
+        target: &TransferTarget,
     ) -> Result<(String, i32), Rejection> {
         let center = self.rules.center;
         let queue = match target {
-            Target::Queue(queue) => queue,
-            Target::Step { .. } => return Err(Rejection::UnknownTarget),
-            Target::Agent(agent) => {
+            TransferTarget::Queue(queue) => queue,
+            TransferTarget::Step { .. } => return Err(Rejection::UnknownTarget),
+            TransferTarget::Agent(agent) => {
                 let agent = center.agents.get(agent).ok_or(Rejection::UnknownTarget)?;
                 if !agent.roles.contains(&StaffRole::Agent) {
                     return Err(Rejection::UnknownTarget);
                 }
-                let current = self.state.line.queue_entry.as_ref().map(|place| &place.queue);
+                let current = self.state.routing.queue_entry.as_ref().map(|place| &place.queue);
                 let same = current.filter(|queue| agent.queues.contains(queue));
                 same.or(agent.queues.first()).ok_or(Rejection::UnknownTarget)?
             }
@@ -255,14 +255,14 @@ impl DecisionBuilder<'_> {
         if can_be_served { Ok((queue.clone(), found.priority)) } else { Err(Rejection::UnknownTarget) }
     }
 
-    pub(crate) fn note(
+    pub(crate) fn add_note(
         &mut self,
         caller: &Caller<'_>,
         text: &str,
         mentions: &[AgentId],
     ) -> Result<(), Rejection> {
         if !caller.agent.is_some_and(|agent| self.state.inbox.mentioned_agents.contains(agent)) {
-            self.may_annotate(caller)?;
+            self.check_may_annotate(caller)?;
         }
         validate::check_text("note", text)?;
         self.check_mentions(caller, mentions)?;
@@ -271,15 +271,15 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(crate) fn disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Rejection> {
-        self.may_annotate(caller)?;
+    pub(crate) fn set_disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Rejection> {
+        self.check_may_annotate(caller)?;
         let code = self.disposition_code(code)?;
         self.push(caller.by.clone(), caller.staff_audience(), EventKind::Disposition { code });
         Ok(())
     }
 
-    fn may_annotate(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
-        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) {
+    fn check_may_annotate(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
+        if matches!(caller.privilege, Privilege::Customer | Privilege::Bot) {
             return Err(Rejection::NotAllowed);
         }
         self.state.check_may_edit(caller)

@@ -20,13 +20,13 @@ impl Session {
     /// Whether that step has entered its queue, which it does once the chat is wrapped up.
     pub(crate) fn is_follow_up_queued(&self, rules: &DecisionContext<'_>) -> bool {
         let own = self.flow.as_ref().and_then(|at| at.custom_step.as_ref());
-        self.is_in_follow_up_step(rules) && own.is_some_and(|own| self.line.changed_seq > own.entered_seq)
+        self.is_in_follow_up_step(rules) && own.is_some_and(|own| self.routing.changed_seq > own.entered_seq)
     }
 
     pub(in crate::session::decide) fn follow_up_move(&self, rules: &DecisionContext<'_>) -> Option<FlowMove> {
-        if self.line.work.is_some() {
+        if self.routing.assignment.is_some() {
             None
-        } else if self.line.waiting {
+        } else if self.routing.is_waiting {
             self.is_queue_removed(rules).then_some(FlowMove::EndStep("timeout"))
         } else if self.is_follow_up_queued(rules) {
             Some(FlowMove::EndStep("done"))
@@ -37,7 +37,7 @@ impl Session {
 
     /// When the wait times out. An open offer may expire first.
     pub(crate) fn follow_up_deadline(&self, step: &Step, since: Time) -> Option<Time> {
-        (self.line.waiting && self.line.offer.is_none())
+        (self.routing.is_waiting && self.routing.offer.is_none())
             .then(|| since.plus(step.within.unwrap_or(DEFAULT_WAIT_MS)))
     }
 }
@@ -45,14 +45,15 @@ impl Session {
 impl DecisionBuilder<'_> {
     /// Enters the step's queue, behind live customers unless the step sets a priority.
     pub(crate) fn queue_follow_up(&mut self) {
-        let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.custom_step(self.rules) else {
+        let Some(Step { verb: StepAction::Queue(queue_step), .. }) = self.state.custom_step(self.rules)
+        else {
             return;
         };
-        let default = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
-        let priority = self.step_priority(line).unwrap_or(default - 1);
+        let default = self.rules.center.queues.get(&queue_step.queue).map_or(0, |queue| queue.priority);
+        let priority = self.step_priority(queue_step).unwrap_or(default - 1);
         let since = self.state.closed.map_or(self.now, |closed| closed.at);
-        let queued = self.queued_event(line.queue.clone(), priority, since, None);
-        self.system(Audience::Staff, queued);
+        let queued = self.queued_event(queue_step.queue.clone(), priority, since, None);
+        self.push_system(Audience::Staff, queued);
     }
 
     /// Queues the work again after its agent lost it without concluding.

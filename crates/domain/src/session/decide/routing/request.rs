@@ -20,7 +20,11 @@ pub fn default_requirements(center: &Center, service: &Service, queue: &str) -> 
 /// The tiers that follow from a queue's skills and overflow.
 #[must_use]
 pub fn queue_tiers(center: &Center, queue: &str) -> Vec<Tier> {
-    center.queues.get(queue).map(|configured| TierRules::of(configured).tiers(queue)).unwrap_or_default()
+    center
+        .queues
+        .get(queue)
+        .map(|configured| TierRules::from_queue(configured).tiers(queue))
+        .unwrap_or_default()
 }
 
 struct TierRules<'a> {
@@ -30,7 +34,7 @@ struct TierRules<'a> {
 }
 
 impl<'a> TierRules<'a> {
-    fn of(queue: &'a Queue) -> Self {
+    fn from_queue(queue: &'a Queue) -> Self {
         Self { skills: &queue.skills, relax_every: queue.relax_every, overflow: &queue.overflow }
     }
 
@@ -66,7 +70,7 @@ impl<'a> TierRules<'a> {
 impl Session {
     /// Whether the session is waiting for an agent of this queue, in any tier.
     pub(in crate::session::decide) fn waits_for_queue(&self, queue: &str) -> bool {
-        let mut tiers = self.line.requirements.iter().flat_map(|requirements| &requirements.tiers);
+        let mut tiers = self.routing.requirements.iter().flat_map(|requirements| &requirements.tiers);
         self.queue().is_some_and(|own| own == queue || tiers.any(|tier| tier.queue == queue))
     }
 
@@ -78,18 +82,19 @@ impl Session {
     ) -> bool {
         let current = default_requirements(rules.center, rules.service, queue);
         let default = Requirements::default();
-        let stored = self.line.requirements.as_deref().unwrap_or(&default);
+        let stored = self.routing.requirements.as_deref().unwrap_or(&default);
         stored.weight == current.weight && stored.tiers == current.tiers
     }
 
     fn stored_preference(&self) -> Option<&AgentPreference> {
-        self.line.requirements.as_ref()?.prefer.as_ref()
+        self.routing.requirements.as_ref()?.preference.as_ref()
     }
 
     /// The agent of the contact's previous conversation, until a person has served or transferred this one.
     fn last_called_agent(&self, rules: &DecisionContext<'_>) -> Option<&AgentId> {
-        let is_new = !self.line.is_transferred && self.tally.agents.iter().all(|agent| rules.is_bot(agent));
-        self.previous_agent().filter(|agent| is_new && !self.line.avoided_agents.contains(agent))
+        let is_new =
+            !self.routing.is_transferred && self.totals.agents.iter().all(|agent| rules.is_bot(agent));
+        self.previous_agent().filter(|agent| is_new && !self.routing.avoided_agents.contains(agent))
     }
 }
 
@@ -115,7 +120,7 @@ impl<'a> DecisionBuilder<'a> {
             };
             request.tiers = rules.tiers(&queue);
         }
-        request.prefer =
+        request.preference =
             self.preference_to_store(&queue, prefer.or_else(|| self.configured_preference(&queue)));
         request.tag_priority = self.state.highest_tag_priority(self.rules.center);
         let priority = priority.saturating_add(request.tag_priority.as_ref().map_or(0, |it| it.priority));
@@ -126,11 +131,12 @@ impl<'a> DecisionBuilder<'a> {
     /// Queues a waiting conversation again, with the same `since`, if it now has a preferred agent.
     pub(crate) fn refresh_preference(&mut self) {
         let state = &self.state;
-        let is_open = state.phase == Phase::Online && state.line.waiting && state.line.offer.is_none();
-        let Some(place) = state.line.queue_entry.clone().filter(|_| is_open) else { return };
-        if state.stored_preference().is_none() && self.configured_preference(&place.queue).is_some() {
-            let queued = self.queued_event(place.queue, place.priority, place.since, None);
-            self.system(Audience::Staff, queued);
+        let is_open =
+            state.phase == Phase::Online && state.routing.is_waiting && state.routing.offer.is_none();
+        let Some(entry) = state.routing.queue_entry.clone().filter(|_| is_open) else { return };
+        if state.stored_preference().is_none() && self.configured_preference(&entry.queue).is_some() {
+            let queued = self.queued_event(entry.queue, entry.priority, entry.since, None);
+            self.push_system(Audience::Staff, queued);
         }
     }
 
@@ -146,20 +152,25 @@ impl<'a> DecisionBuilder<'a> {
     fn configured_preference(&self, queue: &str) -> Option<AgentPreference> {
         let of_step = self.current_queue_step(queue).and_then(|step| step.prefer_for);
         let duration = of_step.or_else(|| self.rules.center.queues.get(queue)?.prefer_for)?;
-        let agent = self.state.line.prefer.as_ref().or_else(|| self.state.last_called_agent(self.rules))?;
+        let agent = self
+            .state
+            .routing
+            .preferred_agent
+            .as_ref()
+            .or_else(|| self.state.last_called_agent(self.rules))?;
         (duration > 0).then(|| AgentPreference { agent: agent.clone(), duration_ms: duration })
     }
 
     /// The agent preference to store. If the session keeps waiting in the same queue, an existing preference
     /// keeps its expiry time, and a new preference's duration counts from now.
     fn preference_to_store(&self, queue: &str, wanted: Option<AgentPreference>) -> Option<AgentPreference> {
-        let line = &self.state.line;
+        let line = &self.state.routing;
         if self.state.queue() != Some(queue) {
             return wanted;
         }
         let stored = self.state.stored_preference();
         let Some(AgentPreference { agent, duration_ms: duration }) = wanted else {
-            return stored.filter(|_| line.prefer.is_none()).cloned();
+            return stored.filter(|_| line.preferred_agent.is_none()).cloned();
         };
         let waited = self.now.since(line.queued_at.unwrap_or(line.unassigned_since));
         let earlier = stored.filter(|stored| stored.agent == agent).cloned();

@@ -27,16 +27,18 @@ impl Session {
                 ..
             } => builder.offer_consult(*consult, *reservation, agent, *deadline),
             FromAgent::Reserved { reservation, agent, queue, deadline, terms } => {
-                builder.reserved(*reservation, agent, queue, *deadline, terms)
+                builder.on_reserved(*reservation, agent, queue, *deadline, terms)
             }
-            FromAgent::GaveUp { reservation, agent } => builder.gave_up(*reservation, agent),
+            FromAgent::GaveUp { reservation, agent } => builder.on_gave_up(*reservation, agent),
             FromAgent::SignedOut { reservation, agent } => builder.on_agent_signed_out(*reservation, agent),
             FromAgent::CheckHeld { reservation, agent } if self.holds_reservation(*reservation, agent) => {
                 ReservationReply::Held
             }
             FromAgent::CheckHeld { .. } => ReservationReply::NotHeld,
-            FromAgent::CommandDone { reservation, command } => builder.done(*reservation, *command),
-            FromAgent::Absent { agent, alert } => {
+            FromAgent::CommandDone { reservation, command } => {
+                builder.on_command_done(*reservation, *command)
+            }
+            FromAgent::Absent { agent, alert_seq: alert } => {
                 builder.on_alert_missed(agent, *alert);
                 ReservationReply::Acknowledged
             }
@@ -47,8 +49,8 @@ impl Session {
 
     /// Whether the reservation is offered or in use here.
     fn holds_reservation(&self, reservation: ReservationId, agent: &AgentId) -> bool {
-        let offer = self.line.offer.as_ref().map(|offer| (offer.reservation, &offer.agent));
-        let work = self.line.work.as_ref().map(|work| (work.reservation, &work.agent));
+        let offer = self.routing.offer.as_ref().map(|offer| (offer.reservation, &offer.agent));
+        let work = self.routing.assignment.as_ref().map(|work| (work.reservation, &work.agent));
         self.phase != Phase::Stopped
             && (offer == Some((reservation, agent))
                 || work == Some((reservation, agent))
@@ -57,18 +59,18 @@ impl Session {
 
     /// Whether the reservation was used here before. A delayed duplicate must not bring it back.
     pub(crate) fn was_used(&self, reservation: ReservationId) -> bool {
-        self.line.ended_reservations.contains(&reservation)
-            || self.line.outbox.iter().any(|entry| entry.reservation == reservation)
+        self.routing.ended_reservations.contains(&reservation)
+            || self.routing.outbox.iter().any(|entry| entry.reservation == reservation)
     }
 
     /// Whether the agent's journal has yet to confirm this command.
     pub(crate) fn is_in_outbox(&self, reservation: ReservationId, command: ReservationCommand) -> bool {
-        self.line.outbox.iter().any(|entry| (entry.reservation, entry.command) == (reservation, command))
+        self.routing.outbox.iter().any(|entry| (entry.reservation, entry.command) == (reservation, command))
     }
 }
 
 impl DecisionBuilder<'_> {
-    fn reserved(
+    fn on_reserved(
         &mut self,
         reservation: ReservationId,
         agent: &AgentId,
@@ -82,32 +84,35 @@ impl DecisionBuilder<'_> {
         }
         let wanted = (state.phase == Phase::Online || state.is_in_follow_up_step(self.rules))
             && state.waits_for_queue(queue)
-            && state.line.offer.is_none()
+            && state.routing.offer.is_none()
             && !state.was_used(reservation)
             && self.now < deadline;
         if !wanted {
             return ReservationReply::Denied;
         }
-        let what = EventKind::Offered {
+        let kind = EventKind::Offered {
             reservation,
             agent: agent.clone(),
             queue: queue.to_owned(),
             deadline,
             reasons: terms.reasons.clone(),
         };
-        self.system(Audience::Staff, what);
+        self.push_system(Audience::Staff, kind);
         ReservationReply::Held
     }
 
-    fn gave_up(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
+    fn on_gave_up(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
         if let Some(reply) = self.give_up_consult(reservation, agent) {
             return reply;
         }
         if !self.state.holds_reservation(reservation, agent) {
             return ReservationReply::Acknowledged;
         }
-        if self.state.line.offer.as_ref().is_some_and(|offer| offer.reservation == reservation) {
-            self.system(Audience::Staff, EventKind::OfferEnded { reservation, why: OfferEnd::AgentGone });
+        if self.state.routing.offer.as_ref().is_some_and(|offer| offer.reservation == reservation) {
+            self.push_system(
+                Audience::Staff,
+                EventKind::OfferEnded { reservation, reason: OfferEnd::AgentGone },
+            );
             return ReservationReply::Acknowledged;
         }
         if !self.state.is_in_outbox(reservation, ReservationCommand::Engage) {
@@ -115,13 +120,13 @@ impl DecisionBuilder<'_> {
             return ReservationReply::Held;
         }
         let concluded =
-            EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::AgentLeft };
-        self.system(Audience::Staff, concluded);
+            EventKind::Concluded { reservation, agent: agent.clone(), reason: ConcludeReason::AgentLeft };
+        self.push_system(Audience::Staff, concluded);
         self.requeue_follow_up();
         let here = self.state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
         if let Some((party, audience)) = here.map(|here| (here.party.id, here.party.audience)) {
             let left = EventKind::Left { party, reason: LeaveReason::Absent, then: AfterLeave::Keep };
-            self.system(audience, left);
+            self.push_system(audience, left);
         }
         ReservationReply::Acknowledged
     }
@@ -132,20 +137,25 @@ impl DecisionBuilder<'_> {
         if !state.holds_reservation(reservation, agent) {
             return ReservationReply::NotHeld;
         }
-        let is_assignee = state.line.work.as_ref().is_some_and(|work| work.reservation == reservation);
+        let is_assignee =
+            state.routing.assignment.as_ref().is_some_and(|work| work.reservation == reservation);
         let here = state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
         let leaves = here.filter(|_| is_assignee && state.phase == Phase::Online);
         if let Some((party, audience)) = leaves.map(|here| (here.party.id, here.party.audience)) {
             let left = EventKind::Left { party, reason: LeaveReason::Requested, then: AfterLeave::Keep };
             self.push(Actor::Party(party), audience, left);
         }
-        self.lose_colleague(reservation, agent);
+        self.on_colleague_lost(reservation, agent);
         ReservationReply::Acknowledged
     }
 
-    fn done(&mut self, reservation: ReservationId, command: ReservationCommand) -> ReservationReply {
+    fn on_command_done(
+        &mut self,
+        reservation: ReservationId,
+        command: ReservationCommand,
+    ) -> ReservationReply {
         if self.state.is_in_outbox(reservation, command) && self.state.phase != Phase::Stopped {
-            self.system(Audience::Nobody, EventKind::CommandAcknowledged { reservation, command });
+            self.push_system(Audience::Nobody, EventKind::CommandAcknowledged { reservation, command });
         }
         ReservationReply::Acknowledged
     }

@@ -34,13 +34,13 @@ pub struct AttachmentPending {
     pub meta: MessageMeta,
 }
 
-/// The file of the event `attachment` was not stored.
+/// The file of the event `attachment_seq` was not stored.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct AttachmentFailed {
     #[row(1)]
-    pub attachment: Seq,
+    pub attachment_seq: Seq,
     #[row(2)]
-    pub why: AttachmentFailure,
+    pub reason: AttachmentFailure,
     /// The size that the file exceeded, for the text to the customer. The file store may have set it.
     #[peer(150)]
     #[store(skip)]
@@ -60,11 +60,11 @@ pub enum AttachmentFailure {
     #[row(5)] NotAllowed,
 }
 
-/// The worker's report that the file of the event `attachment` is in the file store.
+/// The worker's report that the file of the event `attachment_seq` is in the file store.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct AttachmentStored {
     #[peer(1)]
-    pub attachment: Seq,
+    pub attachment_seq: Seq,
     #[peer(2)]
     pub file_id: String,
     #[peer(3)]

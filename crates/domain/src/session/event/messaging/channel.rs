@@ -94,7 +94,7 @@ impl crate::session::event::Event {
     pub fn arrived_at(&self) -> Time {
         /// Providers round their times, and their clocks differ from ours.
         const TOLERANCE_MS: u64 = 5_000;
-        let sent_at = self.what.meta().and_then(|meta| meta.provider_sent_at);
+        let sent_at = self.kind.meta().and_then(|meta| meta.provider_sent_at);
         sent_at.filter(|at| *at > Time(0) && at.plus(TOLERANCE_MS) < self.at).unwrap_or(self.at)
     }
 }

@@ -100,7 +100,7 @@ pub struct RemoveDeliveryTarget {
     #[peer(3)]
     pub device: Option<String>,
     #[peer(4)]
-    pub why: TargetRemoval,
+    pub reason: TargetRemoval,
 }
 
 /// A target receives nothing further.
@@ -109,7 +109,7 @@ pub struct DeliveryTargetRemoved {
     #[store(1)]
     pub target: TargetId,
     #[store(2)]
-    pub why: TargetRemoval,
+    pub reason: TargetRemoval,
 }
 
 /// Why a target was removed.

@@ -4,7 +4,7 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Time};
 
 use super::CHANNEL_OPAQUE_BYTES_MAX;
-use crate::session::event::{EventKind, Notice, TagChange, Target};
+use crate::session::event::{EventKind, Notice, TagChange, TransferTarget};
 use crate::session::input::Act;
 
 /// The headers of an email, on its first event. The lists hold addresses, separated by commas.
@@ -67,7 +67,7 @@ pub struct WholeEmail {
     #[peer(2)]
     pub files: Vec<Notice>,
     #[peer(3)]
-    pub then: Option<AfterSending>,
+    pub after_sending: Option<AfterSending>,
     /// Outside email it has no envelope, and its parts are ordinary messages.
     #[peer(4, default)]
     pub is_chat: bool,
@@ -84,8 +84,12 @@ pub struct WholeEmail {
 
 impl WholeEmail {
     /// The transfers that follow it, in order.
-    pub fn transfers(&self) -> impl Iterator<Item = Target> {
-        self.queue.clone().map(Target::Queue).into_iter().chain(self.agent.clone().map(Target::Agent))
+    pub fn transfers(&self) -> impl Iterator<Item = TransferTarget> {
+        self.queue
+            .clone()
+            .map(TransferTarget::Queue)
+            .into_iter()
+            .chain(self.agent.clone().map(TransferTarget::Agent))
     }
 }
 
@@ -103,7 +107,7 @@ pub enum AfterSending {
 
 impl Act {
     /// The whole email that it sends, and its text.
-    pub(crate) fn email(&self) -> Option<(&str, &WholeEmail)> {
+    pub(crate) fn whole_email(&self) -> Option<(&str, &WholeEmail)> {
         match self {
             Self::Reply { text, email, .. } => Some((text.as_str(), email.as_deref()?)),
             Self::StartOnChannel(start) => Some((start.text.as_str(), start.email.as_deref()?)),
@@ -115,7 +119,8 @@ impl Act {
     #[must_use]
     pub fn is_contentless_reply(&self) -> bool {
         let Self::Reply { text, email: Some(email), .. } = self else { return false };
-        let has_steps = email.tags.is_some() || email.transfers().next().is_some() || email.then.is_some();
+        let has_steps =
+            email.tags.is_some() || email.transfers().next().is_some() || email.after_sending.is_some();
         has_steps && text.is_empty() && email.files.is_empty()
     }
 }

@@ -11,9 +11,9 @@ const HTML_AND_HEADER_BYTES_MAX: usize = 48 << 10;
 
 impl Envelope {
     /// Drops the HTML, if it has any.
-    pub fn omit_html(&mut self, why: HtmlOmitted) {
+    pub fn omit_html(&mut self, reason: HtmlOmitted) {
         if self.html.take().is_some() {
-            self.html_omitted = Some(why);
+            self.html_omitted = Some(reason);
         }
     }
 
@@ -29,9 +29,12 @@ impl Envelope {
         let hits = |text: &str| masks.mask_after(earlier, text).matched_rules.len();
         let has_value = || {
             let values = masks.matches(text);
-            let [digits, letters] = [char::is_numeric, char::is_alphabetic].map(|is| only(&probe, is));
-            let is_shown = |value: &str| match only(value, char::is_numeric) {
-                number if number.is_empty() => letters.contains(&only(value, char::is_alphabetic)),
+            let [digits, letters] =
+                [char::is_numeric, char::is_alphabetic].map(|is| lowercase_matching(&probe, is));
+            let is_shown = |value: &str| match lowercase_matching(value, char::is_numeric) {
+                number if number.is_empty() => {
+                    letters.contains(&lowercase_matching(value, char::is_alphabetic))
+                }
                 number => digits.contains(&number),
             };
             hits(text) > values.len() || values.into_iter().any(|value| is_shown(&text[value]))
@@ -51,7 +54,7 @@ impl Envelope {
     }
 }
 
-fn only(text: &str, is_kept: fn(char) -> bool) -> String {
+fn lowercase_matching(text: &str, is_kept: fn(char) -> bool) -> String {
     text.matches(is_kept).collect::<String>().to_lowercase()
 }
 
@@ -63,9 +66,9 @@ impl EventKind {
     }
 
     /// Removes an email's HTML, and records the reason.
-    pub fn omit_html(&mut self, why: HtmlOmitted) {
+    pub fn omit_html(&mut self, reason: HtmlOmitted) {
         if let Some(envelope) = self.envelope_mut() {
-            envelope.omit_html(why);
+            envelope.omit_html(reason);
         }
     }
 }

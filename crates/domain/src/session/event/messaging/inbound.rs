@@ -103,18 +103,18 @@ pub enum ChannelEventKind {
     Choice { #[peer(3)] text: String, #[peer(4)] answer: Answer },
     /// Without an emoji, it removes the earlier reaction.
     #[peer(3)]
-    Reaction { #[peer(5)] of: MessageId, #[peer(6)] emoji: Option<String> },
+    Reaction { #[peer(5)] message_id: MessageId, #[peer(6)] emoji: Option<String> },
     #[peer(4)]
-    Edit { #[peer(5)] of: MessageId, #[peer(3)] text: String },
+    Edit { #[peer(5)] message_id: MessageId, #[peer(3)] text: String },
     #[peer(5)]
-    Unsend { #[peer(5)] of: MessageId },
+    Unsend { #[peer(5)] message_id: MessageId },
     /// A message of the business. It is ours if it has a correlation or a known id.
     #[peer(6)]
     Echo { #[peer(2)] message: ChannelMessage, #[peer(7)] correlation: Option<Correlation> },
     #[peer(7)]
     Receipt(#[peer(8)] ChannelReceipt),
     #[peer(8)]
-    Typing { #[peer(9)] on: bool },
+    Typing { #[peer(9)] is_typing: bool },
     /// Only `ChannelEvent::opted_out` changed, or the address, nick or data if the event has them.
     #[peer(9)]
     Consent,
@@ -157,7 +157,7 @@ pub struct ChannelReceipt {
     #[peer(1)]
     pub status: ReceiptStatus,
     #[peer(2)]
-    pub of: Option<MessageId>,
+    pub message_id: Option<MessageId>,
     #[peer(3)]
     pub correlation: Option<Correlation>,
     /// It covers all messages that were sent until this time.
@@ -233,10 +233,13 @@ impl ChannelEventKind {
     pub fn referenced_id(&self) -> Option<&MessageId> {
         match self {
             Self::Message(message) | Self::Echo { message, .. } => message.reply_to.as_ref(),
-            Self::Reaction { of, .. } | Self::Edit { of, .. } | Self::Unsend { of } => Some(of),
-            Self::Receipt(receipt) => {
-                receipt.of.as_ref().filter(|_| receipt.correlation.is_none() || receipt.retries_max > 0)
-            }
+            Self::Reaction { message_id: of, .. }
+            | Self::Edit { message_id: of, .. }
+            | Self::Unsend { message_id: of } => Some(of),
+            Self::Receipt(receipt) => receipt
+                .message_id
+                .as_ref()
+                .filter(|_| receipt.correlation.is_none() || receipt.retries_max > 0),
             Self::Choice { .. }
             | Self::Typing { .. }
             | Self::Consent

@@ -15,18 +15,18 @@ pub struct SendHistory {
     pub last_inbound_at: Option<Time>,
     #[row(2, default)]
     pub sent_since_inbound: u32,
-    /// The start of the hour, or for email the day, in which `automatic` is counted.
+    /// The start of the hour, or for email the day, in which `automatic_count` is counted.
     #[row(3, default)]
     pub automatic_since: Time,
     #[row(4, default)]
-    pub automatic: u32,
+    pub automatic_count: u32,
 }
 
 not_redacted!(SendHistory);
 
 /// Automatic messages per thread and hour, which stops two automatic responders from answering each other.
-pub(crate) const AUTOMATIC_MESSAGE_RATE_MAX: (u32, u64) = (30, HOUR);
-pub(crate) const HOUR: u64 = 3_600_000;
+pub(crate) const AUTOMATIC_MESSAGE_RATE_MAX: (u32, u64) = (30, HOUR_MS);
+pub(crate) const HOUR_MS: u64 = 3_600_000;
 
 impl SendHistory {
     /// When the reply window closes or closed; `None` if the customer has never written.
@@ -55,16 +55,16 @@ impl SendHistory {
     }
 
     /// Milliseconds until automatic messages may be sent again; `None` if they may be now.
-    pub(crate) fn automatic_pause_ms(&self, (limit, period): (u32, u64), now: Time) -> Option<u64> {
-        let rest = self.automatic_since.plus(period).since(now);
-        (self.automatic >= limit && rest > 0).then_some(rest)
+    pub(crate) fn automatic_pause_ms(&self, (limit, period_ms): (u32, u64), now: Time) -> Option<u64> {
+        let rest = self.automatic_since.plus(period_ms).since(now);
+        (self.automatic_count >= limit && rest > 0).then_some(rest)
     }
 
-    pub(crate) const fn count_automatic(&mut self, period: u64, now: Time) {
-        if self.automatic == 0 || now.since(self.automatic_since) >= period {
-            (self.automatic_since, self.automatic) = (now, 0);
+    pub(crate) const fn count_automatic(&mut self, period_ms: u64, now: Time) {
+        if self.automatic_count == 0 || now.since(self.automatic_since) >= period_ms {
+            (self.automatic_since, self.automatic_count) = (now, 0);
         }
-        self.automatic = self.automatic.saturating_add(1);
+        self.automatic_count = self.automatic_count.saturating_add(1);
     }
 }
 

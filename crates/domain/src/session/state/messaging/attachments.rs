@@ -50,6 +50,6 @@ impl Session {
 
     pub(crate) fn download_effects(&self) -> impl Iterator<Item = PendingEffect> {
         let oldest = self.messaging.attachments.pending.iter().take(CONCURRENT_DOWNLOADS);
-        oldest.map(|pending| PendingEffect { after: pending.seq, what: Effect::Download(pending.seq) })
+        oldest.map(|pending| PendingEffect { after_seq: pending.seq, effect: Effect::Download(pending.seq) })
     }
 }

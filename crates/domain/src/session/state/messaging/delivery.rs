@@ -79,7 +79,7 @@ pub(crate) struct ChannelOutbox {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub(crate) struct QueuedMessage {
     #[store(1)]
-    pub(crate) message: Seq,
+    pub(crate) message_seq: Seq,
     /// The message's own event, or the request to resend it.
     #[store(2)]
     pub(crate) send_position: Seq,
@@ -134,9 +134,9 @@ pub(crate) struct HeadProgress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub(crate) struct TrackedMessage {
     #[store(1)]
-    pub(crate) message: Seq,
+    pub(crate) message_seq: Seq,
     #[store(2)]
-    pub(crate) position: Seq,
+    pub(crate) send_position: Seq,
     #[store(3)]
     pub(crate) earliest_accepted_at: Time,
     /// The furthest of `Sent`, `Delivered` and `Read`; `None` if no part is known to be sent.
@@ -145,7 +145,7 @@ pub(crate) struct TrackedMessage {
     /// Set if it has failed: the part at which a resend starts.
     #[store(5)]
     pub(crate) failed_part: Option<u32>,
-    /// The part at which the attempt at `position` started. Earlier parts were not resent.
+    /// The part at which the attempt at `send_position` started. Earlier parts were not resent.
     #[store(6, default)]
     pub(crate) first_part: u32,
     #[store(140, default)]
@@ -168,7 +168,7 @@ pub(crate) struct TrackedMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NextSend {
     pub target: TargetId,
-    pub message: Seq,
+    pub message_seq: Seq,
     /// The `SEQ` of its correlation id: the message's own event, or the request to resend it.
     pub send_position: Seq,
     pub part: u32,
@@ -202,7 +202,7 @@ impl NextSend {
 
 impl ChannelOutbox {
     pub(crate) fn find(&self, message: Seq) -> Option<&TrackedMessage> {
-        self.tracked.iter().find(|tracked| tracked.message == message)
+        self.tracked.iter().find(|tracked| tracked.message_seq == message)
     }
 }
 
@@ -270,7 +270,7 @@ impl Session {
         let is_open =
             |known: &TrackedMessage| known.failed_part.is_none() && known.status == Some(ReceiptStatus::Sent);
         let channel = center.configured_channel(&self.channel_target()?.target.name)?;
-        (self.last_at < until && channel.reports_failures() && outbox.tracked.iter().any(is_open))
+        (self.last_event_at < until && channel.reports_failures() && outbox.tracked.iter().any(is_open))
             .then_some(until)
     }
 
@@ -285,13 +285,18 @@ impl Session {
         let outbox = self.messaging.delivery.outbox.as_deref()?;
         let (
             QueuedMessage {
-                message, send_position: position, queued_at: at, next_part: part, retries, ..
+                message_seq: message,
+                send_position: position,
+                queued_at: at,
+                next_part: part,
+                retries,
+                ..
             },
             head,
         ) = (*outbox.queue.front()?, outbox.head_progress);
         Some(NextSend {
             target: self.channel_target()?.id,
-            message,
+            message_seq: message,
             send_position: position,
             part,
             queued_at: at,
@@ -317,7 +322,7 @@ impl Session {
         center.configured_channel(&self.channel_target()?.target.name)?.reply_window()?.messages_max?;
         let joined = queue.map_while(|queued| {
             bytes = bytes.saturating_add(queued.joinable_bytes?).saturating_add(2);
-            (queued.queued_at == first.queued_at && bytes <= JOINED_BYTES_MAX).then_some(queued.message)
+            (queued.queued_at == first.queued_at && bytes <= JOINED_BYTES_MAX).then_some(queued.message_seq)
         });
         Some(joined.collect())
     }
@@ -326,7 +331,7 @@ impl Session {
     /// Otherwise the message's own position.
     pub fn attempt_position(&self, message: Seq, recorded: Seq) -> Seq {
         let tracked = self.messaging.delivery.outbox.as_ref().and_then(|outbox| outbox.find(message));
-        tracked.map(|known| known.position).filter(|position| *position < recorded).unwrap_or(message)
+        tracked.map(|known| known.send_position).filter(|position| *position < recorded).unwrap_or(message)
     }
 
     /// Whether a receipt has reported what became of a message that the provider accepted.

@@ -5,11 +5,11 @@ use holdfast_base::types::{PartyId, Seq, Time};
 
 use super::delivery::QueuedMessage;
 use crate::contact::ChannelAddress;
-use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, HOUR, Redirect};
+use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, HOUR_MS, Redirect};
 use crate::session::{Phase, Rejection, Session, email};
 
 /// Automatic emails per address, and the milliseconds in which they are counted.
-pub const AUTOMATIC_EMAIL_RATE_MAX: (u32, u64) = (5, 24 * HOUR);
+pub const AUTOMATIC_EMAIL_RATE_MAX: (u32, u64) = (5, 24 * HOUR_MS);
 /// The result of the step at which a flow gave up, because its messages are not sent.
 pub const HANDED_OVER_RESULT: &str = "handed_over";
 const MESSAGES_PER_EMAIL_MAX: usize = 16;
@@ -38,39 +38,40 @@ pub(crate) struct EmailState {
 /// The parts of a whole email, or consecutive messages that are sent as one.
 #[derive(Clone, Copy)]
 pub(crate) struct EmailBatch {
-    until: Time,
+    open_until: Time,
     bytes: u32,
-    cc: Option<u64>,
-    author: Option<u64>,
-    whole: Option<(Seq, Seq)>,
-    pub(crate) messages: usize,
+    cc_hash: Option<u64>,
+    author_hash: Option<u64>,
+    email_range: Option<(Seq, Seq)>,
+    pub(crate) message_count: usize,
 }
 
 impl EmailBatch {
-    fn start(first: &QueuedMessage, delay: u64) -> Option<Self> {
+    fn start(first: &QueuedMessage, delay_ms: u64) -> Option<Self> {
         Some(Self {
-            until: first.queued_at.plus(delay),
+            open_until: first.queued_at.plus(delay_ms),
             bytes: first.joinable_bytes.or(first.email_range.map(|_| 0))?,
-            cc: first.cc_hash,
-            author: first.author_hash,
-            whole: first.email_range,
-            messages: 1,
+            cc_hash: first.cc_hash,
+            author_hash: first.author_hash,
+            email_range: first.email_range,
+            message_count: 1,
         })
     }
 
     fn is_open(self, at: Time) -> bool {
-        self.whole.is_none() && at <= self.until && self.messages < MESSAGES_PER_EMAIL_MAX
+        self.email_range.is_none() && at <= self.open_until && self.message_count < MESSAGES_PER_EMAIL_MAX
     }
 
-    fn with(self, next: &QueuedMessage) -> Option<Self> {
-        if self.whole.is_some() || next.email_range.is_some() {
-            return (self.whole == next.email_range).then_some(Self { messages: self.messages + 1, ..self });
+    fn try_add(self, next: &QueuedMessage) -> Option<Self> {
+        if self.email_range.is_some() || next.email_range.is_some() {
+            return (self.email_range == next.email_range)
+                .then_some(Self { message_count: self.message_count + 1, ..self });
         }
         let bytes = self.bytes.saturating_add(next.joinable_bytes?);
         let fits = self.is_open(next.queued_at)
-            && (next.cc_hash, next.author_hash) == (self.cc, self.author)
+            && (next.cc_hash, next.author_hash) == (self.cc_hash, self.author_hash)
             && bytes <= email::CONTENT_BYTES_MAX;
-        fits.then_some(Self { bytes, messages: self.messages + 1, ..self })
+        fits.then_some(Self { bytes, message_count: self.message_count + 1, ..self })
     }
 }
 
@@ -105,8 +106,8 @@ impl Session {
         let started = if outbox.head_progress.is_email_started { 1 + joined } else { 0 };
         let waiting = outbox.queue.iter().skip(started);
         waiting
-            .filter(|it| it.author_hash == Some(author) && it.message > after)
-            .map(|it| it.message)
+            .filter(|it| it.author_hash == Some(author) && it.message_seq > after)
+            .map(|it| it.message_seq)
             .collect()
     }
 
@@ -115,18 +116,18 @@ impl Session {
         let mut queue = self.messaging.delivery.outbox.as_ref()?.queue.iter();
         let mut batch = EmailBatch::start(queue.next()?, self.email_delay_ms()?)?;
         let joined = queue.map_while(|next| {
-            batch = batch.with(next)?;
-            Some(next.message)
+            batch = batch.try_add(next)?;
+            Some(next.message_seq)
         });
         Some(joined.collect())
     }
 
     /// The email of the last waiting message.
     pub(crate) fn last_batch(&self) -> Option<EmailBatch> {
-        let delay = self.email_delay_ms()?;
+        let delay_ms = self.email_delay_ms()?;
         let mut last = None::<EmailBatch>;
         for next in &self.messaging.delivery.outbox.as_ref()?.queue {
-            last = last.and_then(|batch| batch.with(next)).or_else(|| EmailBatch::start(next, delay));
+            last = last.and_then(|batch| batch.try_add(next)).or_else(|| EmailBatch::start(next, delay_ms));
         }
         last
     }
@@ -201,7 +202,7 @@ impl Session {
         } else {
             let (sender, _) = ChannelAddress::split_email(&event.reply_address);
             self.phase == Phase::Online
-                && self.find(party).is_some()
+                && self.present_party(party).is_some()
                 && self.email_address().is_some_and(|known| known.eq_ignore_ascii_case(sender))
         };
         belongs.then_some(Ok(()))

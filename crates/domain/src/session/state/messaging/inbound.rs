@@ -41,13 +41,14 @@ impl Session {
     /// Whether the name in the customer's profile would be used.
     #[must_use]
     pub fn needs_channel_nick(&self) -> bool {
-        let here = self.channel_party().and_then(|party| self.find(party));
+        let here = self.channel_party().and_then(|party| self.present_party(party));
         self.phase == Phase::NotCreated || here.is_some_and(|here| here.party.nick == DEFAULT_NICK)
     }
 
     /// Whether the chat is open and the channel's customer is in it.
     pub(crate) fn is_open_on_channel(&self) -> bool {
-        self.phase == Phase::Online && self.channel_party().is_some_and(|party| self.find(party).is_some())
+        self.phase == Phase::Online
+            && self.channel_party().is_some_and(|party| self.present_party(party).is_some())
     }
 
     /// Whether it will never accept a message again, so that a later conversation may exist.
@@ -68,7 +69,7 @@ impl Session {
         };
         let unconfirmed =
             outbox.tracked.iter().rev().filter(|it| it.latest_accepted_at.is_some_and(may_be_echoed));
-        unconfirmed.map(|tracked| tracked.message).take(UNCONFIRMED_MESSAGES_MAX).collect()
+        unconfirmed.map(|tracked| tracked.message_seq).take(UNCONFIRMED_MESSAGES_MAX).collect()
     }
 
     /// Checks that an event whose id this conversation does not know belongs here. `answers_survey` says that it

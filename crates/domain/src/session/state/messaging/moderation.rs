@@ -34,7 +34,7 @@ pub(crate) struct StaffMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub(crate) struct Retraction {
     #[store(1)]
-    pub(crate) message: Seq,
+    pub(crate) message_seq: Seq,
     #[store(2)]
     pub(crate) retraction_seq: Seq,
 }

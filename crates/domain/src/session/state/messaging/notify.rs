@@ -33,14 +33,14 @@ pub fn address_hash(session: SessionId, address: &str) -> u64 {
 pub(crate) struct NotifyState {
     /// The customers who have had a target, unless they left before the close.
     #[store(1)]
-    pub(crate) customers: Vec<Notified>,
+    pub(crate) customers: Vec<NotifiedCustomer>,
     /// Set once there has been an email target.
     #[store(2)]
-    pub(crate) email: Option<Box<Emails>>,
+    pub(crate) email: Option<Box<ResumeEmailState>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct Notified {
+pub(crate) struct NotifiedCustomer {
     #[store(1)]
     pub(crate) party: PartyId,
     /// The last event that the customer is known to have received.
@@ -48,24 +48,24 @@ pub(crate) struct Notified {
     pub(crate) seen_seq: Seq,
     /// The latest message, file or URL from others.
     #[store(3, default)]
-    pub(crate) last_message: Seq,
+    pub(crate) last_message_seq: Seq,
     /// The latest event of the chat, for targets that receive each one.
     #[store(4, default)]
-    pub(crate) last_event: Seq,
+    pub(crate) last_event_seq: Seq,
     /// It stays set when the close removes the customer, so that the last messages are still sent.
     #[store(5)]
     pub(crate) is_away: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct Emails {
+pub(crate) struct ResumeEmailState {
     /// The customer to whom the conversation's address belongs.
     #[store(1)]
     pub(crate) party: PartyId,
     #[store(2, default)]
     pub(crate) sent_while_away: u32,
     #[store(3)]
-    pub(crate) last_at: Option<Time>,
+    pub(crate) last_sent_at: Option<Time>,
     #[store(4)]
     pub(crate) is_unsubscribed: bool,
     /// Set from the close or a corrected address to the next email, so that the last answer is not delayed.
@@ -105,7 +105,7 @@ impl DeliveryTarget {
 }
 
 impl Session {
-    pub(crate) fn notified(&self, party: PartyId) -> Option<&Notified> {
+    pub(crate) fn notified_customer(&self, party: PartyId) -> Option<&NotifiedCustomer> {
         self.messaging.notify.customers.iter().find(|customer| customer.party == party)
     }
 
@@ -136,7 +136,7 @@ impl Session {
             Some(emails) if !emails.skips_wait => {
                 let interval =
                     if emails.sent_while_away == 1 { SECOND_EMAIL_DELAY_MS } else { EMAIL_INTERVAL_MS };
-                emails.last_at.map(|at| at.plus(interval)).max(emails.held_until).or(Some(Time(0)))
+                emails.last_sent_at.map(|at| at.plus(interval)).max(emails.held_until).or(Some(Time(0)))
             }
             Some(_) | None => Some(Time(0)),
         }
@@ -145,8 +145,11 @@ impl Session {
     /// The event after which a notification to this target starts.
     #[must_use]
     pub fn unread_after(&self, state: &TargetState) -> Seq {
-        let seen =
-            state.target.party.and_then(|party| self.notified(party)).map(|customer| customer.seen_seq);
+        let seen = state
+            .target
+            .party
+            .and_then(|party| self.notified_customer(party))
+            .map(|customer| customer.seen_seq);
         match seen {
             Some(seen) if !state.target.is_payload_push() => seen,
             Some(seen) if !state.target.is_pushed_while_present() => seen.max(state.sent_seq),

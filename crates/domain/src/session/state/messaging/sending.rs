@@ -15,7 +15,7 @@ pub(crate) struct SendingState {
     pub(crate) opted_out: bool,
     /// The latest message that is a template.
     #[store(3, default)]
-    pub(crate) last_template: Seq,
+    pub(crate) last_template_seq: Seq,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,12 +55,12 @@ impl Session {
             && (audience == Audience::All || audience == Audience::Only(customer))
             && *by != Actor::Party(customer)
             && what.meta().is_none_or(|meta| !meta.is_from_channel() && meta.skip_reason.is_none());
-        is_sent.then(|| self.sender(by))
+        is_sent.then(|| self.sender_kind(by))
     }
 
-    pub(crate) fn sender(&self, by: &Actor) -> ChannelSender {
+    pub(crate) fn sender_kind(&self, by: &Actor) -> ChannelSender {
         match by {
-            Actor::Party(party) => match self.find(*party).map(|here| here.party.role) {
+            Actor::Party(party) => match self.present_party(*party).map(|here| here.party.role) {
                 Some(Role::Agent | Role::Supervisor) => ChannelSender::Agent,
                 Some(Role::Bot | Role::Flow) => ChannelSender::Automatic,
                 Some(Role::Customer | Role::System) | None => ChannelSender::ApiKey,

@@ -27,7 +27,7 @@ fn an_invalid_proposal_sends_nothing_and_the_bot_gets_the_mistake() {
         assert_eq!((outcome, why), (ActionOutcome::Rejected, ActionEnd::InvalidProposal), "{arguments}");
         assert!(result.contains(mistake) && !result.contains("987") && !result.contains("bob"), "{result}");
         assert_eq!((play.stage(), play.bot_turn().unwrap().1), (None, play.session.seq()));
-        let mut texts = play.events.iter().flat_map(|event| event.what.text_fields());
+        let mut texts = play.events.iter().flat_map(|event| event.kind.text_fields());
         assert!(texts.all(|(_, text)| !text.contains("4111")));
         if action == "refund" {
             assert!(play.run("sam", action, arguments).contains(mistake), "{}", play.output);
@@ -92,8 +92,8 @@ fn an_argument_cannot_add_lines_or_markdown_to_the_question() {
 fn a_result_is_masked_and_then_cut_and_only_the_worker_reports_it() {
     let mut play = shop();
     play.masks = Masks::new(DEFAULT_RULES, |_| None);
-    let proposal = play.propose("order", "{}").open();
-    let report = ActionCommand::Report { proposal, call: CallOutcome::Ok, result: String::new() };
+    let proposal = play.propose("order", "{}").open_proposal();
+    let report = ActionCommand::Report { proposal, outcome: CallOutcome::Ok, result: String::new() };
     assert_eq!(play.send_action_command("crm", report.clone()), "this role may not do that");
     let result = format!("\0{} 4111111111111111 and more", "é".repeat(RESULT_BYTES_MAX / 2 - 6));
     let (.., stored) = play.report(CallOutcome::Ok, &result).last_action_end();

@@ -8,7 +8,7 @@ use crate::session::email;
 
 const ANN: &str = "ann@example.org";
 
-fn write(play: &mut Harness, address: &str, text: &str, change: impl FnOnce(&mut ChannelEvent)) {
+fn receive_email(play: &mut Harness, address: &str, text: &str, change: impl FnOnce(&mut ChannelEvent)) {
     let origin = ChannelOrigin { name: "mail".into(), address: address.into(), ..ChannelOrigin::default() };
     let message = ChannelMessage { text: text.into(), ..ChannelMessage::default() };
     let mut event = ChannelEvent {
@@ -19,7 +19,7 @@ fn write(play: &mut Harness, address: &str, text: &str, change: impl FnOnce(&mut
         ..ChannelEvent::new("mail", ChannelEventKind::Message(message))
     };
     change(&mut event);
-    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     play.identify();
 }
 
@@ -29,7 +29,7 @@ fn with_unsent_question(address: &str) -> Harness {
     play.center.bots.get_mut("robin").unwrap().answer_within = 60_000;
     play.center.actions.get_mut("refund").unwrap().bind =
         [("customer".into(), BindSource::VerifiedEmail)].into();
-    write(&mut play, address, "Can I get my money back?", |_| ());
+    receive_email(&mut play, address, "Can I get my money back?", |_| ());
     play.script("0:30 clock").propose("refund", SMALL);
     play
 }
@@ -39,16 +39,16 @@ fn finish_deliveries(play: &mut Harness, outcome: DeliveryOutcome) -> Seq {
     let mut position = Seq(0);
     while let Some(next) = play.session.next_send() {
         position = next.send_position;
-        play.ask(
+        play.submit(
             Actor::System,
-            Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message, outcome)),
+            Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message_seq, outcome)),
         );
     }
     position
 }
 
 fn confirms(play: &mut Harness, change: impl FnOnce(&mut ChannelEvent)) -> bool {
-    write(play, ANN, "Yes", change);
+    receive_email(play, ANN, "Yes", change);
     assert!(
         play.pending_arguments().is_some() || play.last_action_end().1 == ActionEnd::OtherMessage,
         "{}",

@@ -9,7 +9,7 @@ use holdfast_base::types::{Audience, MessageId, PartyId, Seq};
 use holdfast_config::center::integrations::ActionEffect;
 
 use super::Harness;
-use super::flows::with;
+use super::flows::with_flow;
 use super::play::session_init;
 use crate::contact::signed;
 use crate::session::content::{Answer, RichPart};
@@ -51,7 +51,7 @@ const SMALL: &str = r#"{"order": "A7", "amount": 20}"#;
 const LARGE: &str = r#"{"order": "A7", "amount": 80}"#;
 
 fn configured() -> Harness {
-    with(SHOP)
+    with_flow(SHOP)
 }
 
 /// A conversation in which the bot has its first turn.
@@ -77,7 +77,7 @@ fn proposal(action: &str, arguments: &str) -> BotAct {
 impl Harness {
     fn identify(&mut self) {
         if let Some(covers) = self.session.pending_identification() {
-            self.ask(
+            self.submit(
                 Actor::System,
                 Act::Identified(ContactIdentified::unlinked(self.session.id(), covers).into()),
             );
@@ -85,7 +85,7 @@ impl Harness {
     }
 
     fn bot_turn(&self) -> Option<(PartyId, Seq)> {
-        self.session.effects().into_iter().find_map(|effect| match effect.what {
+        self.session.effects().into_iter().find_map(|effect| match effect.effect {
             Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
             _ => None,
         })
@@ -93,7 +93,7 @@ impl Harness {
 
     fn bot_does(&mut self, acts: Vec<BotAct>) -> &mut Self {
         let (party, seq) = self.bot_turn().expect("a turn of the bot");
-        self.ask(Actor::System, Act::BotTurn { party, seq, acts, step_result: None });
+        self.submit(Actor::System, Act::BotTurn { party, seq, acts, step_result: None });
         self
     }
 
@@ -105,36 +105,36 @@ impl Harness {
         let answer = Answer { question_seq: to, picked_ids: vec![id.into()], field_values: Vec::new() };
         let rich = Some(Box::new(RichPart::Answer(answer)));
         let act = Act::Send { text: "Yes".into(), rich, audience: Audience::All, reply_to: None };
-        self.ask(self.by("customer"), act);
+        self.submit(self.by("customer"), act);
     }
 
     /// Returns the rejection, if any.
-    fn send_action_command(&mut self, who: &str, command: ActionCommand) -> String {
+    fn send_action_command(&mut self, actor: &str, command: ActionCommand) -> String {
         self.output.clear();
-        self.ask(self.by(who), Act::Action(command));
+        self.submit(self.by(actor), Act::Action(command));
         self.output.split_once("refused: ").map_or("", |(_, why)| why.trim()).to_owned()
     }
 
-    fn run(&mut self, who: &str, action: &str, arguments: &str) -> String {
+    fn run(&mut self, actor: &str, action: &str, arguments: &str) -> String {
         self.send_action_command(
-            who,
+            actor,
             ActionCommand::Run { action: action.into(), arguments: arguments.into() },
         )
     }
 
     fn report(&mut self, call: CallOutcome, result: &str) -> &mut Self {
-        let proposal = self.open();
+        let proposal = self.open_proposal();
         assert_eq!(
             self.send_action_command(
                 "system",
-                ActionCommand::Report { proposal, call, result: result.into() }
+                ActionCommand::Report { proposal, outcome: call, result: result.into() }
             ),
             ""
         );
         self
     }
 
-    fn open(&self) -> Seq {
+    fn open_proposal(&self) -> Seq {
         self.session.open_action().expect("an open action").proposal_seq
     }
 
@@ -144,13 +144,15 @@ impl Harness {
 
     /// The arguments that the worker would send now.
     fn pending_arguments(&self) -> Option<String> {
-        self.session.action_request(&self.rules(), self.now).map(|request| request.arguments)
+        self.session.action_request(&self.context(), self.now).map(|request| request.arguments)
     }
 
     fn last_action_end(&self) -> (ActionOutcome, ActionEnd, &str) {
-        let end = self.events.iter().rev().find_map(|event| match &event.what {
+        let end = self.events.iter().rev().find_map(|event| match &event.kind {
             EventKind::Action(action) => match &action.step {
-                ActionStep::Ended { outcome, why, result, .. } => Some((*outcome, *why, result.as_str())),
+                ActionStep::Ended { outcome, reason: why, result, .. } => {
+                    Some((*outcome, *why, result.as_str()))
+                }
                 _ => None,
             },
             _ => None,
@@ -162,7 +164,7 @@ impl Harness {
         self.session.flow_bot_party().is_none() && self.session.queue() == Some("support")
     }
 
-    fn listed(&self) -> Option<FollowUpReason> {
+    fn follow_up_reason(&self) -> Option<FollowUpReason> {
         self.session.head().open_follow_up().map(|entry| entry.reason)
     }
 }
@@ -184,8 +186,8 @@ fn a_write_starts_only_after_the_customer_confirms_it_and_its_result_is_the_bots
     play.script("0:20 customer says yes please\n0:21 customer says Is it done?");
     assert_eq!(play.pending_arguments().unwrap(), r#"{"amount":20,"customer":"ann","order":"A7"}"#);
     let effects = play.session.effects();
-    assert_eq!((effects.len(), &effects[0].what), (1, &Effect::SendAction(play.open())));
-    assert!(super::play::render(&play.events[effects[0].after.0 as usize - 1]).contains("Started"));
+    assert_eq!((effects.len(), &effects[0].effect), (1, &Effect::SendAction(play.open_proposal())));
+    assert!(super::play::render(&play.events[effects[0].after_seq.0 as usize - 1]).contains("Started"));
     play.script("0:45 clock").report(CallOutcome::Ok, "done");
     assert_eq!(play.last_action_end(), (ActionOutcome::Ok, ActionEnd::Responded, "done"));
     assert_eq!(play.bot_turn().unwrap().1, play.session.seq());
@@ -252,17 +254,17 @@ fn an_approval_hands_over_and_only_a_person_in_the_conversation_gives_it() {
     play.propose("refund", LARGE).script("+1s customer says Yes");
     assert!(play.is_handed_over() && play.pending_arguments().is_none());
     play.take_over();
-    let approve = ActionCommand::Approve { proposal: play.open() };
+    let approve = ActionCommand::Approve { proposal: play.open_proposal() };
     play.center.agents.values_mut().filter(|agent| agent.nick == "ADAM").for_each(|it| it.is_bot = true);
-    for who in ["customer", "crm", "system", "adam", "eve"] {
-        assert_ne!(play.send_action_command(who, approve.clone()), "", "{who}");
+    for actor in ["customer", "crm", "system", "adam", "eve"] {
+        assert_ne!(play.send_action_command(actor, approve.clone()), "", "{actor}");
     }
     play.script("+1s eve reserved\n+1s eve accepts");
     assert_eq!(play.send_action_command("eve", approve.clone()), "");
     assert!(play.transcript().contains("eve action refund Approved") && play.pending_arguments().is_some());
     assert_eq!(play.send_action_command("sam", approve), "this action does not wait for that decision");
     play.report(CallOutcome::Ok, "").script("+1s sam closes");
-    assert_eq!(play.listed(), Some(FollowUpReason::Unanswered), "nobody has told the customer");
+    assert_eq!(play.follow_up_reason(), Some(FollowUpReason::Unanswered), "nobody has told the customer");
 }
 
 /// Eve has the conversation, in which a refund awaits approval.
@@ -281,7 +283,7 @@ fn awaiting_approval() -> Harness {
 #[test]
 fn an_agent_can_look_something_up_before_approving() {
     let mut play = awaiting_approval();
-    let approve = ActionCommand::Approve { proposal: play.open() };
+    let approve = ActionCommand::Approve { proposal: play.open_proposal() };
     assert_ne!(play.run("eve", "delete", ""), "");
     assert_eq!(
         (play.run("eve", "order", "{}").as_str(), play.pending_arguments().as_deref()),
@@ -296,10 +298,10 @@ fn an_agent_can_look_something_up_before_approving() {
 #[test]
 fn a_run_with_a_once_id_happens_once_whoever_requests_it() {
     let mut play = awaiting_approval();
-    let starts = |play: &mut Harness, who: &str, id: &str| {
+    let starts = |play: &mut Harness, actor: &str, id: &str| {
         let act = Act::Action(ActionCommand::Run { action: "order".into(), arguments: "{}".into() });
         let id = MessageId(id.into());
-        play.input(&Input::Request(ActRequest { by: play.by(who), id, known_seq: None, act }));
+        play.input(&Input::Request(ActRequest { by: play.by(actor), id, known_seq: None, act }));
         play.pending_arguments().inspect(|_| _ = play.report(CallOutcome::Ok, "")).is_some()
     };
     assert!(starts(&mut play, "eve", "once-order"));
@@ -313,7 +315,7 @@ fn staff_cannot_close_before_an_approval_and_one_that_nobody_decides_needs_a_fol
     play.script("+1s eve says Your refund is approved.");
     let complete =
         Correction::Complete { disposition: None, note: None, outcome: CompleteAs::Done, reply_after: None };
-    for (who, act) in [
+    for (actor, act) in [
         ("eve", Act::Conclude { disposition: None, note: None }),
         ("eve", Act::Dismiss { disposition: None, note: None, is_spam: true }),
         ("eve", Act::Correct(complete)),
@@ -322,14 +324,17 @@ fn staff_cannot_close_before_an_approval_and_one_that_nobody_decides_needs_a_fol
         ("crm", Act::Close),
     ] {
         play.output.clear();
-        play.ask(play.by(who), act);
-        assert!(play.output.contains(&Rejection::ActionOpen.to_string()), "{who}: {}", play.output);
+        play.submit(play.by(actor), act);
+        assert!(play.output.contains(&Rejection::ActionOpen.to_string()), "{actor}: {}", play.output);
     }
     play.script("+1s customer closes\n+1s eve concludes\n+0s journals answer");
-    assert_eq!((play.stage(), play.listed()), (Some(ActionStage::Approval), Some(FollowUpReason::Action)));
+    assert_eq!(
+        (play.stage(), play.follow_up_reason()),
+        (Some(ActionStage::Approval), Some(FollowUpReason::Action))
+    );
     play.script("169:00:00 clock");
     assert_eq!(
-        (play.last_action_end().0, play.listed()),
+        (play.last_action_end().0, play.follow_up_reason()),
         (ActionOutcome::Expired, Some(FollowUpReason::Unanswered))
     );
 }
@@ -340,11 +345,14 @@ fn a_write_that_starts_during_a_completion_keeps_the_conversation_open() {
     play.service.features.inbox = Some(true);
     play.service.asynchronous.enabled = true;
     play.propose("refund", LARGE).script("+1s customer says Yes\n+1s eve reserved\n+1s eve accepts");
-    assert_eq!(play.send_action_command("eve", ActionCommand::Decline { proposal: play.open() }), "");
-    play.ask(play.by("eve"), Act::Park(Park::default()));
+    assert_eq!(
+        play.send_action_command("eve", ActionCommand::Decline { proposal: play.open_proposal() }),
+        ""
+    );
+    play.submit(play.by("eve"), Act::Park(Park::default()));
     let complete =
         Correction::Complete { disposition: None, note: None, outcome: CompleteAs::Done, reply_after: None };
-    play.ask(play.by("eve"), Act::Correct(complete));
+    play.submit(play.by("eve"), Act::Correct(complete));
     assert!(play.session.completion().is_some(), "{}{}", play.transcript(), play.output);
     assert_eq!(play.run("eve", "delete", ""), "");
     assert!(play.session.completion().is_none());
@@ -366,14 +374,17 @@ fn a_repeated_write_and_a_condition_that_fails_need_approval() {
         play.report(call, "");
     }
     assert_eq!(stage_of(&mut play, r#"{"amount":20.0,"order":"A7"}"#), Some(ActionStage::Approval));
-    assert_eq!(play.send_action_command("sam", ActionCommand::Decline { proposal: play.open() }), "");
+    assert_eq!(
+        play.send_action_command("sam", ActionCommand::Decline { proposal: play.open_proposal() }),
+        ""
+    );
     assert_eq!(play.last_action_end(), (ActionOutcome::Declined, ActionEnd::StaffDeclined, ""));
 }
 
 #[test]
 fn an_unknown_outcome_blocks_writes_and_stays_listed_until_a_person_records_it() {
     let mut play = shop();
-    let proposal = play.propose("refund", SMALL).script("+1s customer says Yes").open();
+    let proposal = play.propose("refund", SMALL).script("+1s customer says Yes").open_proposal();
     // The worker never reports.
     play.script("+36s clock");
     assert_eq!(play.last_action_end(), (ActionOutcome::Unknown, ActionEnd::NoResponse, ""));
@@ -383,18 +394,24 @@ fn an_unknown_outcome_blocks_writes_and_stays_listed_until_a_person_records_it()
     assert_eq!(play.run("eve", "order", "{}"), "");
     assert_eq!(play.report(CallOutcome::MaybeSent, "").last_action_end().0, ActionOutcome::Rejected);
     play.script("+1s eve says It is refunded.\n+1s eve concludes\n+0s journals answer");
-    assert_eq!((play.session.phase(), play.listed()), (Phase::Stopped, Some(FollowUpReason::Action)));
+    assert_eq!(
+        (play.session.phase(), play.follow_up_reason()),
+        (Phase::Stopped, Some(FollowUpReason::Action))
+    );
     assert_eq!(play.session.head().listed_waiting_since(), None, "it is not in the backlog");
     for replied_in in [None, Some(play.session.id())] {
-        play.ask(
+        play.submit(
             play.by("sam"),
             Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false }),
         );
-        assert_eq!(play.listed(), Some(FollowUpReason::Action));
+        assert_eq!(play.follow_up_reason(), Some(FollowUpReason::Action));
     }
     let resolve = ActionCommand::Resolve { proposal, happened: true };
     assert_ne!(play.send_action_command("crm", resolve.clone()), "");
-    assert_eq!((play.send_action_command("adam", resolve.clone()).as_str(), play.listed()), ("", None));
+    assert_eq!(
+        (play.send_action_command("adam", resolve.clone()).as_str(), play.follow_up_reason()),
+        ("", None)
+    );
     assert_ne!(play.send_action_command("adam", resolve), "");
     assert!(play.session.has_same_write_succeeded("refund", r#"{"amount":20,"order":"A7"}"#));
 }
@@ -409,7 +426,7 @@ fn a_close_or_a_changed_configuration_expires_a_proposal_and_archiving_waits_for
     play.propose("refund", SMALL);
     play.center.actions.get_mut("refund").unwrap().effect = ActionEffect::Idempotent;
     // The answer arrives before the clock notices the change.
-    play.ask(play.by("customer"), Act::message("Yes", Audience::All));
+    play.submit(play.by("customer"), Act::message("Yes", Audience::All));
     assert_eq!(
         (play.last_action_end(), play.pending_arguments()),
         ((ActionOutcome::Expired, ActionEnd::Changed, ""), None)
@@ -420,7 +437,7 @@ fn a_close_or_a_changed_configuration_expires_a_proposal_and_archiving_waits_for
     play.propose("refund", SMALL).script("+1s customer says Yes\n+0s customer closes\n+20s clock");
     assert!(play.session.phase() == Phase::Offline && play.pending_arguments().is_some());
     assert_eq!(play.report(CallOutcome::MaybeSent, "").session.phase(), Phase::Stopped);
-    assert!(play.listed().is_some());
+    assert!(play.follow_up_reason().is_some());
 }
 
 #[test]
@@ -432,7 +449,7 @@ fn a_restore_never_starts_what_it_finds_open() {
         play.propose(action, arguments).script("+1s clock");
         play.restored_at = Some(play.now);
         assert_eq!(play.pending_arguments(), None);
-        play.ask(play.by("customer"), Act::message("Yes", Audience::All));
+        play.submit(play.by("customer"), Act::message("Yes", Audience::All));
         assert_eq!((play.last_action_end(), play.stage()), ((outcome, ActionEnd::Restored, ""), None));
         assert_eq!(play.run("sam", "order", "{}"), "");
         assert!(play.pending_arguments().is_some(), "a later action is not affected");

@@ -24,13 +24,13 @@ fn redacting_a_message_reaches_the_arguments_and_results_and_expires_the_open_pr
     let mut finder = CopyFinder::new(&play.session, &originals);
     play.events.iter().for_each(|event| finder.visit(event));
     for PlannedRedaction { redaction, audience } in finder.finish().0.into_iter().chain(originals) {
-        play.ask(play.by("sam"), Act::Redact { redaction, audience });
+        play.submit(play.by("sam"), Act::Redact { redaction, audience });
     }
     assert_eq!((play.last_action_end().0, play.stage()), (ActionOutcome::Expired, None));
     let mut texts = String::new();
     for mut event in play.events.clone() {
         play.session.redactions().apply(&mut event);
-        texts.extend(event.what.text_fields().into_iter().map(|(_, text)| text));
+        texts.extend(event.kind.text_fields().into_iter().map(|(_, text)| text));
     }
     assert!(!texts.contains("4711") && texts.contains(r#"{"id": "*******", "paid": true}"#), "{texts}");
 }
@@ -38,12 +38,12 @@ fn redacting_a_message_reaches_the_arguments_and_results_and_expires_the_open_pr
 #[test]
 fn redacted_arguments_are_never_sent_and_leave_nothing_in_the_state() {
     let mut play = shop();
-    let seq = play.propose("refund", SMALL).script("+1s customer says Yes").open();
+    let seq = play.propose("refund", SMALL).script("+1s customer says Yes").open_proposal();
     let event = play.events[seq.0 as usize - 1].clone();
-    let (field, text) = event.what.text_fields().remove(0);
+    let (field, text) = event.kind.text_fields().remove(0);
     let PlannedRedaction { redaction, audience } =
         PlannedRedaction::for_field(&play.session, &event, &field, &text, Vec::new());
-    play.ask(play.by("sam"), Act::Redact { redaction, audience });
+    play.submit(play.by("sam"), Act::Redact { redaction, audience });
     let mut checkpoint = Vec::new();
     encode_session(&play.session, &mut checkpoint);
     assert!(play.pending_arguments().is_none() && !String::from_utf8_lossy(&checkpoint).contains("\"A7\""));
@@ -60,7 +60,7 @@ fn a_models_reasoning_is_masked_and_its_signatures_are_not() {
     let call = BotProposal { action: "order".into(), arguments: "{}".into(), model_data: extra };
     play.bot_does(vec![BotAct::Propose(Box::new(call))]);
     let texts: String =
-        play.events.iter().flat_map(|event| event.what.text_fields()).map(|it| it.1).collect();
+        play.events.iter().flat_map(|event| event.kind.text_fields()).map(|it| it.1).collect();
     assert!(!texts.contains("4111 1111") && texts.contains("So it is "), "{texts}");
     assert!(texts.contains("a/4012888888881881/b"), "{texts}");
 }
@@ -68,7 +68,7 @@ fn a_models_reasoning_is_masked_and_its_signatures_are_not() {
 #[test]
 fn an_erasure_does_not_wait_for_a_started_action() {
     let mut play = shop();
-    play.propose("refund", SMALL).script("+1s customer says Yes").ask(Actor::System, Act::StopForErasure);
+    play.propose("refund", SMALL).script("+1s customer says Yes").submit(Actor::System, Act::StopForErasure);
     assert_eq!((play.last_action_end().0, play.pending_arguments()), (ActionOutcome::Unknown, None));
     assert!(play.session.is_ready_for_archiving());
 }

@@ -22,12 +22,10 @@ fn perform(play: &mut Harness, step: u8, pick: usize) {
         0..=5 if play.bot_turn().is_some() => drop(play.propose(action, arguments)),
         0..=8 => drop(play.script("+1s customer says Yes")),
         9 => drop(play.script("+1s customer says What now?")),
-        10..=13 => {
-            drop(play.send_action_command(
-                "system",
-                ActionCommand::Report { proposal, call, result: "Yes".into() },
-            ))
-        }
+        10..=13 => drop(play.send_action_command(
+            "system",
+            ActionCommand::Report { proposal, outcome: call, result: "Yes".into() },
+        )),
         14..=15 => drop(play.send_action_command(who, ActionCommand::Approve { proposal })),
         16 => drop(play.send_action_command(who, ActionCommand::Decline { proposal })),
         17 => {
@@ -55,8 +53,8 @@ fn check_action_steps(events: &[Event]) -> bool {
     let mut succeeded = Vec::new();
     let mut open = Vec::new();
     for event in events {
-        let EventKind::Action(action) = &event.what else { continue };
-        let so_far = steps.entry(action.proposal).or_default();
+        let EventKind::Action(action) = &event.kind else { continue };
+        let so_far = steps.entry(action.proposal_seq).or_default();
         let is_persons = matches!(event.by, Actor::Staff(_));
         match &action.step {
             ActionStep::Proposed(it) if it.receiver.is_empty() => *so_far = "invalid".into(),
@@ -68,7 +66,7 @@ fn check_action_steps(events: &[Event]) -> bool {
             ActionStep::Approved if is_persons => so_far.push('a'),
             ActionStep::Started => {
                 let (proposed, it) = open.last().unwrap();
-                assert_eq!(proposed.seq, action.proposal);
+                assert_eq!(proposed.seq, action.proposal_seq);
                 let needs_approval = it.arguments.contains("80") || succeeded.contains(&&it.arguments);
                 let is_free = matches!(proposed.by, Actor::Staff(_)) || action.action == "order";
                 assert_eq!(
@@ -91,7 +89,7 @@ fn check_action_steps(events: &[Event]) -> bool {
                 succeeded.extend((*outcome == ActionOutcome::Ok).then_some(&it.arguments));
             }
             ActionStep::Resolved { happened } if is_persons && is_unresolved => {
-                let EventKind::Action(proposed) = &events[action.proposal.0 as usize - 1].what else {
+                let EventKind::Action(proposed) = &events[action.proposal_seq.0 as usize - 1].kind else {
                     panic!()
                 };
                 let ActionStep::Proposed(it) = &proposed.step else { panic!() };
@@ -120,6 +118,6 @@ proptest! {
         play.script("+1s sam closes\n+0s journals answer\n240:00:00 clock");
         prop_assert_eq!(play.session.phase(), Phase::Stopped);
         prop_assert_eq!(&replay(&play.events).actions, &play.session.actions);
-        prop_assert!(!check_action_steps(&play.events) || play.listed().is_some(), "{}", play.transcript());
+        prop_assert!(!check_action_steps(&play.events) || play.follow_up_reason().is_some(), "{}", play.transcript());
     }
 }

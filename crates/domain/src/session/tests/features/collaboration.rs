@@ -8,7 +8,7 @@ use holdfast_base::types::{
 };
 
 use crate::session::event::{
-    Actor, Consult, ConsultTarget, EventKind, Pull, PullReservation, ReservationCommand, Target,
+    Actor, Consult, ConsultTarget, EventKind, Pull, PullReservation, ReservationCommand, TransferTarget,
 };
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::{Harness, assert_retry_is_recognized};
@@ -48,7 +48,7 @@ impl Harness {
         let id = MessageId(format!("capacity-{}", self.session.seq()));
         let first =
             Input::Request(ActRequest { by: by.clone(), id: id.clone(), known_seq: None, act: act.clone() });
-        let decided = self.session.decide(&mut self.presence.clone(), &first, &self.rules(), self.now);
+        let decided = self.session.decide(&mut self.presence.clone(), &first, &self.context(), self.now);
         if !matches!(decided, Err(Rejection::NeedsCapacity(_))) {
             return self.input(&first);
         }
@@ -76,13 +76,15 @@ impl Harness {
             "helps" => Act::Accept { reservation },
             "refuses" => Act::Decline { reservation },
             "dismisses" => Act::EndConsult {
-                consult: self.session.consults().first().map_or(Seq(0), |it| it.request_seq),
+                consult_seq: self.session.consults().first().map_or(Seq(0), |it| it.request_seq),
             },
             "pulls" => {
                 Act::Pull(Pull { expected_agent: (!word.is_empty()).then_some(other), ..Pull::default() })
             }
-            "hands" => Act::Transfer { target: Target::Agent(other) },
-            "sends" => Act::Transfer { target: Target::Step { step: word.into(), returns_to_agent: true } },
+            "hands" => Act::Transfer { target: TransferTarget::Agent(other) },
+            "sends" => {
+                Act::Transfer { target: TransferTarget::Step { step: word.into(), returns_to_agent: true } }
+            }
             "invited" | "unavailable" | "quits" => {
                 let message = self.journal_message(verb, agent, reservation);
                 message.into_iter().for_each(|message| self.input(&Input::Agent(message)));
@@ -135,7 +137,12 @@ pub fn assert_consult_invariants(play: &Harness) {
         assert_eq!(party.map(|(party, _)| party.audience), Some(audience), "{}", play.transcript());
         assert_ne!(session.assignment().map(|(agent, _)| agent), Some(&colleague.agent));
     }
-    assert_eq!(unreleased_reservations(play), in_use(play), "a reservation leaks\n{}", play.transcript());
+    assert_eq!(
+        unreleased_reservations(play),
+        reservations_in_use(play),
+        "a reservation leaks\n{}",
+        play.transcript()
+    );
     let mut checkpoint = Vec::new();
     encode_session(session, &mut checkpoint);
     let restored = decode_session(&checkpoint).unwrap();
@@ -147,7 +154,7 @@ pub fn assert_consult_invariants(play: &Harness) {
     assert_eq!(leaks, None, "the customer sees a consultant");
 }
 
-fn in_use(play: &Harness) -> BTreeSet<ReservationId> {
+fn reservations_in_use(play: &Harness) -> BTreeSet<ReservationId> {
     let session = &play.session;
     let colleagues = session.colleagues().map(|colleague| colleague.reservation);
     colleagues
@@ -162,10 +169,10 @@ fn unreleased_reservations(play: &Harness) -> BTreeSet<ReservationId> {
     let mut held = BTreeSet::new();
     for event in &play.events {
         session.apply(event);
-        if let EventKind::Offered { reservation, .. } | EventKind::Assigned { reservation, .. } = &event.what
+        if let EventKind::Offered { reservation, .. } | EventKind::Assigned { reservation, .. } = &event.kind
         {
             held.insert(*reservation);
-        } else if let EventKind::ConsultOffered(offered) = &event.what {
+        } else if let EventKind::ConsultOffered(offered) = &event.kind {
             held.insert(offered.reservation);
         }
         held.retain(|reservation| !session.is_in_outbox(*reservation, ReservationCommand::Release));
@@ -174,7 +181,7 @@ fn unreleased_reservations(play: &Harness) -> BTreeSet<ReservationId> {
 }
 
 fn hidden_consultants(play: &Harness) -> BTreeSet<PartyId> {
-    let joined = play.events.iter().filter_map(|event| match &event.what {
+    let joined = play.events.iter().filter_map(|event| match &event.kind {
         EventKind::Joined(party) if party.audience == Audience::Staff => Some(party),
         _ => None,
     });

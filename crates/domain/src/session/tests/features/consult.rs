@@ -29,8 +29,8 @@ pub(super) fn check_after_setup(setup: &str, script: &str, expected: &str) -> Ha
 }
 
 pub(super) fn releasing_agents(play: &Harness) -> Vec<String> {
-    let released = play.session.effects().into_iter().filter_map(|effect| match effect.what {
-        Effect::Reservation { agent, command: ReservationCommand::Release, .. } => Some(agent.0),
+    let released = play.session.effects().into_iter().filter_map(|effect| match effect.effect {
+        Effect::ReservationCommand { agent, command: ReservationCommand::Release, .. } => Some(agent.0),
         _ => None,
     });
     released.collect()
@@ -81,7 +81,7 @@ fn a_named_invitation_is_repeated_until_it_is_offered() {
     let weights = |play: &Harness| -> Vec<u32> {
         let effects = play.session.effects().into_iter();
         effects
-            .filter_map(|effect| match effect.what {
+            .filter_map(|effect| match effect.effect {
                 Effect::Invite { invitation, .. } => Some(invitation.weight),
                 _ => None,
             })
@@ -271,7 +271,7 @@ fn closing_and_a_blind_transfer_end_all_consults() {
 fn parking_ends_a_conference_without_a_promotion() {
     let mut play = check_after_setup(CONFERRING, "", "");
     play.service.asynchronous.enabled = true;
-    play.ask(play.by("eve"), Act::Park(Park::default()));
+    play.submit(play.by("eve"), Act::Park(Park::default()));
     assert!(play.session.is_parked(), "{}", play.output);
     assert_eq!((play.session.consults(), play.session.assignment()), (&[][..], None));
     assert_eq!(releasing_agents(&play), ["adam", "eve"]);

@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, ContactId, PreviousSession, Seq, SessionId, 
 use crate::session::Phase;
 use crate::session::event::{Actor, ContactIdentified, EventKind, SessionInit};
 use crate::session::input::Act;
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::session::tests::play::{Harness, StartState, replay, session_init};
 
 const FLOW: &str = r#"
@@ -21,7 +21,7 @@ main = [
 fn create_with_email(mut play: Harness) -> Harness {
     let contact = BTreeMap::from([("email".to_owned(), "ann@example.com".to_owned())]);
     let init = Box::new(SessionInit { contact_attributes: contact, ..session_init() });
-    play.ask(
+    play.submit(
         play.by("customer"),
         Act::Create { init, customer_nick: Some("Ann".into()), first_message: None },
     );
@@ -50,11 +50,11 @@ fn directory_result(play: &Harness, verified: bool, stamp: u8) -> ContactIdentif
 
 fn identify(play: &mut Harness, verified: bool, stamp: u8) {
     let result = directory_result(play, verified, stamp);
-    play.ask(Actor::System, Act::Identified(result.into()));
+    play.submit(Actor::System, Act::Identified(result.into()));
 }
 
 fn messages(play: &Harness) -> Vec<&str> {
-    let texts = play.events.iter().map(|event| match &event.what {
+    let texts = play.events.iter().map(|event| match &event.kind {
         EventKind::Message { text, .. } => text.as_str(),
         _ => "",
     });
@@ -64,12 +64,12 @@ fn messages(play: &Harness) -> Vec<&str> {
 #[test]
 fn a_flow_waits_for_the_contact_and_sees_it_only_if_it_is_verified() {
     for (verified, text) in [(true, "[0505|ADAM|1970-01-01T00:01:00Z|vip]"), (false, "[|||]")] {
-        let mut play = create_with_email(with(FLOW));
+        let mut play = create_with_email(with_flow(FLOW));
         play.script("+499ms clock");
         assert!(messages(&play).is_empty());
         identify(&mut play, verified, 5);
         assert_eq!(messages(&play), [text]);
-        assert_eq!(play.session.line.prefer, Some(AgentId("adam".into())));
+        assert_eq!(play.session.routing.preferred_agent, Some(AgentId("adam".into())));
         assert!(!play.transcript_for("customer").contains("identified"));
         assert_eq!(replay(&play.events), play.session);
     }
@@ -77,7 +77,7 @@ fn a_flow_waits_for_the_contact_and_sees_it_only_if_it_is_verified() {
 
 #[test]
 fn a_flow_waits_for_half_a_second_at_most_and_only_if_it_uses_the_contact() {
-    let mut play = create_with_email(with(FLOW));
+    let mut play = create_with_email(with_flow(FLOW));
     play.take_over();
     play.script("+500ms clock");
     assert_eq!((messages(&play), play.session.queue()), (vec!["[|||]"], Some("support")));
@@ -99,7 +99,7 @@ fn only_the_system_links_and_an_older_or_repeated_result_changes_nothing() {
     let mut play = create_with_email(Harness::new());
     for who in ["customer", "sam", "crm"] {
         let result = directory_result(&play, true, 9);
-        play.ask(play.by(who), Act::Identified(result.into()));
+        play.submit(play.by(who), Act::Identified(result.into()));
     }
     assert_eq!(play.session.head().contact_id, None);
     identify(&mut play, true, 7);
@@ -117,7 +117,7 @@ fn userdata_identifies_a_conversation_until_it_has_a_link() {
     let early = ContactIdentified::unlinked(play.session.id(), play.session.seq());
     play.script("+1s customer sets customer.email Ann@Example.com");
     let seq = play.session.seq();
-    play.ask(Actor::System, Act::Identified(early.into()));
+    play.submit(Actor::System, Act::Identified(early.into()));
     assert_eq!(play.session.pending_identification(), Some(seq));
     let request = play.session.identify_request(&play.center).conversation;
     assert_eq!(
@@ -143,13 +143,13 @@ fn tag_changes_stay_pending_until_a_result_covers_them() {
           { step = "show", say = "{{ contact_tags | join }}" },
           { step = "agent", queue = "support" },
         ]"#;
-    let mut play = with(flow);
+    let mut play = with_flow(flow);
     let tag = holdfast_config::center::Tag::default();
     play.center.tags.extend(["vip", "refund"].map(|name| (name.to_owned(), tag.clone())));
     let mut play = create_with_email(play);
     let first = directory_result(&play, true, 5);
-    play.ask(Actor::System, Act::Identified(first.clone().into()));
-    play.ask(Actor::System, Act::Identified(first.into()));
+    play.submit(Actor::System, Act::Identified(first.clone().into()));
+    play.submit(Actor::System, Act::Identified(first.into()));
     assert_eq!(messages(&play), ["refund"]);
     let tags = play.session.identify_request(&play.center).tags.unwrap();
     assert_eq!((tags.add, tags.remove), (vec!["refund".to_owned()], vec!["vip".to_owned()]));

@@ -4,17 +4,17 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::{Hours, OnMissedDeadline, OnUnanswered, ReplyDeadlines, ServiceText, Timers};
 
 use crate::session::event::{DeadlineKind, EventKind};
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::session::tests::{Harness, StartState};
 use crate::stored::{decode_session, encode_session};
 
-const MINUTE: u64 = 60_000;
+const MINUTE_MS: u64 = 60_000;
 
 /// A session with `first_reply = "2m"` and `next_reply = "5m"`.
 fn with_deadlines(start: StartState, on_missed: OnMissedDeadline) -> Harness {
     let mut play = Harness::at(start);
-    let first_reply = Some(2 * MINUTE);
-    let next_reply = Some(5 * MINUTE);
+    let first_reply = Some(2 * MINUTE_MS);
+    let next_reply = Some(5 * MINUTE_MS);
     play.service.deadlines = ReplyDeadlines { first_reply, next_reply, on_missed: Some(on_missed) };
     play
 }
@@ -42,15 +42,15 @@ fn an_unanswered_customer_is_requeued() {
              10:02 3 : {again}
              10:02 - queued support 0 since 0:00"
     ));
-    assert_eq!(play.session.line.avoided_agents, [AgentId("eve".into())], "that agent is asked last");
+    assert_eq!(play.session.routing.avoided_agents, [AgentId("eve".into())], "that agent is asked last");
 }
 
 #[test]
 fn an_unanswered_customer_returns_to_the_queue_step_of_a_flow() {
-    let mut play = with("[[flow.main]]\nstep = 'agent'\nqueue = 'billing'");
+    let mut play = with_flow("[[flow.main]]\nstep = 'agent'\nqueue = 'billing'");
     play.script("0:00 customer creates hi\n0:01 adam reserved billing\n0:02 adam accepts\n11:00 clock");
     assert_eq!(play.session.queue(), Some("billing"), "{}", play.transcript());
-    assert_eq!(play.session.line.avoided_agents, [AgentId("adam".into())]);
+    assert_eq!(play.session.routing.avoided_agents, [AgentId("adam".into())]);
 }
 
 #[test]
@@ -121,13 +121,13 @@ fn next_reply_runs_from_the_oldest_unanswered_message() {
     );
     assert_eq!(lines_containing(&play, &["missed"]), ["9:00 - missed NextReply [Staff]"]);
     let names_eve = |kind: &EventKind| matches!(kind, EventKind::ReplyDeadlineMissed(missed) if missed.assigned_agent == Some(AgentId("eve".into())));
-    assert!(play.events.iter().any(|event| names_eve(&event.what)));
+    assert!(play.events.iter().any(|event| names_eve(&event.kind)));
 }
 
 #[test]
 fn a_queue_overrides_the_deadline_of_the_service() {
     let mut play = with_deadlines(StartState::Waiting, OnMissedDeadline::Alert);
-    play.center.queues.get_mut("support").unwrap().deadlines.first_reply = Some(MINUTE);
+    play.center.queues.get_mut("support").unwrap().deadlines.first_reply = Some(MINUTE_MS);
     play.script("5:00 clock").assert("1:00 - missed FirstReply [Staff]");
 }
 
@@ -174,7 +174,7 @@ fn open_time_skips_holidays_and_counts_overlaps_once() {
         (331, "2026-03-30T09:01+02:00"),
         (570, "2026-03-30T13:00+02:00"),
     ] {
-        assert_eq!(hours.after_open_time(friday, minutes * MINUTE), Some(at(expected)), "{minutes}");
+        assert_eq!(hours.after_open_time(friday, minutes * MINUTE_MS), Some(at(expected)), "{minutes}");
     }
-    assert_eq!(Hours { open: Vec::new(), ..hours }.after_open_time(friday, MINUTE), None);
+    assert_eq!(Hours { open: Vec::new(), ..hours }.after_open_time(friday, MINUTE_MS), None);
 }

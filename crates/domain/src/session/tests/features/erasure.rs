@@ -10,13 +10,13 @@ fn only_the_system_stops_a_conversation_for_erasure_and_a_retry_adds_nothing() {
     for start in [StartState::Waiting, StartState::Served] {
         let mut play = Harness::at(start);
         let before = play.events.len();
-        play.ask(play.by("customer"), Act::StopForErasure);
+        play.submit(play.by("customer"), Act::StopForErasure);
         assert_eq!(play.events.len(), before);
 
-        play.ask(Actor::System, Act::StopForErasure);
+        play.submit(Actor::System, Act::StopForErasure);
         assert_eq!(play.session.phase(), Phase::Stopped);
         let stopped = play.events.len();
-        play.ask(Actor::System, Act::StopForErasure);
+        play.submit(Actor::System, Act::StopForErasure);
         assert_eq!(play.events.len(), stopped);
     }
 }

@@ -9,7 +9,7 @@ use crate::session::content::RichPart;
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::session::language::{CHOSEN_KEY, GUESS_KEY};
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::session::tests::play::{Harness, replay, session_init};
 
 const GERMAN: &str = "Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.";
@@ -24,13 +24,13 @@ rule.france = { when = "message", languages = ["fr", "fi"], queue = "billing" }
 rule.germany = { when = "message", languages = ["de"], queue = "support" }
 "#;
 
-fn current(mut play: Harness) -> Harness {
+fn at_level_7(mut play: Harness) -> Harness {
     play.center.level = 7;
     play
 }
 
-fn routing(play: Harness) -> Harness {
-    let mut play = current(play);
+fn with_language_rules(play: Harness) -> Harness {
+    let mut play = at_level_7(play);
     play.center.rules = parse(&[Source { name: "center.toml", text: RULES }]).unwrap().rules;
     play
 }
@@ -41,7 +41,7 @@ fn create(mut play: Harness, init: SessionInit, text: &str) -> Harness {
         customer_nick: Some("Ann".into()),
         first_message: Some(text.into()),
     };
-    play.ask(play.by("customer"), act);
+    play.submit(play.by("customer"), act);
     play
 }
 
@@ -51,16 +51,16 @@ fn start(play: Harness, text: &str) -> Harness {
 
 fn send(play: &mut Harness, text: &str) {
     let act = Act::Send { text: text.into(), rich: None, audience: Audience::All, reply_to: None };
-    play.ask(play.by("customer"), act);
+    play.submit(play.by("customer"), act);
 }
 
 fn choose(play: &mut Harness, language: &str) {
     let set = BTreeMap::from([("customer.language".to_owned(), language.to_owned())]);
-    play.ask(play.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
+    play.submit(play.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
 }
 
 fn queues(play: &Harness) -> Vec<&str> {
-    let queued = play.events.iter().filter_map(|event| match &event.what {
+    let queued = play.events.iter().filter_map(|event| match &event.kind {
         EventKind::Queued { queue, .. } => Some(queue.as_str()),
         _ => None,
     });
@@ -69,7 +69,7 @@ fn queues(play: &Harness) -> Vec<&str> {
 
 #[test]
 fn the_first_clear_message_decides_once() {
-    let mut play = start(current(Harness::new()), "ok");
+    let mut play = start(at_level_7(Harness::new()), "ok");
     assert_eq!(play.session.language(), "");
     send(&mut play, GERMAN);
     let seq = play.session.seq();
@@ -82,13 +82,13 @@ fn the_first_clear_message_decides_once() {
 
 #[test]
 fn nothing_is_detected_late_or_at_level_6() {
-    let mut play = start(current(Harness::new()), "ok");
+    let mut play = start(at_level_7(Harness::new()), "ok");
     for _ in 0..12 {
         play.advance_to(play.now.plus(2_000));
         send(&mut play, "ok");
     }
     send(&mut play, GERMAN);
-    assert_eq!((play.session.language(), play.session.head().messages >= 14), ("", true));
+    assert_eq!((play.session.language(), play.session.head().message_count >= 14), ("", true));
     let mut play = Harness::new();
     play.center.level = 6;
     assert_eq!(start(play, GERMAN).session.language(), "");
@@ -96,13 +96,13 @@ fn nothing_is_detected_late_or_at_level_6() {
 
 #[test]
 fn a_language_that_the_widget_lacks_counts_only_if_a_rule_names_it() {
-    assert_eq!(start(current(Harness::new()), FINNISH).session.language(), "");
-    assert_eq!(start(routing(Harness::new()), FINNISH).session.language(), "fi");
+    assert_eq!(start(at_level_7(Harness::new()), FINNISH).session.language(), "");
+    assert_eq!(start(with_language_rules(Harness::new()), FINNISH).session.language(), "fi");
 }
 
 #[test]
 fn the_quoted_original_of_an_email_decides_nothing() {
-    let mut play = current(Harness::new());
+    let mut play = at_level_7(Harness::new());
     let address = String::from("ann@example.com");
     let origin = ChannelOrigin { name: "mail".into(), address: address.clone(), ..ChannelOrigin::default() };
     let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
@@ -112,16 +112,16 @@ fn the_quoted_original_of_an_email_decides_nothing() {
     let facts = facts.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
     let event = ChannelEvent::new("mail", ChannelEventKind::Message(message));
     let event = ChannelEvent { reply_address: address, init, facts, is_thread_searched: true, ..event };
-    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
-    assert!(play.session.head().messages > 0, "{}", play.transcript());
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    assert!(play.session.head().message_count > 0, "{}", play.transcript());
     assert_eq!(play.session.language(), "");
 }
 
 #[test]
 fn the_next_conversation_inherits_the_language() {
-    let first = start(current(Harness::new()), GERMAN);
+    let first = start(at_level_7(Harness::new()), GERMAN);
     let reopened = Some(Box::new(first.session.head().continuation(&first.session.data)));
-    let next = create(current(Harness::new()), SessionInit { reopened, ..session_init() }, FRENCH);
+    let next = create(at_level_7(Harness::new()), SessionInit { reopened, ..session_init() }, FRENCH);
     assert_eq!(next.session.language(), "de");
 }
 
@@ -129,28 +129,28 @@ fn the_next_conversation_inherits_the_language() {
 fn a_rule_waits_for_the_language_of_the_contact() {
     let contact = BTreeMap::from([("email".to_owned(), "ann@example.com".to_owned())]);
     let mut play = create(
-        routing(Harness::new()),
+        with_language_rules(Harness::new()),
         SessionInit { contact_attributes: contact, ..session_init() },
         GERMAN,
     );
     let link = ContactIdentified::unlinked(SessionId([1; 16]), Seq(1));
     let link = ContactIdentified { verified: true, stamp: 1, language: Some("fr_CA".into()), ..link };
-    play.ask(Actor::System, Act::Identified(link.into()));
+    play.submit(Actor::System, Act::Identified(link.into()));
     assert_eq!((play.session.language(), queues(&play)), ("fr-ca", vec!["billing"]));
 }
 
 #[test]
 fn a_rule_chooses_the_first_queue_of_a_live_chat() {
-    let flow = || with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]");
+    let flow = || with_flow("[flow]\nmain = [{ step = 'agent', queue = 'support' }]");
     for play in [Harness::new(), flow()] {
-        assert_eq!(queues(&start(routing(play), FRENCH)), ["billing"]);
+        assert_eq!(queues(&start(with_language_rules(play), FRENCH)), ["billing"]);
     }
 }
 
 #[test]
 fn a_rule_moves_a_waiting_chat_once_and_keeps_its_wait() {
-    for play in [Harness::new(), with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
-        let mut play = start(routing(play), "ok");
+    for play in [Harness::new(), with_flow("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
+        let mut play = start(with_language_rules(play), "ok");
         let (_, since) = play.session.queue_and_wait_start().unwrap();
         play.advance_to(play.now.plus(5_000));
         choose(&mut play, "fr-FR");
@@ -171,9 +171,9 @@ fn a_waiting_chat_leaves_the_queue_of_a_wrong_guess() {
         ("fr", ENGLISH, vec!["billing", "support"]),
         ("fr-CA", FRENCH, vec!["billing"]),
     ] {
-        for play in [Harness::new(), with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
+        for play in [Harness::new(), with_flow("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
             let data = [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), guess.to_owned())).into();
-            let mut play = create(routing(play), SessionInit { data, ..session_init() }, "ok");
+            let mut play = create(with_language_rules(play), SessionInit { data, ..session_init() }, "ok");
             send(&mut play, text);
             play.take_over();
             assert_eq!(queues(&play), expected, "{guess}: {text}");
@@ -183,7 +183,7 @@ fn a_waiting_chat_leaves_the_queue_of_a_wrong_guess() {
 
 /// A chat that the guess "fr" has brought to billing, and that has entered the inbox. Adam serves only billing.
 fn guessed_into_inbox() -> Harness {
-    let mut play = routing(Harness::new());
+    let mut play = with_language_rules(Harness::new());
     play.service.asynchronous.enabled = true;
     play.service.features.inbox = Some(true);
     play.center.agents.get_mut(&AgentId("adam".into())).unwrap().queues = vec!["billing".into()];
@@ -212,15 +212,17 @@ fn an_inbox_conversation_leaves_the_queue_of_a_wrong_guess_unless_a_person_has_i
         let mut play = guessed_into_inbox();
         let (adam, seq) = (play.by("adam"), play.session.seq());
         match step {
-            "job" => play.ask(Actor::System, Act::Assign { agent: AgentId("adam".into()), listed: seq }),
-            "take" => play.ask(adam, Act::Pull(Pull::default())),
-            "snooze" | "undone snooze" => play.ask(adam, Act::Park(Park::default())),
+            "job" => {
+                play.submit(Actor::System, Act::Assign { agent: AgentId("adam".into()), listed_seq: seq })
+            }
+            "take" => play.submit(adam, Act::Pull(Pull::default())),
+            "snooze" | "undone snooze" => play.submit(adam, Act::Park(Park::default())),
             _ => {
                 play.script(step);
             }
         }
         if step == "undone snooze" {
-            play.ask(play.by("adam"), Act::Retract { seq: seq.next() });
+            play.submit(play.by("adam"), Act::Retract { seq: seq.next() });
         }
         send(&mut play, text);
         play.take_over();
@@ -234,7 +236,7 @@ fn the_assignee_of_a_wrong_guess_does_not_hide_a_rule_for_unassigned_conversatio
     let mut play = guessed_into_inbox();
     let text = RULES.replace(r#"queue = "billing""#, r#"assignment = "unassigned", queue = "billing""#);
     play.center.rules = parse(&[Source { name: "center.toml", text: &text }]).unwrap().rules;
-    play.ask(Actor::System, Act::Assign { agent: AgentId("adam".into()), listed: play.session.seq() });
+    play.submit(Actor::System, Act::Assign { agent: AgentId("adam".into()), listed_seq: play.session.seq() });
     assert!(play.session.inbox_assignee().is_some(), "{}", play.output);
     send(&mut play, FINNISH);
     assert_eq!((play.session.language(), play.session.last_queue()), ("fi", Some("billing")));
@@ -247,7 +249,7 @@ fn an_inbox_conversation_follows_each_guess_and_keeps_its_wait() {
     let since = wait_start(&play);
     for guess in ["it", "fr"] {
         let set = [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), guess.to_owned())).into();
-        play.ask(play.by("crm"), Act::ChangeUserdata { set, remove: Vec::new() });
+        play.submit(play.by("crm"), Act::ChangeUserdata { set, remove: Vec::new() });
     }
     send(&mut play, ENGLISH);
     assert_eq!(queues(&play), ["billing", "support", "billing", "support"], "{}", play.output);
@@ -257,18 +259,19 @@ fn an_inbox_conversation_follows_each_guess_and_keeps_its_wait() {
 #[test]
 fn the_title_of_a_choice_decides_nothing() {
     let title = "I would like to know where my order is and when it will arrive";
-    assert_eq!(start(routing(Harness::new()), title).session.language(), "en");
+    assert_eq!(start(with_language_rules(Harness::new()), title).session.language(), "en");
     let flow = format!(
         "[flow]\nmain = [{{ step = 'topic', ask = 'Topic?', choices = ['{title}'] }}, \
          {{ step = 'agent', queue = 'support' }}]"
     );
     for is_tapped in [true, false] {
         let data = [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), "fr".to_owned())).into();
-        let mut play = create(routing(with(&flow)), SessionInit { data, ..session_init() }, "ok");
+        let mut play =
+            create(with_language_rules(with_flow(&flow)), SessionInit { data, ..session_init() }, "ok");
         let answer = play.session.question().unwrap().parse_answer(title).unwrap();
         let rich = is_tapped.then(|| Box::new(RichPart::Answer(answer)));
         let act = Act::Send { text: title.into(), rich, audience: Audience::All, reply_to: None };
-        play.ask(play.by("customer"), act);
+        play.submit(play.by("customer"), act);
         assert_eq!(
             (play.session.language(), queues(&play)),
             ("fr", vec!["billing"]),
@@ -281,7 +284,7 @@ fn the_title_of_a_choice_decides_nothing() {
 #[test]
 fn the_text_of_a_location_or_an_order_decides_nothing() {
     for text in [format!("Location: {ENGLISH}"), format!("Order:\n1 x {ENGLISH}")] {
-        let mut play = start(current(Harness::new()), &text);
+        let mut play = start(at_level_7(Harness::new()), &text);
         send(&mut play, FRENCH);
         assert_eq!(play.session.language(), "fr", "{text}");
     }
@@ -290,7 +293,7 @@ fn the_text_of_a_location_or_an_order_decides_nothing() {
 #[test]
 fn the_line_for_a_story_decides_nothing() {
     for text in ["(Mentioned you in a story)", "(Shared a story)", "Merci\n(Reply to your story)"] {
-        let mut play = start(routing(Harness::new()), text);
+        let mut play = start(with_language_rules(Harness::new()), text);
         send(&mut play, FRENCH);
         assert_eq!(play.session.language(), "fr", "{text}");
     }
@@ -298,7 +301,7 @@ fn the_line_for_a_story_decides_nothing() {
 
 #[test]
 fn a_rule_in_the_inbox_keeps_the_queue_of_a_step_or_a_transfer() {
-    let flow = |queue: &str| with(&format!("[flow]\nmain = [{{ step = 'agent', queue = '{queue}' }}]"));
+    let flow = |queue: &str| with_flow(&format!("[flow]\nmain = [{{ step = 'agent', queue = '{queue}' }}]"));
     let center = parse(&[Source { name: "center.toml", text: RULES }]).unwrap();
     for (mut play, first, script) in [
         (flow("billing"), GERMAN, ""),
@@ -308,7 +311,7 @@ fn a_rule_in_the_inbox_keeps_the_queue_of_a_step_or_a_transfer() {
     ] {
         play.service = Service { flow: play.service.flow.take(), ..center.services["chat"].clone() };
         play.service.features.inbox = Some(true);
-        let mut play = start(routing(play), first);
+        let mut play = start(with_language_rules(play), first);
         play.script(script).script("+0s customer disconnects");
         play.advance_to(play.now.plus(play.service.timers.leave_after));
         assert!(play.session.inbox().is_some(), "{}{}", play.transcript(), play.output);
@@ -326,7 +329,7 @@ fn a_flow_condition_matches_every_region() {
     ]"#;
     for (language, queue) in [("fr-FR", "billing"), ("fr", "billing"), ("fry", "support")] {
         let data = BTreeMap::from([("customer.language".to_owned(), language.to_owned())]);
-        let play = create(current(with(flow)), SessionInit { data, ..session_init() }, "ok");
+        let play = create(at_level_7(with_flow(flow)), SessionInit { data, ..session_init() }, "ok");
         assert_eq!(queues(&play), [queue], "{language}");
     }
 }

@@ -10,12 +10,12 @@ use proptest::test_runner::RngSeed;
 use super::collaboration::COLLABORATION_LINES;
 use crate::session::event::{EventKind, Notice, OnDue, Park, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::session::tests::{Harness, StartState};
 use crate::session::{Effect, Phase, Rejection};
 use crate::stored::{decode_session, encode_session};
 
-const HOUR: u64 = 3_600_000;
+const HOUR_MS: u64 = 3_600_000;
 
 fn asynchronous(mut play: Harness) -> Harness {
     play.center.workbins.insert("returns".into(), Workbin { unit: "main".into(), title: None });
@@ -33,8 +33,8 @@ fn in_workbin(workbin: &str) -> Park {
     Park { workbin: Some(WorkbinId::parse(workbin)), ..Park::default() }
 }
 
-fn park(play: &mut Harness, who: &str, park: Park) {
-    play.ask(play.by(who), Act::Park(park));
+fn park(play: &mut Harness, actor: &str, park: Park) {
+    play.submit(play.by(actor), Act::Park(park));
 }
 
 /// Eve has parked the conversation in her own workbin at 0:02, for a day.
@@ -58,11 +58,11 @@ fn workbin(play: &Harness) -> Option<(String, bool)> {
 /// The agent whom the latest `Queued` prefers, and for how long.
 fn preferred_agent(play: &Harness) -> Option<(String, u64)> {
     let mut latest_first = play.events.iter().rev();
-    let requirements = latest_first.find_map(|event| match &event.what {
+    let requirements = latest_first.find_map(|event| match &event.kind {
         EventKind::Queued { requirements, .. } => Some(requirements.clone()),
         _ => None,
     });
-    requirements??.prefer.map(|prefer| (prefer.agent.0, prefer.duration_ms))
+    requirements??.preference.map(|prefer| (prefer.agent.0, prefer.duration_ms))
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn a_message_wakes_it_with_a_new_place_in_the_queue() {
 #[test]
 fn only_what_needs_an_answer_wakes_it() {
     let file = Notice::File {
-        file: "x".into(),
+        file_id: "x".into(),
         name: "a.pdf".into(),
         bytes: 1,
         mime: "text/plain".into(),
@@ -116,7 +116,7 @@ fn only_what_needs_an_answer_wakes_it() {
     ];
     for (notice, wakes) in notices {
         let mut play = parked();
-        play.ask(play.by("customer"), Act::Notice { notice: notice.clone(), audience: Audience::All });
+        play.submit(play.by("customer"), Act::Notice { notice: notice.clone(), audience: Audience::All });
         assert_eq!((play.session.is_parked(), play.output.as_str()), (!wakes, ""), "{notice:?}");
     }
     let mut play = parked();
@@ -130,7 +130,7 @@ fn at_the_due_time_it_is_routed_or_closed() {
     let routed = lines_added_by(&mut parked(), "24:00:02 clock");
     assert_eq!(routed, ["24:00:02 - unparked Due [Staff]", "24:00:02 - queued support 0 since 24:00:02"]);
     let mut play = served();
-    let due = Some(play.now.plus(HOUR));
+    let due = Some(play.now.plus(HOUR_MS));
     park(&mut play, "eve", Park { due_at: due, on_due: OnDue::Close, ..Park::default() });
     assert_eq!(lines_added_by(&mut play, "1:00:02 clock")[0], "1:00:02 - closed Idle");
     assert_eq!(play.session.head().parking, None);
@@ -145,7 +145,7 @@ fn an_alert_holds_it_in_the_personal_workbin_until_it_expires() {
     assert_eq!((workbin(&play), play.session.queue()), (Some(("agent:eve".into(), true)), None));
     let effects = play.session.effects();
     assert!(
-        matches!(&effects[..], [only] if matches!(&only.what, Effect::Alert { agent, .. } if agent.0 == "eve"))
+        matches!(&effects[..], [only] if matches!(&only.effect, Effect::Alert { agent, .. } if agent.0 == "eve"))
     );
     play.script("2:00 customer connects");
     assert_eq!(lines_added_by(&mut play, "16:00 clock"), ["16:00 - queued support 0 since 1:00"]);
@@ -159,9 +159,9 @@ fn an_alert_ends_at_once_if_the_agent_is_signed_out() {
     play.script("1:00 customer says Hello?");
     let agent = AgentId("eve".into());
     let alert = play.session.seq();
-    play.input(&Input::Agent(FromAgent::Absent { agent: agent.clone(), alert: Seq(1) }));
+    play.input(&Input::Agent(FromAgent::Absent { agent: agent.clone(), alert_seq: Seq(1) }));
     assert_eq!(play.session.queue(), None, "the reply to an earlier alert");
-    play.input(&Input::Agent(FromAgent::Absent { agent, alert }));
+    play.input(&Input::Agent(FromAgent::Absent { agent, alert_seq: alert }));
     assert_eq!(play.session.queue(), Some("support"));
 }
 
@@ -229,15 +229,15 @@ fn invalid_requests_change_nothing() {
         ("eve", in_workbin("foreign"), "no such"),
         ("eve", in_workbin("agent:sam"), "no such"),
         ("eve", due(0), "due"),
-        ("eve", due(30 * 24 * HOUR + 1), "due"),
+        ("eve", due(30 * 24 * HOUR_MS + 1), "due"),
         ("eve", Park { note: Some(String::new()), ..Park::default() }, "note"),
     ];
-    for (who, request, error) in requests {
+    for (actor, request, error) in requests {
         let mut play = served();
-        park(&mut play, who, request);
+        park(&mut play, actor, request);
         assert!(
             play.output.contains(error) && play.transcript().is_empty(),
-            "{who}, {error}: {}",
+            "{actor}, {error}: {}",
             play.output
         );
     }
@@ -254,7 +254,7 @@ fn staff_with_access_to_the_workbin_can_read_and_repark_it() {
     park(&mut play, "adam", in_workbin("agent:adam"));
     assert_eq!((workbin(&play), adam_reads(&play)), (Some(("agent:eve".into(), false)), false));
     park(&mut play, "eve", in_workbin("returns"));
-    let due = play.now.plus(HOUR);
+    let due = play.now.plus(HOUR_MS);
     park(&mut play, "adam", Park { due_at: Some(due), ..Park::default() });
     assert_eq!((workbin(&play), adam_reads(&play)), (Some(("returns".into(), false)), true));
     assert_eq!(play.session.paused_parking().map(|parking| parking.due_at), Some(due));
@@ -268,11 +268,11 @@ fn a_pull_resumes_it_for_those_who_may_open_the_workbin() {
         ("agent:eve", "adam", false),
         ("returns", "adam", true),
     ];
-    for (bin, who, may) in cases {
+    for (bin, actor, may) in cases {
         let mut play = served();
         park(&mut play, "eve", in_workbin(bin));
-        play.request_with_capacity(play.by(who), Act::Pull(Pull::default()));
-        assert_eq!(play.session.assignment().map(|(agent, _)| agent.0.as_str()), may.then_some(who));
+        play.request_with_capacity(play.by(actor), Act::Pull(Pull::default()));
+        assert_eq!(play.session.assignment().map(|(agent, _)| agent.0.as_str()), may.then_some(actor));
         assert_eq!((play.transcript().contains("unparked Pull"), workbin(&play).is_none()), (may, may));
     }
 }
@@ -295,7 +295,7 @@ fn a_program_parks_a_queued_conversation_without_a_workbin() {
 #[test]
 fn the_customer_neither_leaves_by_absence_nor_waits_too_long() {
     let mut play = asynchronous(Harness::at(StartState::NotCreated));
-    play.waiting = play.queue.limit;
+    play.others_waiting = play.queue.limit;
     play.script("0:00 customer creates hi\n0:00 customer disconnects");
     assert_eq!(lines_added_by(&mut play, "500:00:00 clock"), ["0:20 - away 1"]);
     assert_eq!((play.session.phase(), play.session.queue()), (Phase::Online, Some("support")));
@@ -308,7 +308,7 @@ fn outside_opening_hours_the_customer_is_told_once_and_queued() {
     let mut written = parked();
     let mut due = parked();
     for play in [&mut new, &mut written, &mut due] {
-        (play.open, play.staffed, play.closed_at) = (false, false, play.now);
+        (play.is_open, play.is_staffed, play.closed_at) = (false, false, play.now);
     }
     new.script("0:05 customer creates hi\n0:06 customer says Hello?\n9:00:00 clock");
     written.script("1:00 customer says Hello?\n2:00 customer says Anyone?\n9:00:00 clock");
@@ -321,7 +321,7 @@ fn outside_opening_hours_the_customer_is_told_once_and_queued() {
 #[test]
 fn a_customer_who_writes_after_the_due_time_is_told_that_the_service_is_closed() {
     let mut play = parked();
-    (play.open, play.staffed, play.closed_at) = (false, false, play.now.plus(HOUR));
+    (play.is_open, play.is_staffed, play.closed_at) = (false, false, play.now.plus(HOUR_MS));
     play.script("30:00:00 customer says Hello?\n30:01:00 customer says Anyone?\n31:00:00 clock");
     assert_eq!(play.transcript().matches("Closed.").count(), 1, "{}", play.transcript());
 }
@@ -332,9 +332,14 @@ fn a_parked_or_woken_customer_may_send_files_that_need_an_agent() {
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
     for key in [1, 2] {
         let file = FileId { key, sha256: [1; 32], is_scanned: true }.to_string();
-        let notice =
-            Notice::File { file, name: "photo".into(), bytes: 1, mime: "image/jpeg".into(), meta: None };
-        play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
+        let notice = Notice::File {
+            file_id: file,
+            name: "photo".into(),
+            bytes: 1,
+            mime: "image/jpeg".into(),
+            meta: None,
+        };
+        play.submit(play.by("customer"), Act::Notice { notice, audience: Audience::All });
     }
     assert_eq!((play.session.files_sent().count, play.output.as_str()), (2, ""));
 }
@@ -349,7 +354,7 @@ main = [
 "#;
 
 fn parked_in_flow(wake_step: Option<&str>) -> Harness {
-    let mut play = asynchronous(with(FLOW));
+    let mut play = asynchronous(with_flow(FLOW));
     play.service.asynchronous.wake_step = wake_step.map(str::to_owned);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 eve accepts");
     park(&mut play, "eve", Park::default());
@@ -406,12 +411,12 @@ const LINES: &[&str] = &[
     "journals answer",
     "everybody fails",
 ];
-const DELAYS: [u64; 6] = [0, 100, 3_000, 30_000, 1_000_000, 25 * HOUR];
+const DELAYS: [u64; 6] = [0, 100, 3_000, 30_000, 1_000_000, 25 * HOUR_MS];
 
 fn run(play: &mut Harness, line: &str) {
     match line.split(' ').collect::<Vec<_>>()[..] {
-        [who, "parks"] => park(play, who, Park::default()),
-        [who, "parks", workbin] => park(play, who, in_workbin(workbin)),
+        [actor, "parks"] => park(play, actor, Park::default()),
+        [actor, "parks", workbin] => park(play, actor, in_workbin(workbin)),
         ["everybody", "fails"] => play.take_over(),
         _ => drop(play.script(&format!("+0ms {line}"))),
     }
@@ -439,7 +444,7 @@ proptest! {
             }
             if session.paused_parking().is_some() {
                 prop_assert!(session.assignment().is_none() && session.current_offer().is_none());
-                prop_assert!(session.next_wake(&play.presence, &play.rules()).is_some());
+                prop_assert!(session.next_wake(&play.presence, &play.context()).is_some());
             }
             prop_assert!(!(line.starts_with("customer says") && session.is_parked()));
             let mut checkpoint = Vec::new();

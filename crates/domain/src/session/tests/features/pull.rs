@@ -3,9 +3,9 @@
 use holdfast_base::types::{AgentId, ReservationId};
 
 use super::consult::{CONFERRING, CONSULTING, check_after_setup, releasing_agents};
-use crate::session::event::{Pull, PullReservation, Target};
+use crate::session::event::{Pull, PullReservation, TransferTarget};
 use crate::session::input::Act;
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::session::tests::{Harness, StartState, check};
 
 fn waiting_in_pull_queue() -> Harness {
@@ -54,11 +54,11 @@ fn a_pull_needs_a_reservation_that_has_neither_expired_nor_been_used() {
         let reservation = Some(PullReservation { id: ReservationId(id), deadline });
         Act::Pull(Pull { reservation, ..Pull::default() })
     };
-    play.ask(play.by("eve"), Act::Pull(Pull::default()));
+    play.submit(play.by("eve"), Act::Pull(Pull::default()));
     play.script("0:01 eve reserved\n0:02 eve declines");
-    play.ask(play.by("eve"), pull(1));
+    play.submit(play.by("eve"), pull(1));
     play.script("0:10 clock");
-    play.ask(play.by("eve"), pull(2));
+    play.submit(play.by("eve"), pull(2));
     assert_eq!(
         play.output,
         "0:00 refused: the agent's capacity must be reserved first\n0:01 told Held\n\
@@ -139,7 +139,7 @@ main = [
 "#;
 
 fn served_in_flow() -> Harness {
-    let mut play = with(PAYMENT);
+    let mut play = with_flow(PAYMENT);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
     play.output.clear();
     play
@@ -169,16 +169,16 @@ fn a_transfer_to_a_step_restarts_the_idle_timer() {
 #[test]
 fn without_return_no_agent_is_preferred() {
     let mut play = served_in_flow();
-    play.ask(
+    play.submit(
         play.by("eve"),
-        Act::Transfer { target: Target::Step { step: "payment".into(), returns_to_agent: false } },
+        Act::Transfer { target: TransferTarget::Step { step: "payment".into(), returns_to_agent: false } },
     );
     assert_eq!((play.session.assignment(), &play.session.pull.return_to), (None, &None));
 }
 
 #[test]
 fn a_supervisor_sends_a_waiting_customer_to_a_step() {
-    let mut play = with(PAYMENT);
+    let mut play = with_flow(PAYMENT);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 sam sends payment");
     assert_eq!((play.session.queue(), play.session.current_offer()), (None, None));
     assert!(play.transcript_for("customer").contains("Card or invoice?"), "{}", play.transcript());

@@ -9,7 +9,7 @@ use holdfast_config::center::{Overflow, Queue};
 use crate::session::Effect;
 use crate::session::event::{Actor, ContactIdentified, EventKind, SessionInit};
 use crate::session::input::Act;
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::session::tests::play::{Harness, session_init};
 
 fn configure(play: &mut Harness, change: impl FnOnce(&mut Queue)) {
@@ -17,7 +17,7 @@ fn configure(play: &mut Harness, change: impl FnOnce(&mut Queue)) {
     play.center.queues.insert("support".into(), play.queue.clone());
 }
 
-fn skilled(queue: &mut Queue) {
+fn require_skills(queue: &mut Queue) {
     queue.skills = Skills::from([("law".into(), 3), ("tax".into(), 2)]);
     queue.relax_every = Some(45_000);
     queue.overflow = vec![Overflow { queue: "billing".into(), after: 60_000, skills: None }];
@@ -27,7 +27,7 @@ fn create(play: &mut Harness, contact: &[(&str, &str)]) {
     let contact: BTreeMap<_, _> =
         contact.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect();
     let init = Box::new(SessionInit { contact_attributes: contact, ..session_init() });
-    play.ask(
+    play.submit(
         play.by("customer"),
         Act::Create { init, customer_nick: Some("Ann".into()), first_message: None },
     );
@@ -38,11 +38,11 @@ fn identify(play: &mut Harness) {
         ContactIdentified::unlinked(play.session.id(), play.session.pending_identification().unwrap());
     let previous =
         Some(PreviousSession { session: SessionId([1; 16]), agent: AgentId("adam".into()), at: Time(1) });
-    play.ask(Actor::System, Act::Identified(ContactIdentified { previous, stamp: 1, ..unlinked }.into()));
+    play.submit(Actor::System, Act::Identified(ContactIdentified { previous, stamp: 1, ..unlinked }.into()));
 }
 
 fn request(play: &Harness) -> RoutingRequest {
-    let mut requests = play.session.effects().into_iter().filter_map(|effect| match effect.what {
+    let mut requests = play.session.effects().into_iter().filter_map(|effect| match effect.effect {
         Effect::FindAgent(request) => Some(*request),
         _ => None,
     });
@@ -57,13 +57,13 @@ fn tiers(play: &Harness) -> Vec<String> {
 }
 
 fn preference(play: &Harness) -> Option<(String, u64)> {
-    request(play).requirements.prefer.map(|prefer| (prefer.agent.0, prefer.duration_ms))
+    request(play).requirements.preference.map(|prefer| (prefer.agent.0, prefer.duration_ms))
 }
 
 #[test]
 fn levels_relax_to_one_and_overflow_takes_the_lowest() {
     let mut play = Harness::new();
-    configure(&mut play, skilled);
+    configure(&mut play, require_skills);
     play.service.weight = Some(2);
     create(&mut play, &[]);
     let expected = [
@@ -87,7 +87,7 @@ fn a_plain_queue_stores_no_requirements() {
     configure(&mut play, |_| {});
     create(&mut play, &[]);
     assert!(
-        play.events.iter().any(|event| matches!(event.what, EventKind::Queued { requirements: None, .. }))
+        play.events.iter().any(|event| matches!(event.kind, EventKind::Queued { requirements: None, .. }))
     );
     assert_eq!(request(&play).requirements, Requirements::default());
 }
@@ -98,7 +98,7 @@ fn a_changed_queue_keeps_the_start_of_the_wait_and_a_transfer_restarts_it() {
     configure(&mut play, |_| {});
     create(&mut play, &[]);
     let start = play.now;
-    configure(&mut play, skilled);
+    configure(&mut play, require_skills);
     play.script("0:30 customer says hello");
     play.input(&crate::session::input::Input::Clock);
     assert_eq!((tiers(&play).len(), request(&play).queued_at), (4, Some(start)));
@@ -120,8 +120,8 @@ fn a_step_overrides_the_queue_with_templates() {
     for (tax, expected) in
         [("0", r#"{"law": 2}"#), ("nine", r#"{"law": 2}"#), ("1", r#"{"law": 2, "tax": 1}"#)]
     {
-        let mut play = with(flow);
-        configure(&mut play, skilled);
+        let mut play = with_flow(flow);
+        configure(&mut play, require_skills);
         create(&mut play, &[("law", "2"), ("tax", tax)]);
         assert_eq!((tiers(&play).len(), &tiers(&play)[0]), (2, &format!("0 support {expected}")));
     }
@@ -156,11 +156,12 @@ fn a_late_identification_adds_the_preference_and_keeps_the_position() {
 fn a_flow_reads_its_position_and_the_queue() {
     let announce =
         "{{ position }} {{ wait_minutes }} {{ queue('billing').free }} {{ queue('billing').wait_s }}";
-    let mut play =
-        with(&format!("[[flow.main]]\nstep = \"agent\"\nqueue = \"support\"\nannounce = \"{announce}\""));
+    let mut play = with_flow(&format!(
+        "[[flow.main]]\nstep = \"agent\"\nqueue = \"support\"\nannounce = \"{announce}\""
+    ));
     create(&mut play, &[]);
     assert!(
-        play.events.iter().any(|event| event.what == EventKind::message("1 1 1 0")),
+        play.events.iter().any(|event| event.kind == EventKind::message("1 1 1 0")),
         "{}",
         play.transcript()
     );

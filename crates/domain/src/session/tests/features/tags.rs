@@ -4,7 +4,7 @@ use holdfast_config::center::Tag;
 
 use crate::session::event::{Actor, TAGS_MAX, TagChange, TagScope};
 use crate::session::input::{Act, BotAct};
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::session::tests::{Harness, StartState};
 use crate::session::{Effect, OutboundId};
 
@@ -35,20 +35,20 @@ fn configured(mut play: Harness) -> Harness {
 
 fn change(add: &str, remove: &str) -> TagChange {
     let names = |list: &str| list.split_whitespace().map(str::to_owned).collect();
-    TagChange { of: TagScope::Conversation, add: names(add), remove: names(remove) }
+    TagChange { scope: TagScope::Conversation, add: names(add), remove: names(remove) }
 }
 
-fn tag(play: &mut Harness, who: &str, add: &str, remove: &str) {
-    play.ask(play.by(who), Act::ChangeTags(change(add, remove)));
+fn tag(play: &mut Harness, actor: &str, add: &str, remove: &str) {
+    play.submit(play.by(actor), Act::ChangeTags(change(add, remove)));
 }
 
 fn bot_tags(play: &mut Harness, change: TagChange) {
-    let turn = play.session.effects().into_iter().find_map(|effect| match effect.what {
+    let turn = play.session.effects().into_iter().find_map(|effect| match effect.effect {
         Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
         _ => None,
     });
     let (party, seq) = turn.expect("the bot has a turn");
-    play.ask(
+    play.submit(
         Actor::System,
         Act::BotTurn { party, seq, acts: vec![BotAct::ChangeTags(change)], step_result: None },
     );
@@ -76,7 +76,7 @@ fn invalid_changes_are_rejected_whole() {
     tag(&mut play, "eve", "vip unknown", "");
     tag(&mut play, "eve", "foreign", "");
     tag(&mut play, "eve", "vip", "vip");
-    play.ask(play.by("eve"), Act::ChangeTags(TagChange { of: TagScope::Contact, ..change("vip", "") }));
+    play.submit(play.by("eve"), Act::ChangeTags(TagChange { scope: TagScope::Contact, ..change("vip", "") }));
     play.assert(
         "0:02 refused: this role may not do that
          0:02 refused: the caller is not in this session
@@ -113,13 +113,13 @@ fn a_tag_outlives_its_configuration_and_can_change_until_the_stop() {
 
 #[test]
 fn flows_and_bots_set_and_read_tags() {
-    let mut play = configured(with(FLOW));
+    let mut play = configured(with_flow(FLOW));
     play.script("0:00 customer creates hi");
     assert_eq!(play.session.head().tags, ["refund"], "a tag of another unit is dropped");
     bot_tags(&mut play, change("vip", "refund"));
     assert_eq!(play.session.head().tags, ["vip"]);
     play.script("0:01 customer says more");
-    bot_tags(&mut play, TagChange { of: TagScope::Contact, ..change("vip", "") });
+    bot_tags(&mut play, TagChange { scope: TagScope::Contact, ..change("vip", "") });
     assert!(!play.transcript().contains("tags Contact"), "the customer is anonymous");
     play.script("0:02 customer says more");
     bot_tags(&mut play, change("unknown", ""));

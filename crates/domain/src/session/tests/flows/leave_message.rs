@@ -3,7 +3,7 @@
 use holdfast_config::center::{AtClosing, Source, TranslatedText, parse};
 
 use super::questions::non_customer_messages;
-use super::{Harness, with};
+use super::{Harness, with_flow};
 use crate::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Park, TargetKind};
 use crate::session::input::Act;
 use crate::session::{Deferral, Phase, ReplyOutlook};
@@ -17,7 +17,7 @@ const MAIL: &str = "[mail]\nsmtp = \"smtp://127.0.0.1:25\"\nfrom = \"chat@exampl
 
 /// A service with opening hours and a greeting. It runs the flow `main`, unless `flow` is empty.
 pub(super) fn with_hours_and_flow(flow: &str) -> Harness {
-    let mut play = with(flow);
+    let mut play = with_flow(flow);
     play.service.flow.take_if(|_| flow.is_empty());
     (play.service.hours, play.service.greeting) = (Some("office".into()), Some("Welcome".into()));
     play
@@ -45,8 +45,8 @@ fn a_message_waits_over_a_weekend_for_every_reason_with_or_without_a_flow() {
     for flow in ["", QUEUE_FLOW] {
         for why in [Deferral::ServiceClosed, Deferral::Unstaffed, Deferral::QueueFull, Deferral::SlowWait] {
             let mut play = taking_messages(flow);
-            (play.open, play.staffed) = (why != Deferral::ServiceClosed, why != Deferral::Unstaffed);
-            play.waiting = if why == Deferral::QueueFull { 100 } else { 0 };
+            (play.is_open, play.is_staffed) = (why != Deferral::ServiceClosed, why != Deferral::Unstaffed);
+            play.others_waiting = if why == Deferral::QueueFull { 100 } else { 0 };
             play.center.queues.get_mut("support").unwrap().limit = 100;
             play.script(
                 "0:00 customer creates Where is my parcel?\n6:00 customer disconnects\n30:00:00 clock",
@@ -56,11 +56,11 @@ fn a_message_waits_over_a_weekend_for_every_reason_with_or_without_a_flow() {
             let expected =
                 if why == Deferral::ServiceClosed { vec![CLOSED] } else { vec!["Welcome", UNAVAILABLE] };
             assert_eq!(non_customer_messages(&play), expected, "{why:?} {flow}");
-            assert_eq!(outlook(&play), ReplyOutlook { deferred: Some(why), ..ReplyOutlook::default() });
+            assert_eq!(outlook(&play), ReplyOutlook { deferral: Some(why), ..ReplyOutlook::default() });
             assert_eq!(play.session.queue(), Some("support"));
             play.script("+1s eve reserved\n+1s eve accepts\n+1s eve says Tomorrow\n+3600s clock");
             assert!(play.session.assignment().is_some() && play.session.phase() == Phase::Online);
-            play.ask(play.by("eve"), Act::Park(Park::default()));
+            play.submit(play.by("eve"), Act::Park(Park::default()));
             assert!(outlook(&play).is_parked, "{}", play.output);
         }
     }
@@ -74,7 +74,7 @@ fn a_visitor_of_a_closed_service_is_queued_only_with_a_message() {
         let silent = || {
             let mut play = taking_messages(flow);
             add_mail(&mut play);
-            play.open = false;
+            play.is_open = false;
             play.script("0:00 customer creates").script(script).script("+1s customer says ann@example.com");
             assert_eq!(play.session.queue(), None, "{flow}");
             assert_eq!((outlook(&play).needs_message, outlook(&play).leave_after_ms), (true, Some(300_000)));
@@ -96,7 +96,7 @@ fn a_visitor_of_an_unstaffed_queue_is_queued_at_once_and_kept_only_with_a_messag
             let silent = || {
                 let mut play = taking_messages(flow);
                 add_mail(&mut play);
-                (play.staffed, play.service.asynchronous.enabled) = (false, is_async);
+                (play.is_staffed, play.service.asynchronous.enabled) = (false, is_async);
                 (play.service.features.inbox, play.service.deadlines.first_reply) =
                     (Some(true), Some(30_000));
                 play.script("0:00 customer creates").script(script);
@@ -113,7 +113,7 @@ fn a_visitor_of_an_unstaffed_queue_is_queued_at_once_and_kept_only_with_a_messag
                 play
             };
             let mut play = silent();
-            play.staffed = true;
+            play.is_staffed = true;
             play.script("+60s eve reserved\n+1s eve accepts");
             assert!(play.session.assignment().is_some(), "{}", play.output);
 
@@ -121,7 +121,7 @@ fn a_visitor_of_an_unstaffed_queue_is_queued_at_once_and_kept_only_with_a_messag
             play.script("+1s customer disconnects\n10:00 clock");
             assert!(play.session.phase() > Phase::Online, "{}", play.output);
             let is_kept_or_late = |event: &Event| {
-                matches!(event.what, EventKind::InboxChanged(_) | EventKind::ReplyDeadlineMissed(_))
+                matches!(event.kind, EventKind::InboxChanged(_) | EventKind::ReplyDeadlineMissed(_))
             };
             assert!(!play.events.iter().any(is_kept_or_late), "{}", play.output);
             // As at a closed service, an address alone is a request to be contacted.
@@ -146,7 +146,7 @@ fn a_message_is_queued_when_the_menu_is_ignored() {
     let away = "0:00 customer disconnects";
     for (is_open, script) in [(true, ""), (false, ""), (true, away), (false, away)] {
         let mut play = taking_messages(MENU);
-        play.open = is_open;
+        play.is_open = is_open;
         play.script("0:00 customer creates Where is my parcel?").script(script).script("4:59 clock");
         assert_eq!((play.session.queue(), outlook(&play).leave_after_ms), (None, None));
         play.script("5:00 clock");
@@ -207,7 +207,7 @@ fn a_queued_question_is_kept_when_the_page_closes() {
     play.script("0:00 customer creates Hi");
     assert_eq!(outlook(&play), ReplyOutlook::default());
     play.script("0:01 customer disconnects\n2:00 clock");
-    assert_eq!((outlook(&play).deferred, play.session.queue()), (Some(Deferral::SlowWait), Some("support")));
+    assert_eq!((outlook(&play).deferral, play.session.queue()), (Some(Deferral::SlowWait), Some("support")));
 }
 
 #[test]
@@ -226,7 +226,7 @@ fn a_silent_visitor_in_a_slow_queue_is_released() {
 fn an_address_is_asked_for_only_if_the_reply_can_be_emailed() {
     let mut play = taking_messages("");
     add_mail(&mut play);
-    play.staffed = false;
+    play.is_staffed = false;
     play.script("0:00 customer creates Hi\n+1s customer says My order went to bob@example.com by mistake");
     assert!(
         outlook(&play).needs_email_address
@@ -280,7 +280,7 @@ fn replies_go_only_to_the_customers_own_address() {
     ] {
         let mut play = taking_messages("");
         add_mail(&mut play);
-        play.staffed = false;
+        play.is_staffed = false;
         play.script("0:00 customer creates Hi");
         for message in messages.split('|') {
             play.script(&format!("+1s customer says {message}"));
@@ -295,7 +295,7 @@ fn a_short_request_with_an_address_is_queued() {
     for script in ["creates Cancel order 123", "creates\n+1s customer says refund please"] {
         let mut play = taking_messages("");
         add_mail(&mut play);
-        play.open = false;
+        play.is_open = false;
         play.script(&format!("0:00 customer {script} ann@example.com"));
         assert_eq!(play.session.queue(), Some("support"), "{script}");
     }
@@ -310,11 +310,11 @@ fn a_failed_email_sends_a_parked_chat_to_an_agent_and_not_to_the_wake_step() {
     (play.service.asynchronous.enabled, play.service.asynchronous.wake_step) = (true, Some("remind".into()));
     play.script("0:00 customer creates Hi\n+1s customer sets customer.email ann@example.com");
     play.script("+1s eve reserved\n+1s eve accepts\n+1s customer disconnects\n+120s eve says Hello");
-    play.ask(play.by("eve"), Act::Park(Park::default()));
+    play.submit(play.by("eve"), Act::Park(Park::default()));
     assert!(play.session.is_parked());
     let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email).unwrap();
     let failed = DeliveryRecorded::new(target.id, target.pending_seq, DeliveryOutcome::Failed);
-    play.ask(Actor::System, Act::RecordDelivery(failed));
+    play.submit(Actor::System, Act::RecordDelivery(failed));
     assert_eq!(
         (non_customer_messages(&play), play.session.queue()),
         (vec!["Welcome", "Hello"], Some("support"))
@@ -324,7 +324,7 @@ fn a_failed_email_sends_a_parked_chat_to_an_agent_and_not_to_the_wake_step() {
 #[test]
 fn a_closed_asynchronous_service_promises_a_reply_without_leave_message() {
     let mut play = with_hours_and_flow("");
-    (play.open, play.service.asynchronous.enabled) = (false, true);
+    (play.is_open, play.service.asynchronous.enabled) = (false, true);
     play.script("0:00 customer creates Hi");
     assert_eq!((non_customer_messages(&play), play.session.queue()), (vec![CLOSED], Some("support")));
 }
@@ -335,7 +335,7 @@ fn closing_time_keeps_a_queued_message() {
         let mut play = taking_messages(flow);
         play.service.at_closing = AtClosing::Close;
         play.script("0:00 customer creates Hi\n1:00 clock");
-        (play.open, play.closed_at) = (false, play.now);
+        (play.is_open, play.closed_at) = (false, play.now);
         play.script("8:00:00 clock");
         assert_eq!(
             (non_customer_messages(&play), play.session.queue()),
@@ -350,9 +350,9 @@ fn a_step_that_handles_its_timeout_keeps_it() {
                 { step = \"second\", queue = \"billing\" }]";
     let mut play = taking_messages(flow);
     play.script("0:00 customer creates Hi\n10:00 clock");
-    assert_eq!((outlook(&play).deferred, play.session.queue()), (None, Some("billing")));
+    assert_eq!((outlook(&play).deferral, play.session.queue()), (None, Some("billing")));
     play.script("15:00 clock");
-    assert_eq!(outlook(&play).deferred, Some(Deferral::SlowWait));
+    assert_eq!(outlook(&play).deferral, Some(Deferral::SlowWait));
 }
 
 #[test]
@@ -360,20 +360,20 @@ fn hours_greeting_and_the_no_agent_text_apply_with_a_flow() {
     let only_after = "[flow]\nmain = [{ step = \"closed\", say = \"Bye\" }]";
     for flow in [QUEUE_FLOW, only_after] {
         let mut play = with_hours_and_flow(flow);
-        play.staffed = false;
+        play.is_staffed = false;
         play.script("0:00 customer creates Hi");
         assert!(
             matches!(non_customer_messages(&play)[..], ["Welcome", nobody] if nobody.starts_with("No agent is signed in"))
         );
         play.script("1:00 clock");
-        (play.open, play.closed_at) = (false, play.now);
+        (play.is_open, play.closed_at) = (false, play.now);
         play.script("+1s clock");
         assert!(non_customer_messages(&play)[2].starts_with("We are closing now."), "{flow}");
         play.script("+1s customer closes");
         assert_eq!(non_customer_messages(&play).last() == Some(&"Bye"), flow == only_after);
 
         let mut play = with_hours_and_flow(flow);
-        play.open = false;
+        play.is_open = false;
         play.script("0:00 customer creates Hi");
         assert!(
             non_customer_messages(&play)[0].contains("Please come back")
@@ -387,12 +387,15 @@ fn a_bot_and_a_flow_that_checks_the_hours_work_outside_them() {
     let bot = "[bot.faq]\nurl = \"https://example.com\"\nsecret = \"whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA\"\n\
                [flow]\nmain = [{ step = \"faq\", bot = \"faq\" }, { step = \"agent\", queue = \"support\" }]";
     let mut play = taking_messages(bot);
-    play.open = false;
+    play.is_open = false;
     play.script("0:00 customer creates Hi");
     assert_eq!(non_customer_messages(&play), ["Welcome"]);
     let party = play.session.flow_bot_party().unwrap();
     let seq = play.session.seq();
-    play.ask(Actor::System, Act::BotTurn { party, seq, acts: Vec::new(), step_result: Some("agent".into()) });
+    play.submit(
+        Actor::System,
+        Act::BotTurn { party, seq, acts: Vec::new(), step_result: Some("agent".into()) },
+    );
     assert_eq!(
         (non_customer_messages(&play), play.session.queue()),
         (vec!["Welcome", CLOSED], Some("support"))
@@ -400,7 +403,7 @@ fn a_bot_and_a_flow_that_checks_the_hours_work_outside_them() {
 
     let on_call = "[flow]\nmain = [{ step = \"night\", if = \"not open('office')\", queue = \"billing\" }]";
     let mut play = taking_messages(on_call);
-    play.open = false;
+    play.is_open = false;
     play.script("0:00 customer creates Hi");
     assert_eq!((non_customer_messages(&play), play.session.queue()), (vec!["Welcome"], Some("billing")));
 }
@@ -413,14 +416,14 @@ fn built_in_texts_follow_the_customer_and_configured_ones_win() {
         ("fr", Some("Back soon"), "Back soon"),
     ] {
         let mut play = with_hours_and_flow("");
-        (play.open, play.service.asynchronous.enabled) = (true, true);
+        (play.is_open, play.service.asynchronous.enabled) = (true, true);
         if let Some(own) = own {
             play.service.texts.closed = TranslatedText::from(own);
         }
         play.script(&format!(
             "0:00 customer creates Hi\n0:01 customer sets customer.language {language}\n1:00 clock"
         ));
-        (play.open, play.closed_at) = (false, play.now);
+        (play.is_open, play.closed_at) = (false, play.now);
         play.script("+1s clock");
         assert!(non_customer_messages(&play)[1].starts_with(expected), "{:?}", non_customer_messages(&play));
     }

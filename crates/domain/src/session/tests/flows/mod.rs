@@ -16,10 +16,10 @@ use crate::session::input::{Act, ActRequest, Input};
 /// Runs a script with this flow, and compares the transcript with `expected`.
 #[track_caller]
 fn check_flow(flow: &str, script: &str, expected: &str) {
-    with(flow).script(script).assert(expected);
+    with_flow(flow).script(script).assert(expected);
 }
 
-pub(super) fn with(flow: &str) -> Harness {
+pub(super) fn with_flow(flow: &str) -> Harness {
     let text = format!(
         "[unit.main]\ntitle = \"Main\"\n[queue.support]\nunit = \"main\"\n[queue.billing]\nunit = \"main\"\n\
          [hours.office]\nzone = \"UTC\"\nopen = [\"mon-fri 09:00-17:00\"]\n{flow}"
@@ -176,7 +176,7 @@ fn a_supervisor_ends_the_questions_by_joining_and_queues_the_customer_by_leaving
 
 #[test]
 fn a_message_that_predates_the_question_is_not_an_answer() {
-    let mut play = with(SURVEY);
+    let mut play = with_flow(SURVEY);
     play.script("0:00 customer creates");
     let say = |after: u64, id: &str, text: &str| {
         let act = Act::message(text, Audience::All);
@@ -248,7 +248,7 @@ every = "1m"
 
 #[test]
 fn a_flow_continues_at_its_step_after_a_takeover() {
-    let mut play = with(SURVEY);
+    let mut play = with_flow(SURVEY);
     let next_owner = |play: &mut Harness| {
         play.take_over();
         play.script("+0s customer connects");
@@ -266,7 +266,7 @@ fn a_flow_continues_at_its_step_after_a_takeover() {
 
 #[test]
 fn the_customer_is_queued_when_the_flow_is_removed() {
-    let mut play = with(SURVEY);
+    let mut play = with_flow(SURVEY);
     play.script("0:00 customer creates");
     play.center.flows.clear();
     play.script("0:01 clock");
@@ -275,7 +275,7 @@ fn the_customer_is_queued_when_the_flow_is_removed() {
 
 #[test]
 fn a_template_that_exceeds_its_budget_evaluates_to_false_or_empty_text() {
-    let mut play = with(
+    let mut play = with_flow(
         "[[flow.main]]\nstep = \"a\"\nif = \"range(nick | length * 5000) | list | length > 5\"\nclose = \"no\"\n\
          [[flow.main]]\nstep = \"b\"\nsay = \"{% for i in range(nick | length * 5000) %}xx{% endfor %}\"\n\
          [[flow.main]]\nstep = \"c\"\nqueue = \"support\"\n",
@@ -283,8 +283,8 @@ fn a_template_that_exceeds_its_budget_evaluates_to_false_or_empty_text() {
     play.script("0:00 customer creates");
     assert_eq!(play.session.queue(), Some("support"));
     let begun = |event: &crate::session::event::Event| {
-        matches!(&event.what, EventKind::Step { state: StepState::CustomEntered(_), .. })
+        matches!(&event.kind, EventKind::Step { state: StepState::CustomEntered(_), .. })
     };
     assert_eq!(play.events.iter().filter(|event| begun(event)).count(), 2);
-    assert!(play.session.next_wake(&play.presence, &play.rules()) > Some(Time(play.now.0)));
+    assert!(play.session.next_wake(&play.presence, &play.context()) > Some(Time(play.now.0)));
 }

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{Audience, PartyId};
 
-use super::{Harness, with};
+use super::{Harness, with_flow};
 use crate::session::Phase;
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
@@ -34,13 +34,13 @@ pub(super) fn non_customer_messages(play: &Harness) -> Vec<&str> {
     let others = play.events.iter().filter(|event| event.by != Actor::Party(PartyId(1)));
     others
         .filter_map(
-            |event| if let EventKind::Message { text, .. } = &event.what { Some(&**text) } else { None },
+            |event| if let EventKind::Message { text, .. } = &event.kind { Some(&**text) } else { None },
         )
         .collect()
 }
 
 fn answered(flow: &str, answers: &[&str]) -> Harness {
-    let mut play = with(flow);
+    let mut play = with_flow(flow);
     play.script("0:00 customer creates");
     for answer in answers {
         play.script(&format!("+1s customer says {answer}"));
@@ -146,8 +146,8 @@ pub(in crate::session::tests) fn send_file(play: &mut Harness) {
     let file = "https://example.com/1".into();
     let name = "receipt.pdf".into();
     let mime = "application/pdf".into();
-    let notice = Notice::File { file, name, bytes: 9, mime, meta: None };
-    play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
+    let notice = Notice::File { file_id: file, name, bytes: 9, mime, meta: None };
+    play.submit(play.by("customer"), Act::Notice { notice, audience: Audience::All });
 }
 
 #[test]

@@ -16,12 +16,12 @@ const THANKS: &str = "Thank you for your feedback. If you need more help, please
 const SERVE: &str =
     "+1s eve reserved\n+1s eve accepts\n+1s eve says Done\n+1s eve concludes solved\n+0s journals answer";
 
-fn surveying(mut play: Harness) -> Harness {
+fn with_survey(mut play: Harness) -> Harness {
     (play.service.features.ask_rating, play.service.greeting) = (Some(true), None);
     play
 }
 
-fn saved(play: &Harness) -> [Option<&str>; 2] {
+fn saved_rating(play: &Harness) -> [Option<&str>; 2] {
     ["customer.stars", "customer.comment"].map(|key| play.session.data().get(key).map(String::as_str))
 }
 
@@ -33,7 +33,7 @@ fn accepts_message(play: &mut Harness, text: &str) -> bool {
     let event =
         ChannelEvent { reply_address: "+4915155501234".into(), init, ..ChannelEvent::new("sms", kind) };
     let before = play.session.seq();
-    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     play.session.seq() > before
 }
 
@@ -47,12 +47,12 @@ fn a_served_customer_gives_stars_and_a_comment_with_any_flow() {
         (flow("{ step = \"closed\", say = \"Bye\" }"), vec!["Done", "Bye", STARS, COMMENT, THANKS]),
         (flow(waits), vec!["Done", STARS, COMMENT, THANKS, "Bye"]),
     ] {
-        let mut play = surveying(with_hours_and_flow(&flow));
+        let mut play = with_survey(with_hours_and_flow(&flow));
         play.script("0:00 customer creates Hi").script(SERVE);
         play.take_over();
         play.script("+1s customer says Thanks, Eve!\n+1s customer says 4\n+1s customer says Quick help");
         assert_eq!(
-            (non_customer_messages(&play), saved(&play)),
+            (non_customer_messages(&play), saved_rating(&play)),
             (expected, [Some("4"), Some("Quick help")]),
             "{flow}"
         );
@@ -64,12 +64,12 @@ fn a_served_customer_gives_stars_and_a_comment_with_any_flow() {
 fn nobody_is_surveyed_without_service_or_twice() {
     let silent = "+1s eve reserved\n+1s eve accepts\n+1s eve concludes solved\n+0s journals answer";
     for script in ["+1s customer closes", "30:00 clock", silent] {
-        let mut play = surveying(with_hours_and_flow(""));
+        let mut play = with_survey(with_hours_and_flow(""));
         play.script("0:00 customer creates Hi").script(script);
         assert!(!non_customer_messages(&play).contains(&STARS) && play.session.phase() == Phase::Stopped);
     }
     let own = "[flow]\nmain = [{ step = \"closed\", ask = \"Good?\" }]";
-    let mut play = surveying(with_hours_and_flow(own));
+    let mut play = with_survey(with_hours_and_flow(own));
     play.script("0:00 customer creates Hi").script(SERVE).script("+1s customer says Yes");
     assert_eq!((non_customer_messages(&play), play.session.phase()), (vec!["Done", "Good?"], Phase::Stopped));
 }
@@ -77,18 +77,18 @@ fn nobody_is_surveyed_without_service_or_twice() {
 #[test]
 fn the_survey_waits_a_week_for_a_customer_who_left_a_message() {
     for (is_staffed, phase) in [(true, Phase::Stopped), (false, Phase::Offline)] {
-        let mut play = surveying(taking_messages(""));
-        play.staffed = is_staffed;
+        let mut play = with_survey(taking_messages(""));
+        play.is_staffed = is_staffed;
         play.script("0:00 customer creates Hi").script(SERVE).script("160:00:00 clock");
         assert_eq!(play.session.phase(), phase);
         play.script("+1s customer says 5\n+600s clock");
-        assert_eq!((saved(&play)[0].is_some(), play.session.phase()), (!is_staffed, Phase::Stopped));
+        assert_eq!((saved_rating(&play)[0].is_some(), play.session.phase()), (!is_staffed, Phase::Stopped));
     }
 }
 
 #[test]
 fn on_a_channel_thanks_keep_the_survey_open_and_a_request_goes_to_the_next_conversation() {
-    let mut play = surveying(with_hours_and_flow(""));
+    let mut play = with_survey(with_hours_and_flow(""));
     accepts_message(&mut play, "Hi");
     play.script(SERVE).script("5:00:00 clock");
     assert!(accepts_message(&mut play, "Great, thank you") && accepts_message(&mut play, "👍"));
@@ -96,14 +96,14 @@ fn on_a_channel_thanks_keep_the_survey_open_and_a_request_goes_to_the_next_conve
     assert!(accepts_message(&mut play, "⭐⭐⭐⭐"));
     assert!(!accepts_message(&mut play, "Where is my other parcel?"));
     assert_eq!(
-        (non_customer_messages(&play), saved(&play)),
+        (non_customer_messages(&play), saved_rating(&play)),
         (vec!["Done", STARS, COMMENT], [Some("4"), None])
     );
 }
 
 #[test]
 fn a_goodbye_after_the_survey_stays_in_its_conversation_for_a_while() {
-    let mut play = surveying(with_hours_and_flow(""));
+    let mut play = with_survey(with_hours_and_flow(""));
     (play.service.asynchronous.enabled, play.service.asynchronous.reopen_within) = (true, 86_400_000);
     play.script("0:00 customer creates Hi")
         .script(SERVE)

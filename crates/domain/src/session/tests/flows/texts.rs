@@ -4,7 +4,7 @@ use holdfast_base::types::MessageId;
 use holdfast_config::center::TranslatedText;
 
 use super::questions::non_customer_messages;
-use super::with;
+use super::with_flow;
 use crate::session::event::Actor;
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::session_init;
@@ -20,8 +20,9 @@ fn create(key: &str, value: &str) -> Input {
 
 #[test]
 fn a_customer_value_in_a_url_is_encoded() {
-    let mut play =
-        with("[[flow.main]]\nstep = \"a\"\nurl = \"https://a.example/?o={{ customer.order }}&shop=1\"\n");
+    let mut play = with_flow(
+        "[[flow.main]]\nstep = \"a\"\nurl = \"https://a.example/?o={{ customer.order }}&shop=1\"\n",
+    );
     play.input(&create("customer.order", "1&shop=2#"));
     assert!(
         play.transcript().contains("https://a.example/?o=1%26shop%3D2%23&shop=1"),
@@ -35,7 +36,7 @@ fn service_texts_are_rendered_in_the_language_of_the_customer() {
     let label =
         |en: &str, de: &str| TranslatedText([("en".into(), en.into()), ("de".into(), de.into())].into());
     let mut play = Harness::at(StartState::NotCreated);
-    play.staffed = false;
+    play.is_staffed = false;
     play.service.greeting = Some(label("Hello {{ nick }}", "Hallo {{ nick }}"));
     play.service.texts.nobody = label("Nobody is here.", "Niemand ist da.");
     play.input(&create("customer.language", "de_AT"));
@@ -60,12 +61,12 @@ fn a_blank_greeting_is_skipped_and_stray_braces_are_sent() {
 
 #[test]
 fn a_failed_template_is_reported_without_customer_data() {
-    let play = with(
+    let play = with_flow(
         "[[flow.main]]\nstep = \"a\"\nif = \"customer.count | int > 1\"\nclose = \"no\"\n\
          [[flow.main]]\nstep = \"b\"\nsay = \"{{ customer.count + 1 }}\"\n",
     );
     let input = create("customer.count", "private");
-    let decision = play.session.decide(&mut Presence::default(), &input, &play.rules(), play.now).unwrap();
+    let decision = play.session.decide(&mut Presence::default(), &input, &play.context(), play.now).unwrap();
     let places: Vec<_> = decision
         .template_failures
         .iter()

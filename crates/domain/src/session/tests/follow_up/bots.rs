@@ -1,6 +1,6 @@
 //! Customers who stop responding to a bot or a menu.
 
-use super::{BOT, Harness, UNANSWERED, bot_turn, follow_up_reason_after, with};
+use super::{BOT, Harness, UNANSWERED, bot_turn, follow_up_reason_after, with_flow};
 use crate::session::Phase;
 
 /// Messages that leave the customer's question open.
@@ -17,14 +17,14 @@ pub(super) const BOT_MISS_TEXTS: [&str; 9] = [
 ];
 const ANSWER: &str = "It arrives today, see https://example.com/track?id=1 for more. Anything else?";
 
-fn asked(mut play: Harness, reply: &str) -> Harness {
+fn after_bot_reply(mut play: Harness, reply: &str) -> Harness {
     play.script("+0s customer creates my parcel is late");
     assert!(bot_turn(&mut play, Some(reply), None));
     play
 }
 
 fn taking_messages(flow: &str) -> Harness {
-    let mut play = with(&flow.replace(", within = \"5m\"", ""));
+    let mut play = with_flow(&flow.replace(", within = \"5m\"", ""));
     play.service.features.leave_message = Some(true);
     play
 }
@@ -33,26 +33,30 @@ fn taking_messages(flow: &str) -> Harness {
 fn a_fallback_a_menu_or_a_request_for_detail_is_no_answer() {
     for text in BOT_MISS_TEXTS {
         for script in ["", "+1s customer says ok thanks\n+1s customer closes"] {
-            assert_eq!(follow_up_reason_after(asked(with(BOT), text), script), UNANSWERED, "{text}");
+            assert_eq!(
+                follow_up_reason_after(after_bot_reply(with_flow(BOT), text), script),
+                UNANSWERED,
+                "{text}"
+            );
         }
-        let mut play = with(BOT);
+        let mut play = with_flow(BOT);
         bot_turn(play.script("+0s customer creates my parcel is late"), Some(text), Some("solved"));
         assert_eq!(follow_up_reason_after(play, ""), UNANSWERED, "{text}");
-        let mut play = asked(taking_messages(BOT), text);
+        let mut play = after_bot_reply(taking_messages(BOT), text);
         assert_eq!(play.script("+1s customer disconnects\n72:00:00 clock").session.queue(), Some("support"));
     }
-    assert_eq!(follow_up_reason_after(asked(taking_messages(BOT), ANSWER), ""), None);
+    assert_eq!(follow_up_reason_after(after_bot_reply(taking_messages(BOT), ANSWER), ""), None);
 }
 
 #[test]
 fn a_promised_reply_is_due_until_the_customer_confirms_the_bots_answer() {
     let promises: [fn(&mut Harness); 4] = [
-        |play| play.open = false,
-        |play| play.staffed = false,
+        |play| play.is_open = false,
+        |play| play.is_staffed = false,
         // The conversation starts outside these hours, and the service has opened since.
         |play| play.service.hours = Some("office".into()),
         |play| {
-            (play.open, play.service.asynchronous.enabled) = (false, true);
+            (play.is_open, play.service.asynchronous.enabled) = (false, true);
             play.service.features.leave_message = None;
         },
     ];
@@ -60,7 +64,7 @@ fn a_promised_reply_is_due_until_the_customer_confirms_the_bots_answer() {
         for words in ["", "ok", "No, thanks", "😡", "Great, thanks"] {
             let mut play = taking_messages(BOT);
             promise(&mut play);
-            let mut play = asked(play, ANSWER);
+            let mut play = after_bot_reply(play, ANSWER);
             if !words.is_empty() {
                 bot_turn(play.script(&format!("+1s customer says {words}")), Some("My pleasure"), None);
             }
@@ -78,7 +82,7 @@ fn a_promised_reply_is_due_until_the_customer_confirms_the_bots_answer() {
 
 #[test]
 fn an_external_bots_answer_needs_confirmation_if_the_customer_gave_an_address() {
-    let play = asked(taking_messages(BOT), ANSWER);
+    let play = after_bot_reply(taking_messages(BOT), ANSWER);
     assert_eq!(
         follow_up_reason_after(
             play,
@@ -92,11 +96,11 @@ fn an_external_bots_answer_needs_confirmation_if_the_customer_gave_an_address() 
 fn a_statement_that_is_unrelated_to_the_question_needs_confirmation() {
     for (reply, expected) in [("My circuits are stumped.", UNANSWERED), ("Parcels arrive by noon.", None)] {
         assert_eq!(
-            follow_up_reason_after(asked(taking_messages(BOT), reply), "+1s customer closes"),
+            follow_up_reason_after(after_bot_reply(taking_messages(BOT), reply), "+1s customer closes"),
             expected,
             "{reply}"
         );
-        let mut play = asked(taking_messages(BOT), reply);
+        let mut play = after_bot_reply(taking_messages(BOT), reply);
         bot_turn(play.script("+1s customer says Do you accept cards?"), Some(ANSWER), None);
         assert_eq!(follow_up_reason_after(play, "+1s customer closes"), expected, "{reply}");
     }
@@ -116,7 +120,7 @@ main = [
     assert_eq!((play.session.phase(), play.session.queue()), (Phase::Online, Some("support")));
     for (script, expected) in [(script, UNANSWERED), ("+0s customer creates", None)] {
         let mut play = taking_messages(flow);
-        play.open = false;
+        play.is_open = false;
         assert_eq!(follow_up_reason_after(play, script), expected);
     }
 }
@@ -134,7 +138,7 @@ fn a_confirmation_covers_only_the_question_that_was_answered() {
         ("help", BOT_MISS_TEXTS[0], other, None),
         ("Hi, I have a question", BOT_MISS_TEXTS[1], other, None),
     ] {
-        let mut play = with(BOT);
+        let mut play = with_flow(BOT);
         bot_turn(play.script(&format!("+0s customer creates {first}")), Some(reply), None);
         bot_turn(play.script(&format!("+1s customer says {second}")), Some(ANSWER), None);
         bot_turn(play.script("+1s customer says thanks"), None, Some("solved"));
@@ -153,6 +157,6 @@ fn a_flow_that_promises_a_call_lists_the_customer() {
              {{ step = 'end', close = '{text}' }}]"
         );
         let script = "+0s customer creates\n+1s customer says Order";
-        assert_eq!(follow_up_reason_after(with(&flow), script), expected, "{text}");
+        assert_eq!(follow_up_reason_after(with_flow(&flow), script), expected, "{text}");
     }
 }

@@ -6,7 +6,7 @@ mod property;
 use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_config::center::{FieldKind, FormField};
 
-use super::flows::with;
+use super::flows::with_flow;
 use super::play::{Harness, StartState, session_init};
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, ChannelEvent, ChannelEventKind, ChannelMessage,
@@ -64,12 +64,12 @@ fn bot_turn(play: &mut Harness, say: Option<&str>, done: Option<&str>) -> bool {
 }
 
 fn bot_acts(play: &mut Harness, acts: Vec<BotAct>, done: Option<&str>) -> bool {
-    let turn = play.session.effects().into_iter().find_map(|effect| match effect.what {
+    let turn = play.session.effects().into_iter().find_map(|effect| match effect.effect {
         Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
         _ => None,
     });
     let Some((party, seq)) = turn else { return false };
-    play.ask(Actor::System, Act::BotTurn { party, seq, acts, step_result: done.map(str::to_owned) });
+    play.submit(Actor::System, Act::BotTurn { party, seq, acts, step_result: done.map(str::to_owned) });
     true
 }
 
@@ -77,9 +77,9 @@ fn receive(play: &mut Harness, kind: ChannelEventKind) {
     let origin = ChannelOrigin { name: "chat".into(), address: "77".into(), ..ChannelOrigin::default() };
     let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
     let event = ChannelEvent { reply_address: "77".into(), init, ..ChannelEvent::new("chat", kind) };
-    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     if let Some(covers) = play.session.pending_identification() {
-        play.ask(
+        play.submit(
             Actor::System,
             Act::Identified(ContactIdentified::unlinked(play.session.id(), covers).into()),
         );
@@ -93,11 +93,13 @@ fn text(text: &str) -> ChannelEventKind {
 /// Records the outcome of every waiting message, and returns the last one.
 fn finish_deliveries(play: &mut Harness, outcome: DeliveryOutcome) -> Option<Seq> {
     let mut last = None;
-    while let Some(next) = play.session.next_send().filter(|next| last != Some(next.message)) {
-        last = Some(next.message);
-        let record =
-            DeliveryRecorded { part: next.part, ..DeliveryRecorded::new(next.target, next.message, outcome) };
-        play.ask(Actor::System, Act::RecordDelivery(record));
+    while let Some(next) = play.session.next_send().filter(|next| last != Some(next.message_seq)) {
+        last = Some(next.message_seq);
+        let record = DeliveryRecorded {
+            part: next.part,
+            ..DeliveryRecorded::new(next.target, next.message_seq, outcome)
+        };
+        play.submit(Actor::System, Act::RecordDelivery(record));
     }
     last
 }
@@ -105,7 +107,7 @@ fn finish_deliveries(play: &mut Harness, outcome: DeliveryOutcome) -> Option<Seq
 fn fail_by_receipt(play: &mut Harness, seq: Seq) {
     let receipt = ChannelReceipt {
         status: ReceiptStatus::Failed,
-        of: None,
+        message_id: None,
         correlation: Some(Correlation { seq, part: 0 }),
         watermark: None,
         reason: None,
@@ -128,7 +130,7 @@ fn served_on_channel(automatic: DeliveryOutcome) -> Harness {
 fn a_customer_who_is_turned_away_or_gives_up_is_listed() {
     let mut closed = new();
     let mut full = new();
-    (closed.open, full.waiting) = (false, 100);
+    (closed.is_open, full.others_waiting) = (false, 100);
     for play in [closed, full, new()] {
         assert_eq!(follow_up_reason_after(play, "+0s customer creates my parcel is late"), UNANSWERED);
     }
@@ -255,12 +257,16 @@ fn a_complaint_or_a_request_in_the_survey_is_listed() {
 fn a_bot_cannot_answer_a_file_that_was_not_downloaded() {
     for (why, expected) in [(AttachmentFailure::Unavailable, UNANSWERED), (AttachmentFailure::TooLarge, None)]
     {
-        let mut play = with(BOT);
+        let mut play = with_flow(BOT);
         let message = ChannelMessage { files: vec![MediaRef::default()], ..ChannelMessage::default() };
         receive(&mut play, ChannelEventKind::Message(message));
-        let pending = play.events.iter().find(|event| matches!(event.what, EventKind::AttachmentPending(_)));
-        let failed = AttachmentFailed { attachment: pending.unwrap().seq, why, exceeded_limit_bytes: None };
-        play.ask(Actor::System, Act::AttachmentFailed(failed));
+        let pending = play.events.iter().find(|event| matches!(event.kind, EventKind::AttachmentPending(_)));
+        let failed = AttachmentFailed {
+            attachment_seq: pending.unwrap().seq,
+            reason: why,
+            exceeded_limit_bytes: None,
+        };
+        play.submit(Actor::System, Act::AttachmentFailed(failed));
         assert!(bot_turn(&mut play, Some("We have your file"), None));
         finish_deliveries(&mut play, DeliveryOutcome::Sent);
         assert_eq!(follow_up_reason_after(play, ""), expected, "{why:?}");
@@ -272,7 +278,7 @@ fn a_retracted_reply_answers_nothing() {
     let mut play = new();
     play.service.retract_within = 60_000;
     play.script(SERVED).script("+1s eve says wrong chat");
-    play.ask(play.by("eve"), Act::Retract { seq: play.session.seq() });
+    play.submit(play.by("eve"), Act::Retract { seq: play.session.seq() });
     assert_eq!(follow_up_reason_after(play, "+1s eve concludes"), UNANSWERED);
 }
 
@@ -283,8 +289,8 @@ fn a_file_or_a_form_can_be_the_question() {
     let file = "f".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
-    let notice = Notice::File { file, name, bytes: 1, mime, meta: None };
-    play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
+    let notice = Notice::File { file_id: file, name, bytes: 1, mime, meta: None };
+    play.submit(play.by("customer"), Act::Notice { notice, audience: Audience::All });
     assert_eq!(follow_up_reason_after(play, ""), UNANSWERED);
     for (key, expected) in [("details", UNANSWERED), ("subject", UNANSWERED), ("language", None)] {
         let mut play = new();
@@ -301,7 +307,7 @@ fn a_file_or_a_form_can_be_the_question() {
             data: [(format!("customer.{key}"), "late".into())].into(),
             ..session_init()
         });
-        play.ask(
+        play.submit(
             play.by("customer"),
             Act::Create { init, customer_nick: Some("Ann".into()), first_message: None },
         );
@@ -317,7 +323,7 @@ fn a_bot_answers_unless_it_fails_or_hands_over() {
         (None, Some("failed"), UNANSWERED),
         (Some("I will get an agent"), Some("agent"), UNANSWERED),
     ] {
-        let mut play = with(BOT);
+        let mut play = with_flow(BOT);
         play.script("+0s customer creates my parcel is late");
         assert!(bot_turn(&mut play, say, done));
         assert_eq!(follow_up_reason_after(play, ""), expected, "{done:?}");
@@ -333,25 +339,25 @@ fn a_choice_and_a_survey_answer_are_no_questions() {
         ("customer creates\n+1s customer says Note\n+1s customer says call me back", UNANSWERED),
         ("customer creates\n+1s customer says Agent\n+1s customer leaves", UNANSWERED),
     ] {
-        assert_eq!(follow_up_reason_after(with(MENU), &format!("+0s {script}")), expected, "{script}");
+        assert_eq!(follow_up_reason_after(with_flow(MENU), &format!("+0s {script}")), expected, "{script}");
     }
 }
 
 #[test]
 fn a_blocked_customer_is_not_listed() {
     let mut play = new();
-    play.open = false;
+    play.is_open = false;
     let init = Box::new(SessionInit {
         contact_attributes: [("email".into(), "a@example.com".into())].into(),
         ..session_init()
     });
-    play.ask(
+    play.submit(
         play.by("customer"),
         Act::Create { init, customer_nick: Some("Ann".into()), first_message: Some("Hi".into()) },
     );
     let link =
         ContactIdentified { is_blocked: true, ..ContactIdentified::unlinked(play.session.id(), Seq(1)) };
-    play.ask(Actor::System, Act::Identified(link.into()));
+    play.submit(Actor::System, Act::Identified(link.into()));
     assert_eq!(follow_up_reason_after(play, ""), None);
 }
 
@@ -362,7 +368,7 @@ fn an_undelivered_reply_is_listed_until_the_agent_resends_it() {
         play.script("+1s eve says tomorrow");
         let seq = finish_deliveries(&mut play, DeliveryOutcome::Failed).unwrap();
         match repair {
-            "resend" => play.ask(play.by("eve"), Act::Resend { seq }),
+            "resend" => play.submit(play.by("eve"), Act::Resend { seq }),
             "write" => drop(play.script("+1s eve says have a nice day")),
             _ => {}
         }
@@ -389,18 +395,21 @@ fn a_failed_greeting_is_ignored_and_a_late_failure_of_a_reply_is_not() {
 #[test]
 fn staff_resolve_a_follow_up_once_even_after_the_stop() {
     let mut play = new();
-    play.open = false;
+    play.is_open = false;
     play.script("+0s customer creates hello");
     assert_eq!((play.session.phase(), reason(&play)), (Phase::Stopped, UNANSWERED));
     let end = play.session.seq();
     let dismiss = Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false });
-    play.ask(play.by("customer"), dismiss.clone());
+    play.submit(play.by("customer"), dismiss.clone());
     assert_eq!(reason(&play), UNANSWERED);
-    play.ask(play.by("eve"), dismiss.clone());
-    play.ask(play.by("adam"), dismiss);
+    play.submit(play.by("eve"), dismiss.clone());
+    play.submit(play.by("adam"), dismiss);
     assert_eq!((reason(&play), play.session.seq()), (None, end.next()));
     // A concurrent reply is still stored, so that the customer finds it.
     let replied_in = Some(SessionId([8; 16]));
-    play.ask(play.by("adam"), Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false }));
+    play.submit(
+        play.by("adam"),
+        Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false }),
+    );
     assert_eq!(play.session.head().follow_up.unwrap().replied_in, replied_in);
 }

@@ -21,7 +21,7 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, BotAct};
 use crate::session::tests::Harness;
-use crate::session::tests::flows::with;
+use crate::session::tests::flows::with_flow;
 use crate::stored::{decode_session, encode_session};
 
 const QUESTION: &str = "Where is my parcel?";
@@ -104,8 +104,8 @@ fn setup() -> impl Strategy<Value = Setup> {
 
 fn start(setup: &Setup) -> Harness {
     let [_, is_async, is_open, sends_away, is_full, has_deadlines, takes_messages, asks_rating] = setup.flags;
-    let mut play = setup.flow.map_or_else(new, with);
-    (play.open, play.waiting) = (is_open, if is_full { 100 } else { 0 });
+    let mut play = setup.flow.map_or_else(new, with_flow);
+    (play.is_open, play.others_waiting) = (is_open, if is_full { 100 } else { 0 });
     play.service.answer_bot = play.service.flow.take_if(|_| setup.flow == Some(ANSWER_BOT_ONLY)).is_some();
     play.service.hours = setup.flow.filter(|_| !is_open).map(|_| "office".into());
     play.service.greeting = Some("Welcome".into());
@@ -133,7 +133,9 @@ fn step(play: &mut Harness, is_on_channel: bool, step: &str) {
         ("writes", words) => write(play, words),
         ("customer", _) if is_on_channel => {}
         ("serves", who) => drop(play.script(&format!("+0s {who} reserved\n+0s {who} accepts"))),
-        ("parks", _) => play.ask(play.by("eve"), Act::Park(Park { on_due: OnDue::Close, ..Park::default() })),
+        ("parks", _) => {
+            play.submit(play.by("eve"), Act::Park(Park { on_due: OnDue::Close, ..Park::default() }))
+        }
         ("bot", "answers") => drop(bot_turn(play, Some(BOT_ANSWER), None)),
         ("bot", "misses") => {
             bot_turn(play, Some(BOT_MISS_TEXTS[play.events.len() % BOT_MISS_TEXTS.len()]), None);
@@ -147,40 +149,40 @@ fn step(play: &mut Harness, is_on_channel: bool, step: &str) {
         ("delivers", _) => drop(finish_deliveries(play, DeliveryOutcome::Sent)),
         ("fails", "") => drop(finish_deliveries(play, DeliveryOutcome::Failed)),
         ("fails", _) => {
-            let last = play.events.iter().rfind(|event| answers(event)).map(|event| event.seq);
+            let last = play.events.iter().rfind(|event| is_answer(event)).map(|event| event.seq);
             last.filter(|_| is_on_channel).into_iter().for_each(|seq| fail_by_receipt(play, seq));
         }
-        ("hours", _) => (play.open, play.closed_at) = (!play.open, play.now),
-        ("staffing", _) => play.staffed = !play.staffed,
+        ("hours", _) => (play.is_open, play.closed_at) = (!play.is_open, play.now),
+        ("staffing", _) => play.is_staffed = !play.is_staffed,
         ("takeover", _) => play.take_over(),
         _ => drop(play.script(&format!("+0s {step}"))),
     }
 }
 
 fn has_text(event: &Event, words: &str) -> bool {
-    event.audience == Audience::All && matches!(&event.what, EventKind::Message { text, .. } if text == words)
+    event.audience == Audience::All && matches!(&event.kind, EventKind::Message { text, .. } if text == words)
 }
 
-fn answers(event: &Event) -> bool {
+fn is_answer(event: &Event) -> bool {
     has_text(event, ANSWER) || has_text(event, BOT_ANSWER)
 }
 
 /// The oracle for a question that only a bot has answered.
 fn bot_only_oracle(events: &[Event], since_question: &[Event], is_promised: bool) -> Option<bool> {
-    let since_answer = &since_question[since_question.iter().position(answers)?..];
+    let since_answer = &since_question[since_question.iter().position(is_answer)?..];
     let has_met_person = events.iter().any(|event| has_text(event, ANSWER) || has_text(event, PROMISE));
     if is_promised && !has_met_person && !since_answer.iter().any(|event| has_text(event, THANKS)) {
         return Some(true);
     }
-    let texts: Vec<_> = events.iter().filter_map(|event| event.what.main_text()).collect();
+    let texts: Vec<_> = events.iter().filter_map(|event| event.kind.main_text()).collect();
     let is_helped = texts.ends_with(&[QUESTION, BOT_ANSWER, THANKS])
         || texts == [QUESTION, "Welcome", BOT_ANSWER, THANKS];
-    let has_trouble = |event: &Event| match &event.what {
+    let has_failure = |event: &Event| match &event.kind {
         EventKind::Step { state: StepState::Done(result), .. } => result == "failed",
         kind => matches!(kind, EventKind::Queued { .. }) || has_failed(events, event),
     };
     let has_one_subject = !texts.iter().any(|text| [REQUEST, "Agent", "Note"].contains(text));
-    (is_helped && has_one_subject && !events.iter().any(has_trouble)).then_some(false)
+    (is_helped && has_one_subject && !events.iter().any(has_failure)).then_some(false)
 }
 
 /// Whether a bot failed to answer one of the two test requests, the customer moved on to the other and never
@@ -191,13 +193,13 @@ fn has_dropped_request(seen: &[Event]) -> bool {
         let since = &seen[asked..];
         let Some(next) = since.iter().position(|event| has_text(event, second)) else { return false };
         since[..next].iter().any(|event| BOT_MISS_TEXTS.iter().any(|miss| has_text(event, miss)))
-            && !since[..next].iter().any(answers)
+            && !since[..next].iter().any(is_answer)
             && !seen.iter().any(|event| has_text(event, ANSWER) || has_text(event, PROMISE))
     })
 }
 
 fn has_failed(events: &[Event], message: &Event) -> bool {
-    events.iter().any(|event| match &event.what {
+    events.iter().any(|event| match &event.kind {
         EventKind::DeliveryRecorded(it) => it.seq == message.seq && it.outcome == DeliveryOutcome::Failed,
         EventKind::DeliveryStatus(it) => it.seq == message.seq && it.status == ReceiptStatus::Failed,
         _ => false,
@@ -206,33 +208,33 @@ fn has_failed(events: &[Event], message: &Event) -> bool {
 
 /// Whether the conversation must be listed (true) or must not be (false); `None` if either is acceptable.
 fn must_be_listed(events: &[Event], setup: &Setup) -> Option<bool> {
-    let Some(close) = events.iter().position(|event| matches!(event.what, EventKind::Closed { .. })) else {
+    let Some(close) = events.iter().position(|event| matches!(event.kind, EventKind::Closed { .. })) else {
         return Some(false);
     };
-    let customer = events.iter().find_map(|event| match &event.what {
+    let customer = events.iter().find_map(|event| match &event.kind {
         EventKind::Joined(party) if party.role == Role::Customer => Some(party.id),
         _ => None,
     })?;
-    let has_left = |event: &Event| matches!(event.what, EventKind::Left { party, .. } if party == customer);
+    let has_left = |event: &Event| matches!(event.kind, EventKind::Left { party, .. } if party == customer);
     let seen = &events[..events.iter().position(has_left).unwrap_or(close).min(close)];
-    if has_dropped_request(seen) || seen.iter().any(|event| answers(event) && has_failed(events, event)) {
+    if has_dropped_request(seen) || seen.iter().any(|event| is_answer(event) && has_failed(events, event)) {
         return Some(true);
     }
     let since_question =
         &seen[seen.iter().rposition(|event| has_text(event, QUESTION) || has_text(event, REQUEST))?..];
     if !since_question.iter().any(|event| has_text(event, ANSWER)) {
-        if since_question.iter().any(answers) {
+        if since_question.iter().any(is_answer) {
             return bot_only_oracle(events, since_question, setup.promises_reply());
         }
         let is_deliberate = matches!(
-            events[close].what,
-            EventKind::Closed { why: CloseReason::Requested | CloseReason::AfterLeave, .. }
+            events[close].kind,
+            EventKind::Closed { reason: CloseReason::Requested | CloseReason::AfterLeave, .. }
         );
         let is_withdrawn = is_deliberate && since_question.iter().any(|event| has_text(event, PROMISE));
         return (!is_withdrawn).then_some(true);
     }
-    let is_served = seen.iter().rposition(|event| matches!(event.what, EventKind::Assigned { .. }));
-    let reopens = |event: &Event| match &event.what {
+    let is_served = seen.iter().rposition(|event| matches!(event.kind, EventKind::Assigned { .. }));
+    let reopens = |event: &Event| match &event.kind {
         EventKind::Message { text, .. } => ["Agent", "Note", QUESTION, REQUEST].contains(&text.as_str()),
         kind => matches!(kind, EventKind::Transferred(_) | EventKind::Assigned { .. }),
     };
@@ -241,7 +243,7 @@ fn must_be_listed(events: &[Event], setup: &Setup) -> Option<bool> {
         && !events[answer..].iter().any(reopens)
         && !seen[..answer]
             .iter()
-            .any(|event| matches!(event.what, EventKind::Away { party, .. } if party == customer))
+            .any(|event| matches!(event.kind, EventKind::Away { party, .. } if party == customer))
         && !events.iter().any(|event| has_text(event, PROMISE) || has_failed(events, event));
     is_settled.then_some(false)
 }
@@ -256,7 +258,7 @@ fn check(play: &Harness, setup: &Setup) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-fn played(setup: &Setup, script: Vec<(u64, &str)>) -> Result<Harness, TestCaseError> {
+fn run_script(setup: &Setup, script: Vec<(u64, &str)>) -> Result<Harness, TestCaseError> {
     let mut play = start(setup);
     for (delay, next) in [(0, "asks")].into_iter().chain(script) {
         // Most conversations would otherwise end in the first long pause.
@@ -286,7 +288,7 @@ fn every_question_is_dealt_with_still_open_or_listed() {
     let scripts = (select(openings), vec((select(&DELAYS[..]), select(&STEPS[..])), 0..20));
     let endings = RefCell::new(BTreeMap::<_, u32>::new());
     let result = TestRunner::new(config).run(&(setup(), scripts), |(setup, (first, then))| {
-        let Harness { session, events, .. } = played(&setup, [first, then].concat())?;
+        let Harness { session, events, .. } = run_script(&setup, [first, then].concat())?;
         let expected = must_be_listed(&events, &setup);
         if events.iter().any(|event| has_text(event, BOT_ANSWER)) && session.closed.is_some() {
             *endings.borrow_mut().entry(format!("true bot {expected:?}")).or_default() += 1;

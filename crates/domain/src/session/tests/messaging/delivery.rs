@@ -39,7 +39,7 @@ secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
 events = ["message"]
 services = ["other"]
 "#;
-const HOUR: u64 = 3_600_000;
+const HOUR_MS: u64 = 3_600_000;
 
 fn configured() -> Harness {
     let center = parse(&[Source { name: "center.toml", text: TABLES }]).unwrap();
@@ -52,7 +52,7 @@ fn receive(play: &mut Harness, kind: ChannelEventKind) {
     let origin = ChannelOrigin { name: "bot".into(), address: "77".into(), ..ChannelOrigin::default() };
     let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
     let event = ChannelEvent { reply_address: "77".into(), init, ..ChannelEvent::new("bot", kind) };
-    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
 }
 
 /// A conversation on the channel, which eve serves. It has no webhook.
@@ -65,7 +65,10 @@ fn on_channel() -> Harness {
         ChannelEventKind::Message(ChannelMessage { text: "Hi".into(), ..ChannelMessage::default() }),
     );
     let covers = play.session.pending_identification().unwrap();
-    play.ask(Actor::System, Act::Identified(ContactIdentified::unlinked(play.session.id(), covers).into()));
+    play.submit(
+        Actor::System,
+        Act::Identified(ContactIdentified::unlinked(play.session.id(), covers).into()),
+    );
     play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
     play
 }
@@ -75,8 +78,8 @@ fn say(play: &mut Harness, text: &str) -> Seq {
     play.session.seq()
 }
 
-fn record(play: &mut Harness, seq: Seq, outcome: DeliveryOutcome) {
-    play.ask(Actor::System, Act::RecordDelivery(DeliveryRecorded::new(TargetId(1), seq, outcome)));
+fn record_delivery(play: &mut Harness, seq: Seq, outcome: DeliveryOutcome) {
+    play.submit(Actor::System, Act::RecordDelivery(DeliveryRecorded::new(TargetId(1), seq, outcome)));
 }
 
 /// Submits a receipt, and returns the message and status of the event that it causes.
@@ -90,7 +93,7 @@ fn submit_receipt(
     let before = play.events.len();
     let receipt = ChannelReceipt {
         status,
-        of: None,
+        message_id: None,
         correlation,
         watermark,
         reason: None,
@@ -99,7 +102,7 @@ fn submit_receipt(
     };
     receive(play, ChannelEventKind::Receipt(receipt));
     play.events[before..].iter().find_map(|event| {
-        let EventKind::DeliveryStatus(status) = &event.what else { return None };
+        let EventKind::DeliveryStatus(status) = &event.kind else { return None };
         Some((status.seq, status.status))
     })
 }
@@ -119,16 +122,16 @@ fn a_channel_receives_only_what_its_customer_sees_and_did_not_write() {
     play.script("+1s eve whispers customer private");
     let first = play.session.seq();
     let second = say(&mut play, "public");
-    record(&mut play, second, DeliveryOutcome::Sent);
-    assert_eq!(play.session.next_send().unwrap().message, first, "a record out of turn changes nothing");
-    record(&mut play, first, DeliveryOutcome::Sent);
+    record_delivery(&mut play, second, DeliveryOutcome::Sent);
+    assert_eq!(play.session.next_send().unwrap().message_seq, first, "a record out of turn changes nothing");
+    record_delivery(&mut play, first, DeliveryOutcome::Sent);
     let target = play.session.channel_target().unwrap();
     assert_eq!((target.sent_seq, target.pending_seq), (first, second));
-    play.ask(
+    play.submit(
         play.by("eve"),
         Act::RecordDelivery(DeliveryRecorded::new(TargetId(1), second, DeliveryOutcome::Sent)),
     );
-    assert_eq!(play.session.next_send().unwrap().message, second, "only the worker records");
+    assert_eq!(play.session.next_send().unwrap().message_seq, second, "only the worker records");
     assert_restorable(&play);
 }
 
@@ -138,7 +141,7 @@ fn a_status_only_advances_and_a_watermark_covers_what_was_sent_before_it() {
     let mut play = on_channel();
     let [(one, _), (two, watermark), (three, _)] = ["one", "two", "three"].map(|text| {
         let seq = say(&mut play, text);
-        record(&mut play, seq, DeliveryOutcome::Sent);
+        record_delivery(&mut play, seq, DeliveryOutcome::Sent);
         (seq, play.now)
     });
     assert_eq!(submit_receipt(&mut play, Sent, Ok(one)), None);
@@ -160,19 +163,19 @@ fn only_staff_resend_and_only_a_failed_message() {
     let mut play = on_channel();
     let sent = say(&mut play, "sent");
     let failed = say(&mut play, "failed");
-    record(&mut play, sent, DeliveryOutcome::Sent);
-    record(&mut play, failed, DeliveryOutcome::Failed);
+    record_delivery(&mut play, sent, DeliveryOutcome::Sent);
+    record_delivery(&mut play, failed, DeliveryOutcome::Failed);
     let before = play.session.seq();
     for (who, seq) in [("customer", failed), ("adam", failed), ("eve", sent), ("eve", Seq(1))] {
-        play.ask(play.by(who), Act::Resend { seq });
+        play.submit(play.by(who), Act::Resend { seq });
         assert_eq!(play.session.seq(), before, "{who} {seq}");
     }
     for _ in 0..2 {
-        play.ask(play.by("eve"), Act::Resend { seq: failed });
+        play.submit(play.by("eve"), Act::Resend { seq: failed });
     }
     let next = play.session.next_send().unwrap();
     assert_eq!(
-        (next.message, next.send_position, play.session.seq()),
+        (next.message_seq, next.send_position, play.session.seq()),
         (failed, before.next(), before.next())
     );
     assert_eq!(play.session.head().undelivered, []);
@@ -185,9 +188,9 @@ fn a_failure_marks_a_conversation_in_a_group_workbin_as_unread_without_waking_it
     play.center.workbins.insert("returns".into(), Workbin { unit: "main".into(), title: None });
     let seq = say(&mut play, "bye");
     let workbin = Some(WorkbinId::Group("returns".into()));
-    play.ask(play.by("eve"), Act::Park(Park { workbin, ..Park::default() }));
+    play.submit(play.by("eve"), Act::Park(Park { workbin, ..Park::default() }));
     let before = play.session.paused_parking().unwrap().clone();
-    record(&mut play, seq, DeliveryOutcome::Failed);
+    record_delivery(&mut play, seq, DeliveryOutcome::Failed);
     let after = play.session.paused_parking().unwrap();
     assert!(
         play.session.is_parked()
@@ -202,14 +205,14 @@ fn each_failed_reply_wakes_a_conversation_in_a_personal_workbin_once() {
     let mut play = on_channel();
     for is_in_receipt in [false, true] {
         let seq = say(&mut play, "bye");
-        play.ask(play.by("eve"), Act::Park(Park::default()));
+        play.submit(play.by("eve"), Act::Park(Park::default()));
         play.script("+1s journals answer");
         assert!(play.session.is_parked(), "the agent has seen the earlier failure");
         if is_in_receipt {
-            record(&mut play, seq, DeliveryOutcome::Sent);
+            record_delivery(&mut play, seq, DeliveryOutcome::Sent);
             submit_receipt(&mut play, ReceiptStatus::Failed, Ok(seq));
         } else {
-            record(&mut play, seq, DeliveryOutcome::Failed);
+            record_delivery(&mut play, seq, DeliveryOutcome::Failed);
         }
         assert_eq!((play.session.paused_parking(), play.session.queue()), (None, Some("support")));
         assert!(play.session.next_send().is_none(), "the customer gets no notice");
@@ -226,7 +229,7 @@ fn stopped_waits_briefly_for_a_receipt_that_may_report_a_failure() {
         let mut play = on_channel();
         play.center.channels = parse(&[Source { name: "center.toml", text: &tables }]).unwrap().channels;
         let seq = say(&mut play, "bye");
-        record(&mut play, seq, DeliveryOutcome::Sent);
+        record_delivery(&mut play, seq, DeliveryOutcome::Sent);
         play.script("+1s eve concludes solved\n+1s journals answer");
         play.advance_to(play.now.plus(20_000));
         assert_eq!(play.session.phase(), Phase::Offline);
@@ -248,7 +251,7 @@ fn stopped_waits_for_the_channel() {
     let seq = say(&mut play, "bye");
     play.script("+1s eve concludes solved\n+1s journals answer");
     assert_eq!(play.session.phase(), Phase::Offline);
-    record(&mut play, seq, DeliveryOutcome::Sent);
+    record_delivery(&mut play, seq, DeliveryOutcome::Sent);
     assert_eq!(play.session.phase(), Phase::Stopped);
 }
 
@@ -258,13 +261,13 @@ fn post_max_fails_the_remaining_deliveries() {
     let one = say(&mut play, "one");
     let two = say(&mut play, "two");
     play.script("+1s eve concludes solved\n+1s journals answer");
-    play.advance_to(play.now.plus(24 * HOUR));
+    play.advance_to(play.now.plus(24 * HOUR_MS));
     let ending = format!(
         "24:00:05 - target 1 Failed {one}.0 Expired [Staff]\n24:00:05 - target 1 Failed {two}.0 Expired [Staff]\n"
     );
     assert!(play.transcript().contains(&ending), "{}", play.transcript());
     let stopped = play.session.seq();
-    record(&mut play, one, DeliveryOutcome::Sent);
+    record_delivery(&mut play, one, DeliveryOutcome::Sent);
     assert_eq!((play.session.stopped_seq(), play.session.seq()), (Some(stopped), stopped));
 }
 
@@ -278,7 +281,7 @@ fn the_messages_that_wait_for_a_channel_are_bounded() {
     let last = play.session.seq();
     play.advance_to(play.now);
     assert!(play.transcript().ends_with(&format!("Failed {last}.0 RateLimited [Staff]\n")));
-    assert_eq!(play.session.next_send().unwrap().message, first);
+    assert_eq!(play.session.next_send().unwrap().message_seq, first);
 }
 
 #[test]
@@ -291,8 +294,8 @@ fn archiving_waits_for_webhooks_whose_records_alone_follow_stopped() {
         play.session.targets().map(|state| (state.target.name.as_str(), state.pending_seq)).collect();
     assert_eq!((targets, play.session.phase()), (vec![("crm", last)], Phase::Stopped));
     assert_eq!(play.session.effects(), []);
-    record(&mut play, last, DeliveryOutcome::Sent);
-    assert_eq!(play.session.effects()[0].what, Effect::Archive);
+    record_delivery(&mut play, last, DeliveryOutcome::Sent);
+    assert_eq!(play.session.effects()[0].effect, Effect::Archive);
     assert!(!play.transcript_for("sam").contains("target"), "{}", play.transcript_for("sam"));
     assert_restorable(&play);
 }

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
 
-use super::super::flows::with;
+use super::super::flows::with_flow;
 use super::super::play::{Harness, session_init};
 use crate::session::content::{Content, RichPart};
 use crate::session::event::{
@@ -23,7 +23,7 @@ step = "agent"
 queue = "support"
 "#;
 
-fn act(kind: ChannelEventKind) -> Act {
+fn channel_act(kind: ChannelEventKind) -> Act {
     let origin = ChannelOrigin { name: "wa".into(), address: "4915155501234".into(), ..Default::default() };
     let init = Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() });
     let event = ChannelEvent {
@@ -35,17 +35,17 @@ fn act(kind: ChannelEventKind) -> Act {
 }
 
 fn message(text: &str) -> Act {
-    act(ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() }))
+    channel_act(ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() }))
 }
 
 fn with_bot() -> Harness {
-    let mut play = with(BOT);
-    play.ask(Actor::System, message("Hello"));
+    let mut play = with_flow(BOT);
+    play.submit(Actor::System, message("Hello"));
     play
 }
 
 fn bot_turn(play: &Harness) -> Option<(PartyId, Seq)> {
-    play.session.effects().into_iter().find_map(|effect| match effect.what {
+    play.session.effects().into_iter().find_map(|effect| match effect.effect {
         Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
         _ => None,
     })
@@ -58,13 +58,13 @@ fn a_bot_gets_each_channel_message_as_a_turn_with_the_typed_choice() {
     let mut acts = vec![BotAct::SendContent("Which?".into(), Box::new(RichPart::Content(menu)))];
     for expected in [Some("b"), None] {
         let (party, seq) = bot_turn(&play).unwrap();
-        play.ask(
+        play.submit(
             Actor::System,
             Act::BotTurn { party, seq, acts: std::mem::take(&mut acts), step_result: None },
         );
-        play.ask(Actor::System, message("2"));
+        play.submit(Actor::System, message("2"));
         let last = play.events.last().unwrap();
-        let EventKind::Message { rich, .. } = &last.what else { panic!("{last:?}") };
+        let EventKind::Message { rich, .. } = &last.kind else { panic!("{last:?}") };
         assert_eq!(
             rich.as_deref().and_then(RichPart::answer).map(|answer| answer.picked_ids[0].as_str()),
             expected
@@ -77,8 +77,8 @@ fn a_bot_gets_each_channel_message_as_a_turn_with_the_typed_choice() {
 fn only_a_node_submits_channel_events() {
     let mut play = with_bot();
     let before = play.session.seq();
-    play.ask(Actor::Party(PartyId(1)), message("Forged"));
-    play.ask(Actor::Integration("crm".into()), message("Forged"));
+    play.submit(Actor::Party(PartyId(1)), message("Forged"));
+    play.submit(Actor::Integration("crm".into()), message("Forged"));
     assert_eq!((play.session.seq(), play.output.matches("may not").count()), (before, 2));
 }
 
@@ -88,7 +88,7 @@ fn an_invitation_does_not_open_a_conversation_on_a_channel() {
     let before = play.session.seq();
     let role = Role::Customer;
     let audience = Audience::All;
-    play.ask(
+    play.submit(
         Actor::System,
         Act::Join { role, nick: "Guest".into(), agent: None, audience, invitation_holder: None },
     );
@@ -98,13 +98,13 @@ fn an_invitation_does_not_open_a_conversation_on_a_channel() {
 #[test]
 fn a_conversation_whose_customer_was_removed_makes_way_for_the_next() {
     let mut play = with_bot();
-    play.ask(Actor::System, act(ChannelEventKind::Supersede));
+    play.submit(Actor::System, channel_act(ChannelEventKind::Supersede));
     assert_eq!(play.session.phase(), Phase::Online, "an open conversation is never superseded");
     play.script("0:01 sam joins");
-    play.ask(Actor::System, Act::RemoveParty { party: PartyId(1) });
-    play.ask(Actor::System, message("Hello?"));
+    play.submit(Actor::System, Act::RemoveParty { party: PartyId(1) });
+    play.submit(Actor::System, message("Hello?"));
     assert!(play.output.contains("belongs to another conversation"), "{}", play.output);
-    play.ask(Actor::System, act(ChannelEventKind::Supersede));
+    play.submit(Actor::System, channel_act(ChannelEventKind::Supersede));
     assert!(play.session.phase() > Phase::Online && play.session.is_final_on_channel());
 }
 
@@ -113,8 +113,8 @@ fn a_message_with_outdated_flags_does_not_end_an_opt_out() {
     let mut play = with_bot();
     let consent = ChannelEvent::new("wa", ChannelEventKind::Consent);
     let opt_out = ChannelEvent { opted_out: true, consent_changed_at: Time(5), ..consent };
-    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(opt_out)));
-    play.ask(Actor::System, message("Overtaken"));
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(opt_out)));
+    play.submit(Actor::System, message("Overtaken"));
     assert!(play.session.is_opted_out());
-    assert!(matches!(play.events.last().unwrap().what, EventKind::Message { .. }));
+    assert!(matches!(play.events.last().unwrap().kind, EventKind::Message { .. }));
 }

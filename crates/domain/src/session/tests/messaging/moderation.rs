@@ -20,14 +20,14 @@ fn say(play: &mut Harness, line: &str) -> Seq {
     seq
 }
 
-fn retract(play: &mut Harness, who: &str, seq: Seq) {
-    play.ask(play.by(who), Act::Retract { seq });
+fn retract(play: &mut Harness, actor: &str, seq: Seq) {
+    play.submit(play.by(actor), Act::Retract { seq });
 }
 
 #[track_caller]
-fn expect_rejection(play: &mut Harness, who: &str, seq: Seq, rejection: &Rejection) {
+fn expect_rejection(play: &mut Harness, actor: &str, seq: Seq, rejection: &Rejection) {
     play.output.clear();
-    retract(play, who, seq);
+    retract(play, actor, seq);
     assert!(play.output.contains(&rejection.to_string()), "{}", play.output);
 }
 
@@ -55,8 +55,9 @@ fn only_the_author_retracts_and_only_in_time() {
     let own = say(&mut play, "0:03 eve says one");
     let theirs = say(&mut play, "0:03 customer says two");
     play.script("0:04 sam joins all");
-    for (who, seq) in [("eve", theirs), ("customer", theirs), ("sam", own), ("crm", own), ("eve", Seq(999))] {
-        expect_rejection(&mut play, who, seq, &Rejection::NotAllowed);
+    for (actor, seq) in [("eve", theirs), ("customer", theirs), ("sam", own), ("crm", own), ("eve", Seq(999))]
+    {
+        expect_rejection(&mut play, actor, seq, &Rejection::NotAllowed);
     }
     play.script("1:04 eve says three");
     expect_rejection(&mut play, "eve", own, &Rejection::RetractExpired);
@@ -87,7 +88,10 @@ fn retractions_are_bounded() {
 fn a_blocked_visitor_is_told_so_and_the_chat_closes() {
     let mut play = Harness::at(StartState::Waiting);
     let link = ContactIdentified::unlinked(play.session.id(), play.session.seq());
-    play.ask(Actor::System, Act::Identified(ContactIdentified { is_blocked: true, stamp: 1, ..link }.into()));
+    play.submit(
+        Actor::System,
+        Act::Identified(ContactIdentified { is_blocked: true, stamp: 1, ..link }.into()),
+    );
     assert_ne!(play.session.phase(), Phase::Online);
     assert_eq!(play.transcript_for("customer").matches("Chat is not available").count(), 1);
 }

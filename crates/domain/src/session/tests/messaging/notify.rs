@@ -12,31 +12,31 @@ use crate::session::tests::{Harness, StartState};
 use crate::session::{PUSH_WHILE_PRESENT_DETAIL, Phase};
 use crate::stored::{decode_session, encode_session};
 
-const MINUTE: u64 = 60_000;
+const MINUTE_MS: u64 = 60_000;
 
 fn device(name: &str, address: &str) -> DeliveryTarget {
     DeliveryTarget { device: Some(name.into()), ..DeliveryTarget::new(TargetKind::Push, "custom", address) }
 }
 
-fn add(play: &mut Harness, who: &str, target: DeliveryTarget) {
-    play.ask(play.by(who), Act::AddDeliveryTarget(Box::new(target)));
+fn add_target(play: &mut Harness, actor: &str, target: DeliveryTarget) {
+    play.submit(play.by(actor), Act::AddDeliveryTarget(Box::new(target)));
 }
 
-fn remove(play: &mut Harness, who: &str, kind: TargetKind, device: Option<&str>) {
+fn remove_target(play: &mut Harness, actor: &str, kind: TargetKind, device: Option<&str>) {
     let removal =
-        RemoveDeliveryTarget { kind, id: None, device: device.map(Into::into), why: TargetRemoval::Gone };
-    play.ask(play.by(who), Act::RemoveDeliveryTarget(removal));
+        RemoveDeliveryTarget { kind, id: None, device: device.map(Into::into), reason: TargetRemoval::Gone };
+    play.submit(play.by(actor), Act::RemoveDeliveryTarget(removal));
 }
 
 fn served() -> Harness {
     let mut play = Harness::at(StartState::Served);
-    play.service.timers.idle_alert_after = 600 * MINUTE;
+    play.service.timers.idle_alert_after = 600 * MINUTE_MS;
     play
 }
 
 fn with_device() -> Harness {
     let mut play = served();
-    add(&mut play, "customer", device("phone", "a"));
+    add_target(&mut play, "customer", device("phone", "a"));
     play
 }
 
@@ -64,7 +64,7 @@ fn pending_notification(play: &Harness) -> Option<(Vec<&str>, Time)> {
     let range = play.session.unread_after(state).next()..=state.pending_seq;
     let covered =
         play.events.iter().filter(|event| range.contains(&event.seq) && event.audience == Audience::All);
-    let texts = covered.filter_map(|event| match &event.what {
+    let texts = covered.filter_map(|event| match &event.kind {
         EventKind::Message { text, .. } if event.by != Actor::Party(PartyId(1)) => Some(text.as_str()),
         _ => None,
     });
@@ -74,7 +74,7 @@ fn pending_notification(play: &Harness) -> Option<(Vec<&str>, Time)> {
 fn record_sent(play: &mut Harness) {
     let (state, _) = play.session.pending_deliveries().next().expect("a pending delivery");
     let record = DeliveryRecorded::new(state.id, state.pending_seq, DeliveryOutcome::Sent);
-    play.ask(Actor::System, Act::RecordDelivery(record));
+    play.submit(Actor::System, Act::RecordDelivery(record));
 }
 
 fn assert_checkpoint_is_complete(play: &Harness) {
@@ -135,7 +135,7 @@ fn a_customer_with_a_device_does_not_leave_by_absence() {
     play.script("+3600s clock");
     assert_eq!(play.session.phase(), Phase::Online);
     assert!(play.session.parties().any(|(party, is_away)| party.id == PartyId(1) && is_away));
-    remove(&mut play, "customer", TargetKind::Push, Some("phone"));
+    remove_target(&mut play, "customer", TargetKind::Push, Some("phone"));
     play.script("+3600s clock");
     assert!(play.session.parties().all(|(party, _)| party.id != PartyId(1)));
 }
@@ -145,7 +145,7 @@ fn without_a_target_away_stores_nothing_new() {
     let mut play = served();
     go_away(&mut play);
     assert!(matches!(
-        play.events.last().map(|event| &event.what),
+        play.events.last().map(|event| &event.kind),
         Some(EventKind::Away { seen_seq: None, .. })
     ));
 }
@@ -154,29 +154,29 @@ fn without_a_target_away_stores_nothing_new() {
 fn a_fourth_device_replaces_the_oldest_and_a_known_one_is_updated() {
     let mut play = with_device();
     let seq = play.session.seq();
-    add(&mut play, "customer", device("phone", "a"));
+    add_target(&mut play, "customer", device("phone", "a"));
     assert_eq!(play.session.seq(), seq, "a retry adds no event");
     for (name, address) in [("tablet", "b"), ("laptop", "c"), ("tablet", "d")] {
-        add(&mut play, "customer", device(name, address));
+        add_target(&mut play, "customer", device(name, address));
     }
     assert_eq!(addresses(&play), ["a", "d", "c"]);
-    add(&mut play, "customer", device("watch", "e"));
+    add_target(&mut play, "customer", device("watch", "e"));
     assert_eq!(addresses(&play), ["d", "c", "e"]);
-    add(&mut play, "customer", device("renamed", "c"));
-    add(&mut play, "customer", DeliveryTarget { name: "fcm".into(), ..device("watch", "f") });
+    add_target(&mut play, "customer", device("renamed", "c"));
+    add_target(&mut play, "customer", DeliveryTarget { name: "fcm".into(), ..device("watch", "f") });
     assert_eq!(addresses(&play), ["d", "c", "f"]);
 }
 
 #[test]
 fn only_a_customer_adds_and_removes_their_own_devices() {
     let mut play = with_device();
-    add(&mut play, "eve", device("desk", "b"));
-    add(&mut play, "crm", device("crm", "c"));
-    add(&mut play, "customer", DeliveryTarget { kind: TargetKind::Email, ..device("mail", "d") });
-    remove(&mut play, "eve", TargetKind::Push, Some("phone"));
+    add_target(&mut play, "eve", device("desk", "b"));
+    add_target(&mut play, "crm", device("crm", "c"));
+    add_target(&mut play, "customer", DeliveryTarget { kind: TargetKind::Email, ..device("mail", "d") });
+    remove_target(&mut play, "eve", TargetKind::Push, Some("phone"));
     assert_eq!(play.output.matches("refused").count(), 4, "{}", play.output);
     play.script("+1s crm invites");
-    remove(&mut play, "customer", TargetKind::Push, Some("phone"));
+    remove_target(&mut play, "customer", TargetKind::Push, Some("phone"));
     assert_eq!(addresses(&play), ["a"], "a guest cannot remove it");
 }
 
@@ -220,7 +220,15 @@ fn a_pending_notification_covers_a_retraction() {
     let what = EventKind::MessageDeleted(MessageDeleted { seq: message, retracted: true });
     let seq = message.next();
     let audience = Audience::All;
-    play.session.apply(&Event { seq, at: play.now, by, audience, request_id: None, masked_count: 0, what });
+    play.session.apply(&Event {
+        seq,
+        at: play.now,
+        by,
+        audience,
+        request_id: None,
+        masked_count: 0,
+        kind: what,
+    });
     assert_eq!(play.session.target(TargetId(1)).map(|state| state.pending_seq), Some(seq));
 }
 
@@ -230,8 +238,8 @@ fn a_payload_subscription_gets_events_while_the_customer_is_present() {
     let custom = Some(CustomPush { payload: true, ..CustomPush::default() });
     play.center.push = Some(Push { custom, ..Push::default() });
     let details = [(PUSH_WHILE_PRESENT_DETAIL.to_owned(), String::new())].into();
-    add(&mut play, "customer", DeliveryTarget { details, ..device("rest", "a") });
-    add(&mut play, "customer", device("app", "b"));
+    add_target(&mut play, "customer", DeliveryTarget { details, ..device("rest", "a") });
+    add_target(&mut play, "customer", device("app", "b"));
     let pending = |play: &Harness| -> Vec<(u32, Seq)> {
         play.session.pending_deliveries().map(|(state, _)| (state.id.0, state.pending_seq)).collect()
     };
@@ -252,7 +260,7 @@ fn emails_keep_their_intervals_and_stop_after_five_until_the_customer_returns() 
         assert_eq!(pending_notification(&play), Some((vec!["news"; count], due)));
         play.advance_to(due);
         record_sent(&mut play);
-        due = play.now.plus(if count == 1 { MINUTE } else { 15 * MINUTE });
+        due = play.now.plus(if count == 1 { MINUTE_MS } else { 15 * MINUTE_MS });
     }
     play.script("+1s eve says more");
     assert_eq!(pending_notification(&play), None);
@@ -280,7 +288,7 @@ fn the_email_target_follows_the_address_and_the_service_until_the_customer_unsub
         play.script("+1s clock");
         assert_eq!(addresses(&play).len(), usize::from(is_enabled));
     }
-    remove(&mut play, "customer", TargetKind::Email, None);
+    remove_target(&mut play, "customer", TargetKind::Email, None);
     play.script("+1s customer sets customer.email other@example.com\n+1s clock");
     assert!(addresses(&play).is_empty());
 }

@@ -22,27 +22,27 @@ fn with_message(text: &str) -> (Harness, Event) {
     (play, message)
 }
 
-fn redact(play: &mut Harness, who: &str, redaction: MessageRedacted) {
+fn redact(play: &mut Harness, actor: &str, redaction: MessageRedacted) {
     play.output.clear();
-    play.ask(play.by(who), Act::Redact { redaction, audience: Audience::All });
+    play.submit(play.by(actor), Act::Redact { redaction, audience: Audience::All });
 }
 
-fn shown(redactions: &Redactions, event: &Event) -> String {
+fn redacted_text(redactions: &Redactions, event: &Event) -> String {
     let mut event = event.clone();
     redactions.apply(&mut event);
-    event.what.redactable_text().unwrap().to_owned()
+    event.kind.redactable_text().unwrap().to_owned()
 }
 
 #[test]
 fn ranges_count_scalar_values_and_survive_a_checkpoint() {
     let (mut play, message) = with_message("😀é pin 1234 ok");
     redact(&mut play, "sam", redaction(message.seq, &[(7, 11)]));
-    assert_eq!(shown(&play.session.redactions(), &message), "😀é pin **** ok");
+    assert_eq!(redacted_text(&play.session.redactions(), &message), "😀é pin **** ok");
     redact(&mut play, "crm", redaction(message.seq, &[(0, 1), (9, 99)]));
     let mut checkpoint = Vec::new();
     encode_session(&play.session, &mut checkpoint);
-    assert_eq!(shown(&decode_session(&checkpoint).unwrap().redactions(), &message), "*é pin *******");
-    assert_eq!(shown(&Redactions::from_events(&play.events), &message), "*é pin *******");
+    assert_eq!(redacted_text(&decode_session(&checkpoint).unwrap().redactions(), &message), "*é pin *******");
+    assert_eq!(redacted_text(&Redactions::from_events(&play.events), &message), "*é pin *******");
     assert!(play.transcript_for("customer").contains(&format!("redacted {}", message.seq)));
 }
 
@@ -61,12 +61,12 @@ fn messages_edits_and_notes_are_redacted_and_structured_content_is_dropped() {
         (edit("a\nb"), edit("***")),
         (EventKind::note("ü"), EventKind::note("*")),
     ] {
-        let mut event = Event { what, ..message.clone() };
+        let mut event = Event { kind: what, ..message.clone() };
         redaction(message.seq.next(), &[]).apply(&mut event);
         assert_eq!(event.masked_count, 0, "another event was named");
         for _ in 0..2 {
             redaction(message.seq, &[]).apply(&mut event);
-            assert_eq!((&event.what, event.masked_count), (&expected, 1));
+            assert_eq!((&event.kind, event.masked_count), (&expected, 1));
         }
     }
 }
@@ -93,7 +93,7 @@ fn a_customer_cannot_redact_and_nothing_is_appended_once_archiving_may_have_begu
     assert!(play.output.contains("may not"), "{}", play.output);
     redact(&mut play, "sam", redaction(Seq(999), &[]));
     assert!(play.output.contains("no such message"), "{}", play.output);
-    play.ask(play.by("eve"), Act::Conclude { disposition: None, note: None });
+    play.submit(play.by("eve"), Act::Conclude { disposition: None, note: None });
     play.script("0:05 journals answer");
     assert_eq!(play.session.phase(), Phase::Stopped);
     redact(&mut play, "sam", redaction(message.seq, &[]));

@@ -82,7 +82,7 @@ fn message(channel: &str) -> ChannelEvent {
 }
 
 fn receive(play: &mut Harness, event: ChannelEvent) {
-    play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
 }
 
 pub(super) fn customer_writes(play: &mut Harness, channel: &str) {
@@ -104,7 +104,7 @@ pub(super) fn template(key: &str, values: &[&str]) -> Option<Box<RichPart>> {
 }
 
 fn send_template(play: &mut Harness, rich: Option<Box<RichPart>>, audience: Audience) -> String {
-    play.ask(play.by("eve"), Act::Send { text: String::new(), rich, audience, reply_to: None });
+    play.submit(play.by("eve"), Act::Send { text: String::new(), rich, audience, reply_to: None });
     std::mem::take(&mut play.output)
 }
 
@@ -117,7 +117,7 @@ fn rejections(play: &mut Harness, script: &str) -> String {
 pub(super) fn outgoing_messages(play: &Harness) -> Vec<(&str, Option<UndeliveredReason>)> {
     let is_outgoing =
         |event: &&Event| play.session.channel_party().map(Actor::Party).as_ref() != Some(&event.by);
-    let messages = play.events.iter().filter(is_outgoing).filter_map(|event| match &event.what {
+    let messages = play.events.iter().filter(is_outgoing).filter_map(|event| match &event.kind {
         EventKind::Message { text, meta, .. } => {
             Some((text.as_str(), meta.as_ref().and_then(|meta| meta.skip_reason)))
         }
@@ -135,7 +135,7 @@ fn the_window_rejects_only_what_goes_to_the_customer_and_reopens_when_they_write
         2
     );
     let notice = Notice::Url("https://example.com".into());
-    play.ask(play.by("eve"), Act::Notice { notice, audience: Audience::All });
+    play.submit(play.by("eve"), Act::Notice { notice, audience: Audience::All });
     assert!(rejections(&mut play, "+0s eve whispers customer Late").matches(WINDOW_CLOSED).count() == 2);
     assert_eq!(rejections(&mut play, "+1s eve tells staff For us\n+0s eve notes Noted\n+0s eve reads 3"), "");
     play.take_over();
@@ -149,7 +149,7 @@ fn the_window_counts_from_the_providers_time_unless_that_is_in_the_future() {
     let mut play = served_on_channel("wa");
     play.script("30:00:00 clock");
     let now = play.now;
-    let day = 24 * HOUR;
+    let day = 24 * HOUR_MS;
     receive(&mut play, ChannelEvent { provider_sent_at: Some(Time(now.0 - day)), ..message("wa") });
     assert!(rejections(&mut play, "+0s eve says Late").contains(WINDOW_CLOSED));
     receive(&mut play, ChannelEvent { provider_sent_at: Some(now.plus(day)), ..message("wa") });
@@ -193,7 +193,7 @@ fn a_template_is_sent_outside_the_window_with_defaults_and_collapsed_values() {
     let values = vec!["Ann".into(), "it has shipped".into()];
     let rich = Some(Box::new(RichPart::Template(Template { key, values, name, language })));
     let stored = EventKind::Message { text: "Hello Ann, it has shipped".into(), rich, meta: None };
-    assert_eq!(play.events.last().unwrap().what, stored);
+    assert_eq!(play.events.last().unwrap().kind, stored);
     assert!(rejections(&mut play, "+1s eve says Late").contains(WINDOW_CLOSED), "a template opens no window");
 }
 
@@ -237,14 +237,14 @@ fn a_failed_message_is_resent_only_if_it_could_be_sent_now() {
     send_template(&mut play, template("hello", &[]), Audience::All);
     let latest = play.session.seq();
     while let Some(next) = play.session.next_send() {
-        let failed = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Failed);
-        play.ask(Actor::System, Act::RecordDelivery(failed));
+        let failed = DeliveryRecorded::new(next.target, next.message_seq, DeliveryOutcome::Failed);
+        play.submit(Actor::System, Act::RecordDelivery(failed));
         assert_eq!(play.output, "");
     }
     play.script("25:00:00 clock")
-        .ask(Actor::Staff(holdfast_base::types::AgentId("eve".into())), Act::Resend { seq: text });
+        .submit(Actor::Staff(holdfast_base::types::AgentId("eve".into())), Act::Resend { seq: text });
     assert!(std::mem::take(&mut play.output).contains(WINDOW_CLOSED));
-    play.ask(play.by("eve"), Act::Resend { seq: latest });
+    play.submit(play.by("eve"), Act::Resend { seq: latest });
     assert_eq!(play.output, "");
 }
 
@@ -269,7 +269,8 @@ fn a_flow_sends_its_steps_template_once_outside_the_window_and_skips_the_rest() 
 #[test]
 fn an_idle_alert_comes_an_hour_before_the_window_closes_and_the_close_stays() {
     let mut play = served_on_channel("wa");
-    (play.service.timers.idle_alert_after, play.service.timers.idle_close_after) = (24 * HOUR, 24 * HOUR);
+    (play.service.timers.idle_alert_after, play.service.timers.idle_close_after) =
+        (24 * HOUR_MS, 24 * HOUR_MS);
     play.script("1:00:00 eve says Anything else?\n50:00:00 clock");
     let transcript = play.transcript();
     assert!(transcript.contains("23:00:00 - idle alert, closes 49:00:00"), "{transcript}");
@@ -277,7 +278,7 @@ fn an_idle_alert_comes_an_hour_before_the_window_closes_and_the_close_stays() {
     assert!(outgoing_messages(&play).iter().all(|(_, skip)| skip.is_none()));
 
     let mut play = served_on_channel("wa");
-    play.service.timers.idle_alert_after = 24 * HOUR;
+    play.service.timers.idle_alert_after = 24 * HOUR_MS;
     play.script("23:30:00 clock");
     assert!(!play.transcript().contains("idle alert"), "the customer is waiting for a reply");
     play.script("23:30:00 eve says Sorry\n48:00:00 clock");
@@ -324,11 +325,11 @@ fn a_message_quotes_only_an_earlier_event() {
     let mut play = served_on_channel("wa");
     for (seq, is_valid) in [(Seq(0), false), (Seq(999), false), (Seq(4), true)] {
         let reply_to = Some(seq);
-        play.ask(
+        play.submit(
             play.by("eve"),
             Act::Send { text: "Yes".into(), rich: None, audience: Audience::All, reply_to },
         );
-        let stored = play.events.last().unwrap().what.meta().and_then(|meta| meta.reply_to);
+        let stored = play.events.last().unwrap().kind.meta().and_then(|meta| meta.reply_to);
         assert_eq!((stored == reply_to, std::mem::take(&mut play.output).is_empty()), (is_valid, is_valid));
     }
 }

@@ -25,7 +25,7 @@ fn start(channel: &str, text: &str, rich: Option<Box<RichPart>>) -> Act {
     }))
 }
 
-fn agent(session: &Session) -> Option<&str> {
+fn assigned_agent(session: &Session) -> Option<&str> {
     session.assignment().map(|(agent, _)| agent.0.as_str())
 }
 
@@ -34,14 +34,17 @@ fn an_agent_needs_capacity_and_gets_the_conversation_without_a_greeting() {
     for flow in ["", FLOW] {
         let mut play = with_channels(flow);
         play.service.greeting = Some("Welcome".into());
-        play.ask(play.by("eve"), start("sms", "Hello", None));
+        play.submit(play.by("eve"), start("sms", "Hello", None));
         assert!(play.output.contains("capacity must be reserved"), "{}", play.output);
         let reservation = |deadline| Some(PullReservation { id: ReservationId(9), deadline });
-        play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now)));
+        play.submit(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now)));
         assert_eq!(play.session.phase(), Phase::NotCreated, "the reservation has expired");
-        play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now.plus(1))));
+        play.submit(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now.plus(1))));
         customer_writes(&mut play, "sms");
-        assert_eq!((agent(&play.session), outgoing_messages(&play)), (Some("eve"), vec![("Hello", None)]));
+        assert_eq!(
+            (assigned_agent(&play.session), outgoing_messages(&play)),
+            (Some("eve"), vec![("Hello", None)])
+        );
         assert!(play.session.next_send().is_some());
         play.script("0:05 eve leaves");
         assert_eq!(play.session.queue(), Some("support"));
@@ -52,7 +55,7 @@ fn an_agent_needs_capacity_and_gets_the_conversation_without_a_greeting() {
 fn an_api_keys_conversation_is_parked_and_a_reply_starts_its_flow() {
     for (flow, asks) in [("", false), (FLOW, true)] {
         let mut play = with_channels(flow);
-        play.ask(play.by("crm"), start("wa", "", template("hello", &[])));
+        play.submit(play.by("crm"), start("wa", "", template("hello", &[])));
         assert_eq!(outgoing_messages(&play), [("Hello Ann", None)]);
         assert!(play.session.is_parked() && play.session.head().parking.unwrap().workbin.is_none());
         customer_writes(&mut play, "wa");
@@ -63,7 +66,7 @@ fn an_api_keys_conversation_is_parked_and_a_reply_starts_its_flow() {
 #[test]
 fn an_unanswered_conversation_closes_at_its_due_time() {
     let mut play = with_channels(FLOW);
-    play.ask(play.by("crm"), start("sms", "Hello", None));
+    play.submit(play.by("crm"), start("sms", "Hello", None));
     play.advance_to(play.now.plus(play.service.asynchronous.park_for - 1));
     assert_eq!(play.session.phase(), Phase::Online);
     play.script("+1ms clock");
@@ -80,11 +83,11 @@ fn an_invalid_start_creates_nothing_and_reserves_nothing() {
         (play.by("eve"), start("sms", "", template("hello", &[])), "no such template"),
         (Actor::Party(PartyId(1)), start("sms", "Hello", None), "may not"),
     ] {
-        play.ask(by, act);
+        play.submit(by, act);
         assert!(std::mem::take(&mut play.output).contains(expected), "{expected}");
     }
     assert_eq!(play.session.phase(), Phase::NotCreated);
     customer_writes(&mut play, "sms");
-    play.ask(play.by("crm"), start("sms", "Hello", None));
+    play.submit(play.by("crm"), start("sms", "Hello", None));
     assert!(play.output.contains("still open"), "{}", play.output);
 }

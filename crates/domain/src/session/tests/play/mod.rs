@@ -18,8 +18,8 @@ use holdfast_base::types::*;
 use holdfast_config::center::{self, Center, Queue, Service, StaffRole, Texts, Timers};
 use holdfast_text::masking::Masks;
 
+use self::render::format_time;
 pub use self::render::render;
-use self::render::stamp;
 pub use crate::samples::session_init;
 use crate::session::event::*;
 use crate::session::input::*;
@@ -33,11 +33,11 @@ pub struct Harness {
     pub queue: Queue,
     pub center: Center,
     pub masks: Masks,
-    pub open: bool,
+    pub is_open: bool,
     pub closed_at: Time,
     pub restored_at: Option<Time>,
-    pub staffed: bool,
-    pub waiting: u32,
+    pub is_staffed: bool,
+    pub others_waiting: u32,
     pub events: Vec<Event>,
     pub now: Time,
     /// The number of setup events. Transcripts omit these events.
@@ -45,11 +45,11 @@ pub struct Harness {
     /// A log of the outputs other than events: rejections, replies to agents' journals, and typing.
     pub output: String,
     customer: Option<PartyId>,
-    inputs: u64,
-    reservations: u128,
+    request_count: u64,
+    reservation_count: u128,
 }
 
-const START: u64 = 1_000_000;
+const START_MS: u64 = 1_000_000;
 
 pub fn default_service() -> Service {
     Service {
@@ -119,24 +119,24 @@ impl Harness {
         let center = default_center(&service, &queue);
         let session = Session::new(SessionId([7; 16]));
         Self {
-            presence: Presence::starting_at(Time(START)),
+            presence: Presence::starting_at(Time(START_MS)),
             session,
             service,
             queue,
             center,
             masks: Masks::default(),
-            open: true,
+            is_open: true,
             closed_at: Time(0),
             restored_at: None,
-            staffed: true,
-            waiting: 0,
+            is_staffed: true,
+            others_waiting: 0,
             events: Vec::new(),
-            now: Time(START),
+            now: Time(START_MS),
             setup_events: 0,
             output: String::new(),
             customer: None,
-            inputs: 0,
-            reservations: 0,
+            request_count: 0,
+            reservation_count: 0,
         }
     }
 
@@ -166,9 +166,9 @@ impl Harness {
         let tidy = |text: &str| {
             text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
         };
-        let is = tidy(&(self.transcript() + &self.output));
+        let actual = tidy(&(self.transcript() + &self.output));
         let wanted = tidy(expected);
-        assert!(is == wanted, "--- actual\n{is}\n--- expected\n{wanted}");
+        assert!(actual == wanted, "--- actual\n{actual}\n--- expected\n{wanted}");
     }
 
     pub fn script(&mut self, script: &str) -> &mut Self {
@@ -176,18 +176,18 @@ impl Harness {
             let mut words = line.splitn(4, ' ');
             let mut word = || words.next().unwrap_or_default().to_owned();
             let when = word();
-            let who = word();
+            let actor = word();
             let verb = word();
             let rest = word();
-            self.advance_to(self.moment(&when));
-            if who != "clock" {
-                self.line(&who, &verb, &rest);
+            self.advance_to(self.parse_time(&when));
+            if actor != "clock" {
+                self.run_line(&actor, &verb, &rest);
             }
         }
         self
     }
 
-    fn moment(&self, when: &str) -> Time {
+    fn parse_time(&self, when: &str) -> Time {
         if let Some(by) = when.strip_prefix('+') {
             let millis = by.strip_suffix("ms").map(|n| n.parse::<u64>().unwrap());
             return self.now.plus(
@@ -195,13 +195,13 @@ impl Harness {
             );
         }
         let seconds = when.split(':').fold(0, |sum, part| sum * 60 + part.parse::<u64>().unwrap());
-        Time(START + seconds * 1000)
+        Time(START_MS + seconds * 1000)
     }
 
     /// Advances the clock, and fires each timer at its deadline.
     pub fn advance_to(&mut self, until: Time) {
         for _ in 0..100 {
-            let wake = self.session.next_wake(&self.presence, &self.rules());
+            let wake = self.session.next_wake(&self.presence, &self.context());
             let Some(at) = wake.filter(|at| *at <= until) else { break };
             self.now = self.now.max(at);
             let before = self.session.seq();
@@ -211,24 +211,24 @@ impl Harness {
         self.now = self.now.max(until);
     }
 
-    pub fn rules(&self) -> DecisionContext<'_> {
+    pub fn context(&self) -> DecisionContext<'_> {
         DecisionContext {
             service: &self.service,
             service_queue: &self.queue,
-            is_service_open: self.open,
+            is_service_open: self.is_open,
             hours_ended_at: self.closed_at,
             restored_at: self.restored_at,
-            is_staffed: self.staffed,
-            others_waiting: self.waiting,
+            is_staffed: self.is_staffed,
+            others_waiting: self.others_waiting,
             center: &self.center,
             queues: &(),
             masks: &self.masks,
         }
     }
 
-    pub fn ask(&mut self, by: Actor, act: Act) {
-        self.inputs += 1;
-        let id = MessageId(format!("m{}", self.inputs));
+    pub fn submit(&mut self, by: Actor, act: Act) {
+        self.request_count += 1;
+        let id = MessageId(format!("m{}", self.request_count));
         // The customer has read the question of an open action.
         let after = self.session.open_action().map(|_| self.session.seq());
         self.input(&Input::Request(ActRequest { by, id, known_seq: after, act }));
@@ -236,7 +236,7 @@ impl Harness {
 
     pub fn input(&mut self, input: &Input) {
         let mut presence = std::mem::take(&mut self.presence);
-        let decided = self.session.decide(&mut presence, input, &self.rules(), self.now);
+        let decided = self.session.decide(&mut presence, input, &self.context(), self.now);
         self.presence = presence;
         let decision = match decided {
             Ok(decision) => decision,
@@ -250,7 +250,7 @@ impl Harness {
             self.connect_joined_party(&event);
             self.events.push(event);
         }
-        for shown in decision.ephemeral {
+        for shown in decision.typing_signals {
             self.log(&format!(
                 "typing {} {:?} {:?} {:?}",
                 shown.party.0, shown.audience, shown.is_typing, shown.preview
@@ -269,12 +269,12 @@ impl Harness {
     }
 
     fn log(&mut self, line: &str) {
-        let _ = writeln!(self.output, "{} {line}", stamp(self.now));
+        let _ = writeln!(self.output, "{} {line}", format_time(self.now));
     }
 
     /// On a `Joined` event, marks the new party as connected. Only the script can disconnect the party.
     fn connect_joined_party(&mut self, event: &Event) {
-        if let EventKind::Joined(party) = &event.what {
+        if let EventKind::Joined(party) = &event.kind {
             self.presence.on_connected(party.id, self.now);
             if party.role == Role::Customer {
                 self.customer = Some(party.id);
@@ -282,8 +282,8 @@ impl Harness {
         }
     }
 
-    pub fn by(&self, who: &str) -> Actor {
-        match who {
+    pub fn by(&self, actor: &str) -> Actor {
+        match actor {
             "customer" => Actor::Party(self.customer.unwrap_or(PartyId(1))),
             "crm" => Actor::Integration("crm".into()),
             "system" => Actor::System,
@@ -291,24 +291,24 @@ impl Harness {
         }
     }
 
-    fn party(&self, who: &str) -> PartyId {
-        match self.by(who) {
+    fn party(&self, actor: &str) -> PartyId {
+        match self.by(actor) {
             Actor::Party(party) => party,
             Actor::Staff(agent) => self.session.party_of(&agent).unwrap_or(PartyId(99)),
             Actor::Integration(_) | Actor::System => PartyId(0),
         }
     }
 
-    fn line(&mut self, who: &str, verb: &str, rest: &str) {
-        let by = self.by(who);
-        let agent = AgentId(who.into());
-        let reservation = ReservationId(self.reservations);
+    fn run_line(&mut self, actor: &str, verb: &str, rest: &str) {
+        let by = self.by(actor);
+        let agent = AgentId(actor.into());
+        let reservation = ReservationId(self.reservation_count);
         let (first, second) = rest.split_once(' ').unwrap_or((rest, ""));
         match verb {
             "creates" => {
-                let nick = (who == "customer").then(|| "Ann".to_owned());
+                let nick = (actor == "customer").then(|| "Ann".to_owned());
                 let text = (!rest.is_empty()).then(|| rest.to_owned());
-                self.ask(
+                self.submit(
                     by,
                     Act::Create { init: Box::new(session_init()), customer_nick: nick, first_message: text },
                 );
@@ -316,23 +316,23 @@ impl Harness {
             "invites" => self.join(by, Role::Customer, None, Audience::All),
             "joins" => {
                 let audience = audience(first);
-                let role = if who == "sam" { Role::Supervisor } else { Role::Agent };
+                let role = if actor == "sam" { Role::Supervisor } else { Role::Agent };
                 self.join(by, role, Some(agent), audience);
             }
-            "says" => self.ask(by, Act::message(rest, Audience::All)),
-            "tells" => self.ask(by, Act::message(second, audience(first))),
+            "says" => self.submit(by, Act::message(rest, Audience::All)),
+            "tells" => self.submit(by, Act::message(second, audience(first))),
             "whispers" => {
                 let audience = Audience::Only(self.party(first));
-                self.ask(by, Act::message(second, audience));
+                self.submit(by, Act::message(second, audience));
             }
             "reads" => {
                 let notice = Notice::Read(Seq(rest.parse().unwrap()));
-                self.ask(by, Act::Notice { notice, audience: Audience::All });
+                self.submit(by, Act::Notice { notice, audience: Audience::All });
             }
-            "types" => self.ask(by, Act::Typing { on: true, preview: Some(rest.into()) }),
+            "types" => self.submit(by, Act::Typing { is_typing: true, preview: Some(rest.into()) }),
             "sets" => {
                 let set = BTreeMap::from_iter([(first.to_owned(), second.to_owned())]);
-                self.ask(by, Act::ChangeUserdata { set, remove: Vec::new() });
+                self.submit(by, Act::ChangeUserdata { set, remove: Vec::new() });
             }
             "leaves" => {
                 let then = match first {
@@ -340,50 +340,50 @@ impl Harness {
                     "unserved" => AfterLeave::CloseIfNoAgent,
                     _ => AfterLeave::Keep,
                 };
-                self.ask(by, Act::Leave { then });
+                self.submit(by, Act::Leave { then });
             }
             "removes" => {
                 let party = self.party(first);
-                self.ask(by, Act::RemoveParty { party });
+                self.submit(by, Act::RemoveParty { party });
             }
-            "closes" => self.ask(by, Act::Close),
-            "accepts" => self.ask(by, Act::Accept { reservation }),
-            "declines" => self.ask(by, Act::Decline { reservation }),
+            "closes" => self.submit(by, Act::Close),
+            "accepts" => self.submit(by, Act::Accept { reservation }),
+            "declines" => self.submit(by, Act::Decline { reservation }),
             "concludes" => {
                 let word = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-                self.ask(by, Act::Conclude { disposition: word(first), note: word(second) });
+                self.submit(by, Act::Conclude { disposition: word(first), note: word(second) });
             }
             "transfers" => {
                 let target = match self.center.agents.contains_key(&AgentId(first.into())) {
-                    true => Target::Agent(AgentId(first.into())),
-                    false => Target::Queue(first.into()),
+                    true => TransferTarget::Agent(AgentId(first.into())),
+                    false => TransferTarget::Queue(first.into()),
                 };
-                self.ask(by, Act::Transfer { target });
+                self.submit(by, Act::Transfer { target });
             }
-            "notes" => self.ask(by, Act::Note { text: rest.into() }),
-            "files" => self.ask(by, Act::Disposition { code: rest.into() }),
-            _ if self.run_collaboration_verb(who, verb, first) => {}
-            _ => self.run_environment_verb(who, verb, first),
+            "notes" => self.submit(by, Act::Note { text: rest.into() }),
+            "files" => self.submit(by, Act::Disposition { code: rest.into() }),
+            _ if self.run_collaboration_verb(actor, verb, first) => {}
+            _ => self.run_environment_verb(actor, verb, first),
         }
     }
 
     fn join(&mut self, by: Actor, role: Role, agent: Option<AgentId>, audience: Audience) {
         let nick = agent.as_ref().map_or("Ann".to_owned(), |agent| agent.0.to_uppercase());
-        self.ask(by, Act::Join { role, nick, agent, audience, invitation_holder: None });
+        self.submit(by, Act::Join { role, nick, agent, audience, invitation_holder: None });
     }
 
     /// Performs the verbs that are not requests: connection changes, and messages from agents' journals.
-    fn run_environment_verb(&mut self, who: &str, verb: &str, first: &str) {
-        let agent = AgentId(who.into());
-        let reservation = ReservationId(self.reservations);
+    fn run_environment_verb(&mut self, actor: &str, verb: &str, first: &str) {
+        let agent = AgentId(actor.into());
+        let reservation = ReservationId(self.reservation_count);
         match verb {
-            "connects" => self.presence.on_connected(self.party(who), self.now),
-            "disconnects" => self.presence.on_disconnected(self.party(who), self.now),
-            "polls" => self.presence.on_request(self.party(who), self.now),
+            "connects" => self.presence.on_connected(self.party(actor), self.now),
+            "disconnects" => self.presence.on_disconnected(self.party(actor), self.now),
+            "polls" => self.presence.on_request(self.party(actor), self.now),
             "reserved" => {
-                self.reservations += 1;
+                self.reservation_count += 1;
                 let queue = if first.is_empty() { "support" } else { first }.to_owned();
-                let reservation = ReservationId(self.reservations);
+                let reservation = ReservationId(self.reservation_count);
                 let deadline = self.now.plus(self.queue.offer_timeout);
                 self.input(&Input::Agent(FromAgent::Reserved {
                     reservation,
@@ -403,8 +403,8 @@ impl Harness {
 
     pub fn confirm_commands(&mut self) {
         for effect in self.session.effects() {
-            assert!(effect.after <= self.session.seq());
-            if let Effect::Reservation { reservation, command, .. } = effect.what {
+            assert!(effect.after_seq <= self.session.seq());
+            if let Effect::ReservationCommand { reservation, command, .. } = effect.effect {
                 self.input(&Input::Agent(FromAgent::CommandDone { reservation, command }));
             }
         }
@@ -418,14 +418,15 @@ impl Harness {
 
     /// The events after the setup, for every audience. Flow steps and `CommandAcknowledged` events are omitted.
     pub fn transcript(&self) -> String {
-        self.events[self.setup_events..].iter().filter(|event| !bookkeeping(event)).map(render).collect()
+        self.events[self.setup_events..].iter().filter(|event| !is_bookkeeping(event)).map(render).collect()
     }
 
-    pub fn transcript_for(&self, who: &str) -> String {
-        let reader = self.session.reader(&self.by(who), who == "sam").expect("the reader must have access");
+    pub fn transcript_for(&self, actor: &str) -> String {
+        let reader =
+            self.session.reader(&self.by(actor), actor == "sam").expect("the reader must have access");
         self.events[self.setup_events..]
             .iter()
-            .filter(|event| !bookkeeping(event) && reader.may_see(event))
+            .filter(|event| !is_bookkeeping(event) && reader.may_see(event))
             .map(render)
             .collect()
     }
@@ -437,8 +438,8 @@ pub fn replay(events: &[Event]) -> Session {
     session
 }
 
-const fn bookkeeping(event: &Event) -> bool {
-    matches!(event.what, EventKind::Step { .. } | EventKind::CommandAcknowledged { .. })
+const fn is_bookkeeping(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Step { .. } | EventKind::CommandAcknowledged { .. })
 }
 
 fn audience(word: &str) -> Audience {

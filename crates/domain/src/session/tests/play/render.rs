@@ -2,11 +2,11 @@
 
 use holdfast_base::types::*;
 
-use super::START;
+use super::START_MS;
 use crate::session::event::*;
 
-pub(super) fn stamp(at: Time) -> String {
-    let seconds = at.since(Time(START)) / 1000;
+pub(super) fn format_time(at: Time) -> String {
+    let seconds = at.since(Time(START_MS)) / 1000;
     match seconds / 3600 {
         0 => format!("{}:{:02}", seconds / 60, seconds % 60),
         hours => format!("{hours}:{:02}:{:02}", seconds / 60 % 60, seconds % 60),
@@ -26,10 +26,10 @@ pub fn render(event: &Event) -> String {
         Audience::Only(party) => format!(" [only {}]", party.0),
         other => format!(" [{other:?}]"),
     };
-    format!("{} {by} {}{audience}\n", stamp(event.at), what(&event.what))
+    format!("{} {by} {}{audience}\n", format_time(event.at), render_kind(&event.kind))
 }
 
-fn what(what: &EventKind) -> String {
+fn render_kind(what: &EventKind) -> String {
     match what {
         EventKind::Created(_) => "created".into(),
         EventKind::Joined(party) => format!("joined {} {:?} {}", party.id.0, party.role, party.nick),
@@ -42,58 +42,58 @@ fn what(what: &EventKind) -> String {
         EventKind::UserdataChanged { set, removed } => format!("data {set:?} {removed:?}"),
         EventKind::Step { step, state } => format!("step {step} {state:?}"),
         EventKind::Queued { queue, since, priority, .. } => {
-            format!("queued {queue} {priority} since {}", stamp(*since))
+            format!("queued {queue} {priority} since {}", format_time(*since))
         }
         EventKind::Offered { agent, deadline, .. } => {
-            format!("offered {} until {}", agent.0, stamp(*deadline))
+            format!("offered {} until {}", agent.0, format_time(*deadline))
         }
-        EventKind::OfferEnded { why, .. } => format!("offer ended {why:?}"),
-        EventKind::Assigned { agent, via: Via::Offer, .. } => format!("assigned {}", agent.0),
+        EventKind::OfferEnded { reason: why, .. } => format!("offer ended {why:?}"),
+        EventKind::Assigned { agent, via: AssignedVia::Offer, .. } => format!("assigned {}", agent.0),
         EventKind::Assigned { agent, via, .. } => format!("assigned {} {via:?}", agent.0),
-        EventKind::Concluded { agent, why, .. } => format!("concluded {} {why:?}", agent.0),
+        EventKind::Concluded { agent, reason: why, .. } => format!("concluded {} {why:?}", agent.0),
         EventKind::Transferred(target) => format!("transferred {target:?}"),
         EventKind::Disposition { code } => format!("filed {code}"),
         EventKind::Note { text, .. } => format!("note {text}"),
-        EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
-        EventKind::Closed { why, .. } => format!("closed {why:?}"),
-        EventKind::Stopped { why } => format!("stopped {why:?}"),
+        EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", format_time(*closes_at)),
+        EventKind::Closed { reason: why, .. } => format!("closed {why:?}"),
+        EventKind::Stopped { reason: why } => format!("stopped {why:?}"),
         EventKind::CommandAcknowledged { command, .. } => format!("settled {command:?}"),
-        EventKind::FileDeleted { file, why } => format!("file {file} gone {why:?}"),
+        EventKind::FileDeleted { file_seq: file, reason: why } => format!("file {file} gone {why:?}"),
         EventKind::Identified(link) => format!("identified, verified {}", link.verified),
         EventKind::ConsultRequested(it) => format!("consult requested {:?} {:?}", it.target, it.mode),
         EventKind::ConsultOffered(it) => {
-            format!("consult offered {} until {}", it.agent.0, stamp(it.deadline))
+            format!("consult offered {} until {}", it.agent.0, format_time(it.deadline))
         }
-        EventKind::ConsultOfferEnded(it) => format!("consult offer ended {:?}", it.why),
+        EventKind::ConsultOfferEnded(it) => format!("consult offer ended {:?}", it.reason),
         EventKind::ConsultAccepted(it) => format!("consult accepted {}", it.agent.0),
-        EventKind::ConsultEnded(it) => format!("consult ended {:?}", it.why),
+        EventKind::ConsultEnded(it) => format!("consult ended {:?}", it.reason),
         EventKind::Parked(it) => {
             let workbin = it.workbin.as_ref().map_or("-".to_owned(), WorkbinId::to_string);
-            format!("parked {workbin} until {} {:?}", stamp(it.due), it.on_due)
+            format!("parked {workbin} until {} {:?}", format_time(it.due_at), it.on_due)
         }
-        EventKind::Unparked(it) => format!("unparked {:?}", it.why),
-        EventKind::TagsChanged(it) => format!("tags {:?} +{:?} -{:?}", it.of, it.add, it.remove),
+        EventKind::Unparked(it) => format!("unparked {:?}", it.reason),
+        EventKind::TagsChanged(it) => format!("tags {:?} +{:?} -{:?}", it.scope, it.add, it.remove),
         EventKind::ReplyDeadlineMissed(it) => format!("missed {:?}", it.kind),
         EventKind::FollowUpResolved(_) => "follow-up resolved".into(),
-        EventKind::InboxChanged(changed) => format!("inbox {:?}", changed.why),
+        EventKind::InboxChanged(changed) => format!("inbox {:?}", changed.reason),
         EventKind::Seen(_) => "seen".into(),
-        EventKind::Completing(it) => format!("completing {:?} at {}", it.outcome, stamp(it.closes_at)),
+        EventKind::Completing(it) => format!("completing {:?} at {}", it.outcome, format_time(it.closes_at)),
         EventKind::CompletionCanceled => "completion canceled".into(),
         EventKind::Linked(it) => format!("linked {:?}", it.kind),
         EventKind::RuleApplied(it) => format!("rule {} {:?}", it.rule, it.skipped_effects),
         EventKind::Action(it) => format!("action {} {:?}", it.action, it.step),
-        messaging_event!() => messaging(what),
+        messaging_event!() => render_messaging(what),
         EventKind::Unknown(_) => "later".into(),
     }
 }
 
-fn messaging(what: &EventKind) -> String {
+fn render_messaging(what: &EventKind) -> String {
     let reason = |reason: Option<UndeliveredReason>| reason.map(|it| format!(" {it:?}")).unwrap_or_default();
     match what {
         EventKind::DeliveryTargetAdded(it) => {
             format!("target {} added {:?} {}", it.id.0, it.target.kind, it.target.name).trim_end().to_owned()
         }
-        EventKind::DeliveryTargetRemoved(it) => format!("target {} removed {:?}", it.target.0, it.why),
+        EventKind::DeliveryTargetRemoved(it) => format!("target {} removed {:?}", it.target.0, it.reason),
         EventKind::DeliveryRecorded(it) => {
             format!("target {} {:?} {}.{}{}", it.target.0, it.outcome, it.seq, it.part, reason(it.reason))
         }
@@ -108,7 +108,7 @@ fn messaging(what: &EventKind) -> String {
         }
         EventKind::ResendRequested(it) => format!("resend {}", it.seq),
         EventKind::AttachmentPending(it) => format!("attachment {}", it.media.name.as_deref().unwrap_or("-")),
-        EventKind::AttachmentFailed(it) => format!("attachment {} failed {:?}", it.attachment, it.why),
+        EventKind::AttachmentFailed(it) => format!("attachment {} failed {:?}", it.attachment_seq, it.reason),
         EventKind::Reaction(it) => format!("reaction {} {}", it.seq, it.emoji.as_deref().unwrap_or("-")),
         EventKind::MessageEdited(it) => format!("edited {}: {}", it.seq, it.text),
         EventKind::MessageDeleted(it) => {

@@ -2,13 +2,13 @@
 
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 
-use super::examples::{INBOX, played};
+use super::examples::{INBOX, world_after};
 use super::setup::Setup;
 use super::steps::Step::{
     self, Answer, Ask, Cancel, Deliver, Fail, FailLate, MergeIn, Snooze, Transfer, Undo,
 };
 use super::world::World;
-use crate::session::event::{Correction, Event, EventKind, HOUR, LinkKind, Merge, SessionLinked};
+use crate::session::event::{Correction, Event, EventKind, HOUR_MS, LinkKind, Merge, SessionLinked};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Phase, Rejection, SPAM_KEY};
 
@@ -19,7 +19,7 @@ fn decide(world: &World, after: Seq, correction: Correction) -> Result<(), Rejec
     let act = Act::Correct(correction);
     let request = ActRequest { by: play.by("eve"), id: MessageId("a".into()), known_seq: Some(after), act };
     play.session
-        .decide(&mut play.presence.clone(), &Input::Request(request), &play.rules(), play.now)
+        .decide(&mut play.presence.clone(), &Input::Request(request), &play.context(), play.now)
         .map(drop)
 }
 
@@ -31,7 +31,7 @@ fn link(number: u8) -> Correction {
 #[test]
 fn a_completion_leaves_the_lists_at_once_and_closes_after_ten_seconds() {
     for steps in [&[][..], &[Snooze]] {
-        let mut world = played(INBOX, steps);
+        let mut world = world_after(INBOX, steps);
         world.perform(Step::CompleteLater, AS_SPAM);
         let closes_at = world.latest.session.completion().unwrap().plan.closes_at;
         assert_eq!(
@@ -60,7 +60,7 @@ fn an_undo_or_anything_that_needs_attention_cancels_a_completion() {
         (&[Answer, Deliver], FailLate),
     ];
     for (steps, step) in cases {
-        let mut world = played(INBOX, steps);
+        let mut world = world_after(INBOX, steps);
         world.perform(Step::CompleteLater, AS_SPAM);
         world.perform(step, 1);
         world.advance_ms(60_000);
@@ -76,20 +76,20 @@ fn an_undo_or_anything_that_needs_attention_cancels_a_completion() {
 #[test]
 fn an_undo_keeps_the_assignee_and_the_wait_and_is_no_snooze() {
     for steps in [&[][..], &[Transfer], &[Answer]] {
-        let mut world = played(INBOX, steps);
+        let mut world = world_after(INBOX, steps);
         let state =
             |world: &World| world.latest.session.head().inbox.map(|inbox| (inbox.assignee, inbox.wait));
         let before = state(&world);
         world.perform(Step::CompleteLater, AS_SPAM);
         world.perform(Undo, 0);
         assert_eq!(state(&world), before, "{steps:?}");
-        assert!(!world.latest.events.iter().any(|event| matches!(event.what, EventKind::Parked(_))));
+        assert!(!world.latest.events.iter().any(|event| matches!(event.kind, EventKind::Parked(_))));
     }
 }
 
 #[test]
 fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed() {
-    let mut world = played(INBOX, &[]);
+    let mut world = world_after(INBOX, &[]);
     let read = world.latest.session.seq();
     let since = world.latest.session.created_at();
     let merge = |waiting_since: Option<Time>| {
@@ -106,10 +106,10 @@ fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed(
 fn a_reopened_conversation_in_which_nobody_writes_ends_without_a_message() {
     for (channel, has_inbox) in [("mail", false), ("sms", false), ("sms", true)] {
         let setup = Setup { channel: Some(channel), has_inbox, ..INBOX };
-        let mut world = played(setup, &[Step::Take, Answer, Deliver, Step::Complete, Step::Reopen]);
+        let mut world = world_after(setup, &[Step::Take, Answer, Deliver, Step::Complete, Step::Reopen]);
         assert_eq!(world.earlier.len(), 1);
-        world.advance_ms(2_000 * HOUR);
-        let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
+        world.advance_ms(2_000 * HOUR_MS);
+        let is_message = |event: &Event| matches!(event.kind, EventKind::Message { .. });
         assert!(!world.latest.events.iter().any(is_message), "{}", world.latest.transcript());
         assert!(
             world.latest.session.head().open_follow_up().is_none() && world.latest.session.queue().is_none()
@@ -119,8 +119,8 @@ fn a_reopened_conversation_in_which_nobody_writes_ends_without_a_message() {
 
 #[test]
 fn a_conversation_takes_sixteen_merges() {
-    let mut world = played(INBOX, &[]);
-    (0..16).for_each(|number| world.latest.ask(world.latest.by("eve"), Act::Correct(link(number))));
+    let mut world = world_after(INBOX, &[]);
+    (0..16).for_each(|number| world.latest.submit(world.latest.by("eve"), Act::Correct(link(number))));
     assert_eq!(decide(&world, Seq(0), link(3)), Ok(()), "a retry");
     assert_eq!(decide(&world, Seq(0), link(16)), Err(Rejection::TooLarge { field: "merges", limit: 16 }));
 }

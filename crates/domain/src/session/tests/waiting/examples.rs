@@ -2,7 +2,7 @@
 
 use holdfast_base::types::AgentId;
 
-use super::setup::{REPLY_TARGET, Setup};
+use super::setup::{REPLY_TARGET_MS, Setup};
 use super::steps::Step::{
     self, Answer, AnswerWithFile, Ask, BotAnswers, BotHandsOver, BotMisses, Cancel, Complete, Deliver, Edit,
     Fail, FailEarlier, FailLate, FollowUp, MachineMail, Promise, Serve, Snooze, Take, Thank, Transfer,
@@ -21,7 +21,7 @@ pub(super) const INBOX: Setup = Setup {
     has_rules: false,
 };
 
-pub(super) fn played(setup: Setup, steps: &[Step]) -> World {
+pub(super) fn world_after(setup: Setup, steps: &[Step]) -> World {
     let mut world = World::new(setup);
     for step in [Ask].iter().chain(steps) {
         world.latest.advance_to(world.latest.now.plus(60_000));
@@ -47,11 +47,11 @@ fn the_wait_keeps_its_time_until_an_answer_stands() {
     ];
     for (has_bot, steps) in histories {
         let setup = Setup { has_bot, ..INBOX };
-        let World { latest: last, earlier, .. } = played(setup, steps);
+        let World { latest: last, earlier, .. } = world_after(setup, steps);
         let asked = earlier.first().unwrap_or(&last).session.created_at();
         assert_eq!(last.session.waiting_since(&last.service), Some(asked), "{steps:?}");
         let history: Vec<_> = steps.iter().map(|step| (*step, 60_000, 1)).collect();
-        assert_eq!(super::play(&mut World::new(setup), &history, |_| {}), Ok(()), "{steps:?}");
+        assert_eq!(super::run_history(&mut World::new(setup), &history, |_| {}), Ok(()), "{steps:?}");
     }
 }
 
@@ -65,7 +65,7 @@ fn a_promise_in_reply_to_the_follow_up_of_an_action_starts_a_wait() {
         (Thank, 1_000, 0),
     ];
     for length in [3, 4] {
-        assert_eq!(super::play(&mut World::new(setup), &history[..length], |_| {}), Ok(()));
+        assert_eq!(super::run_history(&mut World::new(setup), &history[..length], |_| {}), Ok(()));
     }
 }
 
@@ -73,7 +73,7 @@ fn a_promise_in_reply_to_the_follow_up_of_an_action_starts_a_wait() {
 fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
     let setup = Setup { has_bot: true, ..INBOX };
     for step in [Answer, AnswerWithFile, Take, Transfer, Snooze, Complete] {
-        let mut world = played(setup, &[BotMisses]);
+        let mut world = world_after(setup, &[BotMisses]);
         assert!(world.latest.session.head().is_with_bot());
         world.perform(step, 1);
         world.perform(BotAnswers, 1);
@@ -81,9 +81,9 @@ fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
         assert!(session.inbox.current.is_some() && session.flow_bot_party().is_none(), "{step:?}");
         assert_eq!((session.assignment(), session.head().is_with_bot()), (None, false), "{step:?}");
     }
-    let mut world = played(setup, &[BotAnswers, Deliver]);
+    let mut world = world_after(setup, &[BotAnswers, Deliver]);
     let asked = world.latest.session.created_at();
-    world.latest.advance_to(asked.plus(REPLY_TARGET / 2 - 1));
+    world.latest.advance_to(asked.plus(REPLY_TARGET_MS / 2 - 1));
     assert!(world.latest.session.head().is_with_bot());
     world.advance_ms(1);
     assert_eq!(world.latest.session.inbox().and_then(|inbox| inbox.wait).map(|wait| wait.since), Some(asked));
@@ -107,13 +107,13 @@ fn a_takeover_releases_a_bot_account() {
 
 #[test]
 fn the_oldest_request_survives_any_number_of_later_ones() {
-    let World { latest: play, .. } = played(INBOX, &[Ask; 70]);
+    let World { latest: play, .. } = world_after(INBOX, &[Ask; 70]);
     assert_eq!(play.session.waiting_since(&play.service), Some(play.session.created_at()));
 }
 
 #[test]
 fn the_stored_waits_are_read_back() {
-    let World { latest: play, earlier, .. } = played(INBOX, &[Promise, Complete, Ask, Complete]);
+    let World { latest: play, earlier, .. } = world_after(INBOX, &[Promise, Complete, Ask, Complete]);
     let events: Vec<&Event> = earlier.iter().chain([&play]).flat_map(|play| &play.events).collect();
     for event in events {
         let mut row = Vec::new();
@@ -125,7 +125,7 @@ fn the_stored_waits_are_read_back() {
 #[test]
 fn a_checkpoint_without_the_fold_keeps_the_wait() {
     for steps in [&[][..], &[Answer], &[Answer, Ask], &[Answer, Thank], &[Answer, Cancel]] {
-        let World { latest: mut play, .. } = played(INBOX, steps);
+        let World { latest: mut play, .. } = world_after(INBOX, steps);
         let expected = play.session.waiting_since(&play.service);
         let mut checkpoint = Vec::new();
         play.session.waits = Default::default();
@@ -163,7 +163,7 @@ fn a_bulk_reply_ends_the_wait_of_a_queued_chat_and_is_emailed_if_the_page_has_ju
     world.latest.center.relayed_email.insert("chat".into());
     world.perform(Ask, 1);
     let set = [("customer.email".to_owned(), "ann@example.org".to_owned())].into();
-    world.latest.ask(world.latest.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
+    world.latest.submit(world.latest.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
     world.perform(Step::Disconnect, 1);
     world.perform(Step::BulkReply, 1);
     let play = &world.latest;
@@ -189,13 +189,13 @@ fn a_queued_chat_is_promised_no_further_reply_after_a_bulk_reply() {
         }
         world.advance_ms(world.latest.service.timers.leave_message_after + 1_000);
         let play = &world.latest;
-        let promises = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text.contains("We will reply"));
+        let promises = |event: &Event| matches!(&event.kind, EventKind::Message { text, .. } if text.contains("We will reply"));
         let state = (play.session.is_left_message(), play.events.iter().any(promises));
         assert_eq!(state, (true, is_promised), "{}", play.transcript());
         let outlook = shown_promise(&world);
-        assert_eq!(outlook.deferred.is_some(), is_promised, "{}", play.transcript());
+        assert_eq!(outlook.deferral.is_some(), is_promised, "{}", play.transcript());
         assert!(is_promised || !outlook.needs_email_address);
         world.perform(Ask, 1);
-        assert!(shown_promise(&world).deferred.is_some(), "{}", world.latest.transcript());
+        assert!(shown_promise(&world).deferral.is_some(), "{}", world.latest.transcript());
     }
 }

@@ -21,11 +21,11 @@ use proptest::test_runner::{RngSeed, TestRunner};
 
 use self::oracle::WaitBounds;
 pub(super) use self::setup::channels;
-use self::setup::{LIVE_DEADLINE, REPLY_TARGET, Setup};
+use self::setup::{LIVE_DEADLINE_MS, REPLY_TARGET_MS, Setup};
 use self::steps::{STEPS, Step};
 use self::world::World;
 use crate::session::Phase;
-use crate::session::event::{CloseReason, DeadlineKind, EventKind, HOUR, StepState};
+use crate::session::event::{CloseReason, DeadlineKind, EventKind, HOUR_MS, StepState};
 use crate::stored::{decode_session, encode_session};
 
 /// The milliseconds that may be added to keep a thread's entries in order. Steps are further apart.
@@ -50,9 +50,11 @@ fn setups() -> impl Strategy<Value = Setup> {
     })
 }
 
-fn histories(more: &[(Step, usize)]) -> impl Strategy<Value = Vec<TimedStep>> + use<> {
-    let steps: Vec<_> = STEPS.iter().chain(more).flat_map(|(step, weight)| vec![*step; *weight]).collect();
-    let pause = prop_oneof![30 => Just(1_000), 4 => Just(40_000), 2 => Just(3 * HOUR), 1 => Just(200 * HOUR)];
+fn histories(extra_steps: &[(Step, usize)]) -> impl Strategy<Value = Vec<TimedStep>> + use<> {
+    let steps: Vec<_> =
+        STEPS.iter().chain(extra_steps).flat_map(|(step, weight)| vec![*step; *weight]).collect();
+    let pause =
+        prop_oneof![30 => Just(1_000), 4 => Just(40_000), 2 => Just(3 * HOUR_MS), 1 => Just(200 * HOUR_MS)];
     vec((select(steps), pause, 0..52_usize), 0..30)
 }
 
@@ -66,7 +68,7 @@ enum WaitListing {
     LiveChat,
 }
 
-fn shown(world: &World) -> Vec<(WaitListing, Time)> {
+fn listings(world: &World) -> Vec<(WaitListing, Time)> {
     let all = world.earlier.iter().chain(&world.merged_sessions).chain([&world.latest]);
     let listed = all.filter_map(|play| play.session.dismissible_follow_up().map(|entry| entry.waiting_since));
     let mut shown: Vec<_> = listed.map(|since| (WaitListing::FollowUp, since)).collect();
@@ -95,7 +97,7 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
         return Err("an approval or an unknown outcome is in no list");
     }
     let WaitBounds { earliest, latest } = world.oracle.wait();
-    let Some((_, since)) = shown(world).into_iter().min_by_key(|(_, since)| *since) else {
+    let Some((_, since)) = listings(world).into_iter().min_by_key(|(_, since)| *since) else {
         return if latest.is_some() { Err("a waiting customer is in no list") } else { Ok(()) };
     };
     match earliest {
@@ -129,19 +131,19 @@ fn check_team_sees_wait(world: &World) -> Result<(), &'static str> {
     }
 }
 
-/// `paused` is how long nothing has happened, if an agent was expected all that time.
-fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
+/// `idle_ms` is how long nothing has happened, if an agent was expected all that time.
+fn check_deadlines(world: &World, idle_ms: u64) -> Result<(), &'static str> {
     let session = &world.latest.session;
     let now = world.latest.now;
     let is_overdue = session.missed_deadline().is_some_and(|kind| kind != DeadlineKind::Idle);
     let WaitBounds { earliest, latest } = world.oracle.human_silence_bounds();
     let must_be_overdue = match session.inbox() {
         Some(inbox) => {
-            inbox.open_since.is_some() && latest.is_some_and(|since| now.since(since) > REPLY_TARGET)
+            inbox.open_since.is_some() && latest.is_some_and(|since| now.since(since) > REPLY_TARGET_MS)
         }
         None => {
             let is_routed = session.expects_agent() && session.last_queue().is_some() && !world.has_snoozed;
-            is_routed && latest.is_some() && paused > LIVE_DEADLINE
+            is_routed && latest.is_some() && idle_ms > LIVE_DEADLINE_MS
         }
     };
     if must_be_overdue && session.missed_deadline().is_none() {
@@ -156,10 +158,10 @@ fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
 /// Checks a conversation that has just closed.
 fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
     let is_survey = |what: &EventKind| matches!(what, EventKind::Step { state: StepState::CustomEntered(step), .. } if step.flow == survey::FLOW_NAME);
-    let is_idle = world.latest.session.closed.is_some_and(|closed| closed.why == CloseReason::Idle);
+    let is_idle = world.latest.session.closed.is_some_and(|closed| closed.reason == CloseReason::Idle);
     if world.oracle.wait().latest.is_none() {
         Ok(())
-    } else if world.latest.events.iter().any(|event| is_survey(&event.what)) {
+    } else if world.latest.events.iter().any(|event| is_survey(&event.kind)) {
         Err("a waiting customer is asked for a rating")
     } else if is_idle && was_served && world.setup.is_async {
         Err("a waiting customer's conversation closed as idle")
@@ -200,15 +202,15 @@ fn change_and_check(world: &mut World, change: impl FnOnce(&mut World)) -> Resul
     Ok(())
 }
 
-fn play(
+fn run_history(
     world: &mut World,
     history: &[TimedStep],
     mut observe: impl FnMut(&World),
 ) -> Result<(), &'static str> {
-    let ending = [(Step::Deliver, 1_000, 0), (Step::Close, 3 * HOUR, 0), (Step::Deliver, 1_000, 0)];
-    for (step, pause, pick) in [(Step::Ask, 0, 0)].iter().chain(history).chain(&ending) {
+    let ending = [(Step::Deliver, 1_000, 0), (Step::Close, 3 * HOUR_MS, 0), (Step::Deliver, 1_000, 0)];
+    for (step, pause, variant) in [(Step::Ask, 0, 0)].iter().chain(history).chain(&ending) {
         change_and_check(world, |world| world.advance_ms(*pause))?;
-        change_and_check(world, |world| world.perform(*step, *pick))?;
+        change_and_check(world, |world| world.perform(*step, *variant))?;
         observe(world);
     }
     figures::check_reports(world)
@@ -236,7 +238,7 @@ fn no_step_of_an_action_ends_a_wait_and_every_unknown_outcome_is_listed() {
 fn what_follows_a_completing_email_loses_no_customer() {
     let setups =
         setups().prop_map(|setup| Setup { channel: Some("mail"), has_inbox: true, is_async: true, ..setup });
-    let more = [
+    let extra_steps = [
         (Step::WholeEmail, 40),
         (Step::Deliver, 20),
         (Step::TypeNumber, 25),
@@ -244,7 +246,7 @@ fn what_follows_a_completing_email_loses_no_customer() {
         (Step::MergeIn, 8),
         (Step::FailMerged, 8),
     ];
-    check_histories(setups, &more, 120);
+    check_histories(setups, &extra_steps, 120);
 }
 
 #[test]
@@ -256,7 +258,7 @@ fn a_bulk_reply_loses_no_customer() {
 /// Returns the places in which a customer was shown.
 fn check_histories(
     setups: impl Strategy<Value = Setup>,
-    more: &[(Step, usize)],
+    extra_steps: &[(Step, usize)],
     cases: u32,
 ) -> BTreeSet<WaitListing> {
     let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 25 * cases } else { cases };
@@ -264,12 +266,12 @@ fn check_histories(
     let failure_persistence = None;
     let config = ProptestConfig { cases, rng_seed, failure_persistence, ..ProptestConfig::default() };
     let places = RefCell::new(BTreeSet::new());
-    let result = TestRunner::new(config).run(&(setups, histories(more)), |(setup, history)| {
+    let result = TestRunner::new(config).run(&(setups, histories(extra_steps)), |(setup, history)| {
         let mut world = World::new(setup);
         let observe =
-            |world: &World| places.borrow_mut().extend(shown(world).iter().map(|(place, _)| *place));
-        let result = play(&mut world, &history, observe);
-        prop_assert_eq!(result, Ok(()), "{:?}\n{}", shown(&world), world.latest.transcript());
+            |world: &World| places.borrow_mut().extend(listings(world).iter().map(|(place, _)| *place));
+        let result = run_history(&mut world, &history, observe);
+        prop_assert_eq!(result, Ok(()), "{:?}\n{}", listings(&world), world.latest.transcript());
         let mut checkpoint = Vec::new();
         encode_session(&world.latest.session, &mut checkpoint);
         prop_assert_eq!(decode_session(&checkpoint), Ok(world.latest.session));

@@ -31,7 +31,7 @@ pub struct Entry {
     pub key: MessageKey,
     /// False for a message that has not reached the customer, or that its author took back.
     pub is_visible_to_customer: bool,
-    pub is_taken_back: bool,
+    pub is_retracted: bool,
 }
 
 /// The bounds of the time since which the customer waits. They are equal unless something is only possible.
@@ -53,8 +53,8 @@ impl Oracle {
         self.entries.iter_mut().filter(move |entry| entry.key == key)
     }
 
-    pub fn take_back(&mut self, key: MessageKey) {
-        self.find(key).for_each(|entry| (entry.is_visible_to_customer, entry.is_taken_back) = (false, true));
+    pub fn retract(&mut self, key: MessageKey) {
+        self.find(key).for_each(|entry| (entry.is_visible_to_customer, entry.is_retracted) = (false, true));
     }
 
     /// The oldest entry of a kind in `starts` that none of a kind in `ends` follows.
@@ -79,7 +79,7 @@ impl Oracle {
         let possible =
             self.oldest_unended(&[Kind::Request, Kind::PossibleRequest, Kind::Promise], &[Kind::Answer]);
         // Staff must learn of a message that never arrived, even if a later one did.
-        let lost = self.entries.iter().find(|entry| !entry.is_visible_to_customer && !entry.is_taken_back);
+        let lost = self.entries.iter().find(|entry| !entry.is_visible_to_customer && !entry.is_retracted);
         WaitBounds {
             earliest: possible.into_iter().chain(lost.map(|entry| entry.at)).min(),
             latest: self

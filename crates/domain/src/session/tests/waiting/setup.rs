@@ -2,11 +2,11 @@
 
 use holdfast_config::center::{Source, parse};
 
-use crate::session::event::HOUR;
+use crate::session::event::HOUR_MS;
 use crate::session::tests::Harness;
 
-pub const REPLY_TARGET: u64 = 2 * HOUR;
-pub const LIVE_DEADLINE: u64 = 30_000;
+pub const REPLY_TARGET_MS: u64 = 2 * HOUR_MS;
+pub const LIVE_DEADLINE_MS: u64 = 30_000;
 const CENTER: &str = r#"
 unit.main.title = "Main"
 queue.support.unit = "main"
@@ -53,7 +53,7 @@ pub struct Setup {
     pub has_rules: bool,
 }
 
-pub fn new_play(setup: Setup) -> Harness {
+pub fn new_harness(setup: Setup) -> Harness {
     static PARSED: std::sync::LazyLock<holdfast_config::center::Center> =
         std::sync::LazyLock::new(|| parse(&[Source { name: "center.toml", text: CENTER }]).unwrap());
     let mut play = Harness::new();
@@ -77,9 +77,9 @@ pub fn new_play(setup: Setup) -> Harness {
     service.features.inbox = Some(setup.has_inbox);
     service.features.leave_message = Some(setup.takes_messages);
     service.features.ask_rating = Some(true);
-    (service.reply_target, service.retract_within) = (Some(REPLY_TARGET), HOUR);
+    (service.reply_target, service.retract_within) = (Some(REPLY_TARGET_MS), HOUR_MS);
     (service.deadlines.first_reply, service.deadlines.next_reply) =
-        (Some(LIVE_DEADLINE), Some(LIVE_DEADLINE));
+        (Some(LIVE_DEADLINE_MS), Some(LIVE_DEADLINE_MS));
     play
 }
 

@@ -33,7 +33,7 @@ fn identifiers(number: u64) -> Vec<Identifier> {
     }
 }
 
-async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
+async fn identify_with_retries(router: &dyn StaffRouter, number: u64) -> ContactId {
     let session = session(number);
     let unit = "demo".into();
     let identifiers = identifiers(number);
@@ -88,7 +88,10 @@ fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
         let callers = join_all((0..CALLERS).map(|caller| async move {
             let mut acknowledged = Vec::new();
             for number in (caller..CONVERSATIONS).step_by(CALLERS as usize) {
-                acknowledged.push((number, identified(&*others[caller as usize % 2].router, number).await));
+                acknowledged.push((
+                    number,
+                    identify_with_retries(&*others[caller as usize % 2].router, number).await,
+                ));
                 done.fetch_add(1, SeqCst);
             }
             acknowledged

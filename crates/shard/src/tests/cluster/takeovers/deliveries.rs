@@ -9,7 +9,8 @@ use holdfast_domain::session::event::{DeliveryOutcome, DeliveryRecorded, TargetI
 use holdfast_shard_api::RequestError;
 
 use super::super::super::delivery::{
-    CHANNEL_CONFIG, Call, ScriptedPort, WEBHOOK_CONFIG, configure, delivery_records, open_on_channel, until,
+    CHANNEL_CONFIG, Call, ScriptedPort, WEBHOOK_CONFIG, configure, delivery_records, open_on_channel,
+    wait_until,
 };
 use super::super::super::harness::{Node, auditor};
 use super::super::{node_of, run_test, start_fleet_with};
@@ -79,7 +80,7 @@ fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
         let in_flight = || {
             receiver.calls().iter().filter(|call| call.attempt.payload.kind() == TargetKind::Channel).count()
         };
-        until("the first requests", async || in_flight() == ids.len()).await;
+        wait_until("the first requests", async || in_flight() == ids.len()).await;
         let orphans = ids.iter().filter(|id| fleet.is_owner("b", **id) || fleet.is_owner("c", **id)).count();
         members[1].kill();
         members[2].set_partitioned(true);
@@ -96,7 +97,7 @@ fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
                     && record.outcome == DeliveryOutcome::Sent
                     && !record.has_more_parts
             };
-            until("both targets", async || {
+            wait_until("both targets", async || {
                 delivery_records(&entry, *id).await.iter().filter(is_last).count() == 2
             })
             .await;

@@ -9,12 +9,12 @@ use holdfast_domain::session::input::Act;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::parking::Paging;
 
-use super::super::super::delivery::until;
+use super::super::super::delivery::wait_until;
 use super::super::super::harness::{Node, auditor, customer, expect_accepted, session};
 use super::super::{node_of, run_test, start_fleet};
 
 async fn wait_for_follow_ups(node: &Node, expected: &BTreeSet<SessionId>) {
-    until("the follow-ups", async || {
+    wait_until("the follow-ups", async || {
         node.router.invalidate_follow_ups("demo");
         let count = node.router.follow_up_count(auditor().units).await.unwrap();
         let page = node.router.follow_ups(auditor().units, Paging { limit: 50, cursor: None }).await.unwrap();
@@ -64,10 +64,10 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
         let races = || join_all(open.iter().zip([None, Some(session(1_000))].into_iter().cycle()).map(&race));
         let resolutions = async |id: SessionId| {
             let events = second.events(id).await.unwrap();
-            events.iter().filter(|event| matches!(event.what, EventKind::FollowUpResolved(_))).count()
+            events.iter().filter(|event| matches!(event.kind, EventKind::FollowUpResolved(_))).count()
         };
         let crash = async {
-            until("a resolution", async || resolutions(owned[0][0]).await > 0).await;
+            wait_until("a resolution", async || resolutions(owned[0][0]).await > 0).await;
             members[2].kill();
             fleet.evict("c");
         };

@@ -47,7 +47,8 @@ impl Worker {
             self.pending_gauges.remove_session(*session);
         }
         self.running_erasures.insert(id.clone());
-        let erasure = Erasure { services: self.services.clone(), writes: self.writes.clone(), request };
+        let erasure =
+            Erasure { services: self.services.clone(), writes: self.background_writes.clone(), request };
         self.spawn_completion(async move {
             let phase = Phase::Marked(erasure.store_marker(is_quarantined).await.map(Box::new));
             Completion::Erasure(Box::new(ErasureStep { id, reply, phase }))
@@ -156,13 +157,13 @@ impl Worker {
         if self.active_list.unended_rows(&id).is_empty() {
             return;
         }
-        let places = self.active_list.flag_ending(&id);
-        let unlists = self.list_deletes(&id, places);
+        let positions = self.active_list.flag_ending(&id);
+        let list_deletes = self.list_deletes(&id, positions);
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
         self.spawn_completion(async move {
             write_until_stored(&*rows, &*runtime, vec![marker.put(&id)]).await;
-            write_until_stored(&*rows, &*runtime, unlists).await;
+            write_until_stored(&*rows, &*runtime, list_deletes).await;
             Completion::Archived(id, None)
         });
     }

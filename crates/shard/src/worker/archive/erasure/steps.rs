@@ -33,7 +33,7 @@ pub(super) struct MarkedErasure {
     erasure: Erasure,
     marker: Marker,
     inventory: Inventory,
-    first_end: Option<Time>,
+    first_ended_at: Option<Time>,
 }
 
 fn unavailable(error: &ReadError) -> RequestError {
@@ -45,7 +45,7 @@ impl Erasure {
     /// Stores the marker, unless the journal may still get events.
     pub(super) async fn store_marker(self, is_quarantined: bool) -> Result<MarkedErasure, RequestError> {
         let id = &self.request.journal;
-        self.writes.until_idle(id).await;
+        self.writes.wait_until_idle(id).await;
         let inventory = self.inventory(is_quarantined).await.map_err(|error| unavailable(&error))?;
         let inventory = inventory.ok_or(Rejection::SessionOpen)?;
         let marker =
@@ -64,7 +64,7 @@ impl Erasure {
             self.services.outbound.record_erasure(traces).await;
         }
         self.store(vec![marker.put(id)]).await;
-        Ok(MarkedErasure { erasure: self, marker, inventory, first_end })
+        Ok(MarkedErasure { erasure: self, marker, inventory, first_ended_at: first_end })
     }
 
     /// After a restore, the erasure has ended the conversation a second time. Returns when it first ended, as
@@ -103,15 +103,15 @@ impl Erasure {
         let center = self.services.centers.current();
         let channel = head.channel.as_deref().and_then(|name| center.configured_channel(name));
         let is_emailed = quotable.has_email_target || channel.is_some_and(|it| it.mailbox().is_some());
-        let prints = self.services.fingerprints();
+        let fingerprints = self.services.fingerprints();
         let is_kept = is_emailed && !self.services.has_expired(head);
         let mut rows = Vec::new();
         if !is_kept {
-            rows = prints.expire_redacted(head).await.map_err(|error| unavailable(&error))?;
+            rows = fingerprints.expire_redacted(head).await.map_err(|error| unavailable(&error))?;
         }
         // A repeated erasure must not change its kind.
         if is_emailed && inventory.stored_marker.is_none() {
-            rows.extend(prints.store_erased(head.id, is_kept.then_some(&quotable.texts)));
+            rows.extend(fingerprints.store_erased(head.id, is_kept.then_some(&quotable.texts)));
         }
         for rows in rows.chunks(IDS_PER_WRITE) {
             self.store(rows.to_vec()).await;
@@ -138,7 +138,7 @@ impl Erasure {
             Ok(UnarchivedState::Final(_) | UnarchivedState::Undecided) | Err(SourceError::Unreadable(_)) => {
                 false
             }
-            Err(SourceError::Unavailable(why)) => return Err(ReadError(why)),
+            Err(SourceError::Unavailable(reason)) => return Err(ReadError(reason)),
         };
         let inventory = Inventory::read(rows, id).await?;
         let is_erasable = match id {
@@ -200,7 +200,7 @@ impl MarkedErasure {
         }
         let imported = self.erasure.request.stub.clone();
         let mut stub = heads.first().map(Stub::from_head).or_else(|| imported.clone()).unwrap_or_default();
-        if let Some(first_end) = self.first_end {
+        if let Some(first_end) = self.first_ended_at {
             stub.cap_last_event(first_end);
         }
         let head = stub.clone().into_head(session);
@@ -208,9 +208,10 @@ impl MarkedErasure {
         if imported.is_some() {
             // An export finds markers through these lists.
             let id = JournalId::Session(session);
-            let month = month_key(head.started);
+            let month = month_key(head.started_at);
             let names = shared_index_names(&head);
-            let entries = names.iter().map(|name| record::put_index_row(name, &month, head.started, &id, 1));
+            let entries =
+                names.iter().map(|name| record::put_index_row(name, &month, head.started_at, &id, 1));
             rows.extend(self.erasure.services.list_writer.route_to_buckets(entries));
             rows.extend(threads::imported_thread_row(&head));
         }

@@ -24,7 +24,7 @@ impl BackgroundWrites {
     }
 
     /// Completes when the journal has no writer.
-    pub async fn until_idle(&self, id: &JournalId) {
+    pub async fn wait_until_idle(&self, id: &JournalId) {
         // The sender is `self`, so the channel cannot close.
         let _ = self.0.subscribe().wait_for(|writers| !writers.contains_key(id)).await;
     }

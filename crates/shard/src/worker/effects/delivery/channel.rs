@@ -20,7 +20,7 @@ use holdfast_store::journal::Epoch;
 use holdfast_store::rows::{BoxFuture, ReadError};
 
 use super::backoff::{BACKOFF_MAX_MS, Backoff};
-use super::run::Run;
+use super::run::TargetRun;
 use super::source::{EventSource, read_failure_outcome};
 use super::{AttemptResult, DeliveryContext, Plan, TargetSender, meter, outcome_input};
 use crate::worker::journal::{Machine, OpenJournal};
@@ -46,7 +46,7 @@ fn delivery_record(
         part: send.part,
         reason,
         error_code: code,
-        ..DeliveryRecorded::new(send.target, send.message, outcome)
+        ..DeliveryRecorded::new(send.target, send.message_seq, outcome)
     }
 }
 
@@ -72,15 +72,16 @@ fn plan_after_unknown(at: &DeliveryContext<'_>, channel: &Channel, next: &NextSe
 }
 
 /// Rule B5: fails the next message if it was waiting in a restored backup. It may have been sent or canceled since.
-pub(super) fn fail_restored(at: &DeliveryContext<'_>, restored: Time) -> Option<Box<Input>> {
+pub(super) fn fail_restored(at: &DeliveryContext<'_>, restored_at: Time) -> Option<Box<Input>> {
     let next =
-        at.session.next_send().filter(|next| next.target == at.state.id && next.queued_at < restored)?;
+        at.session.next_send().filter(|next| next.target == at.state.id && next.queued_at < restored_at)?;
     Some(report(&next, DeliveryOutcome::Failed, UndeliveredReason::Timeout))
 }
 
 /// Rule B5: whether the conversation is from a backup, and its customer has not written since the restore.
-fn may_be_outdated(session: &Session, restored: Time) -> bool {
-    session.created_at() < restored && session.send_history().last_inbound_at.is_none_or(|at| at < restored)
+fn may_be_outdated(session: &Session, restored_at: Time) -> bool {
+    session.created_at() < restored_at
+        && session.send_history().last_inbound_at.is_none_or(|at| at < restored_at)
 }
 
 fn last_inbound(session: &Session) -> LastInbound {
@@ -96,10 +97,10 @@ async fn provider_id(source: &EventSource, message: Seq) -> Result<Option<String
     let before = Seq(message.0.saturating_sub(1));
     let events = source.range(before, Seq(before.0.saturating_add(limits::EVENTS_PER_PAGE as u64))).await?;
     Ok(events.iter().find_map(|event| {
-        if let EventKind::DeliveryRecorded(record) = &event.what {
+        if let EventKind::DeliveryRecorded(record) = &event.kind {
             return record.provider_id.clone().filter(|_| record.seq == message);
         }
-        event.what.meta().filter(|_| event.seq == message)?.provider_id.clone()
+        event.kind.meta().filter(|_| event.seq == message)?.provider_id.clone()
     }))
 }
 
@@ -107,23 +108,23 @@ async fn provider_id(source: &EventSource, message: Seq) -> Result<Option<String
 async fn send(
     source: EventSource,
     sender: TargetSender,
-    (conversation, address): (Arc<Session>, String),
+    (session, address): (Arc<Session>, String),
     next: NextSend,
-    restored: Option<Time>,
+    restored_at: Option<Time>,
 ) -> Result<Outcome, ReadError> {
-    let mut event = source.event(next.message).await?;
+    let mut event = source.event(next.message_seq).await?;
     let mut events = vec![event.clone()];
-    for seq in conversation.joined_messages(&sender.center).unwrap_or_default() {
+    for seq in session.joined_messages(&sender.center).unwrap_or_default() {
         let further = source.event(seq).await?;
-        if conversation.is_on_email() {
+        if session.is_on_email() {
             events.push(further);
         } else if let (EventKind::Message { text, .. }, EventKind::Message { text: more, .. }) =
-            (&mut Arc::make_mut(&mut event).what, &further.what)
+            (&mut Arc::make_mut(&mut event).kind, &further.kind)
         {
             *text = format!("{text}\n\n{more}");
         }
     }
-    let meta = event.what.meta();
+    let meta = event.kind.meta();
     if let Some(reason) = meta.and_then(|meta| meta.skip_reason) {
         return Ok(Outcome::Skipped(reason));
     }
@@ -132,7 +133,7 @@ async fn send(
         None => None,
     };
     let customer = Reader::for_webhook(false);
-    let authors = source.authors(&conversation, &customer, &events).await?;
+    let authors = source.authors(&session, &customer, &events).await?;
     let author_of =
         |by: &Actor| if let Actor::Party(party) = by { authors.get(party).cloned() } else { None };
     // An email counts as an agent's if any of its messages is.
@@ -147,15 +148,15 @@ async fn send(
         event.by == Actor::System
             || author_of(&event.by).is_some_and(|author| matches!(author.role, Role::Flow | Role::System))
     };
-    if restored.is_some_and(|restored| may_be_outdated(&conversation, restored))
-        && next.send_position == next.message
+    if restored_at.is_some_and(|restored_at| may_be_outdated(&session, restored_at))
+        && next.send_position == next.message_seq
         && events.iter().all(is_by_flow)
     {
         return Ok(Outcome::Skipped(UndeliveredReason::Cancelled));
     }
     let message = OutgoingMessage {
-        last_inbound: last_inbound(&conversation),
-        session: conversation,
+        last_inbound: last_inbound(&session),
+        session,
         address,
         event,
         position: next.send_position,
@@ -168,10 +169,10 @@ async fn send(
 }
 
 impl OpenJournal {
-    /// Whether an owner before epoch `mine` may have sent this request without recording it.
-    pub(crate) fn may_be_sent_already(&self, next: &NextSend, mine: Epoch) -> bool {
+    /// Whether an owner before epoch `own_epoch` may have sent this request without recording it.
+    pub(crate) fn may_be_sent_already(&self, next: &NextSend, own_epoch: Epoch) -> bool {
         !self.session().is_some_and(Session::has_unstarted_email)
-            && self.chain.iter().any(|(epoch, last)| *epoch < mine && next.last_change.0 <= *last)
+            && self.chain.iter().any(|(epoch, last)| *epoch < own_epoch && next.last_change.0 <= *last)
     }
 }
 
@@ -181,13 +182,13 @@ impl Worker {
         let Machine::Session(session, _) = &journal.machine else { return };
         let Some(next) = session.next_send().filter(|next| next.is_retrying) else { return };
         journal.deliveries.sync_targets(session);
-        if let Some(run) = journal.deliveries.channel() {
+        if let Some(run) = journal.deliveries.channel_run() {
             run.channel.retried_part = (next.send_position, next.part);
             run.retry_at = self.now().plus(RETRY_DELAY_AFTER_LOAD_MS);
         }
     }
 
-    pub(super) fn plan_channel(&self, at: &DeliveryContext<'_>, run: &Run) -> Plan {
+    pub(super) fn plan_channel(&self, at: &DeliveryContext<'_>, run: &TargetRun) -> Plan {
         let Some(next) = at.session.next_send() else { return Plan::Idle };
         if !at.is_published() {
             return Plan::AwaitPublication;
@@ -246,9 +247,9 @@ impl Worker {
         sender: TargetSender,
     ) -> Option<BoxFuture<AttemptResult>> {
         let next = at.session.next_send()?;
-        let conversation = (Arc::new(at.session.clone()), at.state.target.address.clone());
-        let restored = self.services.status.get().restored_at;
-        let attempt = send(self.event_source(at.journal), sender, conversation, next, restored);
+        let session = (Arc::new(at.session.clone()), at.state.target.address.clone());
+        let restored_at = self.services.status.get().restored_at;
+        let attempt = send(self.event_source(at.journal), sender, session, next, restored_at);
         Some(Box::pin(async move {
             AttemptResult::Channel(next, attempt.await.unwrap_or_else(|error| read_failure_outcome(&error)))
         }))
@@ -257,7 +258,7 @@ impl Worker {
     pub(super) fn on_channel_outcome(
         &self,
         at: &DeliveryContext<'_>,
-        run: &mut Run,
+        run: &mut TargetRun,
         send: &NextSend,
         outcome: Outcome,
     ) -> Option<Box<Input>> {
@@ -297,8 +298,11 @@ impl Worker {
             Outcome::Deferred { cause: Deferral::Busy, .. } => None,
         };
         let retry_for = channel.map_or(0, |channel| channel.retry_for);
-        let backoff =
-            Backoff { pending_since: at.worker_time(send.queued_at), retry_for, max: BACKOFF_MAX_MS };
+        let backoff = Backoff {
+            pending_since: at.worker_time(send.queued_at),
+            retry_for_ms: retry_for,
+            max_ms: BACKOFF_MAX_MS,
+        };
         if backoff.is_expired(at.now) {
             let expired =
                 FailureCause { reason: UndeliveredReason::Expired, code: cause.and_then(|cause| cause.code) };
@@ -313,19 +317,19 @@ impl Worker {
                 at.now.plus(if may_be_sent { UNKNOWN_OUTCOME_WAIT_MS } else { AMBIGUOUS_ERROR_WAIT_MS });
         }
         let cause = cause?;
-        meter::count(TargetKind::Channel, &at.state.target.name, "retrying");
+        meter::count_outcome(TargetKind::Channel, &at.state.target.name, "retrying");
         (!send.is_retrying).then(|| report(send, DeliveryOutcome::Retrying, cause))
     }
 
     fn on_channel_sent(
         &self,
         at: &DeliveryContext<'_>,
-        run: &mut Run,
+        run: &mut TargetRun,
         send: &NextSend,
         sent: Sent,
     ) -> Box<Input> {
         let (name, pace) = (&at.state.target.name, &mut run.channel);
-        pace.awaited_receipt = sent.await_receipt.then(|| (send.message, at.now.plus(RECEIPT_WAIT_MS)));
+        pace.awaited_receipt = sent.await_receipt.then(|| (send.message_seq, at.now.plus(RECEIPT_WAIT_MS)));
         pace.typing_sent_at = None;
         let Sent { provider_id, used_fallback: fallback, has_more_parts: more, .. } = sent;
         let provider_id = provider_id.filter(|id| (1..=PROVIDER_ID_BYTES_MAX).contains(&id.len()));
@@ -345,21 +349,22 @@ impl Worker {
 
     /// Shows the customer on a channel that somebody is typing. The outcome does not matter.
     pub(crate) fn send_channel_typing(&mut self, journal: &mut OpenJournal, decision: &Decision) {
-        let Some(typing) = decision.ephemeral.iter().rfind(|typing| typing.audience == Audience::All) else {
+        let Some(typing) = decision.typing_signals.iter().rfind(|typing| typing.audience == Audience::All)
+        else {
             return;
         };
         let Machine::Session(session, _) = &journal.machine else { return };
         let target = session.channel_target().map(|state| &state.target);
         let Some(target) = target.filter(|target| target.party != Some(typing.party)) else { return };
-        let Some(run) = journal.deliveries.channel() else { return };
+        let Some(run) = journal.deliveries.channel_run() else { return };
         let now = self.now();
         let shown = run.channel.typing_sent_at;
-        let is_news = if typing.is_typing {
+        let should_send = if typing.is_typing {
             shown.is_none_or(|since| now >= since.plus(TYPING_INTERVAL_MS))
         } else {
             shown.is_some()
         };
-        if !is_news {
+        if !should_send {
             return;
         }
         run.channel.typing_sent_at = typing.is_typing.then_some(now);
@@ -367,10 +372,10 @@ impl Worker {
             session: session.id(),
             channel: target.name.clone(),
             center: self.services.centers.current(),
-            live_nodes: self.services.levels.live_nodes(),
+            live_nodes: self.services.levels.live_node_count(),
             address: target.address.clone(),
             last_inbound: last_inbound(session),
-            on: typing.is_typing,
+            is_typing: typing.is_typing,
         });
         self.spawn_completion(async move {
             sent.await;

@@ -11,7 +11,7 @@ use holdfast_domain::session::{Session, TargetState};
 use holdfast_metrics::BacklogEntry;
 
 use super::DeliveryContext;
-use super::run::{Deliveries, Run};
+use super::run::{Deliveries, TargetRun};
 use crate::worker::Worker;
 use crate::worker::journal::OpenJournal;
 
@@ -34,7 +34,7 @@ impl PendingGauges {
     }
 
     /// Adds or updates the target's entry if it has something to send, and returns since when.
-    fn update(&mut self, at: &DeliveryContext<'_>, run: &Run, clock_offset: i64) -> Option<Time> {
+    fn update(&mut self, at: &DeliveryContext<'_>, run: &TargetRun, clock_offset: i64) -> Option<Time> {
         let key = (at.session.id(), run.target);
         let target = &at.state.target;
         let (state, not_before) =
@@ -62,14 +62,14 @@ impl Worker {
     pub(super) fn update_backlog_metrics(&mut self, journal: &OpenJournal, deliveries: &mut Deliveries) {
         let Some(session) = journal.session().map(Session::id) else { return };
         for run in deliveries.runs() {
-            let at = self.situation(journal, run.target);
+            let at = self.delivery_context(journal, run.target);
             run.due_since = at.and_then(|at| self.pending_gauges.update(&at, run, self.clock_offset));
         }
         self.pending_gauges.retain(session, |target| deliveries.is_due(target));
     }
 }
 
-pub(super) fn count(kind: TargetKind, name: &str, outcome: &str) {
+pub(super) fn count_outcome(kind: TargetKind, name: &str, outcome: &str) {
     holdfast_metrics::messaging().deliveries.with_label_values(&[kind.label(), name, outcome]).inc();
 }
 
@@ -90,7 +90,7 @@ pub(crate) fn record_delivery_metrics(session: &Session, record: &DeliveryRecord
             "failed"
         }
     };
-    count(target.kind, &target.name, outcome);
+    count_outcome(target.kind, &target.name, outcome);
 }
 
 /// Counts a failure that a provider reports after it accepted the message. It has its own outcome, because the
@@ -100,7 +100,7 @@ pub(crate) fn record_receipt_metrics(session: &Session, receipt: &DeliveryStatus
         && let Some(TargetState { target, .. }) = session.target(receipt.target)
     {
         log_failure(session, &target.name, receipt.reason, receipt.error_code.as_ref());
-        count(target.kind, &target.name, "undelivered");
+        count_outcome(target.kind, &target.name, "undelivered");
     }
 }
 
@@ -111,10 +111,10 @@ fn log_failure(session: &Session, name: &str, reason: Option<UndeliveredReason>,
 }
 
 /// Ends the alerts of channels and webhooks that a new configuration has removed.
-pub(crate) fn forget_removed_destinations(before: &Center, now: &Center) {
-    let channels = before.channels.keys().filter(|name| now.configured_channel(name).is_none());
+pub(crate) fn forget_removed_destinations(before: &Center, current: &Center) {
+    let channels = before.channels.keys().filter(|name| current.configured_channel(name).is_none());
     let webhooks =
-        before.subscriptions().map(|(name, _)| name).filter(|name| now.subscription(name).is_none());
+        before.subscriptions().map(|(name, _)| name).filter(|name| current.subscription(name).is_none());
     let removed = channels.map(|name| (TargetKind::Channel, name));
     for (kind, name) in removed.chain(webhooks.map(|name| (TargetKind::Webhook, name))) {
         for reason in ["circuit_open", "credentials_rejected"] {

@@ -37,7 +37,7 @@ pub(crate) use self::meter::{
     PendingGauges, forget_removed_destinations, record_delivery_metrics, record_receipt_metrics,
 };
 pub(crate) use self::run::Deliveries;
-use self::run::{Run, Status};
+use self::run::{Status, TargetRun};
 use crate::worker::journal::{Journals, OpenJournal, StageTrigger};
 use crate::worker::{Completion, JournalKey, Worker};
 
@@ -115,15 +115,15 @@ impl TargetSender {
 
 /// The input that records a delivery outcome. `id` is stored only if `record` has a provider's id.
 fn outcome_input(record: DeliveryRecorded, id: Option<MessageId>) -> Box<Input> {
-    report(Act::RecordDelivery(record), id)
+    system_input(Act::RecordDelivery(record), id)
 }
 
-fn removal_input(state: &TargetState, why: TargetRemoval) -> Box<Input> {
-    let remove = RemoveDeliveryTarget { kind: state.target.kind, id: Some(state.id), device: None, why };
-    report(Act::RemoveDeliveryTarget(remove), None)
+fn removal_input(state: &TargetState, reason: TargetRemoval) -> Box<Input> {
+    let remove = RemoveDeliveryTarget { kind: state.target.kind, id: Some(state.id), device: None, reason };
+    system_input(Act::RemoveDeliveryTarget(remove), None)
 }
 
-pub(super) fn report(act: Act, id: Option<MessageId>) -> Box<Input> {
+pub(super) fn system_input(act: Act, id: Option<MessageId>) -> Box<Input> {
     let id = id.unwrap_or_else(|| MessageId(String::new()));
     Box::new(Input::Request(ActRequest { by: Actor::System, id, known_seq: None, act }))
 }
@@ -143,7 +143,7 @@ impl Worker {
         journal.deliveries = deliveries;
     }
 
-    fn advance_run(&mut self, journal: &mut OpenJournal, run: &mut Run) {
+    fn advance_run(&mut self, journal: &mut OpenJournal, run: &mut TargetRun) {
         if run.status == Status::InFlight {
             return;
         }
@@ -153,7 +153,7 @@ impl Worker {
             return;
         }
         run.pending_report = None;
-        let plan = self.plan(journal, run);
+        let plan = self.plan_delivery(journal, run);
         if journal.stage.is_unloading() && !matches!(plan, Plan::Idle | Plan::Wait(_)) {
             // If it is too late to keep the session, its stored wake-up loads it again.
             journal.stage.advance(StageTrigger::Input);
@@ -180,15 +180,19 @@ impl Worker {
         };
     }
 
-    fn situation<'a>(&self, journal: &'a OpenJournal, target: TargetId) -> Option<DeliveryContext<'a>> {
+    fn delivery_context<'a>(
+        &self,
+        journal: &'a OpenJournal,
+        target: TargetId,
+    ) -> Option<DeliveryContext<'a>> {
         let session = journal.session()?;
         let center = self.services.centers.current();
         let now = self.now();
         Some(DeliveryContext { journal, session, state: session.target(target)?, center, now })
     }
 
-    fn plan(&self, journal: &OpenJournal, run: &Run) -> Plan {
-        let Some(at) = self.situation(journal, run.target) else { return Plan::Idle };
+    fn plan_delivery(&self, journal: &OpenJournal, run: &TargetRun) -> Plan {
+        let Some(at) = self.delivery_context(journal, run.target) else { return Plan::Idle };
         let pending = at.session.pending_deliveries().find(|(state, _)| state.id == run.target);
         let Some((state, not_before)) = pending else { return Plan::Idle };
         let status = self.services.status.get();
@@ -210,15 +214,15 @@ impl Worker {
         }
     }
 
-    fn start_attempt(&mut self, journal: &OpenJournal, run: &mut Run) -> Option<()> {
-        let at = self.situation(journal, run.target)?;
+    fn start_attempt(&mut self, journal: &OpenJournal, run: &mut TargetRun) -> Option<()> {
+        let at = self.delivery_context(journal, run.target)?;
         let sender = TargetSender {
             port: self.services.outbound.clone(),
             session: at.session.id(),
             service: at.session.service().to_owned(),
             name: at.state.target.name.clone(),
             center: at.center.clone(),
-            live_nodes: self.services.levels.live_nodes(),
+            live_nodes: self.services.levels.live_node_count(),
         };
         let attempt = match at.state.target.kind {
             TargetKind::Channel => self.attempt_channel(&at, sender)?,
@@ -257,7 +261,7 @@ impl Worker {
             deliveries.runs().find(|run| run.target == finished.target && run.status == Status::InFlight);
         if let Some(run) = run {
             run.status = Status::WaitingInMemory(self.now());
-            let at = self.situation(journal, finished.target);
+            let at = self.delivery_context(journal, finished.target);
             run.pending_report = at.and_then(|at| match finished.result {
                 AttemptResult::Channel(send, outcome) => self.on_channel_outcome(&at, run, &send, outcome),
                 AttemptResult::Webhook(batch) => self.on_webhook_result(&at, run, batch),

@@ -13,7 +13,7 @@ use holdfast_shard_api::messaging::delivery::{Deferral, FailureCause, Notificati
 use holdfast_store::rows::{BoxFuture, ReadError};
 
 use super::backoff::{BACKOFF_MAX_MS, Backoff};
-use super::run::Run;
+use super::run::TargetRun;
 use super::source::{EventSource, read_failure_outcome};
 use super::{AttemptResult, DeliveryContext, Plan, TargetSender, meter, outcome_input, removal_input};
 use crate::worker::Worker;
@@ -23,12 +23,12 @@ const SCANNED_EVENTS_MAX: u64 = 1_000;
 
 #[derive(Clone, Copy)]
 pub(super) struct CoveredRange {
-    last: Seq,
+    last_seq: Seq,
     /// The journal's time of the oldest event that no earlier notification covered.
-    since: Option<Time>,
+    oldest_at: Option<Time>,
 }
 
-pub(super) fn plan(at: &DeliveryContext<'_>, run: &Run, not_before: Time) -> Plan {
+pub(super) fn plan(at: &DeliveryContext<'_>, run: &TargetRun, not_before: Time) -> Plan {
     let due = at.worker_time(not_before).max(run.retry_at);
     if at.now < due {
         Plan::Wait(due)
@@ -93,10 +93,11 @@ impl Worker {
         Some(Box::pin(async move {
             let filled = add_visible_events(&mut notification, &source, reader.as_ref(), after).await;
             let oldest = notification.events.iter().find(|event| event.seq > notification.sent_seq);
-            let range = CoveredRange { last: notification.pending_seq, since: oldest.map(|event| event.at) };
+            let range =
+                CoveredRange { last_seq: notification.pending_seq, oldest_at: oldest.map(|event| event.at) };
             let outcome = match filled {
                 Err(error) => read_failure_outcome(&error),
-                Ok(()) if range.since.is_none() => Outcome::Skipped(UndeliveredReason::Cancelled),
+                Ok(()) if range.oldest_at.is_none() => Outcome::Skipped(UndeliveredReason::Cancelled),
                 Ok(()) if notification.target.kind == TargetKind::Email => {
                     sender.send(Payload::Email(notification)).await
                 }
@@ -109,7 +110,7 @@ impl Worker {
     pub(super) fn on_notification_outcome(
         &self,
         at: &DeliveryContext<'_>,
-        run: &mut Run,
+        run: &mut TargetRun,
         range: CoveredRange,
         outcome: Outcome,
     ) -> Option<Box<Input>> {
@@ -124,14 +125,16 @@ impl Worker {
                 None,
             ))
         };
-        let since = range.since.map_or(at.now, |since| at.worker_time(since));
-        let backoff = Backoff { pending_since: since, retry_for: RETRY_FOR_MS, max: BACKOFF_MAX_MS };
+        let since = range.oldest_at.map_or(at.now, |since| at.worker_time(since));
+        let backoff = Backoff { pending_since: since, retry_for_ms: RETRY_FOR_MS, max_ms: BACKOFF_MAX_MS };
         run.due_since = Some(at.now);
         match outcome {
-            Outcome::Sent(sent) => ended(sent.covered_seq.unwrap_or(range.last), DeliveryOutcome::Sent, None),
-            Outcome::NoMoreParts => ended(range.last, DeliveryOutcome::Sent, None),
-            Outcome::Failed(cause) => ended(range.last, DeliveryOutcome::Failed, Some(cause)),
-            Outcome::Skipped(reason) => ended(range.last, DeliveryOutcome::Skipped, Some(reason.into())),
+            Outcome::Sent(sent) => {
+                ended(sent.covered_seq.unwrap_or(range.last_seq), DeliveryOutcome::Sent, None)
+            }
+            Outcome::NoMoreParts => ended(range.last_seq, DeliveryOutcome::Sent, None),
+            Outcome::Failed(cause) => ended(range.last_seq, DeliveryOutcome::Failed, Some(cause)),
+            Outcome::Skipped(reason) => ended(range.last_seq, DeliveryOutcome::Skipped, Some(reason.into())),
             Outcome::Gone => Some(removal_input(at.state, TargetRemoval::Gone)),
             Outcome::Retry { .. }
             | Outcome::Deferred { .. }
@@ -139,18 +142,22 @@ impl Worker {
             | Outcome::Ambiguous { .. }
                 if backoff.is_expired(at.now) =>
             {
-                ended(range.last, DeliveryOutcome::Failed, Some(UndeliveredReason::Expired.into()))
+                ended(range.last_seq, DeliveryOutcome::Failed, Some(UndeliveredReason::Expired.into()))
             }
             Outcome::Retry { .. }
             | Outcome::Deferred { .. }
             | Outcome::Unknown
             | Outcome::Ambiguous { .. } => {
-                meter::count(at.state.target.kind, &at.state.target.name, "retrying");
+                meter::count_outcome(at.state.target.kind, &at.state.target.name, "retrying");
                 run.due_since = Some(since);
                 run.retry_at = backoff.next_attempt(&outcome, at.now, self.services.runtime.random());
                 // Staff see the first delay of an email.
                 let is_first = at.state.target.kind == TargetKind::Email && !at.session.is_email_delayed();
-                ended(range.last, DeliveryOutcome::Retrying, Some(delay_cause(outcome).filter(|_| is_first)?))
+                ended(
+                    range.last_seq,
+                    DeliveryOutcome::Retrying,
+                    Some(delay_cause(outcome).filter(|_| is_first)?),
+                )
             }
         }
     }

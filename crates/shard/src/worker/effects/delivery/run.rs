@@ -10,10 +10,10 @@ use crate::worker::journal::OpenJournal;
 
 /// The targets of one session.
 #[derive(Debug, Default)]
-pub struct Deliveries(Vec<Run>);
+pub struct Deliveries(Vec<TargetRun>);
 
 #[derive(Debug)]
-pub(super) struct Run {
+pub(super) struct TargetRun {
     pub(super) target: TargetId,
     kind: TargetKind,
     pub(super) status: Status,
@@ -63,7 +63,7 @@ impl Deliveries {
         for state in session.targets() {
             if self.0.iter().all(|run| run.target != state.id) {
                 self.0.reserve_exact(1);
-                self.0.push(Run {
+                self.0.push(TargetRun {
                     target: state.id,
                     kind: state.target.kind,
                     status: Status::Idle,
@@ -77,11 +77,11 @@ impl Deliveries {
         }
     }
 
-    pub(super) fn runs(&mut self) -> impl Iterator<Item = &mut Run> {
+    pub(super) fn runs(&mut self) -> impl Iterator<Item = &mut TargetRun> {
         self.0.iter_mut()
     }
 
-    pub(super) fn channel(&mut self) -> Option<&mut Run> {
+    pub(super) fn channel_run(&mut self) -> Option<&mut TargetRun> {
         self.runs().find(|run| run.kind == TargetKind::Channel)
     }
 
@@ -96,7 +96,7 @@ impl Deliveries {
 
     /// When the next step is due.
     pub fn wake_at(&self) -> Option<Time> {
-        let due = |run: &Run| match run.status {
+        let due = |run: &TargetRun| match run.status {
             Status::Waiting(at) | Status::WaitingInMemory(at) => Some(at),
             Status::Idle | Status::InFlight => None,
         };
@@ -119,7 +119,7 @@ impl ChannelPace {
     }
 }
 
-impl Run {
+impl TargetRun {
     fn is_unrecorded(&self) -> bool {
         self.status == Status::InFlight || self.pending_report.is_some()
     }

@@ -105,7 +105,7 @@ impl EventSource {
 }
 
 fn add_name(authors: &mut BTreeMap<PartyId, Author>, missing: &BTreeSet<PartyId>, event: &Event) {
-    match (&event.what, &event.by) {
+    match (&event.kind, &event.by) {
         (EventKind::Joined(party), _) if missing.contains(&party.id) => {
             authors.insert(party.id, Author { role: party.role, nick: party.nick.clone() });
         }

@@ -14,7 +14,7 @@ use holdfast_shard_api::messaging::delivery::{FailureCause, Outcome, Payload, We
 use holdfast_store::rows::BoxFuture;
 
 use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX_MS};
-use super::run::Run;
+use super::run::TargetRun;
 use super::source::{EventSource, read_failure_outcome};
 use super::{AttemptResult, DeliveryContext, Plan, TargetSender, meter, outcome_input, removal_input};
 use crate::worker::Worker;
@@ -28,7 +28,7 @@ struct Batch {
     source: EventSource,
     sender: TargetSender,
     reader: Reader,
-    types: Vec<String>,
+    event_types: Vec<String>,
     for_staff: bool,
     range: (Seq, Seq),
     posts_max: usize,
@@ -37,14 +37,14 @@ struct Batch {
 pub(super) struct BatchResult {
     /// All events up to this one were accepted, or are not for the webhook.
     cursor: Seq,
-    accepted: usize,
+    accepted_count: usize,
     /// Why it ended early, and the position and time of each event that it did not deliver.
     early_stop: Option<(Outcome, Vec<(Seq, Time)>)>,
 }
 
 impl Batch {
     async fn post(self) -> BatchResult {
-        let mut result = BatchResult { cursor: self.range.0, accepted: 0, early_stop: None };
+        let mut result = BatchResult { cursor: self.range.0, accepted_count: 0, early_stop: None };
         let page = match self.source.page(self.range, BATCH_EVENTS_MAX).await {
             Ok(page) => page,
             Err(error) => {
@@ -54,10 +54,11 @@ impl Batch {
                 };
             }
         };
-        let is_wanted = |event: &Arc<Event>| event.what.is_one_of(&self.types) && self.reader.may_see(event);
+        let is_wanted =
+            |event: &Arc<Event>| event.kind.is_one_of(&self.event_types) && self.reader.may_see(event);
         for (index, event) in page.iter().enumerate() {
             if is_wanted(event) {
-                if result.accepted >= self.posts_max {
+                if result.accepted_count >= self.posts_max {
                     break;
                 }
                 let payload =
@@ -68,8 +69,8 @@ impl Batch {
                     result.early_stop = Some((outcome, rest.map(|event| (event.seq, event.at)).collect()));
                     break;
                 }
-                meter::count(TargetKind::Webhook, &self.sender.name, "sent");
-                result.accepted += 1;
+                meter::count_outcome(TargetKind::Webhook, &self.sender.name, "sent");
+                result.accepted_count += 1;
             }
             result.cursor = event.seq;
         }
@@ -77,19 +78,23 @@ impl Batch {
     }
 }
 
-fn failure(at: &DeliveryContext<'_>, seq: Seq, FailureCause { reason, code }: FailureCause) -> Box<Input> {
+fn failure_input(
+    at: &DeliveryContext<'_>,
+    seq: Seq,
+    FailureCause { reason, code }: FailureCause,
+) -> Box<Input> {
     let failed = DeliveryRecorded::new(at.state.id, seq, DeliveryOutcome::Failed);
     outcome_input(DeliveryRecorded { reason: Some(reason), error_code: code, ..failed }, None)
 }
 
 impl Worker {
-    pub(super) fn plan_webhook(&self, at: &DeliveryContext<'_>, run: &Run) -> Plan {
+    pub(super) fn plan_webhook(&self, at: &DeliveryContext<'_>, run: &TargetRun) -> Plan {
         let state = at.state;
         let progress = &run.webhook;
         let cursor = progress.cursor.max(state.sent_seq);
         let is_complete = cursor >= state.pending_seq;
         let is_waiting = at.now < run.retry_at;
-        let has_news = cursor > state.sent_seq;
+        let has_unrecorded = cursor > state.sent_seq;
         let silent_at = progress.last_attempt_at.plus(RECORD_AFTER_IDLE_MS);
         let is_ending = self.stopping.is_some()
             || at.session.phase() == Phase::Stopped
@@ -99,12 +104,12 @@ impl Worker {
         } else {
             progress.unrecorded_events > 0 && (is_waiting || self.stopping.is_some())
         };
-        if has_news && (must_record || progress.unrecorded_events >= EVENTS_PER_PROGRESS_RECORD) {
+        if has_unrecorded && (must_record || progress.unrecorded_events >= EVENTS_PER_PROGRESS_RECORD) {
             Plan::Report(outcome_input(DeliveryRecorded::new(state.id, cursor, DeliveryOutcome::Sent), None))
         } else if is_complete {
             Plan::WaitInMemory(silent_at)
         } else if at.center.subscription(&state.target.name).is_none() {
-            Plan::Report(failure(at, state.pending_seq, UndeliveredReason::Unconfigured.into()))
+            Plan::Report(failure_input(at, state.pending_seq, UndeliveredReason::Unconfigured.into()))
         } else if is_waiting {
             Plan::Wait(run.retry_at)
         } else if cursor >= at.journal.window.published() {
@@ -117,7 +122,7 @@ impl Worker {
     pub(super) fn attempt_webhook(
         &self,
         at: &DeliveryContext<'_>,
-        run: &mut Run,
+        run: &mut TargetRun,
         sender: TargetSender,
     ) -> Option<BoxFuture<AttemptResult>> {
         let target = &at.state.target;
@@ -131,7 +136,7 @@ impl Worker {
             source: self.event_source(at.journal),
             sender,
             reader: at.session.webhook_reader(for_staff).as_of(at.journal.readable_seq()),
-            types: target.event_types.clone(),
+            event_types: target.event_types.clone(),
             for_staff,
             range: (progress.cursor, at.state.pending_seq),
             posts_max: EVENTS_PER_PROGRESS_RECORD.saturating_sub(progress.unrecorded_events),
@@ -142,22 +147,26 @@ impl Worker {
     pub(super) fn on_webhook_result(
         &self,
         at: &DeliveryContext<'_>,
-        run: &mut Run,
+        run: &mut TargetRun,
         batch: BatchResult,
     ) -> Option<Box<Input>> {
         let progress = &mut run.webhook;
         (progress.cursor, progress.last_attempt_at) = (batch.cursor, at.now);
-        progress.unrecorded_events += batch.accepted;
+        progress.unrecorded_events += batch.accepted_count;
         run.due_since = Some(at.now);
         let (outcome, undelivered) = batch.early_stop?;
         let name = &at.state.target.name;
         let retry_for = at.center.subscription(name).map_or(0, |subscription| subscription.retry_for);
-        let backoff = |since: Time| Backoff { pending_since: since, retry_for, max: WEBHOOK_BACKOFF_MAX_MS };
+        let backoff = |since: Time| Backoff {
+            pending_since: since,
+            retry_for_ms: retry_for,
+            max_ms: WEBHOOK_BACKOFF_MAX_MS,
+        };
         let code = match &outcome {
             Outcome::Gone => return Some(removal_input(at.state, TargetRemoval::Gone)),
-            Outcome::Failed(cause) => return Some(failure(at, undelivered.first()?.0, cause.clone())),
+            Outcome::Failed(cause) => return Some(failure_input(at, undelivered.first()?.0, cause.clone())),
             Outcome::Retry { cause, .. } | Outcome::Ambiguous { cause, .. } => {
-                meter::count(TargetKind::Webhook, name, "retrying");
+                meter::count_outcome(TargetKind::Webhook, name, "retrying");
                 cause.code.clone()
             }
             Outcome::Sent(_)
@@ -168,7 +177,7 @@ impl Worker {
         };
         let is_expired = |(_, written): &&(Seq, Time)| backoff(at.worker_time(*written)).is_expired(at.now);
         if let Some((last, _)) = undelivered.iter().rfind(is_expired) {
-            return Some(failure(at, *last, FailureCause { reason: UndeliveredReason::Expired, code }));
+            return Some(failure_input(at, *last, FailureCause { reason: UndeliveredReason::Expired, code }));
         }
         let since = undelivered.first().map_or(at.now, |(_, written)| at.worker_time(*written));
         run.due_since = Some(since);

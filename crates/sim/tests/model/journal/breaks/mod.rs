@@ -13,9 +13,13 @@ use super::config::{Break, JournalModel, MessageKind};
 use super::properties::{PUBLISHED_ADOPTED, SAME_SEQUENCE};
 use crate::search::assert_fails;
 
-/// Asserts that the mutations violate one of the properties in `by`.
-fn assert_violates(name: &str, model: JournalModel, breaks: &[Break], by: &[&'static str]) {
-    assert_fails(name, model.with_breaks(breaks).with(|m| m.checked_properties = by.to_vec()), by);
+/// Asserts that the mutations violate one of the properties in `properties`.
+fn assert_violates(name: &str, model: JournalModel, breaks: &[Break], properties: &[&'static str]) {
+    assert_fails(
+        name,
+        model.with_breaks(breaks).with(|m| m.checked_properties = properties.to_vec()),
+        properties,
+    );
 }
 
 /// Like [`assert_violates`], expecting a lost event or diverging journals.

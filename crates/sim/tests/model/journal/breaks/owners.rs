@@ -39,13 +39,13 @@ fn adopted_rows_do_not_count_in_the_window() {
 #[test]
 #[cfg_attr(debug_assertions, ignore = "takes minutes without --release")]
 fn fences_are_taken_from_an_outdated_map() {
-    let model = JournalModel::basic(3, 1).with(|m| m.nodes = 3);
+    let model = JournalModel::basic(3, 1).with(|m| m.node_count = 3);
     assert_loses_events("fences taken from an outdated ownership map", model, &[Break::StaleMap]);
 }
 
 #[test]
 #[cfg_attr(debug_assertions, ignore = "takes minutes without --release")]
 fn a_fence_is_reported_before_it_is_stored() {
-    let model = JournalModel::basic(2, 1).with(|m| m.nodes = 3);
+    let model = JournalModel::basic(2, 1).with(|m| m.node_count = 3);
     assert_loses_events("fence reported before it is stored", model, &[Break::FencedEarly]);
 }

@@ -22,7 +22,7 @@ const FIRST_LOG_INDEX: u64 = 2;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Entry {
     #[default]
-    Free,
+    Unused,
     /// A node starts an incarnation.
     Join(u8),
     /// An incarnation is evicted, even if it is alive.
@@ -40,8 +40,8 @@ pub struct Log {
 }
 
 impl Log {
-    pub fn written(&self) -> &[Entry] {
-        let free = self.entries.iter().position(|entry| *entry == Entry::Free);
+    pub fn committed(&self) -> &[Entry] {
+        let free = self.entries.iter().position(|entry| *entry == Entry::Unused);
         &self.entries[..free.unwrap_or(LOG_ENTRIES_MAX)]
     }
 }
@@ -87,31 +87,31 @@ fn replay(log: &[Entry]) -> MapSummary {
         let holding = map.ownership(Shard(0)).expect("shard 0 should exist");
         let given = usize::try_from(holding.epoch.counter()).expect("the counter should fit in a usize");
         if (1..=OWNERS_MAX).contains(&given) {
-            owners[given - 1] = holding.owner.map_or(NONE, place);
+            owners[given - 1] = holding.owner.map_or(NONE, log_position);
         }
     }
     let holding = map.ownership(Shard(0)).expect("shard 0 should exist");
-    let incarnations = |state| map.in_state(state).map(|incarnation| 1 << place(incarnation)).sum();
+    let incarnations = |state| map.in_state(state).map(|incarnation| 1 << log_position(incarnation)).sum();
     MapSummary {
         owners,
         epochs: holding.epoch.counter(),
-        current_owner: holding.owner.map_or(NONE, place),
+        current_owner: holding.owner.map_or(NONE, log_position),
         up: incarnations(IncarnationState::Up),
-        unfenced: map.unfenced().map(|incarnation| 1 << place(incarnation)).sum(),
+        unfenced: map.unfenced().map(|incarnation| 1 << log_position(incarnation)).sum(),
     }
 }
 
-fn place(incarnation: Incarnation) -> u8 {
+fn log_position(incarnation: Incarnation) -> u8 {
     u8::try_from(incarnation.0 - FIRST_LOG_INDEX).expect("the log position should fit in a u8")
 }
 
-fn incarnation_at(place: u8) -> Incarnation {
-    Incarnation(FIRST_LOG_INDEX + u64::from(place))
+fn incarnation_at(position: u8) -> Incarnation {
+    Incarnation(FIRST_LOG_INDEX + u64::from(position))
 }
 
 fn command(entry: Entry, at: u8) -> Command {
     match entry {
-        Entry::Free => unreachable!("unused log entries are never applied"),
+        Entry::Unused => unreachable!("unused log entries are never applied"),
         Entry::Join(node) => Command::Join(Join {
             node: format!("n{node}").as_str().into(),
             addresses: Addresses { peer: String::new(), listeners: BTreeMap::new() },
@@ -134,7 +134,7 @@ impl JournalModel {
     /// The initial log: all nodes have joined, and the first owns the shard.
     pub fn initial_log(&self) -> Log {
         let mut log = Log::default();
-        for (place, node) in log.entries.iter_mut().zip(0..self.nodes) {
+        for (place, node) in log.entries.iter_mut().zip(0..self.node_count) {
             *place = Entry::Join(node);
         }
         log
@@ -143,34 +143,34 @@ impl JournalModel {
     /// Whether epoch `e` has an owner whose node has not rejoined. A node that rejoins first stops its
     /// workers (rule 3).
     pub fn is_granted(&self, s: &State, e: u8) -> bool {
-        if self.nodes == 0 {
+        if self.node_count == 0 {
             return true;
         }
-        let log = s.log.written();
+        let log = s.log.committed();
         let owner = usize::from(summary(log).owners[usize::from(e)]);
         log.get(owner).is_some_and(|join| !log[owner + 1..].contains(join))
     }
 
     /// The commands that may be committed next.
     pub fn map_acts(&self, s: &State, out: &mut Vec<Act>) {
-        if self.nodes == 0 || s.log.written().len() == LOG_ENTRIES_MAX {
+        if self.node_count == 0 || s.log.committed().len() == LOG_ENTRIES_MAX {
             return;
         }
-        let now = summary(s.log.written());
+        let now = summary(s.log.committed());
         for of in 0..LOG_ENTRIES_MAX as u8 {
             let stored = self.is_fence_stored(s, &now, of) || self.has_break(Break::FencedEarly);
             if now.unfenced & (1 << of) != 0 && now.owners.contains(&of) && stored {
                 out.push(Act::Commit(Entry::Fenced(of)));
             }
         }
-        if now.epochs >= u32::from(self.owners) {
+        if now.epochs >= u32::from(self.owner_count) {
             // The bound on epochs is reached.
             return;
         }
         let incarnations = (0..LOG_ENTRIES_MAX as u8).filter(|of| now.up & (1 << of) != 0);
         let mut next: Vec<Entry> = incarnations.map(Entry::Evict).collect();
-        next.extend((0..self.nodes).map(Entry::Join));
-        for e in (0..self.owners).filter(|e| s.released_epochs & (1 << e) != 0) {
+        next.extend((0..self.node_count).map(Entry::Join));
+        for e in (0..self.owner_count).filter(|e| s.released_epochs & (1 << e) != 0) {
             let owner = now.owners[usize::from(e)];
             if u32::from(e) + 1 == now.epochs && owner == now.current_owner {
                 next.push(Entry::Release { e, by: owner });
@@ -181,8 +181,8 @@ impl JournalModel {
     }
 
     fn fits_epoch_bound(&self, s: &State, entry: Entry) -> bool {
-        let log: Vec<Entry> = s.log.written().iter().copied().chain([entry]).collect();
-        summary(&log).epochs <= u32::from(self.owners)
+        let log: Vec<Entry> = s.log.committed().iter().copied().chain([entry]).collect();
+        summary(&log).epochs <= u32::from(self.owner_count)
     }
 
     /// Whether an incarnation's fence is stored. It covers all of that incarnation's epochs.
@@ -191,19 +191,19 @@ impl JournalModel {
     }
 
     pub fn commit(&self, s: &mut State, entry: Entry) {
-        let at = s.log.written().len();
+        let at = s.log.committed().len();
         s.log.entries[at] = entry;
     }
 
     /// Rule 4: an owner picks any map that includes its assignment, and fences all incarnations evicted in
     /// it.
     pub fn fence_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
-        let log = s.log.written();
+        let log = s.log.committed();
         let has_grant =
             |known: &usize| summary(&log[..*known]).epochs > u32::from(e) || self.has_break(Break::StaleMap);
         let all = summary(log);
         let mut tried = Vec::new();
-        for known in (usize::from(self.nodes)..=log.len()).filter(has_grant) {
+        for known in (usize::from(self.node_count)..=log.len()).filter(has_grant) {
             let fences = owned_epochs(&all, summary(&log[..known]).unfenced);
             // An owner that sees its own eviction stops.
             if fences & (1 << e) == 0 && !tried.contains(&fences) {

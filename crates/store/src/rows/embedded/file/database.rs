@@ -23,14 +23,14 @@ const FORMAT_VERSION: u32 = 1;
 pub(in super::super) fn open(
     backend: impl StorageBackend,
     name: &str,
-    cache: usize,
+    cache_bytes: usize,
 ) -> Result<Database, OpenError> {
     // After a kill, the page cache may hold commits that are not on disk. Sync them first, or a power failure
     // could undo data that readers have already seen.
     backend.sync_data().map_err(|e| OpenError::io(std::path::Path::new(name), e.into()))?;
     let open = || -> Result<Database, Error> {
-        let database = Builder::new().set_cache_size(cache).create_with_backend(backend)?;
-        prepare(&database)?;
+        let database = Builder::new().set_cache_size(cache_bytes).create_with_backend(backend)?;
+        initialize(&database)?;
         Ok(database)
     };
     // A corrupt page can trigger an assertion in redb, which is reported as damage.
@@ -38,7 +38,7 @@ pub(in super::super) fn open(
         Ok(result) => result.map_err(|e| explain_any(name, &e))?,
         Err(_) => return Err(OpenError::damaged(name, "an assertion failed while the file was read")),
     };
-    match format(&database).map_err(|e| explain_any(name, &e))? {
+    match format_version(&database).map_err(|e| explain_any(name, &e))? {
         Some(FORMAT_VERSION) => Ok(database),
         other => Err(OpenError::UnsupportedFormat {
             name: name.to_owned(),
@@ -48,8 +48,8 @@ pub(in super::super) fn open(
     }
 }
 
-fn prepare(database: &Database) -> Result<(), Error> {
-    if format(database)?.is_some() {
+fn initialize(database: &Database) -> Result<(), Error> {
+    if format_version(database)?.is_some() {
         return Ok(());
     }
     let mut txn = database.begin_write()?;
@@ -61,7 +61,7 @@ fn prepare(database: &Database) -> Result<(), Error> {
     Ok(())
 }
 
-fn format(database: &Database) -> Result<Option<u32>, Error> {
+fn format_version(database: &Database) -> Result<Option<u32>, Error> {
     let txn = database.begin_read()?;
     let meta = match txn.open_table(META_TABLE) {
         Ok(meta) => meta,
@@ -74,13 +74,13 @@ fn format(database: &Database) -> Result<Option<u32>, Error> {
 /// The last lap of the log that is durable in the database.
 pub(in super::super) fn applied_lap(database: &Database) -> Result<u64, Error> {
     let log = database.begin_read()?.open_table(APPLIED_LAP_TABLE)?;
-    let applied = log.get("applied")?.map(|value| value.value());
-    applied.ok_or_else(|| Error::Corrupted("the database has no write-ahead log position".into()))
+    let applied_lap_number = log.get("applied")?.map(|value| value.value());
+    applied_lap_number.ok_or_else(|| Error::Corrupted("the database has no write-ahead log position".into()))
 }
 
 /// Commits durably, recording the applied lap and the state that redb needs for fast crash recovery.
-pub(in super::super) fn checkpoint(mut txn: WriteTransaction, applied: u64) -> Result<(), Error> {
-    txn.open_table(APPLIED_LAP_TABLE)?.insert("applied", applied)?;
+pub(in super::super) fn checkpoint(mut txn: WriteTransaction, applied_lap_number: u64) -> Result<(), Error> {
+    txn.open_table(APPLIED_LAP_TABLE)?.insert("applied", applied_lap_number)?;
     txn.set_durability(Durability::Immediate)?;
     txn.set_quick_repair(true);
     txn.commit()?;

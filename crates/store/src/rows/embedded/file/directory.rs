@@ -25,13 +25,13 @@ pub(in super::super) struct LockedDirectory {
 }
 
 impl LockedDirectory {
-    pub(in super::super) fn take(path: &Path) -> Result<Self, OpenError> {
+    pub(in super::super) fn acquire(path: &Path) -> Result<Self, OpenError> {
         std::fs::create_dir_all(path).map_err(|e| OpenError::io(path, e))?;
         let lock = take_lock(path)?;
         Ok(Self { path: path.to_owned(), _lock: lock })
     }
 
-    fn store(&self) -> PathBuf {
+    fn database_path(&self) -> PathBuf {
         self.path.join(DATABASE_FILE)
     }
 
@@ -102,7 +102,7 @@ fn create_private_file(path: &Path) -> io::Result<File> {
 
 impl StoreFiles for LockedDirectory {
     fn database(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
-        let path = self.store();
+        let path = self.database_path();
         if !path.try_exists().map_err(|e| OpenError::io(&path, e))? {
             self.create()?;
         }
@@ -121,15 +121,16 @@ impl StoreFiles for LockedDirectory {
     }
 
     fn name(&self) -> String {
-        self.store().display().to_string()
+        self.database_path().display().to_string()
     }
 
     fn database_bytes(&self) -> io::Result<u64> {
-        Ok(self.store().metadata()?.blocks() * 512)
+        Ok(self.database_path().metadata()?.blocks() * 512)
     }
 
     fn create_draft(&self) -> io::Result<Box<dyn StorageBackend>> {
-        let (old, file) = (self.store().metadata()?, create_private_file(&self.path.join(DRAFT_FILE))?);
+        let (old, file) =
+            (self.database_path().metadata()?, create_private_file(&self.path.join(DRAFT_FILE))?);
         // The node must be able to open the file that root's `store compact` creates.
         if file.metadata()?.uid() == 0 && old.uid() != 0 {
             fchown(&file, Some(old.uid()), Some(old.gid()))?;
@@ -139,7 +140,7 @@ impl StoreFiles for LockedDirectory {
     }
 
     fn install_draft(&self) -> io::Result<()> {
-        std::fs::rename(self.path.join(DRAFT_FILE), self.store())?;
+        std::fs::rename(self.path.join(DRAFT_FILE), self.database_path())?;
         File::open(&self.path)?.sync_all()
     }
 

@@ -92,7 +92,7 @@ pub trait StoreFiles: fmt::Debug + Send + Sync + 'static {
 /// A backend whose failed sync ends the process.
 pub(super) struct FailStopBackend {
     pub(super) inner: Box<dyn StorageBackend>,
-    pub(super) die: FatalHandler,
+    pub(super) on_fatal: FatalHandler,
 }
 
 impl fmt::Debug for FailStopBackend {
@@ -115,7 +115,7 @@ impl StorageBackend for FailStopBackend {
     }
 
     fn sync_data(&self) -> Result<(), BackendError> {
-        self.inner.sync_data().inspect_err(|e| (self.die)(&format!("sync failed: {e}")))
+        self.inner.sync_data().inspect_err(|e| (self.on_fatal)(&format!("sync failed: {e}")))
     }
 
     fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {

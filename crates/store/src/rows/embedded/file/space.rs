@@ -11,28 +11,33 @@ use crate::rows::embedded::Stats;
 
 #[derive(Debug)]
 pub(in super::super) struct SpaceMonitor {
-    reserve: u64,
+    reserve_bytes: u64,
     checked_at: Option<Instant>,
 }
 
 impl SpaceMonitor {
-    pub(in super::super) fn new(reserve: u64) -> Self {
-        Self { reserve, checked_at: None }
+    pub(in super::super) fn new(reserve_bytes: u64) -> Self {
+        Self { reserve_bytes, checked_at: None }
     }
 
     /// Updates the `full` flag, unless free space was checked recently.
-    pub(in super::super) fn refresh(&mut self, place: &dyn StoreFiles, stats: &Stats, now: Instant) {
+    pub(in super::super) fn refresh(&mut self, files: &dyn StoreFiles, stats: &Stats, now: Instant) {
         let pause = Duration::from_millis(limits::STORE_SPACE_CHECK_MS);
         if self.checked_at.is_some_and(|checked_at| now.duration_since(checked_at) < pause) {
             return;
         }
         self.checked_at = Some(now);
         // If free space is unknown, assume that there is enough. A full disk then shows as a failed write.
-        let free = place.free_bytes().unwrap_or(u64::MAX);
+        let free = files.free_bytes().unwrap_or(u64::MAX);
         stats.free_bytes.store(free, Ordering::Relaxed);
-        let full = free < self.reserve;
+        let full = free < self.reserve_bytes;
         if stats.is_full.swap(full, Ordering::Relaxed) != full {
-            tracing::warn!(free_bytes = free, reserve_bytes = self.reserve, full, "store.space changed");
+            tracing::warn!(
+                free_bytes = free,
+                reserve_bytes = self.reserve_bytes,
+                full,
+                "store.space changed"
+            );
         }
     }
 }

@@ -20,7 +20,7 @@ use super::directory::DATABASE_FILE;
 use crate::rows::embedded::{Embedded, OpenError, Options, key, open_at, reader};
 use crate::rows::{ReadError, Table};
 
-const BLOCK: usize = 4096;
+const BLOCK_BYTES: usize = 4096;
 
 /// A row with all its keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -137,9 +137,9 @@ struct Blocks {
 
 /// Splits a range into the offset of each block, the start within that block, and the part of the range.
 fn split_into_blocks(offset: u64, len: usize) -> impl Iterator<Item = (u64, usize, std::ops::Range<usize>)> {
-    let skip = usize::try_from(offset % BLOCK as u64).unwrap_or_default();
-    (0..skip + len).step_by(BLOCK).map(move |at| {
-        let part = at.saturating_sub(skip)..len.min(at + BLOCK - skip);
+    let skip = usize::try_from(offset % BLOCK_BYTES as u64).unwrap_or_default();
+    (0..skip + len).step_by(BLOCK_BYTES).map(move |at| {
+        let part = at.saturating_sub(skip)..len.min(at + BLOCK_BYTES - skip);
         (offset - skip as u64 + at as u64, skip.saturating_sub(at), part)
     })
 }
@@ -170,7 +170,7 @@ impl StorageBackend for CopyOnWrite {
         Ok(())
     }
 
-    /// The database's lengths are multiples of [`BLOCK`].
+    /// The database's lengths are multiples of [`BLOCK_BYTES`].
     fn set_len(&self, len: u64) -> Result<(), BackendError> {
         let mut blocks = self.0.lock();
         (blocks.len, blocks.file_len) = (len, blocks.file_len.min(len));
@@ -188,7 +188,7 @@ impl StorageBackend for CopyOnWrite {
             let block = match written.entry(at) {
                 Entry::Occupied(block) => block.into_mut(),
                 Entry::Vacant(vacant) => {
-                    let mut block = vec![0; BLOCK];
+                    let mut block = vec![0; BLOCK_BYTES];
                     read_file(file, *file_len, at, &mut block)?;
                     vacant.insert(block)
                 }

@@ -32,9 +32,9 @@ const WIPE_BYTES_PER_SYNC: usize = 1 << 20;
 #[derive(Debug)]
 pub(in super::super) struct Wal {
     backend: Arc<dyn StorageBackend>,
-    half: u64,
+    half_bytes: u64,
     lap: u64,
-    index: u64,
+    record_index: u64,
     /// The offset of the next record within the current half.
     next_offset: u64,
     buffer: Vec<u8>,
@@ -46,8 +46,8 @@ impl Wal {
         // A killed process may have left records only in the page cache. Make them durable before replaying
         // them.
         backend.sync_data()?;
-        let half = backend.len()? / 2 / PAGE_BYTES as u64 * PAGE_BYTES as u64;
-        Ok(Self { backend, half, lap, index: 0, next_offset: 0, buffer: Vec::new() })
+        let half_bytes = backend.len()? / 2 / PAGE_BYTES as u64 * PAGE_BYTES as u64;
+        Ok(Self { backend, half_bytes, lap, record_index: 0, next_offset: 0, buffer: Vec::new() })
     }
 
     /// Replays the current lap's valid records into `changes`.
@@ -55,21 +55,21 @@ impl Wal {
         while let Some(payload) = self.read_record()? {
             let mut rest = &payload[..];
             while !rest.is_empty() {
-                let (key, change) = pop(&mut rest).ok_or(io::ErrorKind::InvalidData)?;
+                let (key, change) = decode_change(&mut rest).ok_or(io::ErrorKind::InvalidData)?;
                 changes.insert(key, change);
             }
-            self.next_offset += padded(payload.len());
-            self.index += 1;
+            self.next_offset += record_size(payload.len());
+            self.record_index += 1;
         }
         Ok(())
     }
 
     /// Which lap has space for these changes.
     pub(in super::super) fn fit_for(&self, changes: &Changes) -> LapFit {
-        let size = padded(changes.iter().map(|(key, change)| size(key, change.as_ref())).sum());
+        let size = record_size(changes.iter().map(|(key, change)| change_size(key, change.as_ref())).sum());
         match () {
-            () if self.next_offset + size <= self.half => LapFit::CurrentLap,
-            () if size <= self.half => LapFit::NextLap,
+            () if self.next_offset + size <= self.half_bytes => LapFit::CurrentLap,
+            () if size <= self.half_bytes => LapFit::NextLap,
             () => LapFit::Never,
         }
     }
@@ -83,16 +83,16 @@ impl Wal {
         }
         let payload = &self.buffer[HEADER_BYTES..];
         let length = u32::try_from(payload.len()).map_err(io::Error::other)?;
-        let hash = hash(self.lap, self.index, payload);
+        let hash = hash(self.lap, self.record_index, payload);
         self.buffer[..4].copy_from_slice(&length.to_le_bytes());
-        for (i, word) in [hash, self.lap, self.index].into_iter().enumerate() {
+        for (i, word) in [hash, self.lap, self.record_index].into_iter().enumerate() {
             self.buffer[4 + i * 8..12 + i * 8].copy_from_slice(&word.to_le_bytes());
         }
         self.buffer.resize(self.buffer.len().next_multiple_of(PAGE_BYTES), 0);
         self.backend.write(self.position(), &self.buffer)?;
         self.backend.sync_data()?;
         self.next_offset += self.buffer.len() as u64;
-        self.index += 1;
+        self.record_index += 1;
         Ok(())
     }
 
@@ -103,21 +103,21 @@ impl Wal {
     /// Starts the next lap. The lap that it overwrites must be durable in the database.
     pub(in super::super) fn begin_lap(&mut self) {
         self.lap += 1;
-        self.index = 0;
+        self.record_index = 0;
         self.next_offset = 0;
     }
 
     pub(in super::super) fn current_half(&self) -> LogHalf {
-        let start = (self.lap % 2) * self.half;
-        LogHalf { backend: self.backend.clone(), range: start..start + self.half }
+        let start = (self.lap % 2) * self.half_bytes;
+        LogHalf { backend: self.backend.clone(), range: start..start + self.half_bytes }
     }
 
     fn position(&self) -> u64 {
-        (self.lap % 2) * self.half + self.next_offset
+        (self.lap % 2) * self.half_bytes + self.next_offset
     }
 
     fn read_record(&self) -> io::Result<Option<Vec<u8>>> {
-        if self.next_offset + padded(0) > self.half {
+        if self.next_offset + record_size(0) > self.half_bytes {
             return Ok(None);
         }
         let mut head = [0; HEADER_BYTES];
@@ -125,12 +125,14 @@ impl Wal {
         let word =
             |i: usize| u64::from_le_bytes(head[i..i + 8].try_into().expect("the slice is 8 bytes long"));
         let length = u32::from_le_bytes(head[..4].try_into().expect("the slice is 4 bytes long")) as usize;
-        if (word(12), word(20)) != (self.lap, self.index) || self.next_offset + padded(length) > self.half {
+        if (word(12), word(20)) != (self.lap, self.record_index)
+            || self.next_offset + record_size(length) > self.half_bytes
+        {
             return Ok(None);
         }
         let mut payload = vec![0; length];
         self.backend.read(self.position() + HEADER_BYTES as u64, &mut payload)?;
-        Ok((hash(self.lap, self.index, &payload) == word(4)).then_some(payload))
+        Ok((hash(self.lap, self.record_index, &payload) == word(4)).then_some(payload))
     }
 }
 
@@ -163,7 +165,7 @@ pub(in super::super) enum LapFit {
     Never,
 }
 
-fn padded(payload: usize) -> u64 {
+fn record_size(payload: usize) -> u64 {
     ((HEADER_BYTES + payload).next_multiple_of(PAGE_BYTES)) as u64
 }
 
@@ -176,7 +178,7 @@ fn hash(lap: u64, index: u64, payload: &[u8]) -> u64 {
     hash.digest()
 }
 
-fn size(key: &Bytes, change: Option<&Bytes>) -> usize {
+fn change_size(key: &Bytes, change: Option<&Bytes>) -> usize {
     8 + key.len() + change.map_or(0, Bytes::len)
 }
 
@@ -190,22 +192,22 @@ fn encode_change(out: &mut Vec<u8>, key: &Bytes, change: Option<&Bytes>) {
     out.extend_from_slice(change.map_or(&[], |value| &value[..]));
 }
 
-fn pop(rest: &mut &[u8]) -> Option<(Bytes, Option<Bytes>)> {
-    let key = number(rest)?;
-    let value = number(rest)?;
-    let key = bytes(rest, key)?;
-    let value = if value == DELETED_VALUE_LEN { None } else { Some(bytes(rest, value)?) };
+fn decode_change(rest: &mut &[u8]) -> Option<(Bytes, Option<Bytes>)> {
+    let key = take_u32(rest)?;
+    let value = take_u32(rest)?;
+    let key = take_bytes(rest, key)?;
+    let value = if value == DELETED_VALUE_LEN { None } else { Some(take_bytes(rest, value)?) };
     Some((key, value))
 }
 
-fn number(rest: &mut &[u8]) -> Option<u32> {
-    let (number, behind) = rest.split_first_chunk::<4>()?;
-    *rest = behind;
+fn take_u32(rest: &mut &[u8]) -> Option<u32> {
+    let (number, tail) = rest.split_first_chunk::<4>()?;
+    *rest = tail;
     Some(u32::from_le_bytes(*number))
 }
 
-fn bytes(rest: &mut &[u8], length: u32) -> Option<Bytes> {
-    let (bytes, behind) = rest.split_at_checked(usize::try_from(length).ok()?)?;
-    *rest = behind;
+fn take_bytes(rest: &mut &[u8], length: u32) -> Option<Bytes> {
+    let (bytes, tail) = rest.split_at_checked(usize::try_from(length).ok()?)?;
+    *rest = tail;
     Some(Bytes::copy_from_slice(bytes))
 }

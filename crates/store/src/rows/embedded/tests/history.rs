@@ -9,7 +9,7 @@ use crate::rows::Table;
 pub(super) type RowKey = (Table, u8, u8);
 
 #[derive(Debug)]
-struct Line {
+struct RowHistory {
     /// The values in the order of the writes; `None` is a delete. The first entry is the initial value.
     writes: Vec<Option<u64>>,
     /// The index of the last write that was acknowledged or seen by a reader. Reads must never return an
@@ -21,19 +21,19 @@ pub(super) type WriteId = (RowKey, usize);
 
 #[derive(Debug, Default)]
 pub(super) struct History {
-    rows: BTreeMap<RowKey, Line>,
+    rows: BTreeMap<RowKey, RowHistory>,
 }
 
 impl History {
-    pub(super) fn sent(&mut self, at: RowKey, value: Option<u64>) -> WriteId {
-        let line = self.rows.entry(at).or_insert_with(|| Line { writes: vec![None], durable_index: 0 });
-        line.writes.push(value);
-        (at, line.writes.len() - 1)
+    pub(super) fn record_sent(&mut self, at: RowKey, value: Option<u64>) -> WriteId {
+        let row = self.rows.entry(at).or_insert_with(|| RowHistory { writes: vec![None], durable_index: 0 });
+        row.writes.push(value);
+        (at, row.writes.len() - 1)
     }
 
-    pub(super) fn acked(&mut self, (at, position): WriteId) {
-        let line = self.rows.get_mut(&at).unwrap();
-        line.durable_index = line.durable_index.max(position);
+    pub(super) fn record_acked(&mut self, (at, position): WriteId) {
+        let row = self.rows.get_mut(&at).unwrap();
+        row.durable_index = row.durable_index.max(position);
     }
 
     /// The rows of a partition that were ever written.
@@ -50,14 +50,14 @@ impl History {
         found: &BTreeMap<u8, u64>,
     ) -> Result<(), String> {
         for key in self.keys(table, partition) {
-            let line = self.rows.get_mut(&(table, partition, key)).unwrap();
+            let row = self.rows.get_mut(&(table, partition, key)).unwrap();
             let value = found.get(&key).copied();
-            match line.writes[line.durable_index..].iter().position(|write| *write == value) {
-                Some(position) => line.durable_index += position,
+            match row.writes[row.durable_index..].iter().position(|write| *write == value) {
+                Some(position) => row.durable_index += position,
                 None => {
                     return Err(format!(
                         "{table:?} {partition}/{key}: found {value:?}, expected one of {:?}",
-                        &line.writes[line.durable_index..]
+                        &row.writes[row.durable_index..]
                     ));
                 }
             }
@@ -72,17 +72,17 @@ impl History {
     /// read.
     pub(super) fn record_late_read(&mut self, table: Table, partition: u8, found: &BTreeMap<u8, u64>) {
         for (key, value) in found {
-            let Some(line) = self.rows.get_mut(&(table, partition, *key)) else { continue };
-            if let Some(position) = line.writes.iter().position(|write| *write == Some(*value)) {
-                line.durable_index = line.durable_index.max(position);
+            let Some(row) = self.rows.get_mut(&(table, partition, *key)) else { continue };
+            if let Some(position) = row.writes.iter().position(|write| *write == Some(*value)) {
+                row.durable_index = row.durable_index.max(position);
             }
         }
     }
 
     pub(super) fn discard_lost_writes(&mut self) {
-        for line in self.rows.values_mut() {
-            line.writes = vec![line.writes[line.durable_index]];
-            line.durable_index = 0;
+        for row in self.rows.values_mut() {
+            row.writes = vec![row.writes[row.durable_index]];
+            row.durable_index = 0;
         }
     }
 }

@@ -22,7 +22,7 @@ pub(super) fn options() -> Options {
     Options { reserve_bytes: 0, cache_bytes: 1 << 20, on_fatal: Arc::new(|_| ()), ..Options::new("unused") }
 }
 
-type Waiting = Vec<(BoxFuture<Result<(), WriteError>>, Vec<WriteId>)>;
+type PendingWrites = Vec<(BoxFuture<Result<(), WriteError>>, Vec<WriteId>)>;
 
 type SeenPartition = (Table, u8, BTreeMap<u8, u64>);
 
@@ -32,9 +32,9 @@ struct Run {
     history: History,
     /// Incremented for each write, and used as both the row's value and its timestamp.
     clock: u64,
-    /// Acknowledged writes and power failures (`cuts`) are counted to verify that the run was not trivial.
+    /// Acknowledged writes and power failures (`power_cuts`) are counted to verify that the run was not trivial.
     acked_writes: u64,
-    cuts: u64,
+    power_cuts: u64,
 }
 
 struct Process {
@@ -50,7 +50,7 @@ impl Run {
             history: History::default(),
             clock: 0,
             acked_writes: 0,
-            cuts: 0,
+            power_cuts: 0,
         }
     }
 
@@ -74,7 +74,7 @@ impl Run {
         let accesses = 1 + self.rng.below(120);
         self.disk.die_after(accesses);
         if let Some(mut process) = self.start()? {
-            self.work(&mut process)?;
+            self.run_until_death(&mut process)?;
         }
         self.crash();
         let process = loop {
@@ -97,18 +97,18 @@ impl Run {
         if self.rng.one_in(4) {
             return self.disk.kill();
         }
-        self.cuts += 1;
+        self.power_cuts += 1;
         self.disk.cut_power(&mut self.rng);
     }
 
-    fn work(&mut self, process: &mut Process) -> Result<(), String> {
+    fn run_until_death(&mut self, process: &mut Process) -> Result<(), String> {
         while !self.disk.is_dead() {
-            let mut waiting = Waiting::new();
+            let mut waiting = PendingWrites::new();
             for _ in 0..=self.rng.below(6) {
                 let (batch, sent) = self.batch();
                 waiting.push((process.store.write(batch), sent));
             }
-            let shown = self.read_on_log_access(process);
+            let seen = self.read_on_log_access(process);
             let step = process.writer.step();
             self.disk.set_log_hook(None);
             // Varies the flusher's speed. The writer also runs a flusher step itself instead of waiting for a
@@ -116,7 +116,7 @@ impl Run {
             if self.rng.one_in(3) && !process.store.shared.handover.is_flushed() {
                 flusher::step_or_close(&process.store.shared);
             }
-            for (table, partition, found) in std::mem::take(&mut *shown.lock()) {
+            for (table, partition, found) in std::mem::take(&mut *seen.lock()) {
                 self.history.check_read(table, partition, &found)?;
             }
             self.collect(waiting, step)?;
@@ -129,25 +129,25 @@ impl Run {
 
     /// Reads one partition before each access to the log, to detect writes that become visible too early.
     fn read_on_log_access(&mut self, process: &Process) -> Arc<Mutex<Vec<SeenPartition>>> {
-        let shown = Arc::new(Mutex::new(Vec::new()));
+        let seen = Arc::new(Mutex::new(Vec::new()));
         let (table, partition) = self.partition();
         let store = process.store.clone();
-        let out = shown.clone();
+        let out = seen.clone();
         let disk = self.disk.clone();
         self.disk.set_log_hook(Some(Box::new(move || {
             if let Some(found) = read(&store, table, partition).filter(|_| !disk.is_dead()) {
                 out.lock().push((table, partition, found));
             }
         })));
-        shown
+        seen
     }
 
-    fn collect(&mut self, waiting: Waiting, step: Step) -> Result<(), String> {
-        for (answer, sent) in waiting {
-            match answer.now_or_never() {
+    fn collect(&mut self, waiting: PendingWrites, step: Step) -> Result<(), String> {
+        for (response, sent) in waiting {
+            match response.now_or_never() {
                 Some(Ok(())) => {
                     self.acked_writes += 1;
-                    sent.into_iter().for_each(|sent| self.history.acked(sent));
+                    sent.into_iter().for_each(|sent| self.history.record_acked(sent));
                 }
                 Some(Err(_)) if step == Step::Stop => {}
                 Some(Err(e)) => return Err(format!("a running store failed a write: {e}")),
@@ -170,7 +170,7 @@ impl Run {
             match self.rng.below(20) {
                 0 => {
                     for key in self.history.keys(table, partition) {
-                        sent.push(self.history.sent((table, partition, key), None));
+                        sent.push(self.history.record_sent((table, partition, key), None));
                     }
                     mutations.push(Mutation::DeletePartition { table, partition: vec![partition].into() });
                 }
@@ -188,13 +188,13 @@ impl Run {
         value.resize(8 + usize::try_from(padding).unwrap(), 7);
         let stamped = (&value[..], i64::try_from(self.clock).unwrap());
         mutations.push(put_at(at.0, &vec![at.1].into(), &[at.2], stamped));
-        self.history.sent(at, Some(self.clock))
+        self.history.record_sent(at, Some(self.clock))
     }
 
     fn delete(&mut self, at: RowKey, mutations: &mut Vec<Mutation>) -> WriteId {
         self.clock += 1;
         mutations.push(delete_at(at.0, &vec![at.1].into(), &[at.2], i64::try_from(self.clock).unwrap()));
-        self.history.sent(at, None)
+        self.history.record_sent(at, None)
     }
 
     fn verify_partition(&mut self, process: &Process) -> Result<(), String> {
@@ -220,9 +220,9 @@ impl Run {
 }
 
 fn read(store: &Arc<Embedded>, table: Table, partition: u8) -> Option<BTreeMap<u8, u64>> {
-    let answer = store.read(whole_partition(table, &vec![partition].into()));
+    let response = store.read(whole_partition(table, &vec![partition].into()));
     reader::step(&store.shared, Some(std::time::Duration::ZERO));
-    answer.now_or_never()?.ok().map(|page| values(&page))
+    response.now_or_never()?.ok().map(|page| values(&page))
 }
 
 pub(super) fn values(page: &Page) -> BTreeMap<u8, u64> {
@@ -249,7 +249,7 @@ fn a_thousand_power_failures_lose_nothing() {
     for seed in 0..60 {
         let run = run(seed, 20, |_| ()).unwrap_or_else(|e| panic!("{e}"));
         acked += run.acked_writes;
-        cuts += run.cuts;
+        cuts += run.power_cuts;
     }
     assert!(acked > 20_000 && cuts >= 1_000, "only {acked} acknowledged writes and {cuts} power failures");
 }

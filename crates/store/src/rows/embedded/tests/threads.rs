@@ -28,9 +28,9 @@ impl Run {
             let value = time.to_be_bytes();
             let mutation = put_at(TABLE, &vec![writer % 2].into(), &[writer], (&value, time));
             let at = (TABLE, writer % 2, writer);
-            let sent = self.history.borrow_mut().sent(at, Some(u64::try_from(time).unwrap()));
+            let sent = self.history.borrow_mut().record_sent(at, Some(u64::try_from(time).unwrap()));
             match store.write(Batch { mutations: vec![mutation] }).await {
-                Ok(()) => self.history.borrow_mut().acked(sent),
+                Ok(()) => self.history.borrow_mut().record_acked(sent),
                 Err(_) => return,
             }
         }
@@ -43,7 +43,7 @@ impl Run {
         }
     }
 
-    async fn process(&self, rng: &mut SeededRng, rewrites: Option<&AtomicU64>) {
+    async fn run_process(&self, rng: &mut SeededRng, rewrites: Option<&AtomicU64>) {
         let store = open_at(Box::new(self.disk.clone()), options()).unwrap();
         let death = Arc::new(tokio::sync::Notify::new());
         self.disk.on_death(death.clone());
@@ -64,7 +64,7 @@ impl Run {
         }
     }
 
-    async fn check_fence(&self, seed: u64) {
+    async fn verify_recovery(&self, seed: u64) {
         let store = open_at(Box::new(self.disk.clone()), options()).unwrap();
         for partition in 0..2 {
             let page = store.read(whole_partition(TABLE, &vec![partition].into())).await.unwrap();
@@ -92,9 +92,9 @@ async fn cut_repeatedly(seeds: u64, rewrites: Option<&AtomicU64>) {
         let mut rng = SeededRng::new(seed);
         let run = Run { disk: Disk::new(), history: RefCell::default(), clock: RefCell::default() };
         for _ in 0..5 {
-            run.process(&mut rng, rewrites).await;
+            run.run_process(&mut rng, rewrites).await;
             run.disk.cut_power(&mut rng);
-            run.check_fence(seed).await;
+            run.verify_recovery(seed).await;
             run.disk.kill();
         }
     }

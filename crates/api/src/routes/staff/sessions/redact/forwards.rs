@@ -29,12 +29,14 @@ pub(crate) async fn remove_retracted_copies(state: &ApiState, session: SessionId
             (journal.map(|it| it.events).unwrap_or_default(), Amendments::default());
         events.iter().for_each(|event| amendments.collect(event));
         for event in events.into_iter().filter(|event| amendments.apply(event).is_none()).map(Arc::new) {
-            if let Some(file) = SharedFileInfo::of(&event) {
+            if let Some(file) = SharedFileInfo::from_event(&event) {
                 remove_copies(state, session, &file).await?;
             }
-            let selection = Selection { fields: event.what.text_fields(), event, ranges: Vec::new() };
+            let selection = Selection { fields: event.kind.text_fields(), event, ranges: Vec::new() };
             for quote in forward.find_quotes(&selection, true).await? {
-                forward.run(&forward.reread_selection(&quote).await?, &state.random_id(), &[]).await?;
+                forward
+                    .apply_and_log(&forward.reread_selection(&quote).await?, &state.random_id(), &[])
+                    .await?;
             }
         }
     }
@@ -50,15 +52,17 @@ impl Redactor<'_> {
         is_forward: bool,
     ) -> Result<Vec<Match>, Problem> {
         let mut matches = Vec::new();
-        if self.permit.is_held(self.state).await? {
+        if self.permit.is_on_hold(self.state).await? {
             return Ok(matches);
         }
         let finder = selection.quote_finder();
         let scan = self.permit.scan().await?;
         let visits = scan.for_each(|event| {
             let is_email = QuoteFinder::email_text(event).is_some();
-            let counts = |field: &str| may_quote(field) && (is_forward || is_email || field != TEXT_FIELD);
-            for (field, text) in event.what.text_fields().into_iter().filter(|(field, _)| counts(field)) {
+            let is_eligible =
+                |field: &str| may_quote(field) && (is_forward || is_email || field != TEXT_FIELD);
+            for (field, text) in event.kind.text_fields().into_iter().filter(|(field, _)| is_eligible(field))
+            {
                 for ranges in finder.find(&text).chunks(RANGES_MAX).take(MATCHES_MAX - matches.len()) {
                     matches.push(Match { seq: event.seq, field: field.clone(), ranges: ranges.to_vec() });
                 }

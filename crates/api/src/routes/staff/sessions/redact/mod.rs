@@ -76,7 +76,7 @@ async fn redact(
     let selection = Selection::new(readable_event(&state, permit.principal(), session, seq).await?, body)?;
     let event = event.detail(selection.audit_detail());
     let work = async {
-        if permit.is_held(&state).await? {
+        if permit.is_on_hold(&state).await? {
             return Err(Code::OnHold.into());
         }
         let result =
@@ -89,7 +89,7 @@ async fn redact(
 }
 
 /// Repeats a logged redaction, if the restored store has its event. A hold that was placed later does not stop it.
-pub async fn repeat_redaction(
+pub async fn replay_redaction(
     state: &ApiState,
     router: &Arc<dyn StaffRouter>,
     logged: &holdfast_decision_log::Redaction,
@@ -100,7 +100,7 @@ pub async fn repeat_redaction(
         Err(problem) if problem.code == Code::NoMessage => return Ok(()),
         found => found?,
     };
-    let mut fields = event.what.text_fields();
+    let mut fields = event.kind.text_fields();
     fields.retain(|(name, _)| logged.fields.contains(name));
     if event.at != logged.at || fields.is_empty() {
         return Ok(());
@@ -137,8 +137,8 @@ struct Selection {
 
 impl Selection {
     fn new(event: Arc<Event>, body: Redaction) -> Result<Self, Problem> {
-        let mut fields = event.what.text_fields();
-        let needs_field = matches!(event.what, EventKind::Created(_));
+        let mut fields = event.kind.text_fields();
+        let needs_field = matches!(event.kind, EventKind::Created(_));
         let is_default = |name: &str| !needs_field && !name.starts_with("envelope.");
         fields
             .retain(|(name, _)| body.field.as_ref().map_or_else(|| is_default(name), |field| field == name));
@@ -198,8 +198,7 @@ struct Redactor<'a> {
 }
 
 impl Redactor<'_> {
-    /// Redacts, and logs it unless it was rejected.
-    async fn run(
+    async fn apply_and_log(
         &self,
         selection: &Selection,
         id: &MessageId,
@@ -237,7 +236,7 @@ impl Redactor<'_> {
         };
         let originals: Vec<PlannedRedaction> = selection
             .message_redaction()
-            .map_or_else(|| selection.fields.iter().map(of_field).collect(), |one| vec![one]);
+            .map_or_else(|| selection.fields.iter().map(of_field).collect(), |redaction| vec![redaction]);
         let mut finder = CopyFinder::new(&scan.state, &originals);
         let mut is_id_used = false;
         let visits = scan.for_each(|event| {
@@ -289,15 +288,15 @@ impl Redactor<'_> {
             known_seq: None,
             act: Act::Redact { redaction, audience },
         };
-        for pause in ARCHIVING_BACKOFF_MS {
+        for backoff_ms in ARCHIVING_BACKOFF_MS {
             match self
                 .state
                 .sessions()
-                .ask(self.permit.principal().clone(), self.permit.session(), request.clone())
+                .act(self.permit.principal().clone(), self.permit.session(), request.clone())
                 .await
             {
                 Err(RequestError::Rejected(Rejection::Stopped)) => {
-                    self.state.runtime.sleep(Duration::from_millis(pause)).await;
+                    self.state.runtime.sleep(Duration::from_millis(backoff_ms)).await;
                 }
                 result => return Ok(result?),
             }

@@ -33,7 +33,7 @@ impl Redactor<'_> {
         selection: &Selection,
         id: &MessageId,
     ) -> Result<Receipt, Problem> {
-        let own = self.plan(selection, id).await?.inheritable;
+        let inheritable = self.plan(selection, id).await?.inheritable;
         let related = self.permit.related(self.state, Relation::MAY_QUOTE).await?;
         let may_quote = |(relation, permit): &&(Relation, RedactPermit)| match relation {
             Relation::Earlier => false,
@@ -49,39 +49,42 @@ impl Redactor<'_> {
             permit.suppress_quotes(&texts).await?;
         }
         let has_sources = InheritableValue::may_be_in(&selection.event);
-        let mut sharing: Vec<_> = related.iter().filter(|_| !own.is_empty()).collect();
+        let mut sharing: Vec<_> = related.iter().filter(|_| !inheritable.is_empty()).collect();
         sharing.retain(|(relation, _)| {
             *relation == Relation::Later || *relation == Relation::Earlier && has_sources
         });
-        let mut values = ValuesBySession::from([(self.permit.session(), own)]);
-        let mut found = Vec::new();
+        let mut values = ValuesBySession::from([(self.permit.session(), inheritable)]);
+        let mut pending = Vec::new();
         for (relation, permit) in sharing {
             let other = Redactor { state: self.state, permit };
             match other.find_matches(&mut values, *relation == Relation::Earlier).await {
                 // It belongs to another unit, or was erased meanwhile.
                 Err(problem) if matches!(problem.code, Code::NoSession | Code::SessionErased) => {}
-                matches => found.push((other, matches?)),
+                matches => pending.push((other, matches?)),
             }
         }
         for (relation, permit) in quoting {
             let other = Redactor { state: self.state, permit };
             match other.find_quotes(selection, *relation == Relation::Forward).await {
                 Err(problem) if problem.code == Code::SessionErased => {}
-                matches => found.push((other, matches?)),
+                matches => pending.push((other, matches?)),
             }
         }
         let merged = RedactPermit::merged_threads(&related);
         let mut overflow = None;
-        while let Some((other, matches)) = found.pop() {
+        while let Some((other, matches)) = pending.pop() {
             for one in &matches {
-                match other.run(&other.reread_selection(one).await?, &self.state.random_id(), &merged).await {
+                match other
+                    .apply_and_log(&other.reread_selection(one).await?, &self.state.random_id(), &merged)
+                    .await
+                {
                     Err(problem) if problem.code == Code::TooLarge => overflow = Some(problem),
                     Err(problem) => return Err(problem),
                     Ok(_) => {}
                 }
             }
         }
-        let receipt = self.run(selection, id, &merged).await?;
+        let receipt = self.apply_and_log(selection, id, &merged).await?;
         overflow.map_or(Ok(receipt), Err)
     }
 
@@ -102,32 +105,32 @@ impl Redactor<'_> {
                 return;
             }
             let reopened =
-                if let EventKind::Created(init) = &event.what { init.reopened.as_ref() } else { None };
-            for (field, text) in event.what.text_fields() {
+                if let EventKind::Created(init) = &event.kind { init.reopened.as_ref() } else { None };
+            for (field, text) in event.kind.text_fields() {
                 for (session, value) in values.iter().flat_map(|(id, all)| all.iter().map(move |it| (id, it)))
                 {
                     let is_heir = reopened.is_some_and(|it| it.predecessor == *session);
                     let ranges = value.ranges_in(&field, &text, &masks, is_heir);
-                    let one = ranges.map(|ranges| Match { seq: event.seq, field: field.clone(), ranges });
-                    let new = one.filter(|one| matches.len() < MATCHES_MAX && !matches.contains(one));
+                    let found = ranges.map(|ranges| Match { seq: event.seq, field: field.clone(), ranges });
+                    let new = found.filter(|found| matches.len() < MATCHES_MAX && !matches.contains(found));
                     matches.extend(new);
                 }
             }
         });
         visits.await.map_err(unavailable)?;
-        for one in &matches {
-            let plan = self.plan(&self.reread_selection(one).await?, &self.state.random_id()).await?;
+        for found in &matches {
+            let plan = self.plan(&self.reread_selection(found).await?, &self.state.random_id()).await?;
             values.entry(self.permit.session()).or_default().extend(plan.inheritable);
         }
         Ok(matches)
     }
 
     /// Reads the field again, because the redaction of another one may have changed it.
-    pub(super) async fn reread_selection(&self, one: &Match) -> Result<Selection, Problem> {
+    pub(super) async fn reread_selection(&self, found: &Match) -> Result<Selection, Problem> {
         let event =
-            readable_event(self.state, self.permit.principal(), self.permit.session(), one.seq).await?;
-        let mut fields = event.what.text_fields();
-        fields.retain(|(name, _)| *name == one.field);
-        Ok(Selection { event, fields, ranges: one.ranges.clone() })
+            readable_event(self.state, self.permit.principal(), self.permit.session(), found.seq).await?;
+        let mut fields = event.kind.text_fields();
+        fields.retain(|(name, _)| *name == found.field);
+        Ok(Selection { event, fields, ranges: found.ranges.clone() })
     }
 }

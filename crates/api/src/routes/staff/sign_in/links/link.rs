@@ -10,7 +10,7 @@ use holdfast_mail::credentials::Credential;
 use super::super::profile::StaffLanguage;
 use crate::policy::ApiState;
 
-const HOUR: u64 = 3_600_000;
+const HOUR_MS: u64 = 3_600_000;
 
 #[derive(Clone, Copy)]
 pub(super) enum Purpose {
@@ -22,8 +22,8 @@ impl Purpose {
     /// In milliseconds. The emails state it too.
     pub(super) const fn lifetime_ms(self) -> u64 {
         match self {
-            Self::Invitation => 7 * 24 * HOUR,
-            Self::Reset => HOUR,
+            Self::Invitation => 7 * 24 * HOUR_MS,
+            Self::Reset => HOUR_MS,
         }
     }
 
@@ -64,9 +64,9 @@ pub(super) struct Link<'a> {
 impl Link<'_> {
     /// Passes what the key is derived from, besides the staff signing key and the expiry time.
     fn with_key_inputs<T>(&self, run: impl FnOnce(&[&str]) -> T) -> T {
-        let state = self.generation.to_string();
+        let generation = self.generation.to_string();
         let address = self.account.email_address(self.agent).unwrap_or_default();
-        run(&[self.agent.0.as_str(), self.account.effective_password_hash(), address, state.as_str()])
+        run(&[self.agent.0.as_str(), self.account.effective_password_hash(), address, generation.as_str()])
     }
 
     fn key(&self, state: &ApiState) -> String {
@@ -87,7 +87,7 @@ impl Link<'_> {
     }
 
     /// `None` without a mail server or an address.
-    pub(super) fn email(
+    pub(super) fn build_email(
         &self,
         mail: Option<&Mail>,
         url: &str,

@@ -22,7 +22,7 @@ use utoipa::ToSchema;
 
 use self::link::{Link, Purpose};
 use super::CREDENTIAL_BYTES_MAX;
-use super::password::{sign_out_after_change, validate_new};
+use super::password::{sign_out_after_change, validate_new_password};
 use super::profile::{StaffLanguage, find_agent};
 use crate::auth::attempts::SignInAttempt;
 use crate::auth::second_factor::count_against_limit;
@@ -31,12 +31,12 @@ use crate::policy::request::Origin;
 use crate::policy::{ApiState, Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
-const ACTION: &str = "account_link";
+const AUDIT_ACTION: &str = "account_link";
 /// Emails that anonymous clients can cause for one account, on all nodes together.
 const RESET_EMAIL_RATE: AttemptRate = AttemptRate { burst: 3, refill_ms: 900_000 };
 /// How long an email is retried while an admin waits, and in the background.
 const ADMIN_EMAIL_TIMEOUT: Duration = Duration::from_secs(15);
-const BACKGROUND_WAIT: Duration = Duration::from_secs(600);
+const BACKGROUND_EMAIL_TIMEOUT: Duration = Duration::from_secs(600);
 
 pub(super) fn routes() -> Routes {
     handlers![request_password_reset, check_account_link, use_account_link]
@@ -53,7 +53,7 @@ pub(super) fn can_email_resets(center: &Center) -> bool {
 
 pub(super) fn can_request_reset(center: &Center, agent: &AgentId, account: &Agent) -> bool {
     can_email_resets(center)
-        && center.takes_password(account)
+        && center.allows_password(account)
         && !account.is_bot
         && account.email_address(agent).is_some()
 }
@@ -100,18 +100,18 @@ async fn create_account_link(
     roster.refresh_center().await;
     let center = state.center();
     let (agent, account) = find_agent(&center, &name)?;
-    if !center.takes_password(account) {
+    if !center.allows_password(account) {
         return Err(Code::NoPassword.into());
     }
-    let base = center.staff_url().map_or_else(|| given_url(body.staff_url.as_deref()), Ok)?;
-    let event = caller.audit_event(ACTION).object(format!("agent:{}", agent.0));
-    let row = state.audit_change(event, end_links(&roster, agent)).await?;
+    let base = center.staff_url().map_or_else(|| parse_staff_url(body.staff_url.as_deref()), Ok)?;
+    let event = caller.audit_event(AUDIT_ACTION).object(format!("agent:{}", agent.0));
+    let row = state.audit_change(event, revoke_links(&roster, agent)).await?;
     let purpose = if account.must_change_password() { Purpose::Invitation } else { Purpose::Reset };
     let expires = state.runtime.now().plus(purpose.lifetime_ms());
     let link = Link { agent, account, generation: row.link_generation, expires };
     let url = link.url(&state, base);
     let language = StaffLanguage::of(&row).or(body.language);
-    let email = link.email(center.mail.as_ref(), &url, purpose, language.unwrap_or_default());
+    let email = link.build_email(center.mail.as_ref(), &url, purpose, language.unwrap_or_default());
     let mut emailed_to = None;
     let mut email_error = None;
     if let Some((email, outbound)) = email.zip(state.outbound.get()) {
@@ -130,7 +130,7 @@ async fn create_account_link(
     }))
 }
 
-fn given_url(url: Option<&str>) -> Result<&str, Problem> {
+fn parse_staff_url(url: Option<&str>) -> Result<&str, Problem> {
     let url = url.unwrap_or_default();
     let is_valid = url.len() <= URL_BYTES
         && !url.contains(['?', '#', '@'])
@@ -142,7 +142,7 @@ fn given_url(url: Option<&str>) -> Result<&str, Problem> {
     Ok(url.trim_end_matches('/'))
 }
 
-async fn end_links(roster: &Roster, agent: &AgentId) -> Result<AccountSecurity, Problem> {
+async fn revoke_links(roster: &Roster, agent: &AgentId) -> Result<AccountSecurity, Problem> {
     let raise = |row: &mut AccountSecurity| {
         row.link_generation += 1;
         row.clone()
@@ -216,9 +216,10 @@ async fn email_reset(
     let link = Link { agent, account, generation: row.link_generation, expires };
     let url = link.url(state, center.staff_url()?);
     let language = StaffLanguage::of(&row).or(body.language);
-    let email = link.email(center.mail.as_ref(), &url, Purpose::Reset, language.unwrap_or_default())?;
-    state.audit_access(&origin.anonymous_audit_event(ACTION).object(format!("agent:{}", agent.0)), true);
-    state.outbound.get()?.email_staff(email, BACKGROUND_WAIT).await.ok()
+    let email = link.build_email(center.mail.as_ref(), &url, Purpose::Reset, language.unwrap_or_default())?;
+    state
+        .audit_access(&origin.anonymous_audit_event(AUDIT_ACTION).object(format!("agent:{}", agent.0)), true);
+    state.outbound.get()?.email_staff(email, BACKGROUND_EMAIL_TIMEOUT).await.ok()
 }
 
 /// The parameters in the fragment of a link.
@@ -274,7 +275,7 @@ async fn use_account_link(
     origin: Origin,
     Body(PasswordByLink { link, new }): Body<PasswordByLink>,
 ) -> Result<StatusCode, Problem> {
-    validate_new(&new)?;
+    validate_new_password(&new)?;
     let old = verify_link(&state, &roster, &origin, &link).await?.effective_password_hash().to_owned();
     let agent = AgentId(link.account);
     let new = state.passwords.hash(new).await?;
@@ -284,7 +285,7 @@ async fn use_account_link(
             return Err(Code::LinkInvalid.into());
         }
         // Otherwise the link would work again if the old hash were configured again.
-        end_links(&roster, &agent).await
+        revoke_links(&roster, &agent).await
     };
     let actor = format!("agent:{}", agent.0);
     state
@@ -317,11 +318,11 @@ async fn verify_link(
     let center = state.center();
     let account = center.agents.get(&agent).cloned().unwrap_or_default();
     let link = Link { agent: &agent, account: &account, generation, expires };
-    if link.accepts_key(state, &given.key) && center.takes_password(&account) {
+    if link.accepts_key(state, &given.key) && center.allows_password(&account) {
         attempt.cancel();
         return Ok(account);
     }
     attempt.record_failure(state.runtime.monotonic_nanos());
-    state.audit_aggregated(&origin.anonymous_audit_event(ACTION));
+    state.audit_aggregated(&origin.anonymous_audit_event(AUDIT_ACTION));
     Err(Code::LinkInvalid.into())
 }

@@ -15,7 +15,7 @@ use crate::stored::{decode_session, encode_session};
 
 const QUESTION: &str = "Where is my parcel?";
 const REPLY: &str = "It has shipped.";
-const TARGET: u64 = 2 * HOUR;
+const REPLY_TARGET_MS: u64 = 2 * HOUR_MS;
 const STAFF: [&str; 3] = ["eve", "adam", "sam"];
 const STAFF_VERBS: &str = "replies,replies,replies,takes,snoozes,snoozes,mentions,sees,transfers eve,\
     transfers adam,transfers billing,leaves,disconnects,types x,notes x,reserved,accepts,serves,concludes";
@@ -28,26 +28,28 @@ type History = (bool, bool, Vec<(u64, String)>);
 fn history() -> impl Strategy<Value = History> {
     let words = |list: &'static str| select(list.split(',').collect::<Vec<_>>());
     let of_staff =
-        (select(STAFF.to_vec()), words(STAFF_VERBS)).prop_map(|(who, verb)| format!("{who} {verb}"));
+        (select(STAFF.to_vec()), words(STAFF_VERBS)).prop_map(|(actor, verb)| format!("{actor} {verb}"));
     let step = prop_oneof![of_staff, words(OTHER_STEPS).prop_map(str::to_owned)];
     let seconds = prop_oneof![20 => 1..5_u64, 10 => 600..4_000_u64, 1 => 80_000..700_000_u64];
     (any::<bool>(), any::<bool>(), vec((seconds, step), 1..40))
 }
 
 fn perform(play: &mut Harness, step: &str) {
-    let (who, verb) = step.split_once(' ').unwrap();
-    let by = play.by(who);
+    let (actor, verb) = step.split_once(' ').unwrap();
+    let by = play.by(actor);
     let from = play.session.inbox_assignee().cloned();
     match verb {
-        "asks" => play.ask(by, Act::message(QUESTION, Audience::All)),
-        "replies" => play.ask(by, Act::message(REPLY, Audience::All)),
+        "asks" => play.submit(by, Act::message(QUESTION, Audience::All)),
+        "replies" => play.submit(by, Act::message(REPLY, Audience::All)),
         "takes" => {
             play.request_with_capacity(by, Act::Pull(Pull { expected_agent: from, ..Pull::default() }))
         }
-        "snoozes" => play.ask(by, Act::Park(Park::default())),
-        "mentions" => play.ask(by, Act::Mention { text: "x".into(), agents: vec![AgentId("adam".into())] }),
-        "sees" => play.ask(by, Act::MarkSeen),
-        "serves" => ["reserved", "accepts"].iter().for_each(|verb| perform(play, &format!("{who} {verb}"))),
+        "snoozes" => play.submit(by, Act::Park(Park::default())),
+        "mentions" => {
+            play.submit(by, Act::Mention { text: "x".into(), agents: vec![AgentId("adam".into())] })
+        }
+        "sees" => play.submit(by, Act::MarkSeen),
+        "serves" => ["reserved", "accepts"].iter().for_each(|verb| perform(play, &format!("{actor} {verb}"))),
         "fails" => play.take_over(),
         "sleeps" => assert_eq!(decode_session(&checkpoint(play)).as_ref(), Ok(&play.session)),
         _ => {
@@ -70,7 +72,7 @@ fn run_history(
 ) -> Harness {
     let (is_on_channel, has_flow, steps) = history;
     let mut play = with_inbox(if *has_flow { r#"{ step = "q", queue = "support" }"# } else { "" });
-    play.service.reply_target = Some(TARGET);
+    play.service.reply_target = Some(REPLY_TARGET_MS);
     prepare(&mut play);
     if *is_on_channel {
         customer_writes(&mut play, "sms");
@@ -94,8 +96,8 @@ fn run(history: &History, check: impl FnMut(&Session, &str, &Harness)) -> Harnes
 
 /// The first question that has had neither a reply nor a snooze, judged from the journal alone.
 fn open_question(play: &Harness) -> Option<&Event> {
-    let has_text = |event: &Event, wanted: &str| matches!(&event.what, EventKind::Message { text, .. } if text == wanted);
-    let is_open = |event: &&Event| !has_text(event, REPLY) && !matches!(event.what, EventKind::Parked(_));
+    let has_text = |event: &Event, wanted: &str| matches!(&event.kind, EventKind::Message { text, .. } if text == wanted);
+    let is_open = |event: &&Event| !has_text(event, REPLY) && !matches!(event.kind, EventKind::Parked(_));
     play.events.iter().rev().take_while(is_open).filter(|event| has_text(event, QUESTION)).last()
 }
 
@@ -103,10 +105,15 @@ fn open_question(play: &Harness) -> Option<&Event> {
 fn race_agents(play: &mut Harness, agents: &[&str], act: &Act) -> usize {
     let after = Some(play.session.seq());
     let mut winners = 0;
-    for who in agents {
+    for actor in agents {
         let before = play.session.seq();
         let id = MessageId(format!("race-{}", play.events.len()));
-        play.input(&Input::Request(ActRequest { by: play.by(who), id, known_seq: after, act: act.clone() }));
+        play.input(&Input::Request(ActRequest {
+            by: play.by(actor),
+            id,
+            known_seq: after,
+            act: act.clone(),
+        }));
         winners += usize::from(play.session.seq() > before);
     }
     winners
@@ -122,14 +129,14 @@ proptest! {
             let session = &play.session;
             if before.inbox().is_some() {
                 assert!(session.inbox().is_some() || session.phase() > Phase::Online);
-                assert!(session.line.outbox.iter().all(|entry| before.line.outbox.contains(entry)));
+                assert!(session.routing.outbox.iter().all(|entry| before.routing.outbox.contains(entry)));
             }
             if let Some(inbox) = session.inbox() {
                 assert_eq!((session.queue(), session.current_offer(), session.assignment()), (None, None, None));
                 let releases = |effect: &Effect| {
-                    matches!(effect, Effect::Reservation { command: ReservationCommand::Release, .. })
+                    matches!(effect, Effect::ReservationCommand { command: ReservationCommand::Release, .. })
                 };
-                assert!(session.effects().iter().all(|effect| releases(&effect.what)));
+                assert!(session.effects().iter().all(|effect| releases(&effect.effect)));
                 assert_eq!((inbox.open_since.is_none(), session.inbox.unreported_change), (session.is_parked(), None));
             }
         });
@@ -160,8 +167,8 @@ proptest! {
                 assert!(step.ends_with("concludes") && play.session.open_follow_up().is_some());
                 return;
             };
-            let entry = play.events.iter().find(|event| matches!(event.what, EventKind::InboxChanged(_)));
-            let is_late = play.now >= question.at.max(entry.unwrap().at).plus(TARGET / 2);
+            let entry = play.events.iter().find(|event| matches!(event.kind, EventKind::InboxChanged(_)));
+            let is_late = play.now >= question.at.max(entry.unwrap().at).plus(REPLY_TARGET_MS / 2);
             assert!(inbox.open_since.is_some() && inbox.wait.is_some_and(|wait| wait.is_customer_waiting));
             assert!(inbox.unattended_since.is_some() || inbox.assignee.is_some() && !is_late);
         });
@@ -192,7 +199,7 @@ proptest! {
             let reader = play.session.reader(&play.by("customer"), false).unwrap();
             let is_new = |seq: Seq| seq > before.seq();
             for event in play.events.iter().filter(|event| is_new(event.seq) && reader.may_see(event)) {
-                let what = &event.what;
+                let what = &event.kind;
                 assert!(!matches!(what, EventKind::InboxChanged(_) | EventKind::Seen(_) | EventKind::Note { .. }));
                 let shows_staff = matches!(what, EventKind::Joined(party) if party.role != Role::Flow)
                     || matches!(what, EventKind::Queued { .. } | EventKind::Transferred(_));

@@ -57,7 +57,7 @@ fn a_step_with_a_limit_and_a_queue_with_a_bot_still_ring() {
 #[test]
 fn the_team_sees_it_after_half_the_target_and_the_assignee_stays() {
     // The second target is longer than the reply window.
-    for (target, half) in [(None, HOUR / 2), (Some(72 * HOUR), 12 * HOUR)] {
+    for (target, half) in [(None, HOUR_MS / 2), (Some(72 * HOUR_MS), 12 * HOUR_MS)] {
         let mut play = answered();
         play.service.reply_target = target;
         customer_writes(&mut play, "wa");
@@ -87,7 +87,7 @@ fn a_goodbye_starts_no_wait_so_the_conversation_closes_as_idle() {
 #[test]
 fn a_snooze_ends_in_the_assignees_list_even_after_the_inbox_is_switched_off() {
     let mut play = answered();
-    play.ask(play.by("adam"), Act::Park(Park::default()));
+    play.submit(play.by("adam"), Act::Park(Park::default()));
     play.service.features.inbox = None;
     assert!(inbox(&play).open_since.is_none());
     play.script("24:00:00 clock");
@@ -102,8 +102,8 @@ fn a_snooze_ends_in_the_assignees_list_even_after_the_inbox_is_switched_off() {
 /// Snoozes as adam, and returns the act that undoes it.
 fn snooze(play: &mut Harness, hours: u64) -> Act {
     let seq = play.session.seq().next();
-    let due_at = Some(play.now.plus(hours * HOUR));
-    play.ask(play.by("adam"), Act::Park(Park { due_at, ..Park::default() }));
+    let due_at = Some(play.now.plus(hours * HOUR_MS));
+    play.submit(play.by("adam"), Act::Park(Park { due_at, ..Park::default() }));
     assert!(play.session.is_parked(), "{}", play.output);
     Act::Retract { seq }
 }
@@ -127,12 +127,12 @@ fn an_undone_snooze_leaves_the_conversation_as_it_was() {
         let (before, count) = (shown(&play), play.events.len());
         let undo = snooze(&mut play, 5);
         play.script("+5s clock").take_over();
-        play.ask(play.by("customer"), undo.clone());
-        play.ask(play.by("adam"), undo);
+        play.submit(play.by("customer"), undo.clone());
+        play.submit(play.by("adam"), undo);
         assert_eq!(shown(&play), before, "{}{}", play.transcript(), play.output);
         let is_move = |event: &Event| {
-            matches!(&event.what, EventKind::InboxChanged(it) if it.why == InboxReason::Assigned)
-                || matches!(event.what, EventKind::Transferred(_) | EventKind::Queued { .. })
+            matches!(&event.kind, EventKind::InboxChanged(it) if it.reason == InboxReason::Assigned)
+                || matches!(event.kind, EventKind::Transferred(_) | EventKind::Queued { .. })
         };
         assert!(!play.events[count..].iter().any(is_move), "{}", play.transcript());
     }
@@ -147,7 +147,7 @@ fn a_snooze_cannot_be_undone_after_a_message_or_another_snooze() {
             snooze(&mut play, 6);
         }
         let seq = play.script(step).session.seq();
-        play.ask(play.by("adam"), undo);
+        play.submit(play.by("adam"), undo);
         assert_eq!(play.session.seq(), seq, "{step}");
     }
 }
@@ -160,9 +160,9 @@ fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee(
     customer_writes(&mut play, "wa");
     assert_eq!(assignee(&play), Some("adam"));
     play.script("0:01 adam transfers eve");
-    play.ask(
+    play.submit(
         play.by("sam"),
-        Act::Transfer { target: Target::Step { step: "intro".into(), returns_to_agent: true } },
+        Act::Transfer { target: TransferTarget::Step { step: "intro".into(), returns_to_agent: true } },
     );
     assert_eq!((assignee(&play), play.transcript().matches("inbox Entered").count()), (Some("eve"), 2));
 }
@@ -182,7 +182,7 @@ fn an_agent_starts_a_conversation_without_capacity() {
         is_follow_up: false,
         email: None,
     };
-    play.ask(play.by("eve"), Act::StartOnChannel(Box::new(start)));
+    play.submit(play.by("eve"), Act::StartOnChannel(Box::new(start)));
     assert_eq!((assignee(&play), inbox(&play).wait, inbox(&play).last_unread), (Some("eve"), None, None));
 }
 
@@ -198,12 +198,13 @@ fn the_earliest_staff_party_makes_room_for_a_33rd() {
     assert_eq!((assignee(&play), play.session.party_of(&AgentId("eve".into()))), (Some("eve"), None));
 }
 
-fn bulk_reply_rejection(play: &Harness, who: &str, after: Seq) -> Option<Rejection> {
+fn bulk_reply_rejection(play: &Harness, actor: &str, after: Seq) -> Option<Rejection> {
     let email = Some(Box::new(WholeEmail { is_chat: true, is_bulk: true, ..WholeEmail::default() }));
     let text = "The shop works again.".into();
     let act = Act::Reply { text, rich: None, reply_to: None, cc: None, ignores_collision: false, email };
-    let request = ActRequest { by: play.by(who), id: MessageId("bulk".into()), known_seq: Some(after), act };
-    play.session.decide(&mut Presence::default(), &Input::Request(request), &play.rules(), play.now).err()
+    let request =
+        ActRequest { by: play.by(actor), id: MessageId("bulk".into()), known_seq: Some(after), act };
+    play.session.decide(&mut Presence::default(), &Input::Request(request), &play.context(), play.now).err()
 }
 
 #[test]
@@ -221,7 +222,7 @@ fn a_bulk_reply_skips_what_a_colleague_has_taken_since() {
     let mut play = with_inbox("");
     customer_writes(&mut play, "wa");
     let selected = play.session.seq();
-    play.ask(play.by("adam"), Act::Pull(Pull::default()));
+    play.submit(play.by("adam"), Act::Pull(Pull::default()));
     assert_eq!(bulk_reply_rejection(&play, "eve", selected), Some(Rejection::AlreadyAssigned));
     assert_eq!(bulk_reply_rejection(&play, "adam", selected), None);
     assert_eq!(bulk_reply_rejection(&play, "eve", play.session.seq()), None);
@@ -230,7 +231,7 @@ fn a_bulk_reply_skips_what_a_colleague_has_taken_since() {
 #[test]
 fn the_job_assigns_only_what_is_unchanged_and_waits() {
     let assign = |play: &mut Harness, by, agent: &str, listed| {
-        play.ask(by, Act::Assign { agent: AgentId(agent.into()), listed });
+        play.submit(by, Act::Assign { agent: AgentId(agent.into()), listed_seq: listed });
         assignee(play).map(str::to_owned)
     };
     let mut play = with_inbox("");
@@ -238,13 +239,13 @@ fn the_job_assigns_only_what_is_unchanged_and_waits() {
     let (listed, wait) = (inbox(&play).last_assignment.seq, inbox(&play).wait);
     assert_eq!(assign(&mut play, Actor::Staff(AgentId("sam".into())), "adam", listed), None);
     assert_eq!(assign(&mut play, Actor::System, "nobody", listed), None);
-    play.ask(play.by("eve"), Act::Pull(Pull::default()));
+    play.submit(play.by("eve"), Act::Pull(Pull::default()));
     assert_eq!(assign(&mut play, Actor::System, "adam", listed).as_deref(), Some("eve"), "a Take wins");
 
     let listed = inbox(&play).last_assignment.seq;
     assert_eq!(assign(&mut play, Actor::System, "adam", listed).as_deref(), Some("adam"));
     assert_eq!((inbox(&play).wait, inbox(&play).last_unread.is_some()), (wait, true));
-    assert!(!play.events.iter().any(|event| matches!(event.what, EventKind::Transferred(_))));
+    assert!(!play.events.iter().any(|event| matches!(event.kind, EventKind::Transferred(_))));
 
     play.script("+1s adam says It has shipped.");
     let listed = play.session.seq();
@@ -266,16 +267,16 @@ fn a_live_chat_can_be_snoozed_only_if_its_customer_gets_a_later_reply() {
             customer_nick: Some("Ann".into()),
             first_message: Some("Hello?".into()),
         };
-        play.ask(play.by("customer"), create);
+        play.submit(play.by("customer"), create);
         play.script("+0s eve reserved\n+1s eve accepts");
         if way == "device" {
             let device = DeliveryTarget::new(TargetKind::Push, "custom", "a");
             let device = DeliveryTarget { device: Some("phone".into()), ..device };
-            play.ask(play.by("customer"), Act::AddDeliveryTarget(Box::new(device)));
+            play.submit(play.by("customer"), Act::AddDeliveryTarget(Box::new(device)));
         }
         let is_reachable = ["address", "device", "identity"].contains(&way);
         assert_eq!(play.session.can_be_parked(&play.center, &play.service), is_reachable, "{way}");
-        play.ask(play.by("eve"), Act::Park(Park::default()));
+        play.submit(play.by("eve"), Act::Park(Park::default()));
         assert_eq!(play.session.assignment().is_none(), is_reachable, "{way}: {}", play.output);
         if is_reachable {
             play.script("+1s customer disconnects\n24:00:10 clock");
@@ -298,7 +299,7 @@ fn a_dismissed_question_needs_no_follow_up() {
     for is_spam in [false, true] {
         let mut play = answered();
         play.script("0:10 customer says Which carrier?");
-        play.ask(play.by("adam"), Act::Dismiss { disposition: None, note: None, is_spam });
+        play.submit(play.by("adam"), Act::Dismiss { disposition: None, note: None, is_spam });
         assert!(play.session.phase() > Phase::Online && play.session.open_follow_up().is_none());
         assert_eq!(play.session.head().disposition.as_deref(), is_spam.then_some("spam"));
     }

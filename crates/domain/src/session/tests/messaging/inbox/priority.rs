@@ -23,8 +23,8 @@ add_tags = ["gold"]
 note = "A VIP"
 "#;
 
-fn with_tags(mut play: Harness, more: &str) -> Harness {
-    let center = parse(&[Source { name: "center.toml", text: &format!("{TABLES}{more}") }]).unwrap();
+fn with_tags(mut play: Harness, extra_toml: &str) -> Harness {
+    let center = parse(&[Source { name: "center.toml", text: &format!("{TABLES}{extra_toml}") }]).unwrap();
     (play.center.tags, play.center.rules, play.center.level) = (center.tags, center.rules, 7);
     play
 }
@@ -38,17 +38,17 @@ fn identify_vip(play: &mut Harness, verified: bool) {
         covered_seq: play.session.pending_identification().unwrap_or(Seq(0)),
         ..ContactIdentified::unlinked(play.session.id(), Seq(0))
     };
-    play.ask(Actor::System, Act::Identified(result.into()));
+    play.submit(Actor::System, Act::Identified(result.into()));
 }
 
-fn tag(play: &mut Harness, add: &[&str], remove: &[&str]) {
+fn change_tags(play: &mut Harness, add: &[&str], remove: &[&str]) {
     let names = |tags: &[&str]| tags.iter().map(|tag| (*tag).to_owned()).collect();
-    let change = TagChange { of: TagScope::Conversation, add: names(add), remove: names(remove) };
-    play.ask(play.by("sam"), Act::ChangeTags(change));
+    let change = TagChange { scope: TagScope::Conversation, add: names(add), remove: names(remove) };
+    play.submit(play.by("sam"), Act::ChangeTags(change));
 }
 
-fn count(play: &Harness, is_wanted: impl Fn(&EventKind) -> bool) -> usize {
-    play.events.iter().filter(|event| is_wanted(&event.what)).count()
+fn count_events(play: &Harness, is_wanted: impl Fn(&EventKind) -> bool) -> usize {
+    play.events.iter().filter(|event| is_wanted(&event.kind)).count()
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_vip_has_priority_and_matches_a_rule_once_but_a_forged_sender_does_neither()
         play.script("+1s eve says Hello");
         assert_eq!(inbox(&play).priority(), priority);
         assert_eq!(play.session.head().tags.len(), notes);
-        assert_eq!(count(&play, |what| matches!(what, EventKind::Note { .. })), notes);
+        assert_eq!(count_events(&play, |what| matches!(what, EventKind::Note { .. })), notes);
     }
 }
 
@@ -71,10 +71,10 @@ fn a_change_of_the_contacts_tags_ranks_only_a_verified_customers_conversation_ag
         let mut play = with_tags(with_inbox(""), "");
         customer_writes(&mut play, "wa");
         identify_vip(&mut play, verified);
-        let links = |play: &Harness| count(play, |what| matches!(what, EventKind::Identified(_)));
+        let links = |play: &Harness| count_events(play, |what| matches!(what, EventKind::Identified(_)));
         let before = links(&play);
         for (tags, expected) in [(vec![], 0), (vec![], 0), (vec!["urgent".to_owned()], priority)] {
-            play.ask(
+            play.submit(
                 Actor::System,
                 Act::Identified(ContactIdentified::retagged(play.session.id(), tags).into()),
             );
@@ -100,15 +100,15 @@ fn a_tag_only_shortens_the_target_from_the_same_start_and_a_miss_is_reported_onc
     customer_writes(&mut play, "wa");
     let first = inbox(&play).wait.unwrap();
     play.script("20:00 clock");
-    tag(&mut play, &["slow"], &[]);
+    change_tags(&mut play, &["slow"], &[]);
     assert_eq!(inbox(&play).wait, Some(first));
     for _ in 0..2 {
-        tag(&mut play, &["urgent"], &[]);
+        change_tags(&mut play, &["urgent"], &[]);
         play.script("+1s clock");
         let wait = inbox(&play).wait.unwrap();
-        assert_eq!((wait.since, wait.due.since(wait.since)), (first.since, HOUR / 6));
-        assert_eq!(count(&play, |what| matches!(what, EventKind::ReplyDeadlineMissed(_))), 1);
-        tag(&mut play, &[], &["urgent"]);
+        assert_eq!((wait.since, wait.due_at.since(wait.since)), (first.since, HOUR_MS / 6));
+        assert_eq!(count_events(&play, |what| matches!(what, EventKind::ReplyDeadlineMissed(_))), 1);
+        change_tags(&mut play, &[], &["urgent"]);
         assert_eq!((inbox(&play).wait, inbox(&play).priority()), (Some(first), 0));
     }
 }
@@ -116,13 +116,13 @@ fn a_tag_only_shortens_the_target_from_the_same_start_and_a_miss_is_reported_onc
 #[test]
 fn a_queue_adds_its_priority_and_replaces_the_services_target() {
     let mut play = with_tags(with_inbox(""), "");
-    play.service.reply_target = Some(2 * HOUR);
-    play.center.queues.get_mut("billing").unwrap().reply_target = Some(3 * HOUR);
+    play.service.reply_target = Some(2 * HOUR_MS);
+    play.center.queues.get_mut("billing").unwrap().reply_target = Some(3 * HOUR_MS);
     customer_writes(&mut play, "wa");
-    tag(&mut play, &["vip"], &[]);
+    change_tags(&mut play, &["vip"], &[]);
     play.script("10:00 sam transfers billing");
     let wait = inbox(&play).wait.unwrap();
-    assert_eq!((inbox(&play).priority(), wait.due.since(play.session.created_at())), (25, 3 * HOUR));
+    assert_eq!((inbox(&play).priority(), wait.due_at.since(play.session.created_at())), (25, 3 * HOUR_MS));
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn a_waiting_live_chat_has_the_priority_of_its_highest_tag_and_keeps_its_wait() 
     play.script("0:00 customer creates Where is it?\n0:05 clock");
     let request = |play: &Harness| {
         play.session.effects().into_iter().find_map(|effect| {
-            if let Effect::FindAgent(request) = effect.what {
+            if let Effect::FindAgent(request) = effect.effect {
                 Some((request.priority, request.waiting_since))
             } else {
                 None
@@ -139,9 +139,9 @@ fn a_waiting_live_chat_has_the_priority_of_its_highest_tag_and_keeps_its_wait() 
         })
     };
     let (_, since) = request(&play).unwrap();
-    tag(&mut play, &["urgent", "vip"], &[]);
+    change_tags(&mut play, &["urgent", "vip"], &[]);
     assert_eq!(request(&play), Some((20, since)));
-    tag(&mut play, &[], &["vip"]);
+    change_tags(&mut play, &[], &["vip"]);
     assert_eq!(request(&play), Some((10, since)));
 }
 

@@ -10,21 +10,21 @@ use crate::session::{ActionStage, Effect, OutboundId, Phase};
 
 impl World {
     /// The bot proposes an action that starts at once, or one that needs approval, or one that needs confirmation.
-    pub(super) fn propose_action(&mut self, pick: usize) {
-        let turn = self.latest.session.effects().into_iter().find_map(|effect| match effect.what {
+    pub(super) fn propose_action(&mut self, variant: usize) {
+        let turn = self.latest.session.effects().into_iter().find_map(|effect| match effect.effect {
             Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
             _ => None,
         });
         let (Some((party, seq)), before) = (turn, self.latest.session.seq()) else { return };
-        let action = ["credit", "refund", "cancel"][pick % 3].into();
+        let action = ["credit", "refund", "cancel"][variant % 3].into();
         let acts = vec![BotAct::Propose(Box::new(BotProposal { action, ..BotProposal::default() }))];
         self.act(Actor::System, Act::BotTurn { party, seq, acts, step_result: None });
         self.record_reply(before, Some("Cancel the order?\nYes\nNo"), Kind::Filler);
-        self.note_handover();
+        self.record_handover();
     }
 
     /// Takes the next step of the open action, records an unknown outcome, or runs an action.
-    pub(super) fn advance_action(&mut self, pick: usize) {
+    pub(super) fn advance_action(&mut self, variant: usize) {
         let session = &self.latest.session;
         let is_closed = session.phase() > Phase::Online;
         let is_for_bot = !is_closed && session.is_bot_awaiting_action();
@@ -38,17 +38,19 @@ impl World {
                 None
             }
             (Some((ActionStage::AwaitingResponse, proposal)), _) => {
-                let call = [CallOutcome::Ok, CallOutcome::MaybeSent, CallOutcome::Rejected][pick % 3];
+                let call = [CallOutcome::Ok, CallOutcome::MaybeSent, CallOutcome::Rejected][variant % 3];
                 self.act(
                     Actor::System,
-                    Act::Action(ActionCommand::Report { proposal, call, result: String::new() }),
+                    Act::Action(ActionCommand::Report { proposal, outcome: call, result: String::new() }),
                 );
                 None
             }
-            (Some((_, proposal)), _) if pick.is_multiple_of(3) => Some(ActionCommand::Decline { proposal }),
+            (Some((_, proposal)), _) if variant.is_multiple_of(3) => {
+                Some(ActionCommand::Decline { proposal })
+            }
             (Some((_, proposal)), _) => Some(ActionCommand::Approve { proposal }),
             (None, Some(proposal)) => {
-                Some(ActionCommand::Resolve { proposal, happened: pick.is_multiple_of(2) })
+                Some(ActionCommand::Resolve { proposal, happened: variant.is_multiple_of(2) })
             }
             (None, None) => Some(ActionCommand::Run { action: "credit".into(), arguments: String::new() }),
         };
@@ -56,7 +58,7 @@ impl World {
             self.act(self.latest.by("sam"), Act::Action(command));
         }
         let has_failed = self.latest.events.iter().filter(|event| event.seq > before).any(|event| {
-            matches!(&event.what, EventKind::Action(action) if match action.step {
+            matches!(&event.kind, EventKind::Action(action) if match action.step {
                 ActionStep::Ended { outcome, .. } => outcome == Rejected && !is_for_bot || outcome == Declined && is_closed,
                 ActionStep::Resolved { happened } => !happened,
                 _ => false,
@@ -64,16 +66,16 @@ impl World {
         });
         if has_failed {
             let is_removed = self.latest.session.is_customer_removed();
-            self.note(if is_removed { Kind::PossibleRequest } else { Kind::Request }, Seq(0), true);
+            self.record(if is_removed { Kind::PossibleRequest } else { Kind::Request }, Seq(0), true);
         }
-        self.note_handover();
+        self.record_handover();
     }
 
     /// A customer whose request expired before its approval still needs a person. An entry for an unknown
     /// outcome keeps its time if the customer writes later.
     pub(in crate::session::tests::waiting) fn record_expiry(&mut self, before: Seq) {
         let ended = self.latest.events.iter().filter(|event| event.seq > before).find(|event| {
-            matches!(&event.what, EventKind::Action(action)
+            matches!(&event.kind, EventKind::Action(action)
                 if matches!(action.step, ActionStep::Ended { outcome: Expired | Unknown, .. }))
         });
         if let Some(at) = ended.map(|event| event.at) {
@@ -81,9 +83,9 @@ impl World {
         }
     }
 
-    fn note_handover(&mut self) {
+    fn record_handover(&mut self) {
         if self.latest.session.action_needs_person() && self.latest.session.is_in_queue() {
-            self.note(Kind::PossibleRequest, Seq(0), true);
+            self.record(Kind::PossibleRequest, Seq(0), true);
         }
     }
 }

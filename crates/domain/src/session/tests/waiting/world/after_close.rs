@@ -15,18 +15,18 @@ impl World {
             return;
         }
         self.deliver(DeliveryOutcome::Sent);
-        let is_survey = |event: &&Event| matches!(&event.what, EventKind::Step { state: StepState::CustomEntered(step), .. } if step.flow == survey::FLOW_NAME);
+        let is_survey = |event: &&Event| matches!(&event.kind, EventKind::Step { state: StepState::CustomEntered(step), .. } if step.flow == survey::FLOW_NAME);
         let mut of_survey = self.latest.events.iter().skip_while(|event| !is_survey(event));
         let was_asked = of_survey
-            .any(|event| event.audience == Audience::All && matches!(event.what, EventKind::Message { .. }));
+            .any(|event| event.audience == Audience::All && matches!(event.kind, EventKind::Message { .. }));
         let before = self.latest.session.seq();
         let message = ChannelMessage { text: "2".into(), ..ChannelMessage::default() };
         if self.receive(self.channel_event(ChannelEventKind::Message(message))) {
             if !was_asked {
-                self.note(Kind::Request, before.next(), true);
+                self.record(Kind::Request, before.next(), true);
             } else if self.latest.session.open_follow_up().is_some() {
                 // It may be the comment on a low rating.
-                self.note(Kind::PossibleRequest, Seq(0), true);
+                self.record(Kind::PossibleRequest, Seq(0), true);
             }
         } else {
             self.customer_sends(Some("2"), Kind::Request);
@@ -37,7 +37,7 @@ impl World {
     pub(super) fn delay_next_send(&mut self) {
         for _ in 0..=u8::from(self.latest.session.has_unstarted_email()) {
             let Some(next) = self.latest.session.next_send().filter(|next| !next.is_retrying) else { return };
-            let record = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Retrying);
+            let record = DeliveryRecorded::new(next.target, next.message_seq, DeliveryOutcome::Retrying);
             self.act(Actor::System, Act::RecordDelivery(record));
         }
     }
@@ -47,10 +47,10 @@ impl World {
         let Some(next) = self.latest.session.next_send().filter(|next| next.is_retrying) else {
             return false;
         };
-        let key = (self.earlier.len(), next.message);
+        let key = (self.earlier.len(), next.message_seq);
         let closed = self.latest.session.closed.map(|closed| closed.at);
         let is_resolved =
-            |event: &Event| matches!(event.what, EventKind::FollowUpResolved(_)) && Some(event.at) > closed;
+            |event: &Event| matches!(event.kind, EventKind::FollowUpResolved(_)) && Some(event.at) > closed;
         self.oracle.entries.iter().any(|it| it.key == key && it.kind == Kind::Answer)
             && !self.latest.events.iter().any(is_resolved)
     }
@@ -60,7 +60,7 @@ impl World {
         let session = &self.latest.session;
         let Some(entry) = session.open_follow_up() else { return };
         let mut later = self.latest.events.iter().filter(|event| event.seq > entry.listed_seq);
-        let has_outlived_dismissal = later.any(|event| matches!(event.what, EventKind::FollowUpResolved(_)));
+        let has_outlived_dismissal = later.any(|event| matches!(event.kind, EventKind::FollowUpResolved(_)));
         if session.is_reply_delayed() || session.dismissible_follow_up().is_none() || has_outlived_dismissal {
             self.record_at(Kind::PossibleRequest, entry.waiting_since);
         }
@@ -68,7 +68,8 @@ impl World {
 
     /// A person answers the same customer in another thread. A node of 0.6.0 reports that to this one.
     pub(super) fn answer_elsewhere(&mut self) {
-        let resolved = FollowUpResolved { replied_in: Some(super::merges::OTHER), is_other_thread: true };
+        let resolved =
+            FollowUpResolved { replied_in: Some(super::merges::OTHER_SESSION), is_other_thread: true };
         for play in self.earlier.iter_mut().chain([&mut self.latest]) {
             let (id, act) = (MessageId("answered".into()), Act::ResolveFollowUp(resolved));
             play.input(&Input::Request(ActRequest { by: Actor::System, id, known_seq: None, act }));
@@ -83,30 +84,37 @@ impl World {
     }
 
     /// Staff dismiss the customer in every conversation.
-    pub(super) fn dismiss(&mut self, step: Step, pick: usize) {
+    pub(super) fn dismiss(&mut self, step: Step, variant: usize) {
         let is_dismissed = if step == Step::RemoveCustomer {
             let is_present =
                 self.latest.session.phase() == Phase::Online && self.latest.session.has_customer();
             is_present && self.act(self.latest.by("sam"), Act::RemoveParty { party: PartyId(1) })
         } else if self.latest.session.phase() == Phase::Online {
-            self.staff(Act::Dismiss { disposition: None, note: None, is_spam: pick.is_multiple_of(2) });
+            self.act_as_agent(Act::Dismiss {
+                disposition: None,
+                note: None,
+                is_spam: variant.is_multiple_of(2),
+            });
             // Without a wait, it only completes the conversation.
-            self.latest.events.iter().any(|event| matches!(event.what, EventKind::FollowUpResolved(_)))
+            self.latest.events.iter().any(|event| matches!(event.kind, EventKind::FollowUpResolved(_)))
         } else {
-            self.staff(Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }))
+            self.act_as_agent(Act::ResolveFollowUp(FollowUpResolved {
+                replied_in: None,
+                is_other_thread: false,
+            }))
         };
         if is_dismissed {
             self.resolve_earlier(false);
-            self.note(Kind::Dismissal, Seq(0), true);
+            self.record(Kind::Dismissal, Seq(0), true);
         }
     }
 
-    pub(super) fn follow_up(&mut self, pick: usize) {
-        let is_member = self.latest.center.is_team_member(&self.worker(), "main");
+    pub(super) fn follow_up(&mut self, variant: usize) {
+        let is_member = self.latest.center.is_team_member(&self.current_agent(), "main");
         if self.latest.session.open_follow_up().is_none() || !is_member {
             return;
         }
-        let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
+        let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][variant % 2];
         let init = Box::new(self.continue_thread());
         let nick = "Ann".into();
         let start = StartOnChannel {
@@ -118,10 +126,10 @@ impl World {
             is_follow_up: true,
             email: None,
         };
-        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.latest.output);
+        assert!(self.act_as_agent(Act::StartOnChannel(Box::new(start))), "{}", self.latest.output);
         self.is_connected = self.setup.channel.is_some();
         let seq = self.message_after(Seq(0), Some(text)).expect("the reply");
-        self.note(kind, seq, self.setup.channel.is_none());
+        self.record(kind, seq, self.setup.channel.is_none());
         self.resolve_earlier(true);
     }
 }

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::Seq;
 
-use super::{ANSWER, Kind, World, file};
+use super::{ANSWER, Kind, World, file_notice};
 use crate::session::Phase;
 use crate::session::event::*;
 use crate::session::input::Act;
@@ -10,10 +10,11 @@ use crate::session::input::Act;
 const PROMISE: &str = "I will get back to you.\n\n![shot.png](file:1)";
 
 impl World {
-    pub(super) fn complete_later(&mut self, pick: usize) {
-        let outcome = [CompleteAs::Done, CompleteAs::Spam, CompleteAs::Done, CompleteAs::Dismissed][pick % 4];
+    pub(super) fn complete_later(&mut self, variant: usize) {
+        let outcome =
+            [CompleteAs::Done, CompleteAs::Spam, CompleteAs::Done, CompleteAs::Dismissed][variant % 4];
         let before = self.latest.session.seq();
-        self.staff(Act::Correct(Correction::Complete {
+        self.act_as_agent(Act::Correct(Correction::Complete {
             disposition: None,
             note: None,
             outcome,
@@ -27,34 +28,38 @@ impl World {
         // The system dismisses only machine mail, which excuses no request.
         let mut events =
             self.latest.events.iter().filter(|event| event.seq > before && event.by != Actor::System);
-        if events.any(|event| matches!(event.what, EventKind::FollowUpResolved(_))) {
+        if events.any(|event| matches!(event.kind, EventKind::FollowUpResolved(_))) {
             self.resolve_earlier(false);
-            self.note(Kind::Dismissal, Seq(0), true);
+            self.record(Kind::Dismissal, Seq(0), true);
         }
     }
 
     pub(super) fn undo(&mut self) {
         if self.latest.session.completion().is_some() {
             let before = self.latest.session.seq();
-            self.staff(Act::Pull(Pull::default()));
+            self.act_as_agent(Act::Pull(Pull::default()));
             for event in self.latest.events.iter().filter(|event| event.seq > before) {
-                if let EventKind::MessageDeleted(deleted) = &event.what {
-                    self.oracle.take_back((self.earlier.len(), deleted.seq));
+                if let EventKind::MessageDeleted(deleted) = &event.kind {
+                    self.oracle.retract((self.earlier.len(), deleted.seq));
                 }
             }
         }
     }
 
     /// The oracle knows only the text, whose fate the files share.
-    pub(super) fn send_email(&mut self, pick: usize) {
+    pub(super) fn send_email(&mut self, variant: usize) {
         let before = self.latest.session.seq();
-        let then = match pick % 4 {
+        let then = match variant % 4 {
             0 => Some(AfterSending::Complete { disposition: None, note: None }),
             1 => Some(AfterSending::Snooze { due: None }),
             _ => None,
         };
-        let email = Some(Box::new(WholeEmail { files: vec![file(), file()], then, ..WholeEmail::default() }));
-        let (text, kind) = if pick % 3 == 2 { (PROMISE, Kind::Promise) } else { (ANSWER, Kind::Answer) };
+        let email = Some(Box::new(WholeEmail {
+            files: vec![file_notice(), file_notice()],
+            after_sending: then,
+            ..WholeEmail::default()
+        }));
+        let (text, kind) = if variant % 3 == 2 { (PROMISE, Kind::Promise) } else { (ANSWER, Kind::Answer) };
         let reply = Act::Reply {
             text: text.into(),
             rich: None,
@@ -63,7 +68,7 @@ impl World {
             ignores_collision: true,
             email,
         };
-        self.has_snoozed |= self.staff(reply) && pick % 4 == 1;
+        self.has_snoozed |= self.act_as_agent(reply) && variant % 4 == 1;
         self.record_reply(before, Some(text), kind);
         self.record_dismissal(before);
     }
@@ -75,12 +80,19 @@ impl World {
         let email = Some(Box::new(WholeEmail { is_chat, is_bulk: true, ..WholeEmail::default() }));
         let text = ANSWER.into();
         self.latest.center.queues.values_mut().for_each(|queue| queue.pull = true);
-        self.staff(Act::Reply { text, rich: None, reply_to: None, cc: None, ignores_collision: true, email });
+        self.act_as_agent(Act::Reply {
+            text,
+            rich: None,
+            reply_to: None,
+            cc: None,
+            ignores_collision: true,
+            email,
+        });
         self.record_reply(before, Some(ANSWER), Kind::Answer);
     }
 
     pub(super) fn reopen(&mut self) {
-        let is_member = self.latest.center.is_team_member(&self.worker(), "main");
+        let is_member = self.latest.center.is_team_member(&self.current_agent(), "main");
         if self.latest.session.phase() <= Phase::Online || !is_member {
             return;
         }
@@ -97,11 +109,11 @@ impl World {
             email: None,
         };
         let reopen = Correction::Reopen { start: Box::new(start), tags: Vec::new() };
-        assert!(self.staff(Act::Correct(reopen)), "{}", self.latest.output);
+        assert!(self.act_as_agent(Act::Correct(reopen)), "{}", self.latest.output);
         self.is_connected = self.setup.channel.is_some();
         let resolved =
             FollowUpResolved { replied_in: Some(self.latest.session.id()), is_other_thread: false };
         let previous = self.earlier.last_mut().expect("the reopened conversation");
-        previous.ask(Actor::System, Act::ResolveFollowUp(resolved));
+        previous.submit(Actor::System, Act::ResolveFollowUp(resolved));
     }
 }

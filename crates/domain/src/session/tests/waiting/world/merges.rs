@@ -9,7 +9,7 @@ use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::Harness;
 use crate::session::{Session, return_wait_act};
 
-pub(super) const OTHER: SessionId = SessionId([9; 16]);
+pub(super) const OTHER_SESSION: SessionId = SessionId([9; 16]);
 
 /// Returns whether the act was accepted.
 fn submit_correction(play: &mut Harness, by: &str, correction: Correction) -> bool {
@@ -38,7 +38,8 @@ impl World {
     /// The customer's other email, which arrived after the previous step.
     fn merge_partner(&self, is_answered: bool) -> Self {
         let mut partner = Self::new(self.setup);
-        (partner.latest.session, partner.latest.now) = (Session::new(OTHER), Time(self.latest.now.0 - 500));
+        (partner.latest.session, partner.latest.now) =
+            (Session::new(OTHER_SESSION), Time(self.latest.now.0 - 500));
         partner.perform(Step::Ask, 0);
         if is_answered {
             [Step::Take, Step::Answer, Step::Deliver].into_iter().for_each(|step| partner.perform(step, 1));
@@ -47,11 +48,11 @@ impl World {
         partner
     }
 
-    pub(super) fn merge_in(&mut self, pick: usize) {
+    pub(super) fn merge_in(&mut self, variant: usize) {
         if self.setup.channel != Some("mail") {
             return;
         }
-        let mut partner = self.merge_partner(pick.is_multiple_of(4));
+        let mut partner = self.merge_partner(variant.is_multiple_of(4));
         if merge(&mut partner.latest, &mut self.latest) {
             partner.oracle.wait().latest.into_iter().for_each(|at| self.record_at(Kind::Request, at));
             self.merged_sessions.push(partner.latest);
@@ -89,11 +90,11 @@ impl World {
         else {
             return;
         };
-        let answer = source.events.iter().rfind(|event| event.what.main_text() == Some(super::ANSWER));
+        let answer = source.events.iter().rfind(|event| event.kind.main_text() == Some(super::ANSWER));
         let Some(failure) = answer.map(|answer| self.failure_of(answer.seq)) else { return };
         let before = source.session.seq();
         source.now = self.latest.now;
-        source.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(failure)));
+        source.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(failure)));
         let entry = source.session.late_follow_up(before).expect("a failed answer is listed").clone();
         assert!(self.act(Actor::System, return_wait_act(entry.waiting_since)), "{}", self.latest.output);
         let resolved = FollowUpResolved { replied_in: Some(self.latest.session.id()), is_other_thread: true };

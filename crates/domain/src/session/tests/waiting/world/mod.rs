@@ -10,7 +10,7 @@ mod surroundings;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
 use super::oracle::{Entry, Kind, Oracle};
-use super::setup::{Setup, new_play};
+use super::setup::{Setup, new_harness};
 use super::steps::{Step, generating_step};
 use crate::session::email::MACHINE_MAIL_FACT;
 use crate::session::event::*;
@@ -31,14 +31,14 @@ pub struct World {
     is_connected: bool,
 }
 
-fn file() -> Notice {
+fn file_notice() -> Notice {
     let file = holdfast_base::types::file::FileId { key: 9, sha256: [3; 32], is_scanned: true }.to_string();
-    Notice::File { file, name: "a.pdf".into(), bytes: 1, mime: "application/pdf".into(), meta: None }
+    Notice::File { file_id: file, name: "a.pdf".into(), bytes: 1, mime: "application/pdf".into(), meta: None }
 }
 
 impl World {
     pub fn new(setup: Setup) -> Self {
-        let play = new_play(setup);
+        let play = new_harness(setup);
         let oracle = Oracle::default();
         Self {
             setup,
@@ -55,52 +55,54 @@ impl World {
         self.latest.session.next_send().is_none()
     }
 
-    /// Performs a step, if it is possible now. `pick` selects among its variants.
-    pub fn perform(&mut self, step: Step, pick: usize) {
+    /// Performs a step, if it is possible now. `variant` selects among its variants.
+    pub fn perform(&mut self, step: Step, variant: usize) {
         let had_reply = self.latest.session.first_human_reply().is_some();
         match step {
             Step::Ask => self.customer_sends(Some(QUESTION), Kind::Request),
             Step::Thank => self.customer_sends(Some("Thanks!"), Kind::Thanks),
             Step::MachineMail if self.setup.channel != Some("mail") => {}
             Step::MachineMail => self.customer_sends(Some(QUESTION), Kind::PossibleRequest),
-            Step::SendFile => self.send_file(pick),
-            Step::Edit | Step::Unsend => self.amend(step, pick),
+            Step::SendFile => self.send_file(variant),
+            Step::Edit | Step::Unsend => self.amend(step, variant),
             Step::Leave | Step::Disconnect | Step::Connect => self.move_customer(step),
             Step::Serve => drop(self.latest.script("+0s eve reserved\n+0s eve accepts\n+0s journals answer")),
             Step::Decline => drop(self.latest.script("+0s adam reserved\n+0s adam declines")),
             Step::Take => self.take(),
-            Step::Answer | Step::AnswerWithFile | Step::Promise | Step::KeyAnswers => self.reply(step, pick),
-            Step::Cancel | Step::Resend | Step::FailLate => self.change_reply(step, pick),
-            Step::Transfer => self.transfer(pick),
-            Step::Assign => self.assign_by_job(pick),
-            Step::Snooze => {
-                let on_due = [OnDue::Route, OnDue::Close][pick % 2];
-                self.has_snoozed |= self.staff(Act::Park(Park { on_due, ..Park::default() }));
+            Step::Answer | Step::AnswerWithFile | Step::Promise | Step::KeyAnswers => {
+                self.reply(step, variant)
             }
-            Step::Complete => drop(self.staff(Act::Conclude { disposition: None, note: None })),
-            Step::CompleteLater => self.complete_later(pick),
-            Step::WholeEmail => self.send_email(pick),
+            Step::Cancel | Step::Resend | Step::FailLate => self.change_reply(step, variant),
+            Step::Transfer => self.transfer(variant),
+            Step::Assign => self.assign_by_job(variant),
+            Step::Snooze => {
+                let on_due = [OnDue::Route, OnDue::Close][variant % 2];
+                self.has_snoozed |= self.act_as_agent(Act::Park(Park { on_due, ..Park::default() }));
+            }
+            Step::Complete => drop(self.act_as_agent(Act::Conclude { disposition: None, note: None })),
+            Step::CompleteLater => self.complete_later(variant),
+            Step::WholeEmail => self.send_email(variant),
             Step::BulkReply => self.reply_in_bulk(),
             Step::Undo => self.undo(),
             Step::Reopen => self.reopen(),
-            Step::MergeIn => self.merge_in(pick),
+            Step::MergeIn => self.merge_in(variant),
             Step::MergeAway => self.merge_away(),
             Step::Close => drop(self.act(self.latest.by("sam"), Act::Close)),
-            Step::Dismiss | Step::RemoveCustomer => self.dismiss(step, pick),
+            Step::Dismiss | Step::RemoveCustomer => self.dismiss(step, variant),
             Step::SignOut => drop(self.latest.script("+0s eve signs out")),
-            Step::Housekeep => self.run_neutral_act(pick),
-            Step::FollowUp => self.follow_up(pick),
-            Step::BotAnswers => self.bot_turn(ANSWER, self.programs_answer(), None),
+            Step::Housekeep => self.run_neutral_act(variant),
+            Step::FollowUp => self.follow_up(variant),
+            Step::BotAnswers => self.bot_turn(ANSWER, self.automated_answer_kind(), None),
             Step::BotMisses => self.bot_turn("What is your order number?", Kind::Filler, None),
             Step::BotHandsOver => self.bot_turn("One moment", Kind::Filler, Some("agent")),
-            Step::BotProposes => self.propose_action(pick),
-            Step::Action => self.advance_action(pick),
+            Step::BotProposes => self.propose_action(variant),
+            Step::Action => self.advance_action(variant),
             Step::Deliver => self.deliver(DeliveryOutcome::Sent),
-            Step::Fail => self.deliver([DeliveryOutcome::Failed, DeliveryOutcome::Skipped][pick % 4 / 3]),
+            Step::Fail => self.deliver([DeliveryOutcome::Failed, DeliveryOutcome::Skipped][variant % 4 / 3]),
             Step::FailEarlier => self.fail_previous_answer(),
-            Step::Absent => self.change_account(pick),
+            Step::Absent => self.change_account(variant),
             Step::HoursChange => {
-                (self.latest.open, self.latest.closed_at) = (!self.latest.open, self.latest.now)
+                (self.latest.is_open, self.latest.closed_at) = (!self.latest.is_open, self.latest.now)
             }
             Step::TypeNumber => self.type_number(),
             Step::Delay => self.delay_next_send(),
@@ -116,9 +118,9 @@ impl World {
     }
 
     /// Lets milliseconds pass, in which deliveries may expire.
-    pub fn advance_ms(&mut self, pause: u64) {
+    pub fn advance_ms(&mut self, millis: u64) {
         let before = self.latest.session.seq();
-        self.latest.advance_to(self.latest.now.plus(pause));
+        self.latest.advance_to(self.latest.now.plus(millis));
         self.has_snoozed |= self.setup.has_rules && self.latest.session.is_parked();
         self.record_outcomes(before);
         self.record_dismissal(before);
@@ -133,34 +135,34 @@ impl World {
         let is_accepted = self.latest.session.seq() > before;
         if let Some(covers) = self.latest.session.pending_identification() {
             let link = ContactIdentified::unlinked(self.latest.session.id(), covers);
-            self.latest.ask(Actor::System, Act::Identified(link.into()));
+            self.latest.submit(Actor::System, Act::Identified(link.into()));
         }
         is_accepted
     }
 
-    fn worker(&self) -> AgentId {
+    fn current_agent(&self) -> AgentId {
         self.latest.session.assignment().map_or_else(|| AgentId("eve".into()), |(agent, _)| agent.clone())
     }
 
-    fn staff(&mut self, act: Act) -> bool {
-        self.act(Actor::Staff(self.worker()), act)
+    fn act_as_agent(&mut self, act: Act) -> bool {
+        self.act(Actor::Staff(self.current_agent()), act)
     }
 
-    fn note(&mut self, kind: Kind, seq: Seq, exists: bool) {
+    fn record(&mut self, kind: Kind, seq: Seq, is_visible: bool) {
         let key = (self.earlier.len(), seq);
         self.oracle.entries.push(Entry {
             kind,
             at: self.latest.now,
             key,
-            is_visible_to_customer: exists,
-            is_taken_back: false,
+            is_visible_to_customer: is_visible,
+            is_retracted: false,
         });
     }
 
     /// Notes something that is no message.
     fn record_at(&mut self, kind: Kind, at: Time) {
         let key = (self.earlier.len(), Seq(0));
-        self.oracle.entries.push(Entry { kind, at, key, is_visible_to_customer: true, is_taken_back: false });
+        self.oracle.entries.push(Entry { kind, at, key, is_visible_to_customer: true, is_retracted: false });
     }
 
     /// The first event after `before` that carries this text, or else a file.
@@ -173,7 +175,7 @@ impl World {
         self.latest
             .events
             .iter()
-            .find(|event| event.seq > before && event.audience == Audience::All && carries(&event.what))
+            .find(|event| event.seq > before && event.audience == Audience::All && carries(&event.kind))
             .map(|event| event.seq)
     }
 
@@ -224,7 +226,7 @@ impl World {
                 act,
             });
             let Harness { session, presence, now, .. } = &self.latest;
-            match session.decide(&mut presence.clone(), &probe, &self.latest.rules(), *now) {
+            match session.decide(&mut presence.clone(), &probe, &self.latest.context(), *now) {
                 Err(Rejection::Redirect(redirect)) => match *redirect {
                     Redirect::UseSuccessor { reopened, .. } => reopened,
                     other => panic!("{other:?}"),
@@ -234,9 +236,9 @@ impl World {
         } else {
             self.latest.session.head().continuation(&self.latest.session.data)
         };
-        let mut next = new_play(self.setup);
+        let mut next = new_harness(self.setup);
         next.center.agents.clone_from(&self.latest.center.agents);
-        (next.now, next.open, self.is_connected) = (self.latest.now, self.latest.open, true);
+        (next.now, next.is_open, self.is_connected) = (self.latest.now, self.latest.is_open, true);
         self.earlier.push(std::mem::replace(&mut self.latest, next));
         SessionInit { reopened: Some(Box::new(reopened)), ..self.first_init() }
     }
@@ -245,7 +247,7 @@ impl World {
         let replied_in = is_reply.then(|| self.latest.session.id());
         for play in self.earlier.iter_mut().filter(|play| play.session.open_follow_up().is_some()) {
             let resolved = FollowUpResolved { replied_in, is_other_thread: false };
-            play.ask(Actor::System, Act::ResolveFollowUp(resolved));
+            play.submit(Actor::System, Act::ResolveFollowUp(resolved));
         }
     }
 
@@ -283,17 +285,17 @@ impl World {
         } else if let Some(text) = text {
             self.act(by, Act::message(text, Audience::All));
         } else {
-            self.act(by, Act::Notice { notice: file(), audience: Audience::All });
+            self.act(by, Act::Notice { notice: file_notice(), audience: Audience::All });
         }
         if is_new {
-            self.note(Kind::PossibleRequest, Seq(0), true);
+            self.record(Kind::PossibleRequest, Seq(0), true);
         }
         if let Some(seq) = self.message_after(before, text) {
-            self.note(kind, seq, true);
+            self.record(kind, seq, true);
         }
     }
 
-    fn send_file(&mut self, pick: usize) {
+    fn send_file(&mut self, variant: usize) {
         let before = self.latest.session.seq();
         let conversations = self.earlier.len();
         self.customer_sends(None, Kind::Request);
@@ -302,34 +304,36 @@ impl World {
         else {
             return;
         };
-        let Notice::File { file, name, bytes, mime, .. } = file() else { return };
-        let failed =
-            AttachmentFailed { attachment, why: AttachmentFailure::Unavailable, exceeded_limit_bytes: None };
-        let stored = AttachmentStored { attachment, file_id: file, name, bytes, mime };
+        let Notice::File { file_id: file, name, bytes, mime, .. } = file_notice() else { return };
+        let failed = AttachmentFailed {
+            attachment_seq: attachment,
+            reason: AttachmentFailure::Unavailable,
+            exceeded_limit_bytes: None,
+        };
+        let stored = AttachmentStored { attachment_seq: attachment, file_id: file, name, bytes, mime };
         let acts = [Act::AttachmentFailed(failed), Act::AttachmentStored(Box::new(stored))];
-        self.act(Actor::System, acts[pick % 2].clone());
+        self.act(Actor::System, acts[variant % 2].clone());
     }
 
     /// One of this conversation's messages of these kinds, most often the latest.
-    fn pick_message(&self, kinds: &[Kind], pick: usize) -> Option<Seq> {
+    fn pick_message(&self, kinds: &[Kind], variant: usize) -> Option<Seq> {
         let own = self.oracle.entries.iter().rev().filter(|entry| entry.key.0 == self.earlier.len());
-        let mut messages =
-            own.filter(|it| kinds.contains(&it.kind) && it.key.1 > Seq(0) && !it.is_taken_back);
-        messages.nth(usize::from(pick.is_multiple_of(4))).map(|entry| entry.key.1)
+        let mut messages = own.filter(|it| kinds.contains(&it.kind) && it.key.1 > Seq(0) && !it.is_retracted);
+        messages.nth(usize::from(variant.is_multiple_of(4))).map(|entry| entry.key.1)
     }
 
-    fn amend(&mut self, step: Step, pick: usize) {
-        let seq = self.pick_message(&[Kind::Request, Kind::Thanks], pick);
+    fn amend(&mut self, step: Step, variant: usize) {
+        let seq = self.pick_message(&[Kind::Request, Kind::Thanks], variant);
         let Some(seq) = seq.filter(|_| self.setup.channel.is_some()) else { return };
         let of = MessageId("own".into());
         let is_open = self.latest.session.phase() == Phase::Online;
         let kind = match step {
-            Step::Edit => ChannelEventKind::Edit { of, text: QUESTION.into() },
-            _ => ChannelEventKind::Unsend { of },
+            Step::Edit => ChannelEventKind::Edit { message_id: of, text: QUESTION.into() },
+            _ => ChannelEventKind::Unsend { message_id: of },
         };
         let referenced = Some(ReferencedMessage { seq, extra_events: 0, is_from_customer: true });
         let is_removed = self.latest.events.iter().any(|event| {
-            matches!(event.what, EventKind::Left { party: PartyId(1), reason: LeaveReason::Removed, .. })
+            matches!(event.kind, EventKind::Left { party: PartyId(1), reason: LeaveReason::Removed, .. })
         });
         if !self.receive(ChannelEvent { referenced_message: referenced, ..self.channel_event(kind) })
             || is_removed && step == Step::Edit
@@ -338,9 +342,9 @@ impl World {
         }
         let key = (self.earlier.len(), seq);
         if step == Step::Edit {
-            self.note(Kind::Request, seq, true);
+            self.record(Kind::Request, seq, true);
         } else if is_open && !self.oracle.find(key).any(|entry| entry.kind == Kind::Thanks) {
-            self.oracle.take_back(key);
+            self.oracle.retract(key);
         } else {
             // An entry of the list keeps its time, and a bot's answer its confirmation.
             let requests = self.oracle.find(key).filter(|entry| entry.kind == Kind::Request);
@@ -364,7 +368,7 @@ impl World {
         }
     }
 
-    fn programs_answer(&self) -> Kind {
+    fn automated_answer_kind(&self) -> Kind {
         let expects_person = self.setup.channel == Some("mail") || self.latest.session.inbox().is_some();
         if expects_person { Kind::UnconfirmedAnswer } else { Kind::PossibleAnswer }
     }
@@ -377,24 +381,24 @@ impl World {
         let may_be_unseen = !self.is_connected || customer.is_some_and(|(_, is_away)| is_away);
         let is_web = self.setup.channel.is_none();
         if kind == Kind::Promise && !self.has_asked_here() {
-            self.note(Kind::PossibleAnswer, seq, is_web && is_present);
-            self.note(Kind::PossibleRequest, seq, true);
+            self.record(Kind::PossibleAnswer, seq, is_web && is_present);
+            self.record(Kind::PossibleRequest, seq, true);
         } else {
             let kind = if kind == Kind::Answer && may_be_unseen { Kind::PossibleAnswer } else { kind };
-            self.note(if is_present { kind } else { Kind::Filler }, seq, is_web && is_present);
+            self.record(if is_present { kind } else { Kind::Filler }, seq, is_web && is_present);
         }
     }
 
-    fn reply(&mut self, step: Step, pick: usize) {
+    fn reply(&mut self, step: Step, variant: usize) {
         let before = self.latest.session.seq();
         let (text, kind) = match step {
             Step::AnswerWithFile => (None, Kind::Answer),
             Step::Promise => (Some("Let me check"), Kind::Promise),
-            Step::KeyAnswers => (Some(ANSWER), self.programs_answer()),
+            Step::KeyAnswers => (Some(ANSWER), self.automated_answer_kind()),
             _ => (Some(ANSWER), Kind::Answer),
         };
         let act = match text {
-            Some(text) if step == Step::Answer && pick.is_multiple_of(2) => Act::Reply {
+            Some(text) if step == Step::Answer && variant.is_multiple_of(2) => Act::Reply {
                 text: text.into(),
                 rich: None,
                 reply_to: None,
@@ -403,8 +407,8 @@ impl World {
                 email: None,
             },
             Some(text) => Act::message(text, Audience::All),
-            None if pick.is_multiple_of(2) => Act::GuardedNotice { notice: file() },
-            None => Act::Notice { notice: file(), audience: Audience::All },
+            None if variant.is_multiple_of(2) => Act::GuardedNotice { notice: file_notice() },
+            None => Act::Notice { notice: file_notice(), audience: Audience::All },
         };
         if step == Step::KeyAnswers {
             self.act(self.latest.by("crm"), act);
@@ -417,26 +421,26 @@ impl World {
                 act,
             }));
         } else {
-            self.staff(act);
+            self.act_as_agent(act);
         }
         self.record_reply(before, text, kind);
     }
 
-    fn bot_turn(&mut self, text: &str, kind: Kind, done: Option<&str>) {
-        let turn = self.latest.session.effects().into_iter().find_map(|effect| match effect.what {
+    fn bot_turn(&mut self, text: &str, kind: Kind, step_result: Option<&str>) {
+        let turn = self.latest.session.effects().into_iter().find_map(|effect| match effect.effect {
             Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
             _ => None,
         });
         let (Some((party, seq)), before) = (turn, self.latest.session.seq()) else { return };
-        let (acts, done) = (vec![BotAct::SendText(text.into())], done.map(str::to_owned));
-        self.act(Actor::System, Act::BotTurn { party, seq, acts, step_result: done });
+        let (acts, step_result) = (vec![BotAct::SendText(text.into())], step_result.map(str::to_owned));
+        self.act(Actor::System, Act::BotTurn { party, seq, acts, step_result });
         self.record_reply(before, Some(text), kind);
     }
 
     fn deliver(&mut self, outcome: DeliveryOutcome) {
         while let Some(next) = self.latest.session.next_send() {
             let before = self.latest.session.seq();
-            let record = DeliveryRecorded::new(next.target, next.message, outcome);
+            let record = DeliveryRecorded::new(next.target, next.message_seq, outcome);
             assert!(self.act(Actor::System, Act::RecordDelivery(record)), "{}", self.latest.output);
             self.record_outcomes(before);
         }
@@ -445,7 +449,7 @@ impl World {
     /// One request to the provider may carry several messages.
     fn record_outcomes(&mut self, before: Seq) {
         for event in self.latest.events.iter().filter(|event| event.seq > before) {
-            let (seq, has_arrived) = match &event.what {
+            let (seq, has_arrived) = match &event.kind {
                 _ if self.setup.channel.is_none() => continue,
                 EventKind::DeliveryRecorded(record) => (record.seq, record.outcome == DeliveryOutcome::Sent),
                 EventKind::DeliveryStatus(receipt) => (receipt.seq, false),
@@ -472,16 +476,16 @@ impl World {
         }
     }
 
-    fn change_reply(&mut self, step: Step, pick: usize) {
+    fn change_reply(&mut self, step: Step, variant: usize) {
         let kinds = [Kind::Answer, Kind::Promise, Kind::PossibleAnswer, Kind::UnconfirmedAnswer];
-        let (Some(seq), before) = (self.pick_message(&kinds, pick), self.latest.session.seq()) else {
+        let (Some(seq), before) = (self.pick_message(&kinds, variant), self.latest.session.seq()) else {
             return;
         };
         if step == Step::Resend {
-            self.staff(Act::Resend { seq });
+            self.act_as_agent(Act::Resend { seq });
         } else if step == Step::Cancel {
-            if self.staff(Act::Retract { seq }) {
-                self.oracle.take_back((self.earlier.len(), seq));
+            if self.act_as_agent(Act::Retract { seq }) {
+                self.oracle.retract((self.earlier.len(), seq));
             }
         } else if self.setup.channel.is_some() {
             self.receive(self.failure_of(seq));
@@ -496,19 +500,20 @@ impl World {
         if self.act(self.latest.by("sam"), Act::Pull(Pull { expected_agent: from, ..Pull::default() }))
             && is_live
         {
-            self.note(Kind::PossibleRequest, Seq(0), true);
+            self.record(Kind::PossibleRequest, Seq(0), true);
         }
     }
 
-    fn transfer(&mut self, pick: usize) {
-        let targets = [Target::Queue("support".into()), Target::Agent(AgentId("adam".into()))];
+    fn transfer(&mut self, variant: usize) {
+        let targets =
+            [TransferTarget::Queue("support".into()), TransferTarget::Agent(AgentId("adam".into()))];
         let session = &self.latest.session;
         let is_new = self.oracle.wait().earliest.is_none();
         // A customer does not learn of an assignment in the inbox.
         let is_visible = session.listing().is_none() && session.has_customer();
-        if self.staff(Act::Transfer { target: targets[pick % 2].clone() }) && is_visible {
+        if self.act_as_agent(Act::Transfer { target: targets[variant % 2].clone() }) && is_visible {
             let is_certain = is_new && self.has_asked_here();
-            self.note(if is_certain { Kind::Request } else { Kind::PossibleRequest }, Seq(0), true);
+            self.record(if is_certain { Kind::Request } else { Kind::PossibleRequest }, Seq(0), true);
         }
     }
 }

@@ -8,25 +8,25 @@ use crate::session::input::Act;
 use crate::session::return_wait_act;
 
 impl World {
-    pub(super) fn assign_by_job(&mut self, pick: usize) {
-        let agent = AgentId(["eve", "adam"][pick % 2].into());
-        self.act(Actor::System, Act::Assign { agent, listed: self.latest.session.seq() });
+    pub(super) fn assign_by_job(&mut self, variant: usize) {
+        let agent = AgentId(["eve", "adam"][variant % 2].into());
+        self.act(Actor::System, Act::Assign { agent, listed_seq: self.latest.session.seq() });
     }
 
     /// The assignee goes away, is disabled, moves to another unit, or has returned.
-    pub(super) fn change_account(&mut self, pick: usize) {
+    pub(super) fn change_account(&mut self, variant: usize) {
         let Some(agent) = self.latest.session.inbox_assignee().cloned() else { return };
         let account = self.latest.center.agents.get_mut(&agent).expect("an account");
         let days = ["2999-01-01", "2999-01-01", "1970-01-02"];
-        account.away_until = days.get(pick % 5).map(|day| (*day).to_owned());
-        account.disabled = pick % 5 == 3;
-        account.units = vec![if pick % 5 == 4 { "other" } else { "main" }.into()];
+        account.away_until = days.get(variant % 5).map(|day| (*day).to_owned());
+        account.disabled = variant % 5 == 3;
+        account.units = vec![if variant % 5 == 4 { "other" } else { "main" }.into()];
     }
 
     pub(super) fn failure_of(&self, seq: Seq) -> ChannelEvent {
         self.channel_event(ChannelEventKind::Receipt(ChannelReceipt {
             status: ReceiptStatus::Failed,
-            of: None,
+            message_id: None,
             correlation: Some(Correlation { seq, part: 0 }),
             watermark: None,
             reason: None,
@@ -51,20 +51,20 @@ impl World {
         }
         previous.now = self.latest.now;
         let before = previous.session.seq();
-        previous.ask(Actor::System, failure);
+        previous.submit(Actor::System, failure);
         if previous.session.seq() == before {
             return;
         }
         let since = previous.session.late_follow_up(before).expect("a failed answer is listed").waiting_since;
         let resolved =
             FollowUpResolved { replied_in: Some(self.latest.session.id()), is_other_thread: false };
-        previous.ask(Actor::System, Act::ResolveFollowUp(resolved));
+        previous.submit(Actor::System, Act::ResolveFollowUp(resolved));
         assert!(self.act(Actor::System, return_wait_act(since)), "{}", self.latest.output);
         self.oracle.find(key).for_each(|entry| entry.is_visible_to_customer = false);
     }
 
     /// Acts that must neither start nor end a wait.
-    pub(super) fn run_neutral_act(&mut self, pick: usize) {
+    pub(super) fn run_neutral_act(&mut self, variant: usize) {
         let adam = AgentId("adam".into());
         let last = self.latest.session.seq();
         let redaction =
@@ -74,9 +74,9 @@ impl World {
             Act::Note { text: ANSWER.into() },
             Act::Mention { text: ANSWER.into(), agents: vec![adam] },
             Act::message(ANSWER, Audience::Staff),
-            Act::Typing { on: true, preview: Some(ANSWER.into()) },
+            Act::Typing { is_typing: true, preview: Some(ANSWER.into()) },
             Act::ChangeUserdata {
-                set: [("agent.order".into(), pick.to_string())].into(),
+                set: [("agent.order".into(), variant.to_string())].into(),
                 remove: Vec::new(),
             },
             Act::Disposition { code: "solved".into() },
@@ -94,18 +94,18 @@ impl World {
                 is_agent_available: false,
             }),
             Act::EndConsult {
-                consult: self.latest.session.consults().first().map_or(last, |it| it.request_seq),
+                consult_seq: self.latest.session.consults().first().map_or(last, |it| it.request_seq),
             },
-            Act::RemoveFile { file: self.latest.session.files.back().map_or(last, |file| file.seq) },
+            Act::RemoveFile { file_seq: self.latest.session.files.back().map_or(last, |file| file.seq) },
             Act::Redact { redaction, audience: Audience::All },
             Act::Join {
                 role: Role::Agent,
                 nick: "EVE".into(),
-                agent: Some(self.worker()),
+                agent: Some(self.current_agent()),
                 audience: Audience::Staff,
                 invitation_holder: None,
             },
         ];
-        self.staff(acts[pick % acts.len()].clone());
+        self.act_as_agent(acts[variant % acts.len()].clone());
     }
 }
