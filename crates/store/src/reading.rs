@@ -50,7 +50,7 @@ impl ActiveRows {
 
 /// One page of a shard's wake-up list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WakeupPage {
+pub struct WakeupScan {
     pub due: Vec<(Time, JournalId)>,
     pub next_due_at: Option<Time>,
     pub next_key: Bytes,
@@ -229,7 +229,7 @@ pub async fn due_wakeups(
     shard: u16,
     from: Bytes,
     now: Time,
-) -> Result<WakeupPage, ReadError> {
+) -> Result<WakeupScan, ReadError> {
     let slice = Slice {
         table: Table::Wakeups,
         partition: keys::shard(shard),
@@ -240,7 +240,7 @@ pub async fn due_wakeups(
         reverse: false,
     };
     let page = read_past_damage(|slice| rows.read(slice), slice).await?;
-    let mut found = WakeupPage { due: Vec::new(), next_due_at: None, next_key: from };
+    let mut found = WakeupScan { due: Vec::new(), next_due_at: None, next_key: from };
     for row in &page.rows {
         let Ok((at, id)) = keys::parse_wakeup(&row.clustering) else { continue };
         if at > now {

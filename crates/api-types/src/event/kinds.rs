@@ -3,7 +3,7 @@
 use holdfast_base::types::{AgentId, AssignedVia, PartyId, ReservationId};
 use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{
-    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, TransferTarget,
+    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, TransferTargetJson,
 };
 
 use super::center::RequirementsJson;
@@ -103,11 +103,11 @@ impl<'a> EventKindJson<'a> {
         Self::Left { party: party.0, reason: reason.into(), then: then.into() }
     }
 
-    fn transferred(target: &'a TransferTarget) -> Self {
+    fn transferred(target: &'a TransferTargetJson) -> Self {
         let (to, r#return) = match target {
-            TransferTarget::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
-            TransferTarget::Queue(queue) => (TransferTarget::Queue(queue), None),
-            TransferTarget::Step { step, returns_to_agent: returns } => {
+            TransferTargetJson::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
+            TransferTargetJson::Queue(queue) => (TransferTarget::Queue(queue), None),
+            TransferTargetJson::Step { step, returns_to_agent: returns } => {
                 (TransferTarget::Step(step), Some(*returns))
             }
         };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{AgentId, Audience, JournalId, PartyId, ReservationId, SessionId};
 use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Pull, SessionInit,
-    TagChange, TransferTarget,
+    TagChange, TransferTargetJson,
 };
 use holdfast_domain::session::input::{Act, BotAct, Input};
 use holdfast_domain::session::{Effect, OutboundId, Phase, Presence, Session};
@@ -252,7 +252,7 @@ impl<'a> Simulation<'a> {
             Action::Agent(text) => (agent, Act::message(text, Audience::All)),
             Action::Tag(add) => (agent, Act::ChangeTags(TagChange { add, ..TagChange::default() })),
             Action::Transfer(queue) => {
-                (agent, Act::Transfer { target: TransferTarget::Queue(queue.to_owned()) })
+                (agent, Act::Transfer { target: TransferTargetJson::Queue(queue.to_owned()) })
             }
             Action::AgentCloses if chat.session.inbox().is_some() => (
                 agent,

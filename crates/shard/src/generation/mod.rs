@@ -201,19 +201,19 @@ pub async fn read_cluster(rows: &dyn Rows) -> Result<Option<ClusterRow>, Generat
     Ok(read(rows).await?.map(|(cluster, _)| cluster))
 }
 
-type ClusterRow = Option<(ClusterRow, Bytes)>;
+type ReadClusterRow = Option<(ClusterRow, Bytes)>;
 
 enum TakeOutcome {
     Taken(ClusterRow),
     /// The attempt failed, and this is the current row.
-    Conflict(ClusterRow),
+    Conflict(ReadClusterRow),
 }
 
 /// Tries to take the generation after `known`. It compares the row's original bytes, because re-encoding
 /// would drop the fields of a later release.
 async fn try_take_next(
     rows: &dyn Rows,
-    known: ClusterRow,
+    known: ReadClusterRow,
     shards: u16,
     secret: [u8; 32],
 ) -> Result<TakeOutcome, GenerationError> {
@@ -235,7 +235,7 @@ async fn try_take_next(
     }
 }
 
-async fn read(rows: &dyn Rows) -> Result<ClusterRow, GenerationError> {
+async fn read(rows: &dyn Rows) -> Result<ReadClusterRow, GenerationError> {
     let (partition, from) = key();
     let slice = Slice {
         table: Table::Cluster,

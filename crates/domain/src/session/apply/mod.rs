@@ -17,7 +17,7 @@ use holdfast_base::types::Seq;
 
 use crate::session::event::{
     Actor, AfterLeave, ContactIdentified, Event, EventKind, InboxReason, LinkKind, Notice, SessionInit,
-    SessionLinked, TAGS_MAX, TagChange, TagScope, TransferTarget, messaging_event,
+    SessionLinked, TAGS_MAX, TagChange, TagScope, TransferTargetJson, messaging_event,
 };
 use crate::session::state::contact::{ContactState, IDENTIFYING_ATTRIBUTES};
 use crate::session::state::corrections::Completion;
@@ -256,7 +256,9 @@ impl Session {
 
 impl Session {
     fn apply_pull(&mut self, event: &Event) {
-        if let EventKind::Transferred(TransferTarget::Step { returns_to_agent: returns, .. }) = &event.kind {
+        if let EventKind::Transferred(TransferTargetJson::Step { returns_to_agent: returns, .. }) =
+            &event.kind
+        {
             // The agent is concluded by a later event of the same decision.
             self.pull.return_to = self.assignment().filter(|_| *returns).map(|(agent, _)| agent.clone());
             self.routing.is_waiting = false;

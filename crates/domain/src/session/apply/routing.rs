@@ -5,7 +5,7 @@ use holdfast_base::types::routing::Requirements;
 use holdfast_base::types::{AgentId, ReservationId, Time};
 use holdfast_text::language;
 
-use crate::session::event::{Event, OfferEnd, ReservationCommand, TransferTarget};
+use crate::session::event::{Event, OfferEnd, ReservationCommand, TransferTargetJson};
 use crate::session::{AcceptedOffer, PendingCommand, Phase, QueueEntry, Session};
 
 impl Session {
@@ -96,12 +96,12 @@ impl Session {
         }
     }
 
-    pub(super) fn apply_transferred(&mut self, target: &TransferTarget) {
+    pub(super) fn apply_transferred(&mut self, target: &TransferTargetJson) {
         self.routing.is_transferred = true;
         self.end_preference(None);
         self.routing.preferred_agent = match target {
-            TransferTarget::Agent(agent) => Some(agent.clone()),
-            TransferTarget::Queue(_) | TransferTarget::Step { .. } => None,
+            TransferTargetJson::Agent(agent) => Some(agent.clone()),
+            TransferTargetJson::Queue(_) | TransferTargetJson::Step { .. } => None,
         };
     }
 

@@ -58,7 +58,10 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
         ),
         (
             "transferred-step",
-            EventKind::Transferred(TransferTarget::Step { step: "payment".into(), returns_to_agent: true }),
+            EventKind::Transferred(TransferTargetJson::Step {
+                step: "payment".into(),
+                returns_to_agent: true,
+            }),
         ),
     ]
 }

@@ -17,7 +17,7 @@ use proptest::sample::select;
 
 use super::leaves::*;
 use super::rejections::*;
-use super::{assert_covers, kinds, round_trips};
+use super::{assert_covers_kinds, kinds, round_trips};
 use crate::overview::{AgentOverview, Overview, QueueTotals, SessionOverview, UnitTotals};
 use crate::queues::QueueStatus;
 use crate::request::Response;
@@ -384,8 +384,8 @@ pub(super) fn samples() -> Vec<(String, PeerResponse)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    assert_covers(KINDS, samples().iter().map(|(_, answer)| kind(answer)));
-    assert_covers(WHYS, peer_errors().iter().map(why_kind));
+    assert_covers_kinds(KINDS, samples().iter().map(|(_, answer)| kind(answer)));
+    assert_covers_kinds(WHYS, peer_errors().iter().map(why_kind));
     assert_covers::<Peer, _>(&rejections());
     assert_covers::<Peer, _>(&agent_rejections());
 }

@@ -14,7 +14,7 @@ use proptest::prelude::*;
 
 use super::asks::{BYS, act_request, act_requests, by_kind};
 use super::leaves::*;
-use super::{assert_covers, round_trips};
+use super::{assert_covers_kinds, round_trips};
 use crate::background::erasure::ErasureRequest;
 use crate::background::import::{RecordEnd, RecordImport};
 use crate::request::Request;
@@ -122,7 +122,7 @@ fn every_variant_has_a_sample() {
     assert_covers::<Peer, Notice>(notices);
     assert_covers::<Peer, AgentAct>(agent_acts().iter().map(|(_, act)| act));
     assert_covers::<Peer, Request>(samples().iter().map(|(_, call)| call));
-    assert_covers(BYS, act_requests().iter().map(|(_, request)| by_kind(&request.by)));
+    assert_covers_kinds(BYS, act_requests().iter().map(|(_, request)| by_kind(&request.by)));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use proptest::prelude::*;
 
 use super::leaves::*;
 use super::rejections::peer_error;
-use super::{assert_covers, kinds, round_trips};
+use super::{assert_covers_kinds, kinds, round_trips};
 use crate::wire::{FromOwner, PeerError};
 use crate::{Delivery, RequestError, UnmaskedText};
 
@@ -111,8 +111,8 @@ fn deliveries() -> Vec<Delivery> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    assert_covers(KINDS, samples().iter().map(|(_, down)| kind(down)));
-    assert_covers(DELIVERIES, deliveries().iter().map(delivery_kind));
+    assert_covers_kinds(KINDS, samples().iter().map(|(_, down)| kind(down)));
+    assert_covers_kinds(DELIVERIES, deliveries().iter().map(delivery_kind));
 }
 
 #[test]

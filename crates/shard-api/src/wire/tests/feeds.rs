@@ -10,7 +10,7 @@ use proptest::option;
 use proptest::prelude::*;
 
 use super::leaves::*;
-use super::{assert_covers, kinds, round_trips};
+use super::{assert_covers_kinds, kinds, round_trips};
 use crate::wire::{FeedMessage, OwnerTable, PublicCenter, PublicService};
 
 kinds!(kind, KINDS, FeedMessage, {
@@ -151,7 +151,7 @@ pub(super) fn samples() -> Vec<(String, FeedMessage)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    assert_covers(KINDS, samples().iter().map(|(_, feed)| kind(feed)));
+    assert_covers_kinds(KINDS, samples().iter().map(|(_, feed)| kind(feed)));
 }
 
 #[test]

@@ -64,7 +64,7 @@ impl Message for FromOwner {
 }
 
 /// Names each case of a type. A new case does not compile until it is named here, and then fails
-/// [`assert_covers`] until it has a sample.
+/// [`assert_covers_kinds`] until it has a sample.
 macro_rules! kinds {
     ($name:ident, $all:ident, $of:ty, { $($pattern:pat => $kind:literal),+ $(,)? }) => {
         pub(super) fn $name(value: &$of) -> &'static str {
@@ -77,7 +77,7 @@ use kinds;
 
 /// Asserts that there is a sample of each case.
 #[track_caller]
-fn assert_covers<'a>(all: &[&'static str], samples: impl IntoIterator<Item = &'a str>) {
+fn assert_covers_kinds<'a>(all: &[&'static str], samples: impl IntoIterator<Item = &'a str>) {
     let seen: BTreeSet<&str> = samples.into_iter().collect();
     let missing: Vec<_> = all.iter().filter(|kind| !seen.contains(*kind)).collect();
     assert!(missing.is_empty(), "no sample of {missing:?}");

@@ -16,7 +16,7 @@ use proptest::sample::select;
 
 use super::leaves::*;
 use super::rejections::{agent_rejection, interned_texts};
-use super::{assert_covers, kinds, round_trips};
+use super::{assert_covers_kinds, kinds, round_trips};
 use crate::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 
@@ -269,7 +269,7 @@ pub(super) fn samples() -> Vec<(String, PeerNote)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    assert_covers(KINDS, samples().iter().map(|(_, note)| kind(note)));
+    assert_covers_kinds(KINDS, samples().iter().map(|(_, note)| kind(note)));
 }
 
 #[test]

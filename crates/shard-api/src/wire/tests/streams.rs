@@ -5,7 +5,7 @@ use proptest::prelude::*;
 
 use super::asks::{act_request, act_requests};
 use super::leaves::*;
-use super::{assert_covers, kinds, round_trips};
+use super::{assert_covers_kinds, kinds, round_trips};
 use crate::wire::{StreamRequest, ToOwner};
 
 kinds!(open_kind, OPENS, StreamRequest, {
@@ -53,8 +53,8 @@ pub(super) fn to_owner_samples() -> Vec<(String, ToOwner)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    assert_covers(OPENS, open_samples().iter().map(|(_, open)| open_kind(open)));
-    assert_covers(UPS, to_owner_samples().iter().map(|(_, up)| up_kind(up)));
+    assert_covers_kinds(OPENS, open_samples().iter().map(|(_, open)| open_kind(open)));
+    assert_covers_kinds(UPS, to_owner_samples().iter().map(|(_, up)| up_kind(up)));
 }
 
 proptest! {

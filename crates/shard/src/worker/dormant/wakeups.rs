@@ -4,7 +4,7 @@
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Time};
 use holdfast_store::journal::{keys, lists};
-use holdfast_store::reading::{self, WakeupPage};
+use holdfast_store::reading::{self, WakeupScan};
 use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
 use crate::services::recovery::RecoveryQueue;
@@ -31,7 +31,7 @@ impl Worker {
     /// Opens the journals that are due, one page at a time. Each wake-up stays until another row records its
     /// journal.
     pub(crate) fn on_wakeups(&mut self, journals: &mut Journals, result: Result<WakeupPage, ReadError>) {
-        let Ok(WakeupPage { mark, due: WakeupPage { due, next_due_at: next, next_key: from } }) = result
+        let Ok(WakeupPage { mark, due: WakeupScan { due, next_due_at: next, next_key: from } }) = result
         else {
             self.next_wakeup_at = Some(self.wall_clock().plus(limits::RESEND_INTERVAL_MS));
             return;
@@ -121,7 +121,7 @@ impl Worker {
 /// One page of wake-ups. The first also has the mark.
 pub(crate) struct WakeupPage {
     mark: Option<Time>,
-    due: WakeupPage,
+    due: WakeupScan,
 }
 
 async fn read_from_mark(
@@ -178,7 +178,7 @@ mod tests {
         for next in [None, Some(late)] {
             worker.next_wakeup_at = None;
             worker.schedule_wakeup(soon);
-            let found = WakeupPage { due: Vec::new(), next_due_at: next, next_key: reading::KEY_AFTER_MARK };
+            let found = WakeupScan { due: Vec::new(), next_due_at: next, next_key: reading::KEY_AFTER_MARK };
             worker.on_wakeups(&mut Journals::default(), Ok(WakeupPage { mark: None, due }));
             assert_eq!(worker.next_wakeup_at, Some(soon));
         }

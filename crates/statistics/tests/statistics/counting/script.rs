@@ -13,7 +13,7 @@ use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Consult, ConsultTarget,
     Correction, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Notice, Park, Pull, PullReservation,
-    SessionInit, StartOnChannel, TagChange, TagScope, TransferTarget,
+    SessionInit, StartOnChannel, TagChange, TagScope, TransferTargetJson,
 };
 use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_domain::session::{DecisionContext, Effect, Presence, QueueLookup, Rejection, Session};
@@ -254,9 +254,11 @@ impl<'a> Chat<'a> {
             "declines" => Act::Decline { reservation },
             "concludes" => Act::Conclude { disposition: given, note: None },
             "discards" => Act::Dismiss { disposition: None, note: None, is_spam: true },
-            "transfers" => Act::Transfer { target: TransferTarget::Queue(text) },
-            "hands" => Act::Transfer { target: TransferTarget::Agent(named) },
-            "sends" => Act::Transfer { target: TransferTarget::Step { step: text, returns_to_agent: false } },
+            "transfers" => Act::Transfer { target: TransferTargetJson::Queue(text) },
+            "hands" => Act::Transfer { target: TransferTargetJson::Agent(named) },
+            "sends" => {
+                Act::Transfer { target: TransferTargetJson::Step { step: text, returns_to_agent: false } }
+            }
             "pulls" => Act::Pull(Pull { expected_agent: given.map(AgentId), ..Pull::default() }),
             "consults" => consult(ConsultMode::Consult),
             "confers" => consult(ConsultMode::Conference),

@@ -8,7 +8,8 @@ use holdfast_text::normalize::fold_name;
 
 use crate::session::decide::{Caller, DecisionBuilder, Privilege, validate};
 use crate::session::event::{
-    Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull, TransferTarget,
+    Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull,
+    TransferTargetJson,
 };
 use crate::session::{Phase, PresentParty, ReceiptDetail, Rejection};
 
@@ -193,12 +194,16 @@ impl DecisionBuilder<'_> {
     }
 
     /// Transfers the interaction. The customer's waiting time so far still counts in the new queue.
-    pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &TransferTarget) -> Result<(), Rejection> {
+    pub(crate) fn transfer(
+        &mut self,
+        caller: &Caller<'_>,
+        target: &TransferTargetJson,
+    ) -> Result<(), Rejection> {
         let work = self.assignment_for(caller)?;
         if self.state.inbox().is_some() {
             return self.transfer_in_inbox(caller, target);
         }
-        if let TransferTarget::Agent(agent) = target
+        if let TransferTargetJson::Agent(agent) = target
             && self.state.active_consult(agent).is_some()
         {
             return self.pull(caller, &Pull { transfer_to: Some(agent.clone()), ..Pull::default() });
@@ -227,13 +232,13 @@ impl DecisionBuilder<'_> {
 
     pub(in crate::session::decide) fn target_queue(
         &self,
-        target: &TransferTarget,
+        target: &TransferTargetJson,
     ) -> Result<(String, i32), Rejection> {
         let center = self.rules.center;
         let queue = match target {
-            TransferTarget::Queue(queue) => queue,
-            TransferTarget::Step { .. } => return Err(Rejection::UnknownTarget),
-            TransferTarget::Agent(agent) => {
+            TransferTargetJson::Queue(queue) => queue,
+            TransferTargetJson::Step { .. } => return Err(Rejection::UnknownTarget),
+            TransferTargetJson::Agent(agent) => {
                 let agent = center.agents.get(agent).ok_or(Rejection::UnknownTarget)?;
                 if !agent.roles.contains(&StaffRole::Agent) {
                     return Err(Rejection::UnknownTarget);

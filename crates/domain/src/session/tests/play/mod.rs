@@ -355,8 +355,8 @@ impl Harness {
             }
             "transfers" => {
                 let target = match self.center.agents.contains_key(&AgentId(first.into())) {
-                    true => TransferTarget::Agent(AgentId(first.into())),
-                    false => TransferTarget::Queue(first.into()),
+                    true => TransferTargetJson::Agent(AgentId(first.into())),
+                    false => TransferTargetJson::Queue(first.into()),
                 };
                 self.submit(by, Act::Transfer { target });
             }

@@ -506,7 +506,7 @@ impl World {
 
     fn transfer(&mut self, variant: usize) {
         let targets =
-            [TransferTarget::Queue("support".into()), TransferTarget::Agent(AgentId("adam".into()))];
+            [TransferTargetJson::Queue("support".into()), TransferTargetJson::Agent(AgentId("adam".into()))];
         let session = &self.latest.session;
         let is_new = self.oracle.wait().earliest.is_none();
         // A customer does not learn of an assignment in the inbox.
