@@ -53,7 +53,7 @@ impl BaselineRouter {
         };
         let seq = Seq(known.last_seq);
         let at = self.runtime.now();
-        let what = EventKind::message(text);
+        let kind = EventKind::message(text);
         let event = Event {
             seq,
             at,
@@ -61,7 +61,7 @@ impl BaselineRouter {
             audience: Audience::All,
             request_id: Some(request.id),
             masked_count: 0,
-            kind: what,
+            kind,
         };
         (event, known.followers.clone())
     }

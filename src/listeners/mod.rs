@@ -96,10 +96,10 @@ impl Listener {
         };
         let (address, socket) =
             bind().map_err(|error| ListenError::Bind { name, address: config.address, error })?;
-        let limit = u32::try_from(config.connections).unwrap_or(u32::MAX);
-        let slots = Arc::new(Semaphore::new(limit as usize));
+        let max_connections = u32::try_from(config.connections).unwrap_or(u32::MAX);
+        let slots = Arc::new(Semaphore::new(max_connections as usize));
         let rejection_slots = Arc::new(Semaphore::new(limits::REJECTED_CONNECTIONS_MAX));
-        Ok(Self { name, socket, address, tls, max_connections: limit, slots, rejection_slots })
+        Ok(Self { name, socket, address, tls, max_connections, slots, rejection_slots })
     }
 
     /// Returns the raw socket, for a caller that runs its own accept loop.

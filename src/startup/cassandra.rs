@@ -43,8 +43,8 @@ pub fn options(settings: &Settings) -> Options {
     let datacenter = cassandra.datacenter.clone().unwrap_or_default();
     let user = cassandra.username.clone().zip(settings.cassandra_password.clone());
     let identity = cassandra.tls_certificate.clone().zip(cassandra.tls_key.clone());
-    let tls = cassandra.tls_ca.clone().map(|ca| Tls {
-        ca_file: ca,
+    let tls = cassandra.tls_ca.clone().map(|ca_file| Tls {
+        ca_file,
         identity,
         skip_host_name_check: !cassandra.tls_verify_host,
     });

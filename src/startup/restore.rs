@@ -317,8 +317,9 @@ impl Replay {
                 let act = Act::RemoveDeliveryTarget(removal);
                 (*session, self.act(*session, self.shared.random_id(), act).await)
             }
-            Decision::Unsent { session, channel, id, target: of } => {
-                let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { message_id: of.clone() });
+            Decision::Unsent { session, channel, id, target } => {
+                let event =
+                    ChannelEvent::new(channel, ChannelEventKind::Unsend { message_id: target.clone() });
                 let act = Act::ReceiveChannelEvent(Box::new(ChannelEvent {
                     searches_stored_events: true,
                     ..event

@@ -23,17 +23,17 @@ struct Node {
 impl Node {
     async fn start(serves_edges: bool) -> Self {
         let identity = Identity::with_edges("blue", "b", b"secret", b"of edges").unwrap();
-        let (nodes, edges) = (Arc::<TestHandler>::default(), Arc::<TestHandler>::default());
+        let (node_handler, edge_handler) = (Arc::<TestHandler>::default(), Arc::<TestHandler>::default());
         let services = Services {
-            call_handler: Some(nodes.clone() as Arc<dyn Handler>),
-            edge_handler: serves_edges.then(|| edges.clone() as Arc<dyn Handler>),
+            call_handler: Some(node_handler.clone() as Arc<dyn Handler>),
+            edge_handler: serves_edges.then(|| edge_handler.clone() as Arc<dyn Handler>),
             ..Services::default()
         };
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let (addr, counters) = (listener.local_addr().unwrap().to_string(), Arc::<LinkCounters>::default());
         let port = Port::new(identity, services, None, counters.clone());
         port.serve(listener);
-        Self { port, addr, node_handler: nodes, edge_handler: edges, counters }
+        Self { port, addr, node_handler, edge_handler, counters }
     }
 
     fn figures(&self) -> LinkFigures {

@@ -9,7 +9,7 @@ use crate::event::EventJson;
 use crate::frames::{Frame, Op, Text};
 use crate::time::{Moment, parse};
 
-fn event(by: Actor, audience: Audience, what: EventKind) -> Event {
+fn event(by: Actor, audience: Audience, kind: EventKind) -> Event {
     Event {
         seq: Seq(3),
         at: Time(1_795_525_200_123),
@@ -17,7 +17,7 @@ fn event(by: Actor, audience: Audience, what: EventKind) -> Event {
         audience,
         request_id: Some(MessageId("m1".into())),
         masked_count: 0,
-        kind: what,
+        kind,
     }
 }
 

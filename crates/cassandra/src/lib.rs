@@ -94,7 +94,7 @@ impl Cassandra {
     /// Starts connecting, without waiting. Until there is a session, requests wait briefly and are then
     /// rejected.
     #[must_use]
-    pub fn open(runtime: Arc<dyn Runtime>, options: Options, check: SessionCheck) -> Arc<Self> {
+    pub fn open(runtime: Arc<dyn Runtime>, options: Options, session_check: SessionCheck) -> Arc<Self> {
         let bounds = InFlightLimits {
             per_partition: options.partition_writes_max.max(1),
             total: options.total_writes_max.max(1),
@@ -102,7 +102,7 @@ impl Cassandra {
         let shared = Arc::new(Shared {
             runtime,
             options,
-            session_check: check,
+            session_check,
             stats: Arc::default(),
             session: ArcSwapOption::empty(),
             circuit: Mutex::default(),

@@ -443,14 +443,14 @@ impl Centers {
         if let Some(seen) = before.filter(|seen| (seen.version, seen.minute) == (version, minute)) {
             return seen;
         }
-        let open = hours.is_open(now);
+        let is_open = hours.is_open(now);
         let closed_at = match before {
-            _ if open => Time(0),
+            _ if is_open => Time(0),
             None => Time(0),
             Some(seen) if seen.is_open => now,
             Some(seen) => seen.closed_at,
         };
-        let seen = HoursCheck { version, minute, is_open: open, closed_at };
+        let seen = HoursCheck { version, minute, is_open, closed_at };
         all.insert(service.to_owned(), seen);
         seen
     }

@@ -42,8 +42,8 @@ impl LogLocation {
     /// Adds a client that sends checksums. Object Lock requires them and some servers reject
     /// them, so the retry of a failed write uses the other client.
     #[must_use]
-    pub fn with_checksum_fallback(self, with_checksums: Arc<dyn ObjectStore>) -> Self {
-        Self { checksum_objects: with_checksums, ..self }
+    pub fn with_checksum_fallback(self, checksum_objects: Arc<dyn ObjectStore>) -> Self {
+        Self { checksum_objects, ..self }
     }
 
     /// The log of the store with this secret.

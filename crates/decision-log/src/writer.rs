@@ -57,11 +57,11 @@ struct OpenLog {
 }
 
 impl DecisionLog {
-    /// It writes nothing before [`Self::open`]. `is_default` means that no setting names the location.
+    /// It writes nothing before [`Self::open`]. `is_default_location` means that no setting names the location.
     #[must_use]
     pub fn new(
         location: LogLocation,
-        is_default: bool,
+        is_default_location: bool,
         rows: Arc<dyn Rows>,
         runtime: Arc<dyn Runtime>,
     ) -> Self {
@@ -71,7 +71,7 @@ impl DecisionLog {
             rows,
             runtime,
             location,
-            is_default_location: is_default,
+            is_default_location,
             open_log: OnceLock::new(),
             router: OnceLock::new(),
             pending_bytes,

@@ -133,11 +133,11 @@ mod tests {
     fn longer_pauses_are_drawn_higher_and_overlapping_dots_merge() {
         assert!(y(1_000.0) < y(10.0));
         assert!((y(f64::INFINITY) - LABEL_MARGIN).abs() < 1e-9);
-        let message = |scheduled, pause| MessageTiming {
+        let message = |scheduled_at, pause| MessageTiming {
             session: 1,
-            scheduled_at: scheduled,
-            first_sent_at: scheduled,
-            acknowledged_at: Some(scheduled + pause),
+            scheduled_at,
+            first_sent_at: scheduled_at,
+            acknowledged_at: Some(scheduled_at + pause),
         };
         let messages = [message(0, 5_000), message(1, 5_000), message(60_000_000, 900_000)];
         let svg = render("a & b", &messages, &[]);

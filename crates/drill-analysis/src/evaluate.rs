@@ -155,7 +155,7 @@ fn max_per_client(
     count: fn(&Impact) -> Option<usize>,
 ) -> Option<Finding> {
     let clients = |round: &Impact| round.pauses(Group::All).count().max(1) as f64;
-    let found =
+    let value =
         rounds.iter().filter_map(|round| Some(count(round)? as f64 / clients(round))).reduce(f64::max)?;
-    Some(Finding { label: label.to_owned(), value: found, limit, unit: "per client" })
+    Some(Finding { label: label.to_owned(), value, limit, unit: "per client" })
 }

@@ -214,12 +214,12 @@ impl Parser {
                 at,
                 reason: "no answer".to_owned(),
             }));
-            let scheduled = pending.scheduled_at;
-            let message = |acknowledged| MessageTiming {
+            let scheduled_at = pending.scheduled_at;
+            let message = |acknowledged_at| MessageTiming {
                 session,
-                scheduled_at: scheduled,
-                first_sent_at: pending.first_sent_at.unwrap_or(scheduled),
-                acknowledged_at: acknowledged,
+                scheduled_at,
+                first_sent_at: pending.first_sent_at.unwrap_or(scheduled_at),
+                acknowledged_at,
             };
             self.history.customer_messages.push(message(pending.acknowledged_at));
             self.history.deliveries.push(message(pending.delivered_at));
@@ -268,11 +268,11 @@ mod tests {
             r#"{"event":{"a":2,"s":1,"c":7,"q":7,"t":1150,"y":"message","m":"c0","h":"00"}}"#,
             r#"{"kept":{"a":1,"s":1,"c":0,"q":7,"t":0,"y":"message","h":"00"}}"#,
         ]);
-        let message = |scheduled, first_sent, acknowledged| MessageTiming {
+        let message = |scheduled_at, first_sent_at, acknowledged_at| MessageTiming {
             session: 1,
-            scheduled_at: scheduled,
-            first_sent_at: first_sent,
-            acknowledged_at: acknowledged,
+            scheduled_at,
+            first_sent_at,
+            acknowledged_at,
         };
         assert_eq!(
             history.customer_messages,

@@ -121,14 +121,9 @@ pub fn delayed_ack_range_ms(messages: &[MessageTiming], span: Span, baseline_max
 mod tests {
     use super::*;
 
-    fn message(session: u32, scheduled: UnixMicros, acknowledged: UnixMicros) -> MessageTiming {
+    fn message(session: u32, scheduled_at: UnixMicros, acknowledged: UnixMicros) -> MessageTiming {
         let acknowledged = (acknowledged > 0).then_some(acknowledged);
-        MessageTiming {
-            session,
-            scheduled_at: scheduled,
-            first_sent_at: scheduled,
-            acknowledged_at: acknowledged,
-        }
+        MessageTiming { session, scheduled_at, first_sent_at: scheduled_at, acknowledged_at: acknowledged }
     }
 
     const SPAN: Span = Span { from: 10_000, to: 20_000 };

@@ -112,12 +112,12 @@ impl Sweeper {
             };
             for event in &page.events {
                 match &event.kind {
-                    EventKind::Notice(Notice::File { file_id: file, .. })
-                        if FileId::parse(file).is_some_and(|id| id.key == copy.key) =>
+                    EventKind::Notice(Notice::File { file_id, .. })
+                        if FileId::parse(file_id).is_some_and(|id| id.key == copy.key) =>
                     {
                         found = FileReference::Event(event.seq);
                     }
-                    EventKind::FileDeleted { file_seq: file, .. } if matches!(found, FileReference::Event(seq) if seq == *file) =>
+                    EventKind::FileDeleted { file_seq, .. } if matches!(found, FileReference::Event(seq) if seq == *file_seq) =>
                     {
                         return Ok(FileReference::Nowhere);
                     }
@@ -138,13 +138,13 @@ impl Sweeper {
     }
 
     /// Records the file's deletion in its conversation, if the conversation still accepts events.
-    async fn record_deletion(&self, copy: FileCopy, file: Seq) -> Result<(), RequestError> {
+    async fn record_deletion(&self, copy: FileCopy, file_seq: Seq) -> Result<(), RequestError> {
         let id = MessageId(format!("gone-{:032x}", copy.key));
         let request = ActRequest {
             by: Actor::System,
             id,
-            known_seq: Some(file),
-            act: Act::RemoveFile { file_seq: file },
+            known_seq: Some(file_seq),
+            act: Act::RemoveFile { file_seq },
         };
         match self.router.act(system(), copy.session, request).await {
             Ok(_)

@@ -141,11 +141,11 @@ impl PartitionCache {
         if all.len() >= free_rows {
             return Ok(None);
         }
-        let expires = now.plus(now.since(changed).min(CACHE_AGE_MS));
+        let expires_at = now.plus(now.since(changed).min(CACHE_AGE_MS));
         let (partitions, size) = &mut *self.partitions.lock();
         partitions.insert(
             partition.clone(),
-            CachedPartition { changed_at: changed, expires_at: expires, rows: all.clone() },
+            CachedPartition { changed_at: changed, expires_at, rows: all.clone() },
         );
         *size += all.len() + 1;
         Ok(Some(all))
@@ -237,11 +237,11 @@ impl IndexPointer {
     }
 
     fn parse(bytes: &[u8], value: &[u8]) -> Option<Self> {
-        let changed = <[u8; 8]>::try_from(value).ok().map(|at| Time(u64::from_be_bytes(at)));
+        let changed_at = <[u8; 8]>::try_from(value).ok().map(|at| Time(u64::from_be_bytes(at)));
         let (day, rest) = bytes.split_first_chunk::<8>()?;
         let (part, written) = rest.split_first()?;
         let written = u64::from_be_bytes(written.try_into().ok()?);
-        Some(Self { day: u64::from_be_bytes(*day), part: *part, written_day: written, changed_at: changed })
+        Some(Self { day: u64::from_be_bytes(*day), part: *part, written_day: written, changed_at })
     }
 }
 
@@ -297,17 +297,13 @@ impl List {
     }
 
     fn pointer(&self, key: RowKey, now: Time) -> Mutation {
-        let changed = matches!(self, Self::Unit(..)).then_some(now);
-        let clustering = IndexPointer {
-            day: key.day(),
-            part: self.part(key),
-            written_day: now.0 / DAY_MS,
-            changed_at: changed,
-        }
-        .bytes();
+        let changed_at = matches!(self, Self::Unit(..)).then_some(now);
+        let clustering =
+            IndexPointer { day: key.day(), part: self.part(key), written_day: now.0 / DAY_MS, changed_at }
+                .bytes();
         let value =
-            changed.map_or(Bytes::from_static(PRESENT), |at| Bytes::copy_from_slice(&at.0.to_be_bytes()));
-        let timestamp = changed.map_or(PUT_TIMESTAMP, timestamp_at);
+            changed_at.map_or(Bytes::from_static(PRESENT), |at| Bytes::copy_from_slice(&at.0.to_be_bytes()));
+        let timestamp = changed_at.map_or(PUT_TIMESTAMP, timestamp_at);
         Mutation::Put { table: Table::Workbins, partition: self.index(), clustering, value, timestamp }
     }
 

@@ -270,12 +270,12 @@ impl ListCursor {
     /// Takes entries of the current month, and returns whether the month before it is needed.
     fn take_entries(&mut self, page: ListPage, wanted: usize, entries: &mut Vec<Entry>) -> bool {
         for row in &page.rows {
-            let Ok((started, JournalId::Session(id))) = parse_index_key(&row.clustering) else { continue };
-            if started < self.oldest_start {
+            let Ok((started_at, JournalId::Session(id))) = parse_index_key(&row.clustering) else { continue };
+            if started_at < self.oldest_start {
                 self.oldest_month = Date::MAX;
                 return false;
             }
-            let entry = Entry { month: self.month, started_at: started, id };
+            let entry = Entry { month: self.month, started_at, id };
             self.first_unread_key = entry.next_key();
             entries.push(entry);
             if entries.len() >= wanted {

@@ -59,10 +59,10 @@ impl Replay {
             return Scan::in_memory(state, Journal { events, is_archived });
         }
         let id = JournalId::Session(state.id());
-        let last = state.seq();
-        let stored = Arc::new(StoredEvents { rows, id, location, redactions, last_seq: last });
-        let read: ReadPage = Arc::new(move |after| Box::pin(stored.clone().page(after)));
-        Scan { state, is_archived, read_page: read }
+        let last_seq = state.seq();
+        let stored = Arc::new(StoredEvents { rows, id, location, redactions, last_seq });
+        let read_page: ReadPage = Arc::new(move |after| Box::pin(stored.clone().page(after)));
+        Scan { state, is_archived, read_page }
     }
 }
 

@@ -238,14 +238,13 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
                 (self.send_to_owner)(Request::Page { principal, session, from, limit }).await?.into_page()?;
             for event in &page.events {
                 track_customer(&mut customer, event);
-                if let EventKind::Created(init) = &event.kind {
-                    started_by = match &init.creator {
-                        Actor::Staff(agent) => Some(agent.0.clone()),
-                        Actor::Party(_) | Actor::Integration(_) | Actor::System => {
-                            init.data.get(email::STARTED_BY_KEY).cloned()
-                        }
-                    };
-                }
+                let EventKind::Created(init) = &event.kind else { continue };
+                started_by = match &init.creator {
+                    Actor::Staff(agent) => Some(agent.0.clone()),
+                    Actor::Party(_) | Actor::Integration(_) | Actor::System => {
+                        init.data.get(email::STARTED_BY_KEY).cloned()
+                    }
+                };
             }
             if !page.has_more {
                 break;

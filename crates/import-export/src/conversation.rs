@@ -86,8 +86,8 @@ impl ImportedRecord {
     /// The events that name an uploaded file, with its id and size.
     pub(crate) fn files(&self) -> impl Iterator<Item = (&Event, FileId, u64)> {
         self.events.iter().filter_map(|event| match &event.kind {
-            EventKind::Notice(Notice::File { file_id: file, bytes, .. }) => {
-                Some((event, FileId::parse(file)?, *bytes))
+            EventKind::Notice(Notice::File { file_id, bytes, .. }) => {
+                Some((event, FileId::parse(file_id)?, *bytes))
             }
             _ => None,
         })
@@ -117,7 +117,7 @@ impl ImportedRecord {
         }
         for event in events {
             let is_needed = match &event.kind {
-                EventKind::Notice(Notice::File { file_id: file, .. }) => FileId::parse(file).is_some(),
+                EventKind::Notice(Notice::File { file_id, .. }) => FileId::parse(file_id).is_some(),
                 EventKind::Created(_)
                 | EventKind::FileDeleted { .. }
                 | EventKind::Closed { .. }

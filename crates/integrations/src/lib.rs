@@ -212,8 +212,8 @@ impl Shared {
         let destination = self.destination(&request.payload);
         let context = RequestContext { shared: self, destination: &destination, request };
         let outcome = match &request.payload {
-            OutboundRequest::WebhookCall { webhook: to, data, response_paths, .. } => {
-                webhook::call(&context, to, data, response_paths).await
+            OutboundRequest::WebhookCall { webhook, data, response_paths, .. } => {
+                webhook::call(&context, webhook, data, response_paths).await
             }
             OutboundRequest::BotTurn(turn) => bots::take_turn(&context, turn).await,
             OutboundRequest::TranscriptEmail(email) => email::send(&context, email).await,

@@ -40,8 +40,8 @@ impl Entry {
     }
 
     fn new(hash: Hash, article: Article) -> Arc<Self> {
-        let passages = article.passages().len() + article.questions.len();
-        Arc::new(Self { hash, short_name: article.short_name(), passage_count: passages, article })
+        let passage_count = article.passages().len() + article.questions.len();
+        Arc::new(Self { hash, short_name: article.short_name(), passage_count, article })
     }
 }
 

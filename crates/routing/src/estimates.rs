@@ -83,8 +83,8 @@ impl AnswerRates {
         });
         move |position| {
             let wait = rate.map(|(span, intervals)| span.saturating_mul(u64::from(position)) / intervals);
-            let wait_s = wait.map(|wait| u32::try_from(wait.div_ceil(1_000)).unwrap_or(u32::MAX));
-            WaitEstimate { position, wait_secs: wait_s }
+            let wait_secs = wait.map(|wait| u32::try_from(wait.div_ceil(1_000)).unwrap_or(u32::MAX));
+            WaitEstimate { position, wait_secs }
         }
     }
 

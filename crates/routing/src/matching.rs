@@ -99,14 +99,14 @@ impl Matchmaker {
             return Some(Choice { agent, tier, runner_up: None, eligible_count: 1 });
         }
         let mut ranking = Ranking::new(waiting, &self.center, self.balances_load(), now);
-        let mut eligible = 0;
+        let mut eligible_count = 0;
         self.eligible_agents(waiting).for_each(|(member, tier)| {
-            eligible += 1;
+            eligible_count += 1;
             ranking.add(member, tier);
         });
         let (agent, tier) = ranking.pop()?;
         let runner_up = ranking.pop().map(|(member, _)| &*member.id);
-        Some(Choice { agent, tier: Some(tier), runner_up, eligible_count: eligible })
+        Some(Choice { agent, tier: Some(tier), runner_up, eligible_count })
     }
 
     /// Each eligible agent once, with the first tier that they meet.

@@ -54,14 +54,14 @@ impl Customers {
         }
         self.count += 1;
         let spoken = random.weighted(languages, |language| language.weight);
-        let first = spoken.phrase("first", random);
+        let first_name = spoken.phrase("first", random);
         let last = spoken.phrase("last", random);
         let mut attributes = BTreeMap::new();
         if random.chance(0.75) {
-            let words =
-                [first, last].map(|name| name.to_lowercase().replace(|c: char| !c.is_ascii_lowercase(), ""));
+            let words = [first_name, last]
+                .map(|name| name.to_lowercase().replace(|c: char| !c.is_ascii_lowercase(), ""));
             let local = if words[0].is_empty() { "customer".to_owned() } else { words.join(".") };
-            attributes.insert("name".to_owned(), format!("{first} {last}"));
+            attributes.insert("name".to_owned(), format!("{first_name} {last}"));
             attributes.insert("email".to_owned(), format!("{local}{}@{}", self.count, random.pick(&DOMAINS)));
             let prefix = PHONE_PREFIXES.get((self.count / 1_000) as usize).filter(|_| random.chance(0.35));
             let phone =
@@ -71,7 +71,7 @@ impl Customers {
         Customer {
             number: self.count,
             language_index: languages.iter().take_while(|language| language.code != spoken.code).count(),
-            first_name: first,
+            first_name,
             is_vip: !attributes.is_empty() && random.chance(0.05),
             attributes,
             previous: None,

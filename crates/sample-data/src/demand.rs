@@ -60,11 +60,11 @@ pub(crate) fn slots(plan: Plan, hours: &Hours, random: &mut Random) -> Result<Ve
         let hour_demand =
             DEMAND_BY_HOUR[at.hour() as usize].min(if is_open { f64::MAX } else { CLOSED_DEMAND_MAX });
         let forecast = hour_demand * DEMAND_BY_WEEKDAY[at.weekday().to_monday_zero_offset() as usize];
-        let length = last.since(start).min(HOUR);
+        let length_ms = last.since(start).min(HOUR);
         let deviation =
             day_factor * random.log_normal_factor(0.12) * if incident_hours > 0 { 1.9 } else { 1.0 };
-        weights.push(forecast * deviation * length as f64 / HOUR as f64);
-        slots.push(Slot { start, length_ms: length, is_open, forecast, arrivals: 0 });
+        weights.push(forecast * deviation * length_ms as f64 / HOUR as f64);
+        slots.push(Slot { start, length_ms, is_open, forecast, arrivals: 0 });
     }
     let scale = plan.conversations as f64 / weights.iter().sum::<f64>();
     let mut cumulative = 0.0;

@@ -51,9 +51,9 @@ impl OpenJournal {
         ));
     }
 
-    fn archive(&mut self, last: Seq, state: Vec<u8>, out: &mut Vec<Mutation>) {
+    fn archive(&mut self, last_seq: Seq, state: Vec<u8>, out: &mut Vec<Mutation>) {
         out.append(&mut self.full_parts);
         out.extend(self.parts.close(&self.id));
-        out.push(RecordHead { part_count: self.parts.count(), last_seq: last, state }.put(&self.id));
+        out.push(RecordHead { part_count: self.parts.count(), last_seq, state }.put(&self.id));
     }
 }

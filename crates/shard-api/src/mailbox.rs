@@ -43,11 +43,11 @@ impl Mailbox {
         capacity: usize,
         meter: Option<Weak<dyn MailboxMeter>>,
     ) -> (Self, mpsc::Receiver<Delivery>) {
-        let (to, from) = mpsc::channel(capacity);
+        let (sender, from) = mpsc::channel(capacity);
         let number = NEXT_NUMBER.fetch_add(1, Ordering::Relaxed);
         (
             Self {
-                sender: to,
+                sender,
                 shared: Arc::new(Shared { has_overflowed: AtomicBool::new(false), meter }),
                 number,
             },

@@ -60,9 +60,9 @@ impl Staffing {
         if reader.level() == ViewLevel::Customer {
             return Self::default();
         }
-        let assigned = session.assignment().map(|(agent, _)| agent.clone());
+        let assigned_agent = session.assignment().map(|(agent, _)| agent.clone());
         Self {
-            assigned_agent: assigned,
+            assigned_agent,
             consults: session.consults().to_vec(),
             channel: ChannelState::of(session),
             waiting_since: None,

@@ -126,11 +126,11 @@ impl Progress {
         let mut row = Reader::versioned(value, VERSION)?;
         let stamp = row.integer()?.cast_signed();
         let as_of = Time(row.integer()?);
-        let next_night = Day(read_u32(&mut row)?);
+        let next_nightly_day = Day(read_u32(&mut row)?);
         let _unused = (row.integer()?, row.integer()?);
         let cursor =
             FeedCursor::from_bytes(row.bytes()?).map_err(|_| DecodeError("the cursor is damaged"))?;
         let walk = Some(row.bytes()?).filter(|walk| !walk.is_empty()).map(Walk::decode).transpose()?;
-        Ok(Self { stamp, cursor, as_of, next_nightly_day: next_night, walk })
+        Ok(Self { stamp, cursor, as_of, next_nightly_day, walk })
     }
 }

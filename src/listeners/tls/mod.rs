@@ -50,9 +50,9 @@ pub struct Tls {
 impl Tls {
     /// Loads the certificate and the key.
     pub fn open(listener: &'static str, certificate: &Path, key: &Path) -> Result<Self, TlsError> {
-        let seen = Mutex::new(modified_times(certificate, key));
+        let modified_at = Mutex::new(modified_times(certificate, key));
         let config = ArcSwap::from(read(listener, certificate, key)?);
-        Ok(Self { listener, certificate: certificate.into(), key: key.into(), config, modified_at: seen })
+        Ok(Self { listener, certificate: certificate.into(), key: key.into(), config, modified_at })
     }
 
     /// An acceptor with the current certificate.

@@ -34,12 +34,12 @@ pub struct MutualTls {
 impl MutualTls {
     /// Loads the files.
     pub fn open(files: PeerTls) -> Result<Self, TlsError> {
-        let seen = Mutex::new(modified_times(&files));
+        let modified_at = Mutex::new(modified_times(&files));
         let (inbound, outbound) = read(&files)?;
         let name = files.expected_name.clone().map(ServerName::try_from).transpose();
         let name = name.map_err(|error| TlsError::InvalidName(error.to_string()))?;
         let outbound = DialerTls::new(outbound, name);
-        Ok(Self { files, modified_at: seen, inbound: Mutex::new(inbound), outbound, port: Mutex::default() })
+        Ok(Self { files, modified_at, inbound: Mutex::new(inbound), outbound, port: Mutex::default() })
     }
 
     /// The current configuration for inbound connections.

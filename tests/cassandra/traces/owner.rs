@@ -171,8 +171,8 @@ impl<'p, 's> Owner<'p, 's> {
             AdoptOutcome::Evicted => OpenOutcome::Evicted,
             AdoptOutcome::Empty => self.finish_open(before, None),
             AdoptOutcome::Adopted(adopted) => self.finish_open(before, Some(&adopted)),
-            AdoptOutcome::Damaged { last_seq: last, watermark: promised } => {
-                panic!("events up to {promised:?} were published, but the journal ends at {last:?}")
+            AdoptOutcome::Damaged { last_seq, watermark: promised } => {
+                panic!("events up to {promised:?} were published, but the journal ends at {last_seq:?}")
             }
         }
     }
@@ -304,10 +304,10 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// The record of all its events, published or not.
     pub fn record(&self) -> PendingWrite {
-        let last = Seq(self.known_events().len() as u64);
+        let last_seq = Seq(self.known_events().len() as u64);
         let proof = record::RecordHead {
             part_count: 0,
-            last_seq: last,
+            last_seq,
             state: self.known_events().join("\n").into_bytes(),
         };
         PendingWrite::new(vec![proof.put(&self.run.id)])

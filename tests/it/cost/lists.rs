@@ -20,15 +20,9 @@ fn sessions(page: &Value) -> Vec<String> {
     page["records"].as_array().expect("a list").iter().map(|record| text(&record["session"])).collect()
 }
 
-fn head(number: u8, started: Time) -> Head {
+fn head(number: u8, started_at: Time) -> Head {
     let empty = Session::new(SessionId([number; 16])).head();
-    Head {
-        started_at: started,
-        state: RecordState::Closed,
-        unit: "demo".into(),
-        service: "support".into(),
-        ..empty
-    }
+    Head { started_at, state: RecordState::Closed, unit: "demo".into(), service: "support".into(), ..empty }
 }
 
 fn list_in_old_format(cluster: &Cluster, head: &Head) -> String {

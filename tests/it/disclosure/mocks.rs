@@ -176,14 +176,14 @@ fn imap_responses(command: &[&str], folder: &mut String, state: &mut State) -> S
                 what.strip_prefix("(BODY.PEEK[]<").and_then(|rest| rest.strip_suffix(">)")?.split_once('.'));
             let range: Option<(usize, usize)> =
                 range.map(|(a, b)| (a.parse().expect("a start"), b.parse().expect("a length")));
-            let fetched = |(uid, Email { text, arrived_at: arrived, .. }): (u32, &mut Email)| {
+            let fetched = |(uid, Email { text, arrived_at, .. }): (u32, &mut Email)| {
                 // Without a range, it returns the header.
                 let (start, length) =
                     range.unwrap_or_else(|| (0, text.find("\r\n\r\n").map_or(0, |at| at + 4)));
                 let size = text.len();
                 let part = &text[start..size.min(start + length)];
                 format!(
-                    "* {uid} FETCH (UID {uid} INTERNALDATE \"{arrived}\" RFC822.SIZE {size} BODY[]<{start}> {{{}}}\r\n{part})\r\n",
+                    "* {uid} FETCH (UID {uid} INTERNALDATE \"{arrived_at}\" RFC822.SIZE {size} BODY[]<{start}> {{{}}}\r\n{part})\r\n",
                     part.len()
                 )
             };

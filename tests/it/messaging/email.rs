@@ -38,7 +38,7 @@ fn a_stored_email_keeps_its_fold_and_its_threading_headers() {
     assert_eq!(stored, [email::KIND_UNATTENDED, "b@example.com", "a@example.com"]);
 }
 
-fn apply(session: &mut Session, audience: Audience, what: EventKind) {
+fn apply(session: &mut Session, audience: Audience, kind: EventKind) {
     let seq = Seq(session.seq().0 + 1);
     session.apply(&Event {
         seq,
@@ -47,7 +47,7 @@ fn apply(session: &mut Session, audience: Audience, what: EventKind) {
         audience,
         request_id: None,
         masked_count: 0,
-        kind: what,
+        kind,
     });
 }
 
@@ -149,7 +149,7 @@ fn the_stored_fields_of_threads_stay_readable() {
         },
     );
     let by = Actor::Staff(AgentId("ann".into()));
-    let what = message("Hello", meta.clone());
+    let kind = message("Hello", meta.clone());
     session.apply(&Event {
         seq: Seq(11),
         at: Time(1_000),
@@ -157,7 +157,7 @@ fn the_stored_fields_of_threads_stay_readable() {
         audience,
         request_id: None,
         masked_count: 0,
-        kind: what,
+        kind,
     });
     let mut row = Vec::new();
     encode_session(&session, &mut row);

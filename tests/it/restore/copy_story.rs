@@ -145,11 +145,11 @@ impl UnfinishedWork {
         let link = link.split(['"', '>', ' ']).next().unwrap_or_default().to_owned();
         // A request would delay the email, because the customer then counts as present.
         let upload = open.request("POST", "/files?name=notes.txt").text(attachment());
-        let file = upload.send().await.ok_json()["seq"].take();
+        let file_seq = upload.send().await.ok_json()["seq"].take();
         Self {
             round,
             open,
-            file_seq: file,
+            file_seq,
             resume_token: link,
             snoozed,
             follow_up: unanswered.session,

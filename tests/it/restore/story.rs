@@ -162,17 +162,18 @@ impl BackupRound {
             .await
             .ok_json();
         put_article(node, &format!("article{number}"), false).await;
-        let kept = closed_chat(node, &format!("kept{number}")).await.0.session;
+        let kept_session = closed_chat(node, &format!("kept{number}")).await.0.session;
         Self {
             number,
             revoked_agent: Agent::sign_in(node, "sue").await,
             chats_to_redact: [open, closed_chat(node, &format!("closed{number}")).await],
             erased_session: closed_chat(node, &format!("erased{number}")).await.0.session,
             erased_contact: String::new(),
-            transcript: get(node, &format!("sessions/{kept}/events")).await.ok_json()["events"].take(),
-            released_hold: place_hold(node, &kept).await,
+            transcript: get(node, &format!("sessions/{kept_session}/events")).await.ok_json()["events"]
+                .take(),
+            released_hold: place_hold(node, &kept_session).await,
             placed_hold: String::new(),
-            kept_session: kept,
+            kept_session,
             opted_out: start_sms_session(node, simulator, 10 + number as u32).await,
             subscribed: start_sms_session(node, simulator, 20 + number as u32).await,
         }

@@ -44,18 +44,13 @@ impl MockProvider {
         let pair = EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, bytes.as_ref()).expect("a key");
         let point = pair.public_key().as_ref();
         let part = |range: std::ops::Range<usize>| URL_SAFE_NO_PAD.encode(&point[range]);
-        let public = json!({"kty": "EC", "crv": "P-256", "kid": "one", "alg": "ES256", "use": "sig", "x": part(1..33), "y": part(33..65)});
+        let public_jwk = json!({"kty": "EC", "crv": "P-256", "kid": "one", "alg": "ES256", "use": "sig", "x": part(1..33), "y": part(33..65)});
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let key = EncodingKey::from_ec_der(bytes.as_ref());
         let provider = Self {
             issuer_url: url,
-            inner: Arc::new(Inner {
-                key,
-                public_jwk: public,
-                codes: Mutex::default(),
-                user_info: Mutex::default(),
-            }),
+            inner: Arc::new(Inner { key, public_jwk, codes: Mutex::default(), user_info: Mutex::default() }),
         };
         let routes = Router::new()
             .route("/.well-known/openid-configuration", get(discovery_document))

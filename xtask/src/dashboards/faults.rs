@@ -61,9 +61,9 @@ pub fn run(args: &Args) -> Result<()> {
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
     }
-    let log = folder.join("decisions");
+    let decision_log = folder.join("decisions");
     let file = folder.join("center.toml");
-    fs::create_dir_all(&log)?;
+    fs::create_dir_all(&decision_log)?;
     let (_mount, disk) = mount_small_disk(&folder.join("disk"))?;
     let servers = Servers::start_guarded(
         ClusterLayout { first_octet: CASSANDRA_LAST_OCTET },
@@ -75,7 +75,7 @@ pub fn run(args: &Args) -> Result<()> {
     center::write(&binary, &file, load_options.sessions, load_options.agents)?;
     let mut plan = testbed::plan_cluster(folder.join("cluster"), (binary, store), 3)?;
     plan.set_edges(2);
-    plan.env_vars.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
+    plan.env_vars.push(("HOLDFAST_DECISION_LOG__URL", decision_log.display().to_string()));
     let (mut guard, key) = testbed::start_cluster(plan, &file)?;
     // With the key, the load would poll every node for its shards.
     guard.0.plan.admin_key = None;
@@ -94,7 +94,7 @@ pub fn run(args: &Args) -> Result<()> {
         servers: &servers,
         prometheus,
         key,
-        decision_log: log,
+        decision_log,
         filler_file: disk.join("filler"),
     };
     eprintln!("--- watch the healthy cluster for {} minutes", args.healthy);

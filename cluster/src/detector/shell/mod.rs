@@ -38,18 +38,18 @@ pub struct Detector {
 impl Detector {
     /// Starts the thread. It sends heartbeats through `dialer` once the dialer's identity has an incarnation.
     pub fn start(dialer: Dialer) -> io::Result<Self> {
-        let detector = Arc::new(DetectorTask::new());
+        let task = Arc::new(DetectorTask::new());
         let own_name = dialer.identity().id().name;
         let (connections, arrivals) = mpsc::channel(limits::QUEUED_CONNECTIONS_MAX);
         let (peers, wanted) = watch::channel(Arc::from([]));
         let stop = CancellationToken::new();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        let (judging, stopping) = (Arc::clone(&detector), stop.clone());
+        let (judging, stopping) = (Arc::clone(&task), stop.clone());
         let thread = std::thread::Builder::new().name("detector".to_owned()).spawn(move || {
             runtime.block_on(stopping.run_until_cancelled(run(dialer, judging, arrivals, wanted)));
             runtime.shutdown_timeout(Duration::ZERO);
         })?;
-        Ok(Self { own_name, task: detector, peers, connections, stop, thread: Mutex::new(Some(thread)) })
+        Ok(Self { own_name, task, peers, connections, stop, thread: Mutex::new(Some(thread)) })
     }
 
     /// A task for the runtime that serves the node's shards. While that runtime does not run it, this node

@@ -85,8 +85,8 @@ impl From<ContactError> for Problem {
                 Self { detail: detail.into(), ..Code::VersionConflict.into() }
             }
             ContactError::TooLarge { field, limit } => too_large(field, limit),
-            ContactError::Malformed { field, requirement: wants } => {
-                Self::field(Code::Malformed, field, format!("`{field}` {wants}."))
+            ContactError::Malformed { field, requirement } => {
+                Self::field(Code::Malformed, field, format!("`{field}` {requirement}."))
             }
         }
     }

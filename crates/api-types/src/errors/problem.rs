@@ -158,8 +158,8 @@ impl From<RequestError> for Problem {
 impl From<AgentRejection> for Problem {
     fn from(rejection: AgentRejection) -> Self {
         let code = match rejection {
-            AgentRejection::Malformed { field, requirement: wants } => {
-                return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
+            AgentRejection::Malformed { field, requirement } => {
+                return Self::field(Code::Malformed, field, field_messages::malformed(field, requirement));
             }
             AgentRejection::LevelTooLow { .. } => return Code::LevelTooLow.into(),
             AgentRejection::TooManyDevices { .. } | AgentRejection::TooMuchWork { .. } => Code::TooMany,
@@ -197,8 +197,8 @@ impl From<Rejection> for Problem {
     fn from(rejection: Rejection) -> Self {
         let code = match rejection {
             Rejection::TooLarge { field, limit } => return Self::too_large(field, limit),
-            Rejection::Malformed { field, requirement: wants } => {
-                return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
+            Rejection::Malformed { field, requirement } => {
+                return Self::field(Code::Malformed, field, field_messages::malformed(field, requirement));
             }
             Rejection::File(why) => return why.into(),
             Rejection::NoFile => Code::NoFile,

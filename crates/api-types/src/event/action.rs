@@ -77,8 +77,8 @@ impl<'a> From<&'a ActionEvent> for ActionJson<'a> {
             ActionStep::Confirmed => StepJson::Confirmed,
             ActionStep::Approved => StepJson::Approved,
             ActionStep::Started => StepJson::Started,
-            ActionStep::Ended { outcome, reason: why, result, is_truncated: is_cut } => {
-                StepJson::Ended { outcome: (*outcome).into(), why: (*why).into(), result, is_cut: *is_cut }
+            ActionStep::Ended { outcome, reason, result, is_truncated: is_cut } => {
+                StepJson::Ended { outcome: (*outcome).into(), why: (*reason).into(), result, is_cut: *is_cut }
             }
             ActionStep::Resolved { happened } => StepJson::Resolved { happened: *happened },
         };

@@ -38,13 +38,15 @@ impl<'a> EventKindJson<'a> {
                 let (reservation, reasons) = (reservation.to_string(), reasons.as_deref().map(Into::into));
                 Self::Offered { reservation, agent: &agent.0, queue, deadline: Moment(*deadline), reasons }
             }
-            EventKind::OfferEnded { reservation, reason: why } => {
-                Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
+            EventKind::OfferEnded { reservation, reason } => {
+                Self::OfferEnded { reservation: reservation.to_string(), why: (*reason).into() }
             }
             EventKind::Assigned { reservation, agent, via } => Self::assigned(*reservation, agent, *via),
-            EventKind::Concluded { reservation, agent, reason: why } => {
-                Self::Concluded { reservation: reservation.to_string(), agent: &agent.0, why: (*why).into() }
-            }
+            EventKind::Concluded { reservation, agent, reason } => Self::Concluded {
+                reservation: reservation.to_string(),
+                agent: &agent.0,
+                why: (*reason).into(),
+            },
             EventKind::Transferred(target) => Self::transferred(target),
             EventKind::Disposition { code } => Self::Disposition { code },
             EventKind::Note { text, mentions, .. } => Self::note(text, mentions),
@@ -56,10 +58,10 @@ impl<'a> EventKindJson<'a> {
             EventKind::Action(it) => Self::Action(it.as_ref().into()),
             EventKind::RuleApplied(it) => Self::rule_applied(it),
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
-            EventKind::Closed { reason: why, .. } => Self::Closed { why: (*why).into() },
-            EventKind::Stopped { reason: why } => Self::Stopped { why: (*why).into() },
-            EventKind::FileDeleted { file_seq: file, reason: why } => {
-                Self::FileGone { of: file.0, why: (*why).into() }
+            EventKind::Closed { reason, .. } => Self::Closed { why: (*reason).into() },
+            EventKind::Stopped { reason } => Self::Stopped { why: (*reason).into() },
+            EventKind::FileDeleted { file_seq, reason } => {
+                Self::FileGone { of: file_seq.0, why: (*reason).into() }
             }
             EventKind::Identified(it) => it.into(),
             EventKind::ConsultRequested(it) => it.into(),

@@ -156,8 +156,8 @@ impl VisibleParties {
                     ("file-size", size),
                 ]);
             }
-            EventKind::FileDeleted { file_seq: file, .. } => {
-                message.user_data = BTreeMap::from([("file-id", file.to_string())]);
+            EventKind::FileDeleted { file_seq, .. } => {
+                message.user_data = BTreeMap::from([("file-id", file_seq.to_string())]);
             }
             EventKind::Notice(Notice::Custom { name, data }) if name == CUSTOM_NOTICE_NAME => {
                 message.restore_custom_notice(data)

@@ -197,7 +197,7 @@ impl<'a> RoutingDecision<'a> {
             EventKind::Assigned { reservation, .. } if reservation == offer => {
                 Some(DecisionOutcome::Accepted)
             }
-            EventKind::OfferEnded { reservation, reason: why } if reservation == offer => Some(match why {
+            EventKind::OfferEnded { reservation, reason } if reservation == offer => Some(match reason {
                 OfferEnd::Declined => DecisionOutcome::Declined,
                 OfferEnd::TimedOut => DecisionOutcome::TimedOut,
                 OfferEnd::Withdrawn | OfferEnd::AgentGone => DecisionOutcome::Withdrawn,

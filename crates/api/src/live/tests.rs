@@ -17,8 +17,8 @@ use crate::http::render::FrameBuffer;
 const SESSION: SessionId = SessionId([5; 16]);
 const RESERVATION: ReservationId = ReservationId(9);
 
-fn event(seq: u64, at: u64, what: AgentEventKind) -> Arc<AgentEvent> {
-    Arc::new(AgentEvent { seq: Seq(seq), at: Time(at), request_id: None, kind: what })
+fn event(seq: u64, at: u64, kind: AgentEventKind) -> Arc<AgentEvent> {
+    Arc::new(AgentEvent { seq: Seq(seq), at: Time(at), request_id: None, kind })
 }
 
 fn reserved(seq: u64) -> Arc<AgentEvent> {
@@ -32,14 +32,14 @@ fn reserved(seq: u64) -> Arc<AgentEvent> {
     event(seq, 1, what)
 }
 
-fn summary(seq: u64, held: BTreeMap<ReservationId, HeldReservation>) -> AgentSummary {
+fn summary(seq: u64, reservations: BTreeMap<ReservationId, HeldReservation>) -> AgentSummary {
     AgentSummary {
         seq: Seq(seq),
         devices: vec!["desk".into()],
         ready: true,
         reason: None,
         capacity: 2,
-        reservations: held,
+        reservations,
         external_work: BTreeMap::new(),
     }
 }

@@ -148,8 +148,8 @@ impl Follower {
                 }
                 (!events.is_empty()).then_some(SessionUpdate::Events(events))
             }
-            Delivery::Typing { party, agent, is_typing: on, preview, .. } => {
-                agent.is_none().then_some(SessionUpdate::Typing { party, is_typing: on, preview })
+            Delivery::Typing { party, agent, is_typing, preview, .. } => {
+                agent.is_none().then_some(SessionUpdate::Typing { party, is_typing, preview })
             }
             Delivery::Ended { resume, .. } => Some(SessionUpdate::Ended { should_resume: resume }),
             Delivery::ActResult { .. }

@@ -188,8 +188,8 @@ impl ForwardContent {
 
     async fn add(&mut self, selected: SelectedMessage, service: &Service) -> Result<(), Problem> {
         let SelectedMessage { session, author: (role, author), event } = selected;
-        if let EventKind::Notice(Notice::File { file_id: file, name, bytes, mime, .. }) = &event.kind {
-            let copy = FileCopy { session, key: FileId::parse(file).ok_or_else(invalid_forward)?.key };
+        if let EventKind::Notice(Notice::File { file_id, name, bytes, mime, .. }) = &event.kind {
+            let copy = FileCopy { session, key: FileId::parse(file_id).ok_or_else(invalid_forward)?.key };
             let rules = FileRules::with_defaults(service.files.as_ref(), true);
             rules.admit_type(mime).and_then(|()| rules.admit_size(*bytes))?;
             if !files::file_store(&self.caller.state)?.is_available(copy).await? {

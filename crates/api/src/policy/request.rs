@@ -51,7 +51,7 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let path = session_from_path(parts, state).await?;
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-        let (claim, expires) = state.signer.verify(token, state.runtime.now_without_jumps())?;
+        let (claim, expires_at) = state.signer.verify(token, state.runtime.now_without_jumps())?;
         let is_resumed = matches!(claim, Claim::Resumed { .. } | Claim::Emailed { .. });
         let (Claim::Customer { session, party }
         | Claim::Resumed { session, party }
@@ -62,7 +62,7 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         if session != path {
             return Err(Code::WrongSession.into());
         }
-        let mut customer = Self { session, party, expires_at: expires, is_resumed, recipient: None };
+        let mut customer = Self { session, party, expires_at, is_resumed, recipient: None };
         if let Claim::Emailed { address, .. } = claim {
             let recipient = Recipient { session, party, address_hash: address };
             recipient.check(state).await?;

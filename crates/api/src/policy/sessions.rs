@@ -97,15 +97,11 @@ impl<'a> Sessions<'a> {
     pub async fn continue_closed(
         self,
         customer: &Customer,
-        mut first: FirstMessage,
+        mut first_message: FirstMessage,
     ) -> Result<(SessionId, Receipt), RequestError> {
-        credentials::remove(&mut first.text);
+        credentials::remove(&mut first_message.text);
         self.0
-            .send(Request::Continue {
-                session: customer.session,
-                party: customer.party,
-                first_message: first,
-            })
+            .send(Request::Continue { session: customer.session, party: customer.party, first_message })
             .await?
             .into_reopened()
     }

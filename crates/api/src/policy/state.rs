@@ -109,7 +109,7 @@ impl ApiState {
         router: Arc<dyn SessionRouter>,
         signer: Signer,
         runtime: Arc<dyn Runtime>,
-        audit: AuditSink,
+        audit_sink: AuditSink,
         (creation_limits, proxies): (CreationsPerMinute, TrustedProxies),
         files: Option<Files>,
     ) -> Arc<Self> {
@@ -139,13 +139,13 @@ impl ApiState {
             outbound: OnceLock::new(),
             audit_log: OnceLock::new(),
             route_state: OnceLock::new(),
-            audit_sink: audit,
+            audit_sink,
         })
     }
 
     /// Writes an audit line.
-    pub fn audit(&self, actor: String, action: &'static str, object: String, allowed: bool) {
-        (self.audit_sink)(AuditLine { actor, action, object, is_allowed: allowed });
+    pub fn audit(&self, actor: String, action: &'static str, object: String, is_allowed: bool) {
+        (self.audit_sink)(AuditLine { actor, action, object, is_allowed });
     }
 
     /// Runs CPU-heavy or blocking work on another thread, so that chats are not delayed. The work continues

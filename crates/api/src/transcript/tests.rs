@@ -20,7 +20,7 @@ const TEXTS: [&str; 6] = [
     "\u{85}\u{2028}\u{2029}\u{10ffff}",
 ];
 
-fn event(seq: u64, by: u32, what: EventKind) -> Arc<Event> {
+fn event(seq: u64, by: u32, kind: EventKind) -> Arc<Event> {
     let at = Time(1_795_525_200_000 + seq * 700);
     let by = Actor::Party(PartyId(by));
     Arc::new(Event {
@@ -30,7 +30,7 @@ fn event(seq: u64, by: u32, what: EventKind) -> Arc<Event> {
         audience: Audience::All,
         request_id: None,
         masked_count: 0,
-        kind: what,
+        kind,
     })
 }
 

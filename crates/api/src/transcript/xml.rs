@@ -79,11 +79,11 @@ impl Xml {
                 message.map(drop)
             }
             EventKind::Notice(notice) => self::notice(xml, &common, notice),
-            EventKind::FileDeleted { file_seq: file, .. } => common.notice(
+            EventKind::FileDeleted { file_seq, .. } => common.notice(
                 xml,
                 "SYS_COMMAND",
                 "file-deleted",
-                &[("file-event".into(), file.to_string())].into(),
+                &[("file-event".into(), file_seq.to_string())].into(),
             ),
             EventKind::IdleAlert { .. } => common.notice(xml, "IDLE_CONTROL_ALERT", "", &BTreeMap::new()),
             EventKind::Left { party, reason, then } => party_left(xml, &common, *party, (*reason, *then)),
@@ -234,8 +234,9 @@ fn notice(xml: &mut Out<'_>, common: &CommonAttributes, notice: &Notice) -> io::
             ("USER_CUSTOM", data.as_str(), BTreeMap::from([("name".to_owned(), name.clone())]))
         }
         Notice::NickChanged(nick) => ("USER_UPDATE_NICK", nick.as_str(), BTreeMap::new()),
-        Notice::File { file_id: file, name, bytes, mime, .. } => {
-            let data = [("file-id", file.clone()), ("file-name", name.clone()), ("mime-type", mime.clone())];
+        Notice::File { file_id, name, bytes, mime, .. } => {
+            let data =
+                [("file-id", file_id.clone()), ("file-name", name.clone()), ("mime-type", mime.clone())];
             let mut data: BTreeMap<_, _> =
                 data.into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
             data.insert("file-size".to_owned(), bytes.to_string());

@@ -84,8 +84,8 @@ impl ReadQueue {
             self.requests_in_flight += 1;
             return None;
         }
-        let (answer, answered) = oneshot::channel();
-        let read = WaitingRead { partition, reply: answer };
+        let (reply, answered) = oneshot::channel();
+        let read = WaitingRead { partition, reply };
         let has_room = |combined_read: &&mut CombinedRead| {
             let is_new = combined_read.reads.iter().all(|other| other.partition != read.partition);
             combined_read.shape == shape

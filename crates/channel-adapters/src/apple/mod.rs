@@ -89,8 +89,8 @@ impl ChannelAdapter for Apple {
     fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
         let step = |gateway: Gateway<'_>| match job {
             Job::Send(delivery) => send::send_step(&gateway, cx, delivery, responses),
-            Job::Typing { to, is_typing: on, .. } if responses.is_empty() => {
-                Ok(send::typing_step(&gateway, cx, to, *on))
+            Job::Typing { to, is_typing, .. } if responses.is_empty() => {
+                Ok(send::typing_step(&gateway, cx, to, *is_typing))
             }
             Job::Download(media) => attachments::download(&gateway, media, responses),
             Job::Resolve(event) => attachments::fetch_large_reply(&gateway, event, responses),

@@ -4,7 +4,7 @@ use super::Time;
 
 /// One stored message. [`split`](crate::render::split) turns it into parts.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct OutgoingMessage {
+pub struct OutboundMessage {
     pub seq: u64,
     /// The text, a file's caption, or the fallback of the content or template.
     pub text: String,
@@ -172,4 +172,4 @@ impl Fallback {
     }
 }
 
-redacted_debug!(OutgoingMessage, OutgoingFile, Template, Content, Item, Action, Part, PartBody);
+redacted_debug!(OutboundMessage, OutgoingFile, Template, Content, Item, Action, Part, PartBody);

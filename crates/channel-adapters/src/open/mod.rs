@@ -128,11 +128,11 @@ impl ChannelAdapter for OpenChannel {
             (Job::Download(media), None) => {
                 Step::Download(Download::new(Request::get(&media.locator), media))
             }
-            (Job::Typing { to, is_typing: on, .. }, None)
+            (Job::Typing { to, is_typing, .. }, None)
                 if self.native_content.contains(&NativeContent::Typing) =>
             {
                 let typing =
-                    json!({"eventType": "Typing", "typing": {"type": if *on { "On" } else { "Off" }}});
+                    json!({"eventType": "Typing", "typing": {"type": if *is_typing { "On" } else { "Off" }}});
                 Step::Request(self.event_request(cx, Some(to), &typing))
             }
             (Job::Typing { .. } | Job::FetchToken, _) => Step::Done(Outcome::Finished),

@@ -67,18 +67,18 @@ impl ServiceAccount {
         token: &str,
         notification: &Notification<'_>,
     ) -> Result<Request, InvalidInput> {
-        let Notification { session, service, last_unread_seq: seq, unread_count: unread, .. } = *notification;
+        let Notification { session, service, last_unread_seq: seq, unread_count, .. } = *notification;
         let message = json!({
             "token": token,
             "notification": { "title": notification.title(), "body": notification.body() },
             // FCM accepts only strings here.
             "data": {
-                "session": session, "service": service, "seq": seq.to_string(), "unread": unread.to_string(),
+                "session": session, "service": service, "seq": seq.to_string(), "unread": unread_count.to_string(),
             },
             "android": {
                 "priority": "HIGH",
                 "ttl": format!("{TTL_SECONDS}s"),
-                "notification": { "tag": session, "notification_count": unread },
+                "notification": { "tag": session, "notification_count": unread_count },
             },
             "apns": {
                 "headers": { "apns-collapse-id": session },

@@ -5,14 +5,14 @@ use super::readable::join_lines;
 use super::text::{collapse_whitespace, truncate};
 use super::{cards, choices};
 use crate::{
-    Capabilities, Content, ContentKind, Fallback, Item, OutgoingFile, OutgoingMessage, Part, PartBody,
+    Capabilities, Content, ContentKind, Fallback, Item, OutboundMessage, OutgoingFile, Part, PartBody,
     Template,
 };
 
 /// The parts of a message, in order; none if it is blank. The result depends only on the arguments, so a
 /// part's index is the same in every attempt.
 #[must_use]
-pub fn split(message: &OutgoingMessage, capabilities: &Capabilities) -> Vec<Part> {
+pub fn split(message: &OutboundMessage, capabilities: &Capabilities) -> Vec<Part> {
     let mut parts = PartsBuilder::new(message.seq, capabilities);
     let text = message.text.as_str();
     let fallback = match (&message.template, &message.file, &message.content) {

@@ -101,8 +101,8 @@ impl ChannelAdapter for WeChat {
         let step = match job {
             Job::Send(delivery) => client().and_then(|client| client.send(delivery, responses)),
             Job::Download(media) => client().and_then(|client| client.download(media, responses)),
-            Job::Typing { to, is_typing: on, .. } => {
-                client().map(|client| client.send_typing(to, *on, responses))
+            Job::Typing { to, is_typing, .. } => {
+                client().map(|client| client.send_typing(to, *is_typing, responses))
             }
             Job::FetchToken => api::fetch_token(self, responses),
             Job::Check => api::check(self, responses),

@@ -4,7 +4,7 @@ use holdfast_channel_adapters::messenger::Network;
 use holdfast_channel_adapters::render::text::{split_text, truncate};
 use holdfast_channel_adapters::render::{payload, split};
 use holdfast_channel_adapters::{
-    Capabilities, ChannelAdapter, ContentKind, ConversationInfo, Fallback, LengthUnit, OutgoingMessage,
+    Capabilities, ChannelAdapter, ContentKind, ConversationInfo, Fallback, LengthUnit, OutboundMessage,
     PartBody, Template,
 };
 
@@ -16,7 +16,7 @@ fn capabilities_of(adapter: &dyn ChannelAdapter) -> Capabilities {
     adapter.capabilities(&context(), &ConversationInfo::default())
 }
 
-fn parts_as_text(message: &OutgoingMessage, capabilities: &Capabilities) -> (Vec<String>, Option<Fallback>) {
+fn parts_as_text(message: &OutboundMessage, capabilities: &Capabilities) -> (Vec<String>, Option<Fallback>) {
     let parts = split(message, capabilities);
     let show = |body: &PartBody| match body {
         PartBody::Text(text) | PartBody::Template { text, .. } => text.clone(),
@@ -46,7 +46,7 @@ fn text_is_cut_between_lines_words_and_graphemes() {
 
 #[test]
 fn only_the_first_part_quotes() {
-    let message = OutgoingMessage { reply_to: Some("q".into()), ..text(&"a ".repeat(3000)) };
+    let message = OutboundMessage { reply_to: Some("q".into()), ..text(&"a ".repeat(3000)) };
     let quotes = |capabilities| {
         split(&message, capabilities).iter().map(|it| it.reply_to.is_some()).collect::<Vec<_>>()
     };
@@ -145,7 +145,7 @@ fn what_a_channel_cannot_carry_becomes_text() {
     );
     let form = content(ContentKind::Form, "Your email?\nEmail", items(&["Email"]));
     assert_eq!(parts_as_text(&form, &whatsapp), single_part("Your email?\nEmail", Some(Fallback::PlainText)));
-    let template = OutgoingMessage { template: Some(Template::default()), ..text("Hello") };
+    let template = OutboundMessage { template: Some(Template::default()), ..text("Hello") };
     assert_eq!(parts_as_text(&template, &SMS), single_part("Hello", Some(Fallback::PlainText)));
 }
 

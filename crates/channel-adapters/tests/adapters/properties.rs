@@ -5,7 +5,7 @@ use holdfast_channel_adapters::render::text::split_text;
 use holdfast_channel_adapters::render::{payload, split};
 use holdfast_channel_adapters::{
     Action, Address, Capabilities, ChannelAdapter, ChosenItem, Content, ContentKind, ConversationInfo,
-    FileCipher, Forward, Item, Job, LengthUnit, OutgoingMessage, PartBody, Step,
+    FileCipher, Forward, Item, Job, LengthUnit, OutboundMessage, PartBody, Step,
 };
 use proptest::collection::vec;
 use proptest::option;
@@ -52,7 +52,7 @@ fn item() -> impl Strategy<Value = Item> {
     )
 }
 
-fn message() -> impl Strategy<Value = OutgoingMessage> {
+fn message() -> impl Strategy<Value = OutboundMessage> {
     use ContentKind::{Cards, Link, List, Media, QuickReplies, Time};
     let items = prop_oneof![vec(item(), 1..4), vec(item(), 4..15)];
     (

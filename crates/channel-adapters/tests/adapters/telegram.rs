@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use holdfast_channel_adapters::{
-    Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, InboundEvent, Job, MediaRef, Outcome,
-    OutgoingMessage, Request, Response, Step,
+    Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, InboundEvent, Job, MediaRef,
+    OutboundMessage, Outcome, Request, Response, Step,
 };
 use serde_json::{Value, json};
 
@@ -177,7 +177,7 @@ fn a_tap_is_answered_in_the_response_and_names_its_button() {
 #[test]
 fn text_links_and_typing_are_sent() {
     let job =
-        send_job(&telegram(), &chat(), &OutgoingMessage { reply_to: Some("5:3".into()), ..text("*hi*") });
+        send_job(&telegram(), &chat(), &OutboundMessage { reply_to: Some("5:3".into()), ..text("*hi*") });
     let (requests, step) = run(&telegram(), &job, &[ok(&json!({"message_id": 9}))]);
     let quote = json!({"message_id": 3, "allow_sending_without_reply": true});
     assert_eq!(

@@ -313,14 +313,9 @@ impl AgentDay {
             }
             AgentEventKind::Offered { reservation } => day.advance(*reservation, Stage::Offered),
             AgentEventKind::Engaged { reservation } => day.engage(*reservation),
-            AgentEventKind::Released {
-                reservation,
-                reason: why,
-                is_offer_missed: missed,
-                cooldown_until,
-            } => {
-                day.release(*reservation, *why);
-                day.missed_offers = day.missed_offers.saturating_add(u32::from(*missed));
+            AgentEventKind::Released { reservation, reason, is_offer_missed, cooldown_until } => {
+                day.release(*reservation, *reason);
+                day.missed_offers = day.missed_offers.saturating_add(u32::from(*is_offer_missed));
                 day.cooldown_until = day.cooldown_until.max(*cooldown_until);
             }
             AgentEventKind::BusySet { work, details } => {

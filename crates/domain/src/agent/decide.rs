@@ -152,8 +152,8 @@ impl AgentDay {
                 };
                 self.reserve(*reservation, held, Requester::Matchmaker, now)
             }
-            AgentInput::SessionReply { reservation, reply: answer } => {
-                Ok((self.on_session_reply(*reservation, *answer), AgentReceipt::Done))
+            AgentInput::SessionReply { reservation, reply } => {
+                Ok((self.on_session_reply(*reservation, *reply), AgentReceipt::Done))
             }
         }
     }
@@ -181,7 +181,7 @@ impl AgentDay {
             AgentAct::ForceState { ready, reason, by } => {
                 self.set_state(*ready, reason.as_deref(), Some(by.clone()))?
             }
-            AgentAct::SetBusy { work, weight, ttl_ms: ttl } => Some(self.set_busy(work, *weight, *ttl, now)?),
+            AgentAct::SetBusy { work, weight, ttl_ms } => Some(self.set_busy(work, *weight, *ttl_ms, now)?),
             AgentAct::EndBusy { work } => self.end_busy(work),
             AgentAct::Pull(pull) => return self.pull(pull, now),
         };

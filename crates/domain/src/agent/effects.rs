@@ -51,11 +51,11 @@ impl AgentDay {
         if self.seq() == Seq(0) {
             return Vec::new();
         }
-        let after = self.seq();
+        let after_seq = self.seq();
         if self.carried_reservations().is_some() {
             let gone = self.devices().is_empty().then_some(AgentEffect::AnnounceSignedOut);
             let wants = gone.into_iter().chain([AgentEffect::ArchiveDay]);
-            return wants.map(|effect| PendingAgentEffect { after_seq: after, effect }).collect();
+            return wants.map(|effect| PendingAgentEffect { after_seq, effect }).collect();
         }
         let now = now.max(self.last_event_at());
         let displaced = self.displaced_offers();
@@ -63,7 +63,7 @@ impl AgentDay {
             self.notification(*id, known, displaced.contains(id), now)
         };
         let mut effects: Vec<_> = self.reservations().iter().filter_map(notification).collect();
-        effects.push(PendingAgentEffect { after_seq: after, effect: self.announcement(now) });
+        effects.push(PendingAgentEffect { after_seq, effect: self.announcement(now) });
         effects
     }
 
@@ -71,9 +71,9 @@ impl AgentDay {
         if self.devices().is_empty() {
             return AgentEffect::AnnounceSignedOut;
         }
-        let ready = self.state.ready;
+        let is_ready = self.state.ready;
         let load = self.load();
-        let takes_offers = ready && !self.is_cooling_down(now);
+        let takes_offers = is_ready && !self.is_cooling_down(now);
         // The matchmaker prefers agents who have been idle longer. While an offer is open, `idle_since` is
         // the time of the last event, so that this agent ranks last. If the agent declines or misses the
         // offer, the earlier `idle_since` applies again.
@@ -81,9 +81,9 @@ impl AgentDay {
         let has_offer = self.reservations().values().any(is_open);
         AgentEffect::AnnounceSignedIn(Availability {
             queues: self.state.queues.clone(),
-            is_ready: ready,
+            is_ready,
             free_capacity: if takes_offers { self.state.capacity.saturating_sub(load.total()) } else { 0 },
-            free_consults: if ready { load.weightless_consults_left() } else { 0 },
+            free_consults: if is_ready { load.weightless_consults_left() } else { 0 },
             idle_since: if has_offer { self.last_event_at() } else { self.state.idle_since },
             used_capacity: load.total(),
             capacity: self.state.capacity,

@@ -25,16 +25,16 @@ impl AgentDay {
         let default_max = center.missed_offers_max();
         let missed_max = if queue_max > 0 { queue_max } else { default_max };
         let is_bot = center.agents.get(&self.state.agent).is_some_and(|agent| agent.is_bot);
-        let missed =
+        let is_offer_missed =
             timed_out && queue.is_some() && held.terms.purpose == ReservationPurpose::Offer && !is_bot;
         let cooldown_until = (cooldown > 0 && self.ends_weighted_work(id, held)).then(|| now.plus(cooldown));
         let released = AgentEventKind::Released {
             reservation: id,
             reason: ReleaseReason::BySession,
-            is_offer_missed: missed,
+            is_offer_missed,
             cooldown_until,
         };
-        let is_away = missed
+        let is_away = is_offer_missed
             && self.state.ready
             && (1..=self.state.missed_offers.saturating_add(1)).contains(&missed_max);
         let not_ready = || AgentEventKind::State {

@@ -70,7 +70,7 @@ impl AgentDay {
             return Err(AgentRejection::NotSignedIn);
         }
         let extra = match requester {
-            Requester::ByName { extra_capacity: extra } => extra,
+            Requester::ByName { extra_capacity } => extra_capacity,
             Requester::Matchmaker if !self.state.ready || !self.state.queues.contains(&new.queue) => {
                 return Err(AgentRejection::NotReady);
             }
@@ -96,9 +96,8 @@ impl AgentDay {
 
     /// The session learns of the reservation through [`AgentDay::effects`], and of a rejection at once.
     pub(super) fn invite(&self, session: SessionId, invitation: &ConsultInvitation, now: Time) -> Decided {
-        let ConsultInvitation { reservation, ref queue, deadline, weight, consult_seq: consult } =
-            *invitation;
-        let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult));
+        let ConsultInvitation { reservation, ref queue, deadline, weight, consult_seq } = *invitation;
+        let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult_seq));
         let held = HeldReservation {
             session,
             queue: queue.clone(),

@@ -98,14 +98,14 @@ impl<'a> IdentifierPolicy<'a> {
         &self,
         session: SessionId,
         unit: &str,
-        started: Time,
+        started_at: Time,
         attributes: &BTreeMap<String, String>,
         identity: Option<&str>,
     ) -> SessionFacts {
         SessionFacts {
             session,
             unit: unit.to_owned(),
-            started_at: started,
+            started_at,
             identifiers: self.identifiers(attributes, identity),
             name: attributes.get(NAME_ATTRIBUTE).cloned(),
         }

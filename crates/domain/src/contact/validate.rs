@@ -25,7 +25,7 @@ impl Change {
                 check_text("text", text)?;
                 check_size("text", text.len(), limits::NOTE_BYTES_MAX)
             }
-            Self::Merge { chosen_attributes: values, .. } => check_attributes("values", values),
+            Self::Merge { chosen_attributes, .. } => check_attributes("values", chosen_attributes),
             Self::Relink { contact: None, identifiers, .. } => check_identifiers(identifiers),
             Self::Relink { contact: Some(_), identifiers, .. } if !identifiers.is_empty() => {
                 Err(malformed("identifiers", "cannot be combined with `contact_id`"))

@@ -125,10 +125,10 @@ pub fn acts() -> Vec<(&'static str, Act)> {
     let id = Some(TARGET);
     let reason = TargetRemoval::CustomerRequest;
     let removal = RemoveDeliveryTarget { kind: TargetKind::Push, id, device: Some("phone".into()), reason };
-    let file = "f1".into();
+    let file_id = "f1".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
-    let stored = AttachmentStored { attachment_seq: SEQ, file_id: file, name, bytes: 9, mime };
+    let stored = AttachmentStored { attachment_seq: SEQ, file_id, name, bytes: 9, mime };
     let failed = AttachmentFailed {
         attachment_seq: SEQ,
         reason: AttachmentFailure::Infected,

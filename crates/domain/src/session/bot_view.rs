@@ -65,7 +65,7 @@ fn strip_for_bot(event: &mut EventKind, is_own: bool) {
             removed.retain(|key| is_for_bots(key));
         }
         // Without its id, a file cannot be downloaded or forwarded.
-        EventKind::Notice(Notice::File { file_id: file, .. }) if !is_own => file.clear(),
+        EventKind::Notice(Notice::File { file_id, .. }) if !is_own => file_id.clear(),
         EventKind::AttachmentPending(pending) => {
             strip_meta(&mut pending.meta);
             pending.media.location.clear();

@@ -146,10 +146,10 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
             *meta = None;
         }
         // A retried upload stores the same bytes under another key.
-        if let Notice::File { file_id: file, .. } = &mut notice
-            && let Some(id) = FileId::parse(file)
+        if let Notice::File { file_id, .. } = &mut notice
+            && let Some(id) = FileId::parse(file_id)
         {
-            *file = FileId { key: 0, is_scanned: false, ..id }.to_string();
+            *file_id = FileId { key: 0, is_scanned: false, ..id }.to_string();
         }
         notice
     };
@@ -231,8 +231,8 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         }
         Act::Accept { reservation } => !masked && accepts(*reservation, kind),
         Act::Decline { reservation } => !masked && declines(*reservation, kind),
-        Act::RemoveFile { file_seq: file } => {
-            !masked && matches!(kind, Kind::FileDeleted { file_seq: it, .. } if file == it)
+        Act::RemoveFile { file_seq } => {
+            !masked && matches!(kind, Kind::FileDeleted { file_seq: it, .. } if file_seq == it)
         }
         Act::RemoveParty { party } => !masked && matches!(kind, Kind::Left { party: it, .. } if party == it),
         Act::Leave { .. } => !masked && matches!(kind, Kind::Left { .. }),
@@ -243,7 +243,7 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         Act::Typing { .. } | Act::UploadStatus { .. } => false,
         Act::Identified(_) => matches!(kind, Kind::Identified(_)),
         Act::Consult(consult) => same_consult(consult, kind, masked),
-        Act::EndConsult { consult_seq: consult } => ends_consult(*consult, kind),
+        Act::EndConsult { consult_seq } => ends_consult(*consult_seq, kind),
         Act::Pull(_) => starts_pull(kind),
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
         Act::ChangeTags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
@@ -439,7 +439,7 @@ mod tests {
     use super::*;
     use crate::session::event::Party;
 
-    fn event(what: EventKind) -> Event {
+    fn event(kind: EventKind) -> Event {
         let id = Some(MessageId("invited-1".into()));
         Event {
             seq: Seq(3),
@@ -448,7 +448,7 @@ mod tests {
             audience: Audience::All,
             request_id: id,
             masked_count: 0,
-            kind: what,
+            kind,
         }
     }
 

@@ -29,13 +29,13 @@ const TIGHTENED_VERDICTS: [&str; 10] = [
 ];
 
 fn impacts(run: &Run) -> [Impact; 2] {
-    let fault = |window, evictions, rejoined| Fault {
+    let fault = |window, evictions, has_rejoined| Fault {
         baseline: BASELINE_WINDOW,
         window,
         victims: Victims::new(&run.victims, &SHARD_OWNERS, &CLIENT_NODES),
         heartbeat_timeout_ms: HEARTBEAT_TIMEOUT_MS,
         evictions,
-        has_rejoined: rejoined,
+        has_rejoined,
         second_connections: None,
     };
     [fault(WINDOWS[0], 0, true), fault(WINDOWS[1], run.evictions, run.has_rejoined)]
@@ -100,8 +100,7 @@ fn a_slow_cluster_allows_one_second_connection_per_client() {
 fn the_operator_findings_keep_their_released_wording() {
     let [first, second] = impacts(&Run::new(|_, session| u64::from(session) * 20));
     let findings = Evaluator::new(Suite::Operator).evaluate("drain", &[&first, &second]).unwrap();
-    let finding =
-        |what: &str, found, most, unit| Finding { label: what.to_owned(), value: found, limit: most, unit };
+    let finding = |what: &str, value, limit, unit| Finding { label: what.to_owned(), value, limit, unit };
     let expected = [
         finding("drain: p99 pause of 4 affected conversations", 40.0, 57.0, "ms"),
         finding("drain: p99 pause of 4 unaffected conversations", 80.0, 57.0, "ms"),

@@ -33,11 +33,11 @@ pub struct Run {
 impl Run {
     /// `pause_ms` is given the round's index and the session.
     pub fn new(pause_ms: impl Fn(usize, u32) -> u64) -> Self {
-        let message = |session, scheduled, pause_ms: u64| MessageTiming {
+        let message = |session, scheduled_at, pause_ms: u64| MessageTiming {
             session,
-            scheduled_at: scheduled,
-            first_sent_at: scheduled,
-            acknowledged_at: Some(scheduled + pause_ms * 1_000),
+            scheduled_at,
+            first_sent_at: scheduled_at,
+            acknowledged_at: Some(scheduled_at + pause_ms * 1_000),
         };
         let mut history =
             History { session_shards: [(1, 0), (2, 1), (3, 1), (4, 1)].into(), ..History::default() };

@@ -114,7 +114,7 @@ fn parse_line(number: usize, text: &str) -> Result<Line, String> {
         Some(at) => (Some(at), rest.trim()),
         None => (None, text),
     };
-    let what = match rest.strip_prefix('>') {
+    let content = match rest.strip_prefix('>') {
         Some(seen) => LineContent::Output(seen.trim().to_owned()),
         None if at.is_some() => LineContent::Action(rest.to_owned()),
         None => {
@@ -123,7 +123,7 @@ fn parse_line(number: usize, text: &str) -> Result<Line, String> {
             );
         }
     };
-    Ok(Line { number, at_ms: at, content: what })
+    Ok(Line { number, at_ms: at, content })
 }
 
 /// Parses `m:ss` or `h:mm:ss` into milliseconds.

@@ -58,17 +58,17 @@ impl ListReader {
 
 /// A follow-up stays listed while its thread continues, so a thread keeps its first place and its oldest
 /// wait.
-fn add_to_thread(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitLocation) {
+fn add_to_thread(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, location: WaitLocation) {
     // The other party of a forward is not a customer.
     let Some(since) = head.listed_waiting_since().filter(|_| head.forwarded_from().is_none()) else { return };
     let assignee = head.inbox.as_ref().and_then(|inbox| inbox.assignee.as_ref());
     let agent = assignee
         .or_else(|| head.parking.as_ref()?.workbin_agent())
-        .filter(|_| place != WaitLocation::FollowUp);
+        .filter(|_| location != WaitLocation::FollowUp);
     let customer = WaitingCustomer {
         session: head.id,
         since,
-        location: place,
+        location,
         agent: agent.cloned(),
         service: head.service,
         channel: head.channel,

@@ -61,9 +61,8 @@ impl ArchiveWriter {
             .create(directory)
             .map_err(io_context("create", directory))?;
         let unfinished = BTreeMap::new();
-        let open = BTreeMap::new();
-        let writer =
-            Self { directory: directory.to_owned(), manifest, unfinished, open_files: open, render: None };
+        let open_files = BTreeMap::new();
+        let writer = Self { directory: directory.to_owned(), manifest, unfinished, open_files, render: None };
         writer.save_manifest()?;
         writer.remove_unlisted().map_err(io_context("clear", directory))?;
         Ok(writer)

@@ -133,12 +133,12 @@ impl<'a> Journal<'a> {
     }
 
     /// Shows the file that an event shares as deleted.
-    pub fn mark_file_deleted(&mut self, file: Seq, audience: Audience) {
+    pub fn mark_file_deleted(&mut self, file_seq: Seq, audience: Audience) {
         self.summary.count_dropped(Dropped::FileContent);
         self.push(
             Actor::System,
             audience,
-            EventKind::FileDeleted { file_seq: file, reason: DeletionReason::Retention },
+            EventKind::FileDeleted { file_seq, reason: DeletionReason::Retention },
         );
     }
 

@@ -101,7 +101,7 @@ impl RecordsService {
         let keep = |service: &str| center.services.get(service)?.files.as_ref()?.keep;
         let expiries = conversation.events.iter().filter_map(|event| match &event.kind {
             EventKind::Created(init) => Some(shared.at.plus(keep(&init.service)?)),
-            EventKind::FileDeleted { file_seq: file, .. } if *file == shared.seq => Some(event.at),
+            EventKind::FileDeleted { file_seq, .. } if *file_seq == shared.seq => Some(event.at),
             _ => None,
         });
         Some(NamedFile { bytes, expires_at: expiries.min() })

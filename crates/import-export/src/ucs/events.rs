@@ -99,16 +99,16 @@ impl Builder<'_> {
         let audience = self.audience(&entry, sender.as_ref());
         let Entry { user, mut data, body, .. } = entry;
         match body {
-            Body::Party { person_id: person, nick, user_type, is_bot } => {
+            Body::Party { person_id, nick, user_type, is_bot } => {
                 data.remove("GCTI_Chat_PartyStyle");
-                self.join(user, role_of(&user_type, is_bot), audience, &person, &nick);
+                self.join(user, role_of(&user_type, is_bot), audience, &person_id, &nick);
             }
             Body::Message(text) => self.push_message(sender.as_ref(), audience, &text),
             Body::Notice { notice_type, text } => {
                 let notice = self.convert_notice(&notice_type, &text, &mut data);
                 notice.into_iter().for_each(|notice| self.push_notice(sender.as_ref(), audience, notice));
             }
-            Body::Left { code, requester_id: asker } => self.leave(sender.as_ref(), code, asker.as_deref()),
+            Body::Left { code, requester_id } => self.leave(sender.as_ref(), code, requester_id.as_deref()),
         }
         // All staff can read userdata, so drop the data of an entry that only some staff may see.
         if !matches!(audience, Audience::All | Audience::Staff) {

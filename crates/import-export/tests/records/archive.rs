@@ -34,14 +34,14 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> ImportedRecord {
     let messages = texts.iter().map(EventKind::message);
     let kinds =
         [created].into_iter().chain(messages).chain([EventKind::Stopped { reason: StopReason::Done }]);
-    let event = |(what, seq)| Event {
+    let event = |(kind, seq)| Event {
         seq: Seq(seq),
         at,
         by: Actor::System,
         audience: Audience::All,
         request_id: None,
         masked_count: 0,
-        kind: what,
+        kind,
     };
     ImportedRecord { id: SessionId([number; 16]), events: kinds.zip(1..).map(event).collect() }
 }

@@ -122,7 +122,7 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
     let not_sent = if *may_have_arrived { CallOutcome::MaybeSent } else { CallOutcome::NotSent };
     let Ok(arguments) = serde_json::from_str(&request.arguments) else { return (not_sent, String::new()) };
     let body = request_body(id, name, action, (&session.to_string(), service), arguments);
-    let (started, within) = (shared.monotonic_now(), Duration::from_millis(request.timeout_ms));
+    let (started, timeout) = (shared.monotonic_now(), Duration::from_millis(request.timeout_ms));
     let attempt = Attempt {
         shared,
         id,
@@ -132,15 +132,15 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
         action,
         center,
         may_have_arrived: AtomicBool::new(*may_have_arrived),
-        send_deadline: started + within * 3 / 4,
+        send_deadline: started + timeout * 3 / 4,
     };
     let receiver = action.webhook.clone().or_else(|| Some(format!("mcp:{}", action.mcp.as_ref()?)));
     let receiver = receiver.unwrap_or_default();
     let destination = shared.named_destination(Kind::Webhook, &receiver, HTTP_CONCURRENCY);
-    let retries = Call { shared, destination: &destination, timeout: within };
+    let retries = Call { shared, destination: &destination, timeout };
     // A stalled attempt leaves time for another, if there can be one.
     let attempt_timeout =
-        if action.effect.may_resend() { Duration::from_millis(action.within / 2) } else { within };
+        if action.effect.may_resend() { Duration::from_millis(action.within / 2) } else { timeout };
     let (outcome, result) = match retries
         .retry_while(attempt_timeout, || attempt.may_send(), || attempt.call_with_retry_flag())
         .await

@@ -6,7 +6,7 @@ use holdfast_base::limits::CHANNEL_FILE_LINK_TTL_MS;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_channel_adapters::render::markdown;
-use holdfast_channel_adapters::{ContentKind, ConversationInfo, OutgoingFile, OutgoingMessage};
+use holdfast_channel_adapters::{ContentKind, ConversationInfo, OutboundMessage, OutgoingFile};
 use holdfast_config::center::messaging::TemplateHeaderKind;
 use holdfast_domain::session::content::{Content, FieldInput, Item, RichKind, RichPart, Template};
 use holdfast_domain::session::event::{Event, EventKind, Notice, UndeliveredReason};
@@ -28,11 +28,11 @@ impl Channels {
         &self,
         account: &Account,
         message: &OutgoingMessage,
-    ) -> Result<OutgoingMessage, Outcome> {
+    ) -> Result<OutboundMessage, Outcome> {
         let session = message.session.id();
         let event = &*message.event;
         let reply_to = message.quoted_provider_id.clone();
-        let mut outgoing = OutgoingMessage { seq: event.seq.0, reply_to, ..OutgoingMessage::default() };
+        let mut outgoing = OutboundMessage { seq: event.seq.0, reply_to, ..OutboundMessage::default() };
         match &event.kind {
             EventKind::Message { text, rich, .. } => {
                 let (own, quoted) = split_quote(&message.session, text);
@@ -52,9 +52,9 @@ impl Channels {
             }
             EventKind::Notice(Notice::Url(url)) => outgoing.text.clone_from(url),
             // A file that another system keeps.
-            EventKind::Notice(Notice::File { file_id: file, name, .. }) if FileId::parse(file).is_none() => {
-                let is_url = file.starts_with("https://") || file.starts_with("http://");
-                outgoing.text = if is_url { format!("{name}\n{file}") } else { name.clone() };
+            EventKind::Notice(Notice::File { file_id, name, .. }) if FileId::parse(file_id).is_none() => {
+                let is_url = file_id.starts_with("https://") || file_id.starts_with("http://");
+                outgoing.text = if is_url { format!("{name}\n{file_id}") } else { name.clone() };
             }
             _ => {
                 let file = self.stored_file(account, session, event).await?;
@@ -91,10 +91,10 @@ impl Channels {
         session: SessionId,
         event: &Event,
     ) -> Result<Option<OutgoingFile>, Outcome> {
-        let EventKind::Notice(Notice::File { file_id: file, name, bytes, mime, .. }) = &event.kind else {
+        let EventKind::Notice(Notice::File { file_id, name, bytes, mime, .. }) = &event.kind else {
             return Ok(None);
         };
-        let Some(id) = FileId::parse(file) else { return Ok(None) };
+        let Some(id) = FileId::parse(file_id) else { return Ok(None) };
         let unavailable = || Outcome::retry(UndeliveredReason::Unavailable);
         let copy = FileCopy { session, key: id.key };
         if !self

@@ -10,13 +10,13 @@ use holdfast_shard_api::outbound::Request;
 use crate::{Failure, Outbound, RequestContext};
 
 impl Outbound {
-    /// Sends an email that belongs to no conversation, and retries for up to `within`.
-    pub async fn email_staff(&self, email: TranscriptEmail, within: Duration) -> Result<(), Failure> {
+    /// Sends an email that belongs to no conversation, and retries for up to `timeout`.
+    pub async fn email_staff(&self, email: TranscriptEmail, timeout: Duration) -> Result<(), Failure> {
         let request = Request {
             id: format!("{ACCOUNT_EMAIL_PREFIX}{:032x}", self.0.runtime.random()),
             session: SessionId([0; 16]),
             service: String::new(),
-            timeout: within,
+            timeout,
             payload: OutboundRequest::TranscriptEmail(Box::new(email.clone())),
         };
         let destination = self.0.destination(&request.payload);

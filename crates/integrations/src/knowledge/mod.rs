@@ -172,10 +172,10 @@ impl Knowledge {
                 self.index().await?
             }
         };
-        let (State { catalog, loaded_pass: embedded, .. }, center) = (self.state(), self.center());
+        let (State { catalog, loaded_pass, .. }, center) = (self.state(), self.center());
         Ok(Library {
             outbound: self.outbound.clone(),
-            vectors: embedded.vectors(&center),
+            vectors: loaded_pass.vectors(&center),
             center,
             catalog,
             index,

@@ -73,8 +73,8 @@ impl Outbound {
             || Arc::new(Destination::new(Kind::Model, name, concurrency).with_attempts_max(attempts));
         let destination =
             self.0.model_destinations.lock().entry((feature, name.clone())).or_insert_with(create).clone();
-        let within = Duration::from_millis(model.answer_within);
-        Some(Client { outbound: self.clone(), destination, label, model: model.clone(), timeout: within })
+        let timeout = Duration::from_millis(model.answer_within);
+        Some(Client { outbound: self.clone(), destination, label, model: model.clone(), timeout })
     }
 
     /// Makes one request of the kind for which a model is configured, past its circuit breakers.

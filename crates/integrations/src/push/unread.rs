@@ -30,7 +30,7 @@ pub(crate) fn entries(notification: &Notification) -> Vec<TranscriptEntry> {
 pub(super) fn removed_seqs(notification: &Notification) -> Vec<Seq> {
     let removes = |event: &Event| match &event.kind {
         EventKind::MessageDeleted(deleted) => Some(deleted.seq),
-        EventKind::FileDeleted { file_seq: file, .. } => Some(*file),
+        EventKind::FileDeleted { file_seq, .. } => Some(*file_seq),
         _ => None,
     };
     notification.events.iter().filter_map(|event| removes(event)).collect()

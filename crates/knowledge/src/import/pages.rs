@@ -38,16 +38,16 @@ impl PageInfo {
         let flag =
             |names| all(names).map(|it| !(it.is_null() || *it == false || *it == "" || *it == 0)).max();
         let has_next = flag(HAS_MORE_KEYS).or(flag("endofstream").map(|is_end| !is_end)).or(flag(NEXT_KEYS));
-        let total = number("count total totalcount");
-        let count = number("pages pagecount totalpages lastpage");
+        let total_entries = number("count total totalcount");
+        let page_count = number("pages pagecount totalpages lastpage");
         let has_previous = flag(PREVIOUS_KEYS) == Some(true);
         let identity = |it: &Value| {
             crate::Hash::of(&[&it.get("id").unwrap_or(it).to_string(), &it["locale"].to_string()])
         };
-        (has_next.is_some() || has_previous || total.or(count).is_some()).then(|| Self {
-            total_entries: total,
+        (has_next.is_some() || has_previous || total_entries.or(page_count).is_some()).then(|| Self {
+            total_entries,
             number: number("page currentpage"),
-            page_count: count,
+            page_count,
             has_next: has_next == Some(true),
             has_previous,
             may_be_first: !has_previous || flag(HAS_MORE_KEYS) == Some(true) && flag("first").is_none(),

@@ -70,11 +70,11 @@ pub(super) async fn run_customer(run: &Arc<Run>, number: usize) -> Result<()> {
     let opened = ServerSession { id: created.session, token: created.token, number: session };
     // This cannot fail, because each conversation has one customer.
     let _ = run.sessions[number].session.set(opened);
-    let part = SideProgress::new(run, number, Side::Customer, session);
+    let progress = SideProgress::new(run, number, Side::Customer, session);
     let mut customer = Customer {
         run: Arc::clone(run),
         number,
-        progress: part,
+        progress,
         log,
         close_sent_at: None,
         monitor: Monitor::new(run, run.options.urls.len()),

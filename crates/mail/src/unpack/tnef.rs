@@ -99,7 +99,7 @@ impl<'a> Message<'a> {
             self.head
         )
         .into_bytes();
-        for File { name, mime, has_content_id: has_id, content } in self.files {
+        for File { name, mime, has_content_id, content } in self.files {
             let head = if mime == "multipart/signed" {
                 // Outlook keeps a signed email as one file with its own headers.
                 String::new()
@@ -108,7 +108,7 @@ impl<'a> Message<'a> {
                 && mime.len() < 128
                 && mime.bytes().all(|it| it.is_ascii_graphic())
             {
-                part_headers(&mime, &name, has_id && mime.starts_with("image/"))
+                part_headers(&mime, &name, has_content_id && mime.starts_with("image/"))
             } else {
                 part_headers("application/octet-stream", &name, false)
             };

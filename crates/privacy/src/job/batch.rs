@@ -41,9 +41,8 @@ pub(super) struct ErasePermit<'a> {
 impl Job {
     /// Waits for the turn and for the pace, so that the caller can decide just before it commits.
     pub(super) async fn erase_permit(&self) -> ErasePermit<'_> {
-        let next_batch = self.next_batch_at.lock().await;
-        let permit =
-            ErasePermit { job: self, next_batch_at: next_batch, ignores_holds: false, requested_at: None };
+        let next_batch_at = self.next_batch_at.lock().await;
+        let permit = ErasePermit { job: self, next_batch_at, ignores_holds: false, requested_at: None };
         permit.keep_pace().await;
         permit
     }

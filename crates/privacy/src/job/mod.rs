@@ -143,10 +143,10 @@ struct Retry {
 impl Retry {
     /// Doubles the pause. Only a failure that has lasted for about a minute is logged.
     fn after_failure(self, now: Duration, work: &str, error: &PrivacyError) -> Self {
-        let pause = Backoff::new(POLL_INTERVAL, RETRY_DELAY_MAX).delay(self.failures);
-        if pause == RETRY_DELAY_MAX {
+        let delay = Backoff::new(POLL_INTERVAL, RETRY_DELAY_MAX).delay(self.failures);
+        if delay == RETRY_DELAY_MAX {
             tracing::warn!(%error, "{work} is delayed; retrying");
         }
-        Self { at: now + pause, delay: pause, failures: self.failures.saturating_add(1) }
+        Self { at: now + delay, delay, failures: self.failures.saturating_add(1) }
     }
 }

@@ -263,17 +263,16 @@ impl Job {
         let now = self.privacy.now();
         let needs_certificate = checked.needs_certificate();
         let CheckedRequest { request, counts, is_contact_held } = checked;
-        let held = counts.held.len() as u64;
-        let status = if held > 0 || is_contact_held { Status::Partial } else { Status::Complete };
-        let result =
-            Request { status, erased_count: counts.erased, held_count: held, is_contact_held, ..request };
+        let held_count = counts.held.len() as u64;
+        let status = if held_count > 0 || is_contact_held { Status::Partial } else { Status::Complete };
+        let result = Request { status, erased_count: counts.erased, held_count, is_contact_held, ..request };
         let signed = needs_certificate
             .then(|| self.privacy.sign(&self.certificate_payload(&result, &counts, pending)));
         let conclude = |request: &mut Request| {
             (request.status, request.erased_count, request.last_error) = (status, counts.erased, None);
             if let Some(signed) = &signed {
                 certificate::append(&mut request.certificates, signed);
-                (request.held_count, request.is_contact_held) = (held, is_contact_held);
+                (request.held_count, request.is_contact_held) = (held_count, is_contact_held);
                 (request.needs_certificate, request.needs_audit) = (false, true);
                 (request.finished_at, request.rechecked_at) = (Some(now), None);
             } else if is_recheck {

@@ -144,13 +144,13 @@ impl Job {
     /// A pass that was interrupted starts again at the first unfinished month, and keeps its counts.
     async fn run_pass(&self, request: u64, rules: Rules) -> Result<()> {
         let privacy = &self.privacy;
-        let started = self.privacy.now();
+        let started_at = self.privacy.now();
         let start = |state: &mut State| {
             let served = state.pass.map_or(0, |pass| pass.last_served_request);
             let unfinished = state.pass.filter(|pass| pass.finished_at.is_none());
             state.pass = Some(unfinished.unwrap_or(Pass {
                 last_served_request: served,
-                started_at: started,
+                started_at,
                 ..Pass::default()
             }));
             Ok(())
@@ -171,9 +171,8 @@ impl Job {
         }
         let held = pass_run.held_count;
         let failed = pass_run.failed_count;
-        let finished = Some(privacy.now());
-        let conclude =
-            |pass: Pass| Pass { last_served_request: request, finished_at: finished, held, failed, ..pass };
+        let finished_at = Some(privacy.now());
+        let conclude = |pass: Pass| Pass { last_served_request: request, finished_at, held, failed, ..pass };
         self.lease.confirm().await;
         self.ports
             .audit(JobEvent::PassFinished(conclude(pass).into()))

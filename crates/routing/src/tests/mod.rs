@@ -86,18 +86,16 @@ impl Run {
             }
             [subject, "leaves"] => matchmaker.withdraw(parse_request_id(subject), now),
             [subject, "has", queues, "free", free, "idle", idle, ref rest @ ..] => {
-                let ready = rest != ["away"];
+                let is_ready = rest != ["away"];
                 let announced = availability(queues, free.parse().unwrap(), at(idle));
-                let free_consults = u32::from(ready);
-                matchmaker
-                    .announce(&agent(subject), Availability { is_ready: ready, free_consults, ..announced });
+                let free_consults = u32::from(is_ready);
+                matchmaker.announce(&agent(subject), Availability { is_ready, free_consults, ..announced });
             }
-            [subject, "uses", load, "of", capacity, "idle", idle] => {
-                let load: u32 = load.parse().unwrap();
+            [subject, "uses", used_capacity, "of", capacity, "idle", idle] => {
+                let used_capacity: u32 = used_capacity.parse().unwrap();
                 let capacity: u32 = capacity.parse().unwrap();
-                let announced = availability("q", capacity - load, at(idle));
-                matchmaker
-                    .announce(&agent(subject), Availability { used_capacity: load, capacity, ..announced });
+                let announced = availability("q", capacity - used_capacity, at(idle));
+                matchmaker.announce(&agent(subject), Availability { used_capacity, capacity, ..announced });
             }
             [subject, "gone"] => matchmaker.on_signed_out(&agent(subject)),
             [subject, "stored"] => matchmaker.on_reserved(self.last_proposals[subject].reservation),
@@ -197,8 +195,8 @@ fn describe(proposal: &Proposal) -> String {
     format!("s{}{consult} {}", proposal.session.0[15], proposal.agent.0)
 }
 
-fn format_estimate(WaitEstimate { position, wait_secs: wait_s }: WaitEstimate) -> String {
-    wait_s.map_or_else(|| position.to_string(), |seconds| format!("{position} in {seconds}"))
+fn format_estimate(WaitEstimate { position, wait_secs }: WaitEstimate) -> String {
+    wait_secs.map_or_else(|| position.to_string(), |seconds| format!("{position} in {seconds}"))
 }
 
 fn format_reasons(Proposal { queue, reasons, .. }: &Proposal) -> String {
@@ -240,16 +238,16 @@ fn parse_skills(text: &str) -> Skills {
     pairs.map(|(skill, level)| (skill.to_owned(), level.parse().unwrap())).collect()
 }
 
-fn availability(queues: &str, free: u32, idle_since: Time) -> Availability {
+fn availability(queues: &str, free_capacity: u32, idle_since: Time) -> Availability {
     let queues = queues.split(',').map(str::to_owned).collect();
     Availability {
         queues,
         is_ready: true,
-        free_capacity: free,
+        free_capacity,
         free_consults: 1,
         idle_since,
         used_capacity: 0,
-        capacity: free,
+        capacity: free_capacity,
     }
 }
 

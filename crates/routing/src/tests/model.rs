@@ -55,12 +55,12 @@ fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
     let agents = (vec(any_agent(), 0..2), vec(any_agent(), 0..2));
     let tiers = (any_skills(), vec((any_queue(), any_skills()), 0..3));
     (order, preferences, agents, tiers).prop_map(
-        |(order, (prefer, last), (avoid, exclude), (first, later))| {
-            let (queue, priority, since, consult, weight) = order;
+        |(order, (preferred_agent, last), (avoid, exclude), (first, later))| {
+            let (queue, priority, since, consult_seq, weight) = order;
             let tiers = [(queue.clone(), first)].into_iter().chain(later).zip(0_u64..);
             let requirements = Requirements {
                 tag_priority: None,
-                weight: if consult.is_some() { weight } else { weight.max(1) },
+                weight: if consult_seq.is_some() { weight } else { weight.max(1) },
                 preference: last.map(|(agent, duration)| AgentPreference { agent, duration_ms: duration }),
                 tiers: tiers
                     .map(|((queue, skills), n)| Tier {
@@ -76,17 +76,11 @@ fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
                 queue,
                 priority,
                 waiting_since: since,
-                preferred_agent: prefer,
+                preferred_agent,
                 avoided_agents: avoid,
                 ..RoutingRequest::default()
             };
-            Box::new(RoutingRequest {
-                consult_seq: consult,
-                unit,
-                requirements,
-                excluded_agents: exclude,
-                ..plain
-            })
+            Box::new(RoutingRequest { consult_seq, unit, requirements, excluded_agents: exclude, ..plain })
         },
     )
 }
@@ -95,14 +89,16 @@ fn any_call() -> impl Strategy<Value = Call> {
     let availability = (vec(any_queue(), 0..4), prop::bool::weighted(0.85), 0..4_u32, 0..2_u32, 0..9_000_u64);
     let availability = (availability, select(vec![0, 0, 1, 2]));
     let availability =
-        availability.prop_map(|((queues, ready, free, free_consults, idle), load)| Availability {
-            queues,
-            is_ready: ready,
-            free_capacity: if ready { free } else { 0 },
-            free_consults,
-            idle_since: Time(idle),
-            used_capacity: load,
-            capacity: load + free,
+        availability.prop_map(|((queues, is_ready, free, free_consults, idle), used_capacity)| {
+            Availability {
+                queues,
+                is_ready,
+                free_capacity: if is_ready { free } else { 0 },
+                free_consults,
+                idle_since: Time(idle),
+                used_capacity,
+                capacity: used_capacity + free,
+            }
         });
     let unit = select(vec!["shop", "shop", "shop", "bank"]);
     prop_oneof![
@@ -219,12 +215,11 @@ impl Model {
         let now = self.now;
         assert!(self.matchmaker.register(id.session, request.clone(), now));
         let known = self.requests.get(&id);
-        let first =
+        let first_registered_at =
             known.filter(|known| known.request == request).map_or(now, |known| known.first_registered_at);
         let proposal =
             known.filter(|it| it.request.avoided_agents == request.avoided_agents).and_then(|it| it.proposal);
-        self.requests
-            .insert(id, Registered { request, first_registered_at: first, renewed_at: now, proposal });
+        self.requests.insert(id, Registered { request, first_registered_at, renewed_at: now, proposal });
     }
 
     fn compare(&mut self) {
@@ -335,13 +330,13 @@ impl Model {
 
     fn exclusive_agent<'a>(
         &self,
-        Registered { request, first_registered_at: first, .. }: &'a Registered,
+        Registered { request, first_registered_at, .. }: &'a Registered,
     ) -> Option<&'a AgentId> {
         let agent = match &request.requirements.preference {
             Some(AgentPreference { agent, duration_ms: duration }) => {
                 (self.now < request.waiting_since.plus(*duration)).then_some(agent)
             }
-            None => request.preferred_agent.as_ref().filter(|_| self.now < first.plus(30_000)),
+            None => request.preferred_agent.as_ref().filter(|_| self.now < first_registered_at.plus(30_000)),
         };
         agent.filter(|agent| {
             !request.avoided_agents.contains(agent)

@@ -131,9 +131,9 @@ impl<'a> Simulation<'a> {
     fn run(&mut self, task: Task) {
         match task {
             Task::PlanHour(index) => {
-                let Slot { start, length_ms: length, arrivals, .. } = self.slots[index];
+                let Slot { start, length_ms, arrivals, .. } = self.slots[index];
                 for _ in 0..arrivals {
-                    let at = start.plus(self.random.number(0..length));
+                    let at = start.plus(self.random.number(0..length_ms));
                     self.schedule(at, Task::Arrive);
                 }
                 self.plan_shifts(index);

@@ -65,8 +65,8 @@ impl<'a> Simulation<'a> {
         }
         let id = self.agents[agent].id.clone();
         let reserved = FromAgent::Reserved { reservation, agent: id, queue, deadline, terms };
-        if let Some(answer) = self.apply_session_input(chat, &Input::Agent(reserved)) {
-            self.apply_agent_input(agent, &AgentInput::SessionReply { reservation, reply: answer });
+        if let Some(reply) = self.apply_session_input(chat, &Input::Agent(reserved)) {
+            self.apply_agent_input(agent, &AgentInput::SessionReply { reservation, reply });
         }
         // Consecutive missed offers would make the agent not ready.
         let may_miss = settings.missed_max == 0 && self.agents[agent].day.as_checkpoint().missed_offers == 0;

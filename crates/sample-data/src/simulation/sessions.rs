@@ -151,7 +151,7 @@ impl<'a> Simulation<'a> {
     }
 
     fn archive(&mut self, chat: Chat<'a>) {
-        let Chat { session, journal: mut record, mut customer, facts: story, .. } = chat;
+        let Chat { session, journal: mut record, mut customer, facts, .. } = chat;
         record.archive_session(&session, &self.hasher, &mut self.pending_rows);
         self.finished_count += 1;
         if let Some(agent) = session.head().last_agent {
@@ -160,7 +160,7 @@ impl<'a> Simulation<'a> {
         }
         if self.random.chance(ITEM_PROBABILITY) {
             let (random, out) = (&mut self.random, &mut self.pending_rows);
-            self.customers.add_item(&mut customer, story.english, &story.values, self.now, random, out);
+            self.customers.add_item(&mut customer, facts.english, &facts.values, self.now, random, out);
         }
         self.customers.remember(customer, &mut self.random);
     }

@@ -469,14 +469,13 @@ impl<'a> Task<'a> {
     fn publish(&self) {
         let now = self.context.runtime.now();
         let complete_from = |walk: &ListWalk| walk.reached_time().map(|reached| reached.plus(1).min(now).0);
-        let conversations_from = complete_from(&self.progress.session_walk);
-        let items_from = complete_from(&self.progress.item_walk);
-        holdfast_metrics::reports().search_rebuilding.set(conversations_from.or(items_from).is_some().into());
-        *self.context.shared.published.lock() = Some(PublishedIndex {
-            index: self.index.clone(),
-            sessions_complete_from: conversations_from,
-            items_complete_from: items_from,
-        });
+        let sessions_complete_from = complete_from(&self.progress.session_walk);
+        let items_complete_from = complete_from(&self.progress.item_walk);
+        holdfast_metrics::reports()
+            .search_rebuilding
+            .set(sessions_complete_from.or(items_complete_from).is_some().into());
+        *self.context.shared.published.lock() =
+            Some(PublishedIndex { index: self.index.clone(), sessions_complete_from, items_complete_from });
         self.context.searchable_until.store(self.processed_until.0, Ordering::Relaxed);
     }
 }

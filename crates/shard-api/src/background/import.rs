@@ -74,7 +74,7 @@ impl RecordImport {
         head: Option<&Head>,
     ) -> Vec<Self> {
         let mut parts = PartBuilder::default();
-        let last = Seq(events.len() as u64);
+        let last_seq = Seq(events.len() as u64);
         let numbered = events.into_iter().zip((1..).map(Seq));
         let mut writes: Vec<_> = numbered.filter_map(|(body, seq)| parts.push(journal, seq, body)).collect();
         writes.extend(parts.close(journal));
@@ -92,7 +92,7 @@ impl RecordImport {
         let mut requests: Vec<Self> = values.zip(1..).map(request).collect();
         if let Some((request, earlier)) = requests.split_last_mut() {
             let earlier_checksum = checksum(earlier.iter().map(|request| &request.value));
-            request.end = Some(RecordEnd { last_seq: last, state, earlier_checksum });
+            request.end = Some(RecordEnd { last_seq, state, earlier_checksum });
         }
         requests
     }

@@ -37,14 +37,14 @@ impl Directory {
             Change::AddNote { contact, unit, text } => {
                 self.add_note(*contact, note(unit, text, None), applied).await
             }
-            Change::AddNoteViaSession { contact, unit, text, via_session: through } => {
-                let link = self.services.contact_reader().link(*through).await?;
-                let conversation = link.is_none_or(|link| !link.verified).then_some(*through);
+            Change::AddNoteViaSession { contact, unit, text, via_session } => {
+                let link = self.services.contact_reader().link(*via_session).await?;
+                let conversation = link.is_none_or(|link| !link.verified).then_some(*via_session);
                 self.add_note(*contact, note(unit, text, conversation), applied).await
             }
             Change::DeleteNote { contact, note } => self.delete_note(*contact, *note).await,
-            Change::Merge { contact, from, chosen_attributes: values } => {
-                self.merge([*contact, *from], values, applied).await
+            Change::Merge { contact, from, chosen_attributes } => {
+                self.merge([*contact, *from], chosen_attributes, applied).await
             }
             Change::Split { contact, member } => self.split([*contact, *member], applied).await,
             Change::Relink { conversation, contact, identifiers } => {

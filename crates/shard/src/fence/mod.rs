@@ -70,7 +70,7 @@ impl FenceChecks {
         pace: CheckPace,
     ) -> Self {
         let is_synchronous = matches!(rows.check_fence(fence_key).now_or_never(), Some(Ok(_)));
-        let (clean, cleaned) = watch::channel(0);
+        let (highest_clean, cleaned) = watch::channel(0);
         let (wake, woken) = mpsc::channel(1);
         let fenced = Arc::new(watch::channel(false).0);
         let numbers = Arc::<CheckNumbers>::default();
@@ -81,7 +81,7 @@ impl FenceChecks {
             schedule: CheckSchedule::new(pace),
             numbers: numbers.clone(),
             wake: woken,
-            highest_clean: clean,
+            highest_clean,
             fenced: fenced.clone(),
             in_flight: FuturesUnordered::new(),
             sleep: None,

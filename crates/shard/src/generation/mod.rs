@@ -214,13 +214,16 @@ enum TakeOutcome {
 async fn try_take_next(
     rows: &dyn Rows,
     known: ReadClusterRow,
-    shards: u16,
+    shard_count: u16,
     secret: [u8; 32],
 ) -> Result<TakeOutcome, GenerationError> {
     let next = match &known {
-        None => ClusterRow { generation: 1, fenced_below: 0, shard_count: shards, secret, replication: None },
-        Some((stored, _)) if stored.shard_count != shards => {
-            return Err(GenerationError::ShardCountMismatch { stored: stored.shard_count, wanted: shards });
+        None => ClusterRow { generation: 1, fenced_below: 0, shard_count, secret, replication: None },
+        Some((stored, _)) if stored.shard_count != shard_count => {
+            return Err(GenerationError::ShardCountMismatch {
+                stored: stored.shard_count,
+                wanted: shard_count,
+            });
         }
         Some((stored, _)) => ClusterRow { generation: stored.generation + 1, ..stored.clone() },
     };

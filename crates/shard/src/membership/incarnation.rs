@@ -170,24 +170,16 @@ impl RunningIncarnation {
                 }
             }
         };
-        let Self {
-            services,
-            ownership_log,
-            me,
-            workers,
-            running_shards: working,
-            drain_request: draining,
-            ..
-        } = self;
+        let Self { services, ownership_log, me, workers, running_shards, drain_request, .. } = self;
         if end_reason == EndReason::Stopped {
-            let shards = working.into_keys().collect();
+            let shards = running_shards.into_keys().collect();
             Shutdown { services, ownership_log, me, workers: workers.clone(), remaining_shards: shards }
                 .run_with_timeout()
                 .await;
         }
         workers.end_incarnation();
         holdfast_metrics::shard().shards_owned.set(0);
-        if let Some(request) = draining {
+        if let Some(request) = drain_request {
             // The requester may have timed out.
             let _ = request.done.send(());
         }

@@ -97,20 +97,8 @@ impl Membership {
         check_pace: CheckPace,
     ) -> (Self, mpsc::Sender<DrainRequest>) {
         let (order, drain_requests) = mpsc::channel(1);
-        let isolated = Arc::default();
-        (
-            Self {
-                services,
-                ownership_log,
-                owners,
-                peers,
-                me,
-                check_pace,
-                drain_requests,
-                isolation: isolated,
-            },
-            order,
-        )
+        let isolation = Arc::default();
+        (Self { services, ownership_log, owners, peers, me, check_pace, drain_requests, isolation }, order)
     }
 
     /// Subscribes to whether this node is cut off from the cluster.

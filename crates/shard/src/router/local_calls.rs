@@ -145,12 +145,12 @@ impl LocalCalls {
         principal: Principal,
         session: SessionId,
         from: Seq,
-        to: Mailbox,
+        mailbox: Mailbox,
     ) -> CallFuture<Seq> {
         self.call_session(
             session,
             |seq| seq,
-            |reply| ToSession::Query(principal, Query::Attach { from, mailbox: to, reply }),
+            |reply| ToSession::Query(principal, Query::Attach { from, mailbox, reply }),
         )
     }
 

@@ -34,8 +34,8 @@ impl OwnerSearch {
         owners: Arc<dyn Owners>,
         peers: Arc<dyn Peers>,
     ) -> Self {
-        let local = LocalCalls::new(local_shards.clone());
-        Self { runtime, local_shards, local_calls: local, owners, peers }
+        let local_calls = LocalCalls::new(local_shards.clone());
+        Self { runtime, local_shards, local_calls, owners, peers }
     }
 
     /// Sends a request to the shard's owner. If the owner fails, retries at the next one with the same ids,
@@ -88,14 +88,12 @@ impl OwnerSearch {
                 Either::Left((Ok(result), _)) => return Ok(result),
                 // An owner with fewer events than the caller may have been evicted without knowing it yet.
                 Either::Left((
-                    Err(CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner {
-                        known_seq: known,
-                    }))),
+                    Err(CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner { known_seq }))),
                     _,
                 )) => {
                     stale_retries += 1;
                     if stale_retries > limits::STALE_OWNER_RETRIES_MAX {
-                        return Err(Rejection::StaleOwner { known_seq: known }.into());
+                        return Err(Rejection::StaleOwner { known_seq }.into());
                     }
                     self.wait_before_retry(shard, &owner, 0).await;
                 }

@@ -160,10 +160,10 @@ mod tests {
             let arrived = self.1.clone();
             Box::pin(async move {
                 if let Ok(PeerNote::Matchmaker(note)) = PeerNote::decode_at(&body, clock.now())
-                    && let ToMatchmaker::Announce(_, Availability { free_capacity: free, .. }) = note.into()
+                    && let ToMatchmaker::Announce(_, Availability { free_capacity, .. }) = note.into()
                 {
-                    clock.sleep(Duration::from_millis(free.into())).await;
-                    arrived.lock().push(free);
+                    clock.sleep(Duration::from_millis(free_capacity.into())).await;
+                    arrived.lock().push(free_capacity);
                 }
                 Ok(Bytes::new())
             })
@@ -193,8 +193,8 @@ mod tests {
         let clock = PausedClock::starting_at(Time(1_000));
         let peer = Arc::new(DelayingMatchmaker(clock.clone(), Arc::default()));
         let shards = PeerShards::new(clock.clone(), 1, peer.clone(), peer.clone());
-        for (agent, free) in [("ann", 30), ("ann", 20), ("ann", 10), ("bob", 25)] {
-            let availability = Availability { free_capacity: free, ..Availability::default() };
+        for (agent, free_capacity) in [("ann", 30), ("ann", 20), ("ann", 10), ("bob", 25)] {
+            let availability = Availability { free_capacity, ..Availability::default() };
             assert!(shards.send_to_matchmaker(ToMatchmaker::Announce(AgentId(agent.into()), availability)));
         }
         clock.sleep(Duration::from_millis(100)).await;

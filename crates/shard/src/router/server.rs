@@ -192,8 +192,8 @@ impl PeerServer {
 
     fn to_peer_error(&self, shard: u16, failure: CallFailure) -> PeerError {
         match failure {
-            CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner { known_seq: known })) => {
-                PeerError::Stale { seq: known }
+            CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner { known_seq })) => {
+                PeerError::Stale { seq: known_seq }
             }
             CallFailure::Rejected(error) => PeerError::Rejected(error),
             CallFailure::NotOwner => {
@@ -265,11 +265,11 @@ impl PeerServer {
 
     /// Serves one stream until either side ends it. If requests are still pending, the calling node then
     /// looks up the owner and reconnects.
-    pub async fn serve_stream(&self, from: &str, opening: Bytes, to_caller: mpsc::Sender<Bytes>) {
+    pub async fn serve_stream(&self, peer: &str, opening: Bytes, to_caller: mpsc::Sender<Bytes>) {
         let Some(opening) = StreamOpen::decode(opening) else { return };
         let Ok(open) = StreamRequest::decode(&opening.open) else { return };
         if let Err(denied) = self.rights.authorize_stream(&open) {
-            self.log_denied(from, denied);
+            self.log_denied(peer, denied);
             return;
         }
         let count = self.search.local_shards.shard_count();
@@ -286,7 +286,7 @@ impl PeerServer {
         let _registration = StreamGuard { server: self, stream_id: opening.stream_id };
         let (mailbox, inbox) = Mailbox::open(limits::MAILBOX_CAPACITY);
         let replies = Arc::new(StreamReplies { mailbox: mailbox.clone(), lost: Notify::new() });
-        let server = StreamServer { server: self, peer: from, open, mailbox, replies, to_caller };
+        let server = StreamServer { server: self, peer, open, mailbox, replies, to_caller };
         server.serve(frames, inbox).await;
     }
 }

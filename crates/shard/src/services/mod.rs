@@ -162,8 +162,8 @@ impl NodeServices {
     pub fn list_reader(&self) -> ListReader {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
-        let shared = self.list_cache.clone();
-        ListReader { rows, heads: self.contact_reader(), runtime, cache: shared }
+        let cache = self.list_cache.clone();
+        ListReader { rows, heads: self.contact_reader(), runtime, cache }
     }
 
     pub(crate) fn reopen_or_continue(
@@ -174,15 +174,17 @@ impl NodeServices {
         if let Request::Reopen { session, party } = request {
             return self.reopen(session, party, send);
         }
-        let Request::Continue { session, party, first_message: first } = request else {
+        let Request::Continue { session, party, first_message } = request else {
             return Box::pin(std::future::ready(Err(RequestError::Unknown)));
         };
         let center = self.centers.current();
         let hasher = self.hasher.clone();
         let now = self.runtime.now();
-        Box::pin(
-            Reopener { send_to_owner: send, center, hasher, now }.continue_unverified(session, party, first),
-        )
+        Box::pin(Reopener { send_to_owner: send, center, hasher, now }.continue_unverified(
+            session,
+            party,
+            first_message,
+        ))
     }
 
     /// Serves [`Request::Reopen`]. The callback `send` must deliver each request to the owner of that

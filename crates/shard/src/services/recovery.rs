@@ -82,14 +82,14 @@ impl RecoveryQueue {
         let concurrency = Mutex::new(concurrency);
         let throttled_until = AtomicU64::new(0);
         let deferred_until = AtomicU64::new(0);
-        let unread = Arc::default();
+        let unread_journals = Arc::default();
         Arc::new(Self {
             read_permits,
             mark_permits,
             retry_permits,
             wake_up_permits,
             concurrency,
-            unread_journals: unread,
+            unread_journals,
             throttled_until,
             deferred_until,
             runtime,

@@ -59,11 +59,11 @@ pub struct Clock {
 
 impl Clock {
     pub fn new() -> Arc<Self> {
-        let ahead = AtomicU64::new(0);
+        let advanced_ms = AtomicU64::new(0);
         let set = AtomicI64::new(0);
         Arc::new(Self {
             real: SystemRuntime::start(),
-            advanced_ms: ahead,
+            advanced_ms,
             wall_offset_ms: set,
             moved: tokio::sync::Notify::new(),
         })

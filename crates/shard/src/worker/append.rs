@@ -113,7 +113,7 @@ impl Worker {
     /// Starts a write with any rows that must be stored before events can be published in this epoch: the
     /// epoch start of a new journal, and the active-list row.
     fn begin_write(&mut self, journal: &mut OpenJournal, event_count: usize) -> WriteBuilder {
-        let first = journal.window.last_seq().next();
+        let first_seq = journal.window.last_seq().next();
         let mut mutations = Vec::with_capacity(event_count + 2);
         let mut list = None;
         if event_count > 0 {
@@ -135,7 +135,7 @@ impl Worker {
         }
         WriteBuilder {
             mutations,
-            first_seq: first,
+            first_seq,
             list_position: list,
             remaining_events: u32::try_from(event_count).unwrap_or(u32::MAX),
         }

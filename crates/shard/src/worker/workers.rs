@@ -45,12 +45,9 @@ impl ShardWorkers {
         services: &NodeServices,
         fence_checks: FenceChecks,
     ) -> (Arc<Self>, mpsc::Receiver<WorkerExit>) {
-        let (ended, exits) = mpsc::channel(usize::from(services.local_shards.shard_count()) + 1);
+        let (exit_sender, exits) = mpsc::channel(usize::from(services.local_shards.shard_count()) + 1);
         let worker_services = WorkerServices { node_services: services.clone(), fence_checks };
-        (
-            Arc::new(Self { services: worker_services, exit_sender: ended, job_stopper: Mutex::default() }),
-            exits,
-        )
+        (Arc::new(Self { services: worker_services, exit_sender, job_stopper: Mutex::default() }), exits)
     }
 
     /// Starts the worker of a newly granted shard. It keeps nothing from an earlier epoch.

@@ -116,9 +116,9 @@ fn prepare(seed: u64, world: World, rng: &Rng, breaks: ActiveBreak, names: &[Str
         should_stop: Arc::default(),
     };
     let active_customers = Arc::default();
-    let broken = Arc::default();
+    let are_faults_over = Arc::default();
     let consumer = Consumer::start(&cluster, &oracle);
-    Simulation { world, oracle, cluster, env, consumer, active_customers, are_faults_over: broken }
+    Simulation { world, oracle, cluster, env, consumer, active_customers, are_faults_over }
 }
 
 /// Bootstraps the cluster, starts its nodes and applies the configuration.

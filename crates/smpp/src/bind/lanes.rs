@@ -91,13 +91,13 @@ impl<'a, L: Listener> Lanes<'a, L> {
         let mut queue = self.waiting.remove(&lane).unwrap_or_default();
         let mut responses = Vec::new();
         match handled {
-            Some((Delivery { request, incoming, arrived_at: arrived }, Ok(()))) => {
+            Some((Delivery { request, incoming, arrived_at }, Ok(()))) => {
                 responses.push(request.response(status::OK));
                 // The reference of a long message already tells a new one from a redelivery.
                 let is_whole =
                     matches!(incoming.content, Content::Message(Piece { concatenation: None, .. }));
                 if is_whole
-                    && arrived.elapsed() < PROMPT_RESPONSE_WITHIN
+                    && arrived_at.elapsed() < PROMPT_RESPONSE_WITHIN
                     && self.unconfirmed.len() < UNCONFIRMED_MAX
                 {
                     self.unconfirmed.insert(lane.clone(), (Instant::now(), incoming));

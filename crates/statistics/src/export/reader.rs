@@ -32,8 +32,8 @@ struct Page {
 
 impl Page {
     async fn read(rows: &dyn Rows, quarter: Quarter, range: Range) -> Result<Self, ExportError> {
-        let (found, rest) = range.read_page(rows).await?;
-        Ok(Self { quarter, rows: found.into(), unread_range: rest })
+        let (found, unread_range) = range.read_page(rows).await?;
+        Ok(Self { quarter, rows: found.into(), unread_range })
     }
 }
 

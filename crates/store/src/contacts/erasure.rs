@@ -97,8 +97,8 @@ impl ContactReader {
         let mut last = None;
         for row in &page.rows {
             let Ok(id) = row.clustering[..].try_into().map(ContactId) else { continue };
-            let ListValue { changed_at: changed } = decode(&row.value)?;
-            found.extend((changed < before).then_some(id));
+            let ListValue { changed_at } = decode(&row.value)?;
+            found.extend((changed_at < before).then_some(id));
             last = Some(id);
         }
         Ok((found, last.filter(|_| page.has_more)))

@@ -157,8 +157,8 @@ impl Inventory {
     fn record_event(&mut self, seq: Seq, body: &[u8]) {
         let JournalId::Session(_) = self.id else { return };
         let Ok(event) = decode_event(seq, body) else { return };
-        if let EventKind::Notice(Notice::File { file_id: file, .. }) = &event.kind {
-            self.files.extend(FileId::parse(file).map(|id| id.key));
+        if let EventKind::Notice(Notice::File { file_id, .. }) = &event.kind {
+            self.files.extend(FileId::parse(file_id).map(|id| id.key));
         }
         self.quotable.visit(&event);
         self.provider_message_ids.extend(event.request_id.filter(is_channel_id).map(|id| (id, event.at)));

@@ -90,31 +90,22 @@ impl Stub {
     /// Converts the stub to a `Head`, the form in which it is stored.
     #[must_use]
     pub fn into_head(self, id: SessionId) -> Head {
-        let Self {
-            seq,
-            service,
-            unit,
-            config_version: config,
-            started,
-            ended_at: ended,
-            last_event_at: last_at,
-            thread,
-            channel,
-        } = self;
+        let Self { seq, service, unit, config_version, started, ended_at, last_event_at, thread, channel } =
+            self;
         Head {
             id,
             seq,
             state: RecordState::Closed,
             service,
             unit,
-            config_version: config,
+            config_version,
             contact_attributes: BTreeMap::new(),
             signed_subject: None,
             email_links: None,
             agents: Vec::new(),
             started_at: started,
-            closed_at: Some(ended),
-            last_event_at: last_at,
+            closed_at: Some(ended_at),
+            last_event_at,
             disposition: None,
             message_count: 0,
             queue: None,

@@ -69,27 +69,27 @@ pub fn adopt(journal: &JournalRows, own_epoch: Epoch) -> AdoptOutcome {
     };
     let base = journal.checkpoint.as_ref().map_or(Seq(0), |c| c.seq);
     let mut rows = follow_chain(journal, epoch_start, base);
-    let mut last = rows.last().map_or(base, |(_, seq, _)| *seq);
-    if last >= epoch_start.last_seq() {
-        while let Some(stored) = journal.rows.get(&(highest, last.next())) {
-            last = last.next();
-            rows.push((highest, last, stored.clone()));
+    let mut last_seq = rows.last().map_or(base, |(_, seq, _)| *seq);
+    if last_seq >= epoch_start.last_seq() {
+        while let Some(stored) = journal.rows.get(&(highest, last_seq.next())) {
+            last_seq = last_seq.next();
+            rows.push((highest, last_seq, stored.clone()));
         }
     }
     let row_watermark = journal.rows.values().map(|row| row.watermark).max().unwrap_or_default();
     let watermark = row_watermark.max(base).max(epoch_start.watermark);
-    if watermark > last {
-        return AdoptOutcome::Damaged { last_seq: last, watermark };
+    if watermark > last_seq {
+        return AdoptOutcome::Damaged { last_seq, watermark };
     }
     let is_claimed = highest == own_epoch;
     if !is_claimed {
         // This epoch's own rows are never dropped, because their keys must not be reused for other events
         // (trace F7).
-        last = drop_incomplete_decision(&mut rows, watermark).max(base);
+        last_seq = drop_incomplete_decision(&mut rows, watermark).max(base);
     }
     let chain = chain_of(journal, &rows);
     debug_assert!(base == Seq(0) || epoch_of(&chain, base).is_some());
-    AdoptOutcome::Adopted(Adopted { chain, rows, last_seq: last, watermark, is_claimed })
+    AdoptOutcome::Adopted(Adopted { chain, rows, last_seq, watermark, is_claimed })
 }
 
 /// Drops an incomplete final decision, and returns the last remaining seq. This is safe because only complete

@@ -49,8 +49,8 @@ pub(super) fn split_pieces(text: &str) -> Vec<Piece> {
         let is_digits = bytes[start].is_ascii_digit();
         let alike = |byte: &u8| byte.is_ascii_alphanumeric() && byte.is_ascii_digit() == is_digits;
         at = start + bytes[start..].iter().take_while(|byte| alike(byte)).count();
-        let before = found.last().map_or(Gap::Text, |last| classify_gap(&text[last.range.end..start]));
-        found.push(Piece { range: start..at, is_digits, gap_before: before });
+        let gap_before = found.last().map_or(Gap::Text, |last| classify_gap(&text[last.range.end..start]));
+        found.push(Piece { range: start..at, is_digits, gap_before });
     }
     found
 }

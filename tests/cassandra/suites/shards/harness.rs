@@ -117,11 +117,10 @@ impl Run {
     /// Starts this run at a generation derived from the salt, because fence keys are not salted.
     async fn bootstrap(&self, rows: &dyn Rows) {
         let generation = 1 + (u32::try_from(self.salt >> 100).expect("28 bits fit in u32") & 0x7_ffff);
-        let shards = Harness::SHARDS;
+        let shard_count = Harness::SHARDS;
         let secret = [7; 32];
         let replication = None;
-        let cluster =
-            ClusterRow { generation, fenced_below: generation, shard_count: shards, secret, replication };
+        let cluster = ClusterRow { generation, fenced_below: generation, shard_count, secret, replication };
         let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
         // A retry either finds the row or creates it.
         while rows.compare_and_set(Table::Cluster, key.clone(), None, cluster.to_bytes()).await.is_err() {}

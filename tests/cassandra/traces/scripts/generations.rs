@@ -69,10 +69,9 @@ pub async fn a_generation_reads_early(trace: &TraceRun<'_>, obeys_rule: bool) {
 /// Writes the cluster row with E0's generation as the latest.
 async fn write_cluster_row(trace: &TraceRun<'_>) {
     let generation = trace.generation;
-    let shards = 1;
+    let shard_count = 1;
     let secret = [7; 32];
-    let cluster =
-        ClusterRow { generation, fenced_below: generation, shard_count: shards, secret, replication: None };
+    let cluster = ClusterRow { generation, fenced_below: generation, shard_count, secret, replication: None };
     let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
     let found = async |rows: Arc<dyn Rows>| {
         // A retry either finds the row or creates it.

@@ -37,14 +37,14 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord 
         EventKind::Stopped { reason: StopReason::Done },
     ];
     let kinds = [created].into_iter().chain(texts.iter().copied().map(EventKind::message)).chain(end);
-    let event = |(what, seq)| Event {
+    let event = |(kind, seq)| Event {
         seq: Seq(seq),
         at: LONG_AGO.plus(seq + u64::from(id.0[0])),
         by: Actor::System,
         audience: Audience::All,
         request_id: None,
         masked_count: 0,
-        kind: what,
+        kind,
     };
     ImportedRecord { id, events: kinds.zip(1..).map(event).collect() }
 }

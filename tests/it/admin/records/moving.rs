@@ -76,23 +76,23 @@ async fn work_a_day(node: &Node) {
 
 async fn fill(node: &Node) -> SourceContent {
     let first = visit(node, "kim").await;
-    let file =
-        first.request("POST", "/files?name=order.txt").text("file content").send().await.ok_json()["seq"]
-            .clone();
-    let secret = first.send("pin", "my pin is 7319 secretword").await.ok_json()["seq"].clone();
+    let file_seq = first.request("POST", "/files?name=order.txt").text("file content").send().await.ok_json()
+        ["seq"]
+        .clone();
+    let secret_seq = first.send("pin", "my pin is 7319 secretword").await.ok_json()["seq"].clone();
     first.request("POST", "/close").json(&json!({})).send().await.ok_json();
     let entered = first.request("POST", "/reopen").send().await.ok_json();
     let second =
         close(Customer::existing(node, &text(&entered["session"]), 1, &text(&entered["token"]))).await;
-    let kim = contact_of(node, &first.session).await;
-    let note = post(node, &format!("/v1/contacts/{kim}/notes"), json!({"text": "First note"})).await;
+    let kim_contact = contact_of(node, &first.session).await;
+    let note = post(node, &format!("/v1/contacts/{kim_contact}/notes"), json!({"text": "First note"})).await;
     let identifiers = json!([{"kind": "email", "value": "kim@example.com"}]);
     post(node, "/v1/contacts/items", json!({"identifiers": identifiers, "kind": "call", "title": "A call"}))
         .await;
     let erased = [close(visit(node, "early").await).await, close(visit(node, "late").await).await];
     erase_contact(node, &erased[0]).await;
-    let held = close(visit(node, "held").await).await;
-    post(node, "/v1/admin/holds", json!({"session": held, "reference": "case"})).await;
+    let held_session = close(visit(node, "held").await).await;
+    post(node, "/v1/admin/holds", json!({"session": held_session, "reference": "case"})).await;
     work_a_day(node).await;
     let change = json!({"current": PASSWORD, "new": NEW_PASSWORD});
     Agent::sign_in(node, "ben")
@@ -104,11 +104,11 @@ async fn fill(node: &Node) -> SourceContent {
         .ok_json();
     SourceContent {
         thread: [first.session, second],
-        secret_seq: secret,
-        file_seq: file,
-        kim_contact: kim,
+        secret_seq,
+        file_seq,
+        kim_contact,
         sessions_to_erase: erased,
-        held_session: held,
+        held_session,
         note,
     }
 }
@@ -116,27 +116,24 @@ async fn fill(node: &Node) -> SourceContent {
 /// A redaction, an erasure, a merge, a changed link and changed notes.
 async fn change_source(node: &Node, content: &SourceContent) {
     let SourceContent {
-        thread,
-        secret_seq: secret,
-        kim_contact: kim,
-        sessions_to_erase: erased,
-        held_session: held,
-        note,
-        ..
+        thread, secret_seq, kim_contact, sessions_to_erase: erased, held_session, note, ..
     } = content;
     let ranges = json!({"ranges": [{"start": 10, "end": 25}]});
-    post(node, &format!("/v1/sessions/{}/messages/{secret}/redact", thread[0]), ranges).await;
+    post(node, &format!("/v1/sessions/{}/messages/{secret_seq}/redact", thread[0]), ranges).await;
     erase_contact(node, &erased[1]).await;
     let new = close(visit(node, "new").await).await;
-    post(node, &format!("/v1/contacts/{kim}/notes"), json!({"text": "Second note"})).await;
-    let notes = get(node, &format!("/v1/contacts/{kim}/notes")).await;
+    post(node, &format!("/v1/contacts/{kim_contact}/notes"), json!({"text": "Second note"})).await;
+    let notes = get(node, &format!("/v1/contacts/{kim_contact}/notes")).await;
     let first = notes["notes"].as_array().and_then(|notes| notes.last()).expect("a note");
     assert_eq!(first["text"], "First note", "{note}");
     let deleted =
-        admin(node, "DELETE", &format!("/v1/contacts/{kim}/notes/{}", text(&first["note_id"]))).send().await;
+        admin(node, "DELETE", &format!("/v1/contacts/{kim_contact}/notes/{}", text(&first["note_id"])))
+            .send()
+            .await;
     assert!(deleted.status < 300, "{}", deleted.text);
-    post(node, &format!("/v1/contacts/{kim}/merge"), json!({"from": contact_of(node, &new).await})).await;
-    post(node, &format!("/v1/sessions/{held}/identify"), json!({"contact_id": kim})).await;
+    post(node, &format!("/v1/contacts/{kim_contact}/merge"), json!({"from": contact_of(node, &new).await}))
+        .await;
+    post(node, &format!("/v1/sessions/{held_session}/identify"), json!({"contact_id": kim_contact})).await;
 }
 
 /// The value without the stamps of links, which each store counts by itself.
@@ -154,12 +151,12 @@ fn without_link_stamps(value: Value) -> Value {
 }
 
 async fn expect_same(source: &Node, target: &Node, content: &SourceContent) {
-    let SourceContent { thread, kim_contact: kim, held_session: held, file_seq: file, .. } = content;
+    let SourceContent { thread, kim_contact, held_session, file_seq, .. } = content;
     let paths = [
         format!("/v1/sessions/{}/transcript", thread[0]),
-        format!("/v1/contacts/{kim}"),
-        format!("/v1/contacts/{kim}/notes"),
-        format!("/v1/contacts/{kim}/history"),
+        format!("/v1/contacts/{kim_contact}"),
+        format!("/v1/contacts/{kim_contact}/notes"),
+        format!("/v1/contacts/{kim_contact}/history"),
         format!("/v1/threads/{}", thread[1]),
         "/v1/records?contact.email=kim@example.com".to_owned(),
         "/v1/contacts?email=kim@example.com".to_owned(),
@@ -172,8 +169,8 @@ async fn expect_same(source: &Node, target: &Node, content: &SourceContent) {
             "{path}"
         );
     }
-    assert_eq!(contact_of(target, held).await, contact_of(source, held).await);
-    let link = get(target, &format!("/v1/sessions/{}/files/{file}", thread[0])).await;
+    assert_eq!(contact_of(target, held_session).await, contact_of(source, held_session).await);
+    let link = get(target, &format!("/v1/sessions/{}/files/{file_seq}", thread[0])).await;
     let download = http_request("GET", &format!("{}{}", target.staff_url(), text(&link["url"]))).send().await;
     assert_eq!(download.text, "file content");
 }

@@ -11,10 +11,10 @@ use holdfast_shard_api::request::Response;
 use holdfast_shard_api::{Delivery, EventPage};
 
 fn queued_event(requirements: Option<Box<Requirements>>) -> Arc<Event> {
-    let what = EventKind::Queued { queue: "support".into(), priority: 0, since: Time(1), requirements };
+    let kind = EventKind::Queued { queue: "support".into(), priority: 0, since: Time(1), requirements };
     let by = Actor::System;
     let audience = Audience::All;
-    Arc::new(Event { seq: Seq(3), at: Time(1), by, audience, request_id: None, masked_count: 0, kind: what })
+    Arc::new(Event { seq: Seq(3), at: Time(1), by, audience, request_id: None, masked_count: 0, kind })
 }
 
 fn page(event: Arc<Event>) -> Response {
@@ -24,8 +24,8 @@ fn page(event: Arc<Event>) -> Response {
 
 #[test]
 fn an_edge_does_not_learn_the_previous_agent_from_a_queued_event() {
-    let prefer = Some(AgentPreference { agent: AgentId("ann".into()), duration_ms: 1_000 });
-    let stored = queued_event(Some(Box::new(Requirements { preference: prefer, ..Requirements::default() })));
+    let preference = Some(AgentPreference { agent: AgentId("ann".into()), duration_ms: 1_000 });
+    let stored = queued_event(Some(Box::new(Requirements { preference, ..Requirements::default() })));
     for (rights, expected) in [(PeerRights::Edge, queued_event(None)), (PeerRights::Node, stored.clone())] {
         let Response::Page(read) = rights.filter_response(page(stored.clone())) else { panic!("not a page") };
         let live =

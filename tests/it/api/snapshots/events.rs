@@ -70,9 +70,9 @@ fn enum_values() -> Vec<(String, EventKind)> {
 
 /// Cases that are stored like a golden event but rendered differently.
 fn special_cases() -> Vec<(String, EventKind)> {
-    let file = FileId { key: 1, sha256: [2; 32], is_scanned: false }.to_string();
+    let file_id = FileId { key: 1, sha256: [2; 32], is_scanned: false }.to_string();
     let uploaded =
-        Notice::File { file_id: file, name: "a.png".into(), bytes: 3, mime: "image/png".into(), meta: None };
+        Notice::File { file_id, name: "a.png".into(), bytes: 3, mime: "image/png".into(), meta: None };
     let init = SessionInit {
         service: "support".into(),
         unit: "north".into(),

@@ -110,11 +110,11 @@ fn blank_head(number: u64) -> Head {
     Head { unit: "demo".into(), service: "team".into(), seq: Seq(1), ..Session::new(id).head() }
 }
 
-fn parking(agent: AgentId, due: Time) -> Parking {
+fn parking(agent: AgentId, due_at: Time) -> Parking {
     Parking {
         stage: ParkStage::Parked,
         workbin: Some(WorkbinId::Agent(agent)),
-        due_at: due,
+        due_at,
         on_due: OnDue::Route,
         seq: Seq(1),
         customer_nick: "Kim".into(),

@@ -91,7 +91,7 @@ impl Scene {
         let zone = zone_at_noon();
         let node = start(&zone).await;
         abandon(&node, "support").await;
-        let abandoned = abandon(&node, "claims").await;
+        let abandoned_session = abandon(&node, "claims").await;
 
         let tia = Agent::sign_in(&node, "tia").await;
         let tom = Agent::sign_in(&node, "tom").await;
@@ -122,6 +122,6 @@ impl Scene {
         })
         .await;
         let supervisor = Agent::sign_in(&node, "tess").await;
-        Self { node, zone, supervisor, tia, served_by_tia, abandoned_session: abandoned }
+        Self { node, zone, supervisor, tia, served_by_tia, abandoned_session }
     }
 }

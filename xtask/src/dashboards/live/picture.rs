@@ -15,7 +15,7 @@ const ROW_HEIGHT: f64 = 30.0;
 const NUMBER_HEIGHT: f64 = 92.0;
 const GRAPH_HEIGHT: f64 = 220.0;
 
-pub fn draw(data: &BoardData, time: (f64, f64)) -> String {
+pub fn draw(data: &BoardData, time_range: (f64, f64)) -> String {
     let mut body = String::new();
     let mut y = TITLE_HEIGHT;
     let mut panels = data.panels.iter();
@@ -34,7 +34,7 @@ pub fn draw(data: &BoardData, time: (f64, f64)) -> String {
                 y,
                 width: width - GAP,
                 height,
-                time_range: time,
+                time_range,
                 time_unit: "s",
             };
             draw_panel(&mut body, panel, lines, frame);

@@ -41,16 +41,16 @@ impl Population {
         (self.victim_sessions.len() + self.bystander_sessions.len() + 1) as u32
     }
 
-    /// Runs `closed` complete conversations for the contact, and leaves three more open: one queued, one
+    /// Runs `closed_count` complete conversations for the contact, and leaves three more open: one queued, one
     /// parked and one assigned.
-    pub fn create_sessions(drill: &Drill<'_>, closed: u32) -> anyhow::Result<Self> {
-        let total = closed + closed / 4;
+    pub fn create_sessions(drill: &Drill<'_>, closed_count: u32) -> anyhow::Result<Self> {
+        let total = closed_count + closed_count / 4;
         eprintln!("--- hold {total} conversations");
         let lanes: Vec<_> = (1..=LANES).map(|lane| Lane::sign_in(drill, lane)).collect::<Result<_, _>>()?;
         let first_day = lanes[0].set_ready()?;
         let mut all = std::thread::scope(|scope| {
             let threads: Vec<_> =
-                lanes.iter().map(|lane| scope.spawn(move || lane.run(closed, total))).collect();
+                lanes.iter().map(|lane| scope.spawn(move || lane.run(closed_count, total))).collect();
             let join = |thread: std::thread::ScopedJoinHandle<'_, _>| {
                 thread.join().ok().context("a lane panicked")?
             };
@@ -59,12 +59,12 @@ impl Population {
         .concat();
         all.sort();
         let mut victim: Vec<String> = all.into_iter().map(|(_, session)| session).collect();
-        let bystanders = victim.split_off(closed as usize);
+        let bystander_sessions = victim.split_off(closed_count as usize);
 
         let lane = &lanes[0];
         // The conversation under legal hold contains no identifier, so keeping it does not keep the other
         // canaries.
-        let held = lane.complete(total, HELD_CANARY, &json!({}))?;
+        let held_session = lane.complete(total, HELD_CANARY, &json!({}))?;
         let email = identifiers(0);
         let word = VICTIM_CANARIES[0];
         victim.push(lane.create(total + 1, "queued", word, &email)?.0);
@@ -74,15 +74,15 @@ impl Population {
         victim.push(parked);
         victim.push(lane.answered_session(total + 3, &lane.service, word, &email)?.0);
 
-        let contact = populate_contact(&drill.admin, &held)?;
+        let contact = populate_contact(&drill.admin, &held_session)?;
         let paused = lane.agent.post("/v1/agents/me/state", &json!({"id": "done", "state": "not_ready"}))?;
         let days = [first_day, date(&paused)?];
         Ok(Self {
             contact,
             victim_sessions: victim,
-            held_session: held,
-            bystander_sessions: bystanders,
-            closed_count: closed,
+            held_session,
+            bystander_sessions,
+            closed_count,
             answered_count: total + 3,
             date_range: days,
         })

@@ -39,8 +39,9 @@ pub fn start_clients(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow:
     let guests = desk.accepted_customers(DORMANT_CUSTOMERS as u32)?;
     let now = unix_now();
     let customer = |(guest, index): (Customer, u64)| {
-        let next = now + index * micros(Duration::from_millis(PAUSE_RANGE_MS.0)) / DORMANT_CUSTOMERS as u64;
-        DormantCustomer { guest, messages: Vec::new(), next_send_at: next, finding: None }
+        let next_send_at =
+            now + index * micros(Duration::from_millis(PAUSE_RANGE_MS.0)) / DORMANT_CUSTOMERS as u64;
+        DormantCustomer { guest, messages: Vec::new(), next_send_at, finding: None }
     };
     let mut shares: Vec<Vec<DormantCustomer>> = (0..THREADS).map(|_| Vec::new()).collect();
     for (at, customer) in guests.into_iter().zip(0..).map(customer).enumerate() {

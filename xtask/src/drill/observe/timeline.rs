@@ -115,12 +115,12 @@ mod tests {
         let gc =
             |at| gc_event(&format!("[{at}ms] GC(3) Pause Young (Allocation Failure) 9M->5M(37M) 81.2ms"));
         let timeline = Timeline([node_event(sync), gc(5_300), gc(9_000)].into_iter().flatten().collect());
-        let explain = |acknowledged| {
+        let explain = |acknowledged_at| {
             let message = MessageTiming {
                 session: 1,
                 scheduled_at: 5_010_000,
                 first_sent_at: 5_010_000,
-                acknowledged_at: acknowledged,
+                acknowledged_at,
             };
             let history = History { customer_messages: vec![message], ..History::default() };
             let span = Span { from: 5_000_000, to: 15_000_000 };

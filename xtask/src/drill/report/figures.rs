@@ -34,8 +34,8 @@ pub fn add_scenario(
 }
 
 pub fn add_findings(report: &mut Report, findings: Vec<Finding>) {
-    for Finding { label, value: found, limit: most, unit } in findings {
-        report.bounded(label, found, unit, Bound::AtMost(most));
+    for Finding { label, value, limit, unit } in findings {
+        report.bounded(label, value, unit, Bound::AtMost(limit));
     }
 }
 
@@ -163,12 +163,12 @@ mod tests {
         }
     }
 
-    fn message(session: u32, scheduled: UnixMicros, pause: UnixMicros) -> MessageTiming {
+    fn message(session: u32, scheduled_at: UnixMicros, pause: UnixMicros) -> MessageTiming {
         MessageTiming {
             session,
-            scheduled_at: scheduled,
-            first_sent_at: scheduled,
-            acknowledged_at: Some(scheduled + pause),
+            scheduled_at,
+            first_sent_at: scheduled_at,
+            acknowledged_at: Some(scheduled_at + pause),
         }
     }
 

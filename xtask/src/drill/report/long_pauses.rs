@@ -52,10 +52,10 @@ mod tests {
 
     #[test]
     fn only_noticeable_pauses_in_the_window_count() {
-        let message = |scheduled, first_sent, acknowledged| MessageTiming {
+        let message = |scheduled_at, first_sent_at, acknowledged| MessageTiming {
             session: 1,
-            scheduled_at: scheduled,
-            first_sent_at: first_sent,
+            scheduled_at,
+            first_sent_at,
             acknowledged_at: Some(acknowledged),
         };
         let span = Span { from: 1_000_000, to: 2_000_000 };

@@ -22,14 +22,13 @@ pub fn write(home: &Path, days: u32, series: &Series) -> anyhow::Result<()> {
          font-family=\"sans-serif\">\n<rect width=\"100%\" height=\"100%\" fill=\"#111217\"/>\n"
     );
     // The axis has a label at each quarter.
-    let time = (0.0, days.next_multiple_of(4).into());
+    let time_range = (0.0, days.next_multiple_of(4).into());
     let mut all = Vec::new();
     for (position, (measure, values)) in series.iter().enumerate() {
         let (name, unit) = measure.name_and_unit();
         let x = PLOT_WIDTH * (position % COLUMNS) as f64;
         let y = PLOT_HEIGHT * (position / COLUMNS) as f64;
-        let frame =
-            Frame { x, y, width: PLOT_WIDTH, height: PLOT_HEIGHT, time_range: time, time_unit: "days" };
+        let frame = Frame { x, y, width: PLOT_WIDTH, height: PLOT_HEIGHT, time_range, time_unit: "days" };
         let points = values.iter().map(|(day, value)| (f64::from(*day), *value)).collect();
         draw_text(&mut svg, x + 10.0, y + 20.0, 13, "#ffffff", name);
         graph::draw_lines(&mut svg, &[PanelSeries { legend: unit.to_owned(), points }], "none", frame);

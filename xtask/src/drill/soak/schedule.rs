@@ -70,8 +70,8 @@ impl Schedule {
 
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { days, day_length: day, conversations, desks, preload, servers, .. } = self;
-        write!(f, "{days} days of {day:?} with {conversations} customers and {desks} desks, ")?;
+        let Self { days, day_length, conversations, desks, preload, servers, .. } = self;
+        write!(f, "{days} days of {day_length:?} with {conversations} customers and {desks} desks, ")?;
         write!(f, "{preload} preloaded conversations, {servers} Cassandra server(s)")
     }
 }

@@ -69,12 +69,8 @@ pub enum LapseReason {
 impl Grant {
     /// The grant of a caller who is being admitted as `principal`.
     #[must_use]
-    pub fn new(credential: StaffCredential, principal: &Principal, expires: Option<Time>) -> Self {
-        Self {
-            credential,
-            rights_fingerprint: fingerprint(&principal.roles, &principal.units),
-            expires_at: expires,
-        }
+    pub fn new(credential: StaffCredential, principal: &Principal, expires_at: Option<Time>) -> Self {
+        Self { credential, rights_fingerprint: fingerprint(&principal.roles, &principal.units), expires_at }
     }
 
     /// If team reading is enabled, marks an agent's grant by inverting its fingerprint. A marked grant

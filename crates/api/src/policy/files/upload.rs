@@ -488,7 +488,7 @@ async fn event_refers_to(state: &Arc<ApiState>, file: &NewFile, seq: Seq, id: Fi
 
 pub(super) fn uploaded_file_id(event: &Event) -> Option<FileId> {
     match &event.kind {
-        EventKind::Notice(Notice::File { file_id: file, .. }) => FileId::parse(file),
+        EventKind::Notice(Notice::File { file_id, .. }) => FileId::parse(file_id),
         _ => None,
     }
 }

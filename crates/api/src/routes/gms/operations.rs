@@ -264,8 +264,8 @@ async fn read(state: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Resu
 }
 
 /// Sends a typing indicator. Errors are ignored, because a lost indicator is harmless.
-async fn send_typing(state: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
-    let act = Act::Typing { is_typing: on, preview: preview.map(str::to_owned) };
+async fn send_typing(state: &Arc<ApiState>, chat: &Chat, is_typing: bool, preview: Option<&str>) {
+    let act = Act::Typing { is_typing, preview: preview.map(str::to_owned) };
     let request =
         ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), known_seq: None, act };
     let _ = state.sessions().act(chat.principal(), chat.session, request).await;

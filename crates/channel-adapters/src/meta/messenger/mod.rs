@@ -174,8 +174,8 @@ impl ChannelAdapter for Messenger {
         let step = match job {
             Job::Send(delivery) => self.send(cx, delivery, responses),
             Job::Download(media) => Ok(outbound::download(media, responses)),
-            Job::Typing { to, is_typing: on, .. } => {
-                super::single_request(responses, || self.typing_request(to, *on))
+            Job::Typing { to, is_typing, .. } => {
+                super::single_request(responses, || self.typing_request(to, *is_typing))
             }
             Job::Check => self.check(responses),
             Job::Register => super::single_request(responses, || {

@@ -126,7 +126,9 @@ impl ChannelAdapter for WhatsApp {
         let step = match job {
             Job::Send(delivery) => self.send(cx, delivery, responses),
             Job::Download(media) => self.download(media, responses),
-            Job::Typing { is_typing: on, conversation, .. } => self.send_typing(*on, conversation, responses),
+            Job::Typing { is_typing, conversation, .. } => {
+                self.send_typing(*is_typing, conversation, responses)
+            }
             Job::Check => self.check(responses),
             Job::Register => {
                 super::single_request(responses, || self.post(&self.business_account_id, "subscribed_apps"))

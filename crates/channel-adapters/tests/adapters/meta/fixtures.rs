@@ -7,7 +7,7 @@ use holdfast_channel_adapters::telegram::Telegram;
 use holdfast_channel_adapters::whatsapp::WhatsApp;
 use holdfast_channel_adapters::{
     Action, Address, Body, ChannelAdapter, Content, ContentKind, Context, ConversationInfo, Delivery,
-    FailureReason, InboundEvent, Item, Job, OutgoingFile, OutgoingMessage, RawRequest, Request, Response,
+    FailureReason, InboundEvent, Item, Job, OutboundMessage, OutgoingFile, RawRequest, Request, Response,
     Step, Time,
 };
 use serde_json::Value;
@@ -84,20 +84,20 @@ pub fn response(status: u16, body: &Value) -> Response {
     }
 }
 
-pub fn text(text: &str) -> OutgoingMessage {
-    OutgoingMessage { seq: 7, text: text.into(), ..OutgoingMessage::default() }
+pub fn text(text: &str) -> OutboundMessage {
+    OutboundMessage { seq: 7, text: text.into(), ..OutboundMessage::default() }
 }
 
-pub fn file(name: &str, mime: &str, size: u64, caption: &str) -> OutgoingMessage {
+pub fn file(name: &str, mime: &str, size: u64, caption: &str) -> OutboundMessage {
     let url = "https://chat.example.com/f/1".into();
-    OutgoingMessage {
+    OutboundMessage {
         file: Some(OutgoingFile { id: "1".into(), name: name.into(), mime: mime.into(), size, url }),
         ..text(caption)
     }
 }
 
-pub fn content(kind: ContentKind, intro: &str, items: Vec<Item>) -> OutgoingMessage {
-    OutgoingMessage {
+pub fn content(kind: ContentKind, intro: &str, items: Vec<Item>) -> OutboundMessage {
+    OutboundMessage {
         content: Some(Content { kind, button_label: None, is_multi_select: false, items }),
         ..text(intro)
     }
@@ -111,13 +111,13 @@ pub fn items(titles: &[&str]) -> Vec<Item> {
         .collect()
 }
 
-pub fn link() -> OutgoingMessage {
+pub fn link() -> OutboundMessage {
     let item = Item { title: "View".into(), url: Some("https://example.com/o".into()), ..Item::default() };
     content(ContentKind::Link, "See", vec![item])
 }
 
 /// Two cards, each with an image and one button that opens a page or answers.
-pub fn two_cards(links: bool) -> OutgoingMessage {
+pub fn two_cards(links: bool) -> OutboundMessage {
     let card = |name: &str| Item {
         title: name.into(),
         text: Some("Monthly".into()),
@@ -132,7 +132,7 @@ pub fn two_cards(links: bool) -> OutgoingMessage {
     content(ContentKind::Cards, "Plans", vec![card("Basic"), card("Pro")])
 }
 
-pub fn deliveries(adapter: &dyn ChannelAdapter, to: &Address, message: &OutgoingMessage) -> Vec<Delivery> {
+pub fn deliveries(adapter: &dyn ChannelAdapter, to: &Address, message: &OutboundMessage) -> Vec<Delivery> {
     let conversation = ConversationInfo { last_inbound_at: Some(NOW), ..ConversationInfo::default() };
     let parts = split(message, &adapter.capabilities(&context(), &conversation));
     let delivery = |(index, part)| Delivery {
@@ -146,7 +146,7 @@ pub fn deliveries(adapter: &dyn ChannelAdapter, to: &Address, message: &Outgoing
     parts.into_iter().enumerate().map(delivery).collect()
 }
 
-pub fn send_job(adapter: &dyn ChannelAdapter, to: &Address, message: &OutgoingMessage) -> Job {
+pub fn send_job(adapter: &dyn ChannelAdapter, to: &Address, message: &OutboundMessage) -> Job {
     Job::Send(Box::new(only(deliveries(adapter, to, message))))
 }
 
@@ -165,7 +165,7 @@ pub fn first_request(adapter: &dyn ChannelAdapter, job: &Job) -> Request {
 }
 
 /// The body of the first request of each part.
-pub fn request_bodies(adapter: &dyn ChannelAdapter, to: &Address, message: &OutgoingMessage) -> Vec<Value> {
+pub fn request_bodies(adapter: &dyn ChannelAdapter, to: &Address, message: &OutboundMessage) -> Vec<Value> {
     let first = |delivery| body(&first_request(adapter, &Job::Send(Box::new(delivery))));
     deliveries(adapter, to, message).into_iter().map(first).collect()
 }

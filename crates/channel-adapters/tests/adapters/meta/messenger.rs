@@ -3,7 +3,7 @@
 use holdfast_channel_adapters::messenger::{Messenger, Network};
 use holdfast_channel_adapters::{
     Address, ChannelAdapter, ContentKind, ConversationInfo, Delivery, ErrorClass, InboundEvent, Job,
-    MediaRef, Outcome, OutgoingMessage, Step, Time,
+    MediaRef, OutboundMessage, Outcome, Step, Time,
 };
 use serde_json::{Value, json};
 
@@ -234,7 +234,7 @@ fn a_file_is_uploaded_and_a_rejected_quote_is_dropped() {
     let job = send_job(
         &page(),
         &customer(),
-        &OutgoingMessage { reply_to: Some("q".into()), ..file("a.png", "image/png", 9, "") },
+        &OutboundMessage { reply_to: Some("q".into()), ..file("a.png", "image/png", 9, "") },
     );
     let rejected = response(400, &json!({"error": {"code": 100}}));
     let mut responses = [

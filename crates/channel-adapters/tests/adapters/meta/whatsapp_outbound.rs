@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use holdfast_channel_adapters::{
-    Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, Item, Job, MediaRef, Outcome,
-    OutgoingMessage, Step, Template,
+    Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, Item, Job, MediaRef, OutboundMessage,
+    Outcome, Step, Template,
 };
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ fn phone() -> Address {
     Address::phone("15550100")
 }
 
-fn sent_body(name: &str, to: &Address, message: &OutgoingMessage) -> Value {
+fn sent_body(name: &str, to: &Address, message: &OutboundMessage) -> Value {
     let body = only(request_bodies(&whatsapp(), to, message));
     println!("oracle {}", json!({"name": name, "body": body}));
     body
@@ -26,7 +26,7 @@ fn accepted() -> holdfast_channel_adapters::Response {
 
 #[test]
 fn text_carries_its_quote_and_correlation_id() {
-    let message = OutgoingMessage { reply_to: Some("wamid.1".into()), ..text("Hello") };
+    let message = OutboundMessage { reply_to: Some("wamid.1".into()), ..text("Hello") };
     let expected = json!({
         "messaging_product": "whatsapp", "recipient_type": "individual", "to": "15550100", "type": "text",
         "text": {"body": "Hello", "preview_url": false},
@@ -47,7 +47,7 @@ fn a_business_scoped_id_goes_in_recipient() {
 
 #[test]
 fn structured_messages_are_native() {
-    let action = |name: &str, message: &OutgoingMessage| {
+    let action = |name: &str, message: &OutboundMessage| {
         sent_body(name, &phone(), message)["interactive"]["action"].clone()
     };
     let buttons = content(ContentKind::QuickReplies, "Solved?\n1 Yes\n2 No", items(&["Yes", "No"]));
@@ -86,7 +86,7 @@ fn template_values_have_their_white_space_collapsed() {
         ..Template::default()
     };
     let body =
-        sent_body("template", &phone(), &OutgoingMessage { template: Some(template), ..text("Hello a b") });
+        sent_body("template", &phone(), &OutboundMessage { template: Some(template), ..text("Hello a b") });
     let components = json!([{"type": "body", "parameters": [{"type": "text", "text": "a b"}]}]);
     assert_eq!(
         body["template"],
@@ -139,10 +139,10 @@ fn a_download_looks_up_its_url_first() {
 
 #[test]
 fn typing_names_the_latest_message() {
-    let job = |on, id: Option<&str>| {
+    let job = |is_typing, id: Option<&str>| {
         let conversation =
             ConversationInfo { last_inbound_id: id.map(Into::into), ..ConversationInfo::default() };
-        Job::Typing { to: phone(), is_typing: on, conversation }
+        Job::Typing { to: phone(), is_typing, conversation }
     };
     let body = body(&first_request(&whatsapp(), &job(true, Some("wamid.1"))));
     assert_eq!(

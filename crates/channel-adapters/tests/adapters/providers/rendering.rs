@@ -2,7 +2,7 @@
 
 use holdfast_channel_adapters::render::split;
 use holdfast_channel_adapters::{
-    Action, Content, ContentKind, ConversationInfo, Item, OutgoingMessage, Time,
+    Action, Content, ContentKind, ConversationInfo, Item, OutboundMessage, Time,
 };
 
 use super::properties::adapters;
@@ -25,7 +25,7 @@ fn every_channel_shows_the_question_and_its_choices() {
     ] {
         let content = Some(Content { kind, button_label: None, is_multi_select: false, items });
         let message =
-            OutgoingMessage { seq: 12, text: "Which".to_owned(), content, ..OutgoingMessage::default() };
+            OutboundMessage { seq: 12, text: "Which".to_owned(), content, ..OutboundMessage::default() };
         for (adapter, device) in adapters().iter().flat_map(|it| [(it, ""), (it, "QUICK,LIST")]) {
             let conversation =
                 ConversationInfo { device: Some(device.to_owned()), ..ConversationInfo::default() };

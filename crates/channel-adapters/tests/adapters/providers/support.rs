@@ -93,8 +93,8 @@ pub fn send(to: &str, body: PartBody) -> Job {
     }))
 }
 
-pub fn typing(to: &str, on: bool) -> Job {
-    Job::Typing { to: Address::user(to), is_typing: on, conversation: ConversationInfo::default() }
+pub fn typing(to: &str, is_typing: bool) -> Job {
+    Job::Typing { to: Address::user(to), is_typing, conversation: ConversationInfo::default() }
 }
 
 pub fn forward(request: RawRequest, served_here: &[&str]) -> Job {

@@ -59,12 +59,12 @@ impl Harness {
         self.now = Time(1_000_000 + seconds * 1_000);
     }
 
-    fn write(&mut self, id: Option<MessageId>, what: AgentEventKind) {
+    fn write(&mut self, id: Option<MessageId>, kind: AgentEventKind) {
         let event = AgentEvent {
             seq: self.day.seq().next(),
             at: self.now.max(self.day.last_event_at()),
             request_id: id,
-            kind: what,
+            kind,
         };
         self.day.apply(&event);
         self.events.push(event);
@@ -146,11 +146,14 @@ impl Harness {
             assert!(effect.after_seq <= self.day.seq(), "an effect waits for an event that does not exist");
             match effect.effect {
                 AgentEffect::AnnounceSignedIn(holdfast_base::types::routing::Availability {
-                    free_capacity: free,
+                    free_capacity,
                     idle_since,
                     ..
                 }) => {
-                    format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
+                    format!(
+                        "announce free {free_capacity} idle since {}",
+                        idle_since.since(Time(1_000_000)) / 1_000
+                    )
                 }
                 AgentEffect::AnnounceSignedOut => "gone".into(),
                 AgentEffect::NotifySession { message, .. } => describe_message(&message),
@@ -183,8 +186,8 @@ fn describe_event(what: &AgentEventKind) -> String {
         AgentEventKind::BusyEnded { work, expired } => {
             format!("BusyEnded({work}{})", if *expired { ", expired" } else { "" })
         }
-        AgentEventKind::Released { reservation, reason: why, .. } => {
-            format!("Released({}, {why:?})", reservation.0)
+        AgentEventKind::Released { reservation, reason, .. } => {
+            format!("Released({}, {reason:?})", reservation.0)
         }
         AgentEventKind::Ended { held } => format!("Ended(held {})", held.len()),
         AgentEventKind::Unknown(_) => "Later".into(),
@@ -197,7 +200,7 @@ fn describe_message(message: &FromAgent) -> String {
         FromAgent::GaveUp { reservation, .. } => format!("tell gave up {}", reservation.0),
         FromAgent::SignedOut { reservation, .. } => format!("tell left {}", reservation.0),
         FromAgent::CheckHeld { reservation, .. } => format!("ask holds {}", reservation.0),
-        FromAgent::Absent { alert_seq: alert, .. } => format!("tell absent {alert}"),
+        FromAgent::Absent { alert_seq, .. } => format!("tell absent {alert_seq}"),
         FromAgent::CommandDone { reservation, .. } => format!("tell done {}", reservation.0),
     }
 }

@@ -71,8 +71,8 @@ impl Session {
     }
 
     pub(super) fn apply_notice(&mut self, event: &Event, notice: &Notice) {
-        if let Notice::File { file_id: file, bytes, .. } = notice
-            && FileId::parse(file).is_some()
+        if let Notice::File { file_id, bytes, .. } = notice
+            && FileId::parse(file_id).is_some()
         {
             self.record_file(event, *bytes);
         }

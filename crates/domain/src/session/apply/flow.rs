@@ -62,10 +62,10 @@ impl Session {
                 })
             }),
         };
-        let begun = !matches!(state, StepState::Done(_));
+        let is_in_step = !matches!(state, StepState::Done(_));
         self.flow = Some(FlowState {
             step: step.to_owned(),
-            is_in_step: begun,
+            is_in_step,
             has_sent_message: false,
             last_sent_at: sent_at,
             custom_step: custom,

@@ -67,8 +67,8 @@ impl Session {
                 self.routing.offer =
                     Some(Offer { reservation: *reservation, agent: agent.clone(), deadline: *deadline });
             }
-            EventKind::OfferEnded { reservation, reason: why } => {
-                self.apply_offer_ended(event, *reservation, *why)
+            EventKind::OfferEnded { reservation, reason } => {
+                self.apply_offer_ended(event, *reservation, *reason)
             }
             EventKind::Assigned { reservation, agent, .. } => self.apply_assigned(event, *reservation, agent),
             EventKind::Concluded { reservation, agent, .. } => {
@@ -102,13 +102,13 @@ impl Session {
             | EventKind::RuleApplied(_)
             | messaging_event!()
             | EventKind::Unknown(_) => {}
-            EventKind::FileDeleted { file_seq: file, .. } => self.files.retain(|shared| shared.seq != *file),
+            EventKind::FileDeleted { file_seq, .. } => self.files.retain(|shared| shared.seq != *file_seq),
             EventKind::IdleAlert { closes_at } => {
                 self.idle_times.has_alerted_twice = self.idle_close_at.replace(*closes_at).is_some()
             }
-            EventKind::Closed { reason: why, .. } => {
+            EventKind::Closed { reason, .. } => {
                 self.phase = self.phase.max(Phase::Offline);
-                self.closed = Some(ChatEnd { at: event.at, reason: *why });
+                self.closed = Some(ChatEnd { at: event.at, reason: *reason });
                 self.routing.is_waiting = false;
                 self.idle_close_at = None;
             }

@@ -81,9 +81,9 @@ impl Session {
         if caller.privilege == Privilege::Customer {
             return Ok(());
         }
-        if let Act::UploadStatus { message_id: message, is_running } = &request.act {
+        if let Act::UploadStatus { message_id, is_running } = &request.act {
             self.check_may_edit(caller)?;
-            if *is_running { presence.renew_upload(message, now) } else { presence.end_upload(message) }
+            if *is_running { presence.renew_upload(message_id, now) } else { presence.end_upload(message_id) }
         } else {
             presence.end_upload(&request.id);
         }

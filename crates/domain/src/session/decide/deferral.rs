@@ -117,13 +117,13 @@ impl Session {
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
         let mut typed = None;
-        for Draft { by, audience, kind: what, .. } in decision.drafts {
-            if let EventKind::Message { text, .. } = &what
-                && self.is_customer_request(&by, &what)
+        for Draft { by, audience, kind, .. } in decision.drafts {
+            if let EventKind::Message { text, .. } = &kind
+                && self.is_customer_request(&by, &kind)
             {
                 typed = Some(text.clone());
             }
-            builder.push(by, audience, what);
+            builder.push(by, audience, kind);
         }
         if let Some(text) = typed {
             builder.save_or_ask_address(&text);

@@ -65,8 +65,8 @@ impl DecisionBuilder<'_> {
 
     /// The event as it is stored: a close gets its verdict, unless it has one.
     pub(in crate::session::decide) fn with_verdict(&self, by: &Actor, mut what: EventKind) -> EventKind {
-        if let EventKind::Closed { reason: why, verdict } = &mut what {
-            verdict.get_or_insert_with(|| self.state.close_verdict(by, *why, self.rules));
+        if let EventKind::Closed { reason, verdict } = &mut what {
+            verdict.get_or_insert_with(|| self.state.close_verdict(by, *reason, self.rules));
         }
         what
     }

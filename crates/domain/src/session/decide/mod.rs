@@ -272,8 +272,8 @@ impl Session {
             Act::GuardedNotice { notice } => self
                 .decide_notice(caller, notice, Audience::All, rules)
                 .and_then(|decision| self.check_channel_rules(decision, rules, now)),
-            Act::Typing { is_typing: on, preview } => {
-                self.decide_typing(caller, *on, preview.as_deref(), rules)
+            Act::Typing { is_typing, preview } => {
+                self.decide_typing(caller, *is_typing, preview.as_deref(), rules)
             }
             Act::UploadStatus { .. } => Ok(Decision::default()),
             Act::ChangeUserdata { set, remove } => self.change_userdata(caller, set, remove),
@@ -325,13 +325,13 @@ impl Session {
             Act::BotTurn { party, seq, acts, step_result } => {
                 builder.on_bot_turn(caller, *party, *seq, acts, step_result.as_deref())?;
             }
-            Act::RemoveFile { file_seq: file } => builder.remove_file(caller, *file)?,
+            Act::RemoveFile { file_seq } => builder.remove_file(caller, *file_seq)?,
             Act::Identified(link) => builder.store_identification(caller, link)?,
             Act::Consult(consult) => builder.request_consult(caller, consult)?,
-            Act::EndConsult { consult_seq: consult } => builder.cancel_consult(caller, *consult)?,
+            Act::EndConsult { consult_seq } => builder.cancel_consult(caller, *consult_seq)?,
             Act::Pull(pull) => builder.pull(caller, pull)?,
             Act::Park(park) => builder.park(caller, park, request.known_seq)?,
-            Act::Assign { agent, listed_seq: listed } => builder.assign_by_job(caller, agent, *listed)?,
+            Act::Assign { agent, listed_seq } => builder.assign_by_job(caller, agent, *listed_seq)?,
             Act::ChangeTags(change) => builder.change_tags(caller, change)?,
             Act::AddDeliveryTarget(target) => builder.add_device(caller, target)?,
             Act::Resend { seq } => builder.resend(caller, *seq)?,

@@ -6,12 +6,12 @@ use crate::session::{Decision, Draft, MaskedParts};
 
 pub(super) fn append_unknown_event(mut decision: Decision) -> Decision {
     if let Some(first) = decision.drafts.first() {
-        let what = EventKind::Unknown(UnknownEvent(Vec::new()));
+        let kind = EventKind::Unknown(UnknownEvent(Vec::new()));
         let later = Draft {
             by: first.by.clone(),
             audience: first.audience,
             request_id: None,
-            kind: what,
+            kind,
             masked_parts: MaskedParts::default(),
         };
         decision.drafts.push(later);

@@ -81,12 +81,12 @@ impl DecisionBuilder<'_> {
         } else {
             self.requested_workbin(caller, park)?
         };
-        let due = self.requested_due_time(park)?;
+        let due_at = self.requested_due_time(park)?;
         park.note.as_deref().map_or(Ok(()), |note| validate::check_text("note", note))?;
         if known_seq.is_some_and(|known_seq| self.state.park.last_customer_seq > known_seq) {
             return Err(Rejection::UnreadMessages);
         }
-        self.park_as(&caller.by, Parked { workbin, due_at: due, on_due: park.on_due });
+        self.park_as(&caller.by, Parked { workbin, due_at, on_due: park.on_due });
         if let Some(text) = park.note.clone() {
             self.push(caller.by.clone(), caller.staff_audience(), EventKind::note(text));
         }
@@ -134,11 +134,11 @@ impl DecisionBuilder<'_> {
         if let Some(work) = self.state.routing.assignment.clone() {
             let reservation = work.reservation;
             let agent = work.agent;
-            let why = ConcludeReason::Parked;
+            let reason = ConcludeReason::Parked;
             self.push(
                 caller.by.clone(),
                 Audience::Staff,
-                EventKind::Concluded { reservation, agent, reason: why },
+                EventKind::Concluded { reservation, agent, reason },
             );
         }
         let serving = self.state.present.iter().filter(|here| here.is_serving());

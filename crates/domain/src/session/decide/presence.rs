@@ -69,19 +69,19 @@ impl Presence {
     }
 
     /// Restores what [`Self::last_seen`] returned.
-    pub fn from_last_seen(LastSeen { started_at: opened, parties }: LastSeen) -> Self {
-        let entry = |(party, seen, handed, background_seen)| {
+    pub fn from_last_seen(LastSeen { started_at, parties }: LastSeen) -> Self {
+        let entry = |(party, seen_at, handed, background_seen)| {
             (
                 party,
                 Activity {
-                    seen_at: seen,
+                    seen_at,
                     last_sent_seq: handed,
                     background_seen_at: background_seen,
                     ..Activity::default()
                 },
             )
         };
-        Self { parties: parties.into_iter().map(entry).collect(), ..Self::starting_at(opened) }
+        Self { parties: parties.into_iter().map(entry).collect(), ..Self::starting_at(started_at) }
     }
 
     /// Shifts all times after the session's clock was adjusted.

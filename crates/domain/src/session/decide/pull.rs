@@ -136,8 +136,8 @@ impl DecisionBuilder<'_> {
             );
         }
         if let Some(AcceptedOffer { reservation, agent }) = self.state.routing.assignment.clone() {
-            let why = ConcludeReason::Transferred;
-            self.push(by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, reason: why });
+            let reason = ConcludeReason::Transferred;
+            self.push(by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, reason });
         }
         let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via };
         self.push(by.clone(), Audience::Staff, assigned);

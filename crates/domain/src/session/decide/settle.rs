@@ -217,16 +217,17 @@ impl Session {
         };
         let heading = self.step_queue(rules).unwrap_or(&rules.service.queue);
         let heading = rules.center.queues.get_key_value(self.routed_queue(heading, rules));
-        let (queue, (waiting, staffed)) = match heading.filter(|(name, _)| **name != rules.service.queue) {
-            Some((name, queue)) => (queue, rules.queues.length_and_staffing(name)),
-            None => (rules.service_queue, (rules.others_waiting, rules.is_staffed)),
-        };
+        let (queue, (others_waiting, is_staffed)) =
+            match heading.filter(|(name, _)| **name != rules.service.queue) {
+                Some((name, queue)) => (queue, rules.queues.length_and_staffing(name)),
+                None => (rules.service_queue, (rules.others_waiting, rules.is_staffed)),
+            };
         flow::Environment {
             service: rules.service,
             queue,
             is_service_open: rules.is_service_open || self.flow_position(rules).is_some_and(ignores_hours),
-            is_staffed: staffed,
-            others_waiting: waiting,
+            is_staffed,
+            others_waiting,
             is_queue_removed: !self.has_configured_queue(rules),
             takes_messages: features.leave_message,
         }

@@ -399,16 +399,16 @@ impl DecisionBuilder<'_> {
         self.push_system(audience, kind);
     }
 
-    pub(super) fn withdraw_offer(&mut self, why: OfferEnd) {
+    pub(super) fn withdraw_offer(&mut self, reason: OfferEnd) {
         if let Some(reservation) = self.state.routing.offer.as_ref().map(|offer| offer.reservation) {
-            self.push_system(Audience::Staff, EventKind::OfferEnded { reservation, reason: why });
+            self.push_system(Audience::Staff, EventKind::OfferEnded { reservation, reason });
         }
     }
 
     fn conclude_on_timeout(&mut self) {
         if let Some(work) = self.state.routing.assignment.clone() {
-            let why = ConcludeReason::TimedOut;
-            let kind = EventKind::Concluded { reservation: work.reservation, agent: work.agent, reason: why };
+            let reason = ConcludeReason::TimedOut;
+            let kind = EventKind::Concluded { reservation: work.reservation, agent: work.agent, reason };
             self.push_system(Audience::Staff, kind);
             self.requeue_follow_up();
         }

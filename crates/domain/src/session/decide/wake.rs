@@ -67,8 +67,8 @@ impl Session {
         now: Time,
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        for Draft { by, audience, kind: what, .. } in decision.drafts {
-            builder.push(by, audience, what);
+        for Draft { by, audience, kind, .. } in decision.drafts {
+            builder.push(by, audience, kind);
         }
         builder.wake_by_message();
         builder.finish()

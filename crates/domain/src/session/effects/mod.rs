@@ -65,8 +65,8 @@ impl Session {
     /// All effects that are currently pending.
     #[must_use]
     pub fn effects(&self) -> Vec<PendingEffect> {
-        if let Some((_, after)) = self.stopped {
-            let archive = PendingEffect { after_seq: after, effect: Effect::Archive };
+        if let Some((_, after_seq)) = self.stopped {
+            let archive = PendingEffect { after_seq, effect: Effect::Archive };
             return if self.awaits_webhooks() { Vec::new() } else { vec![archive] };
         }
         let commands = self.routing.outbox.iter().map(|entry| PendingEffect {
@@ -117,12 +117,12 @@ impl Session {
             .custom_step
             .as_ref()?;
         let turn = custom.bot.as_ref().and_then(|bot| Some((bot.party, *bot.pending_turns.front()?)));
-        let (after, id) = match turn {
+        let (after_seq, id) = match turn {
             Some((party, seq)) => (seq, OutboundId::Turn(party, seq)),
             None if custom.outbound_request.is_empty() => return None,
             None => (custom.entered_seq, OutboundId::Step(custom.entered_seq)),
         };
-        Some(PendingEffect { after_seq: after, effect: Effect::Outbound(id) })
+        Some(PendingEffect { after_seq, effect: Effect::Outbound(id) })
     }
 
     fn find_agent_effect(&self) -> Option<PendingEffect> {

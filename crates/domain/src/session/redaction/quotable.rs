@@ -42,9 +42,9 @@ impl QuotableContent {
             EventKind::AttachmentPending(pending) => {
                 self.add(Self::file_hashes(&pending.media).map(str::to_owned), TEXTS_MAX);
             }
-            EventKind::Notice(Notice::File { file_id: file, name, .. }) => {
+            EventKind::Notice(Notice::File { file_id, name, .. }) => {
                 self.add(
-                    FileId::parse(file).map(|id| id.sha256_hex()).into_iter().chain([name.clone()]),
+                    FileId::parse(file_id).map(|id| id.sha256_hex()).into_iter().chain([name.clone()]),
                     TEXTS_MAX,
                 );
             }

@@ -81,20 +81,12 @@ impl StartOnChannel {
 impl WholeEmail {
     /// A recipient whom a mask would hide is rejected instead.
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self {
-            files,
-            after_sending: then,
-            envelope: _,
-            is_chat: _,
-            tags: _,
-            queue: _,
-            agent: _,
-            is_bulk: _,
-        } = self;
+        let Self { files, after_sending, envelope: _, is_chat: _, tags: _, queue: _, agent: _, is_bulk: _ } =
+            self;
         for file in files {
             file.texts_mut(|text| visit(TextField::Notice, text));
         }
-        if let Some(AfterSending::Complete { disposition, note }) = then {
+        if let Some(AfterSending::Complete { disposition, note }) = after_sending {
             disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::SingleLine(code)));
             note.iter_mut().for_each(|text| visit(TextField::Note, Text::Multiline(text)));
         }

@@ -81,7 +81,7 @@ impl SizeLimits {
                 self.check_init(init)
             }
             Act::Join { nick, .. } => self.check_name("nick", nick, limits::NICK_CHARS),
-            Act::UploadStatus { message_id: message, .. } => self.check_text("id", &message.0),
+            Act::UploadStatus { message_id, .. } => self.check_text("id", &message_id.0),
             Act::Send { text, rich, .. } | Act::Reply { text, rich, .. } => {
                 self.check_text("text", text)?;
                 rich.iter().try_for_each(|rich| self.check_rich(rich))
@@ -275,8 +275,8 @@ pub(crate) fn check_notice(notice: &Notice) -> Result<(), Rejection> {
             check_limit("data", label.len() + data.len(), limits::TEXT_BYTES)?;
             reject_controls("data", data)
         }
-        Notice::File { file_id: file, name: label, mime, .. } => {
-            check_name("file", file, limits::NAME_CHARS)?;
+        Notice::File { file_id, name: label, mime, .. } => {
+            check_name("file", file_id, limits::NAME_CHARS)?;
             check_name("name", label, limits::NAME_CHARS)?;
             check_name("mime", mime, limits::NAME_CHARS)
         }

@@ -92,10 +92,10 @@ fn invalid_content_is_rejected_with_the_reason() {
         (content(RichKind::Link, vec![item("", "x")]), "is a link without `url`"),
         (content(RichKind::TimeSlots, vec![item("a", "x")]), "has a time without `at`"),
     ];
-    for (content, wants) in wrong {
+    for (content, requirement) in wrong {
         assert_eq!(
             RichPart::Content(content).check(),
-            Err(Rejection::Malformed { field: "content", requirement: wants })
+            Err(Rejection::Malformed { field: "content", requirement })
         );
     }
     let many = (0..51).map(|at| item(&at.to_string(), "x")).collect();

@@ -9,9 +9,9 @@ use crate::session::event::{Actor, DeletionReason, EventKind, Notice};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Rejection};
 
-fn share(file: String, bytes: u64, mime: &str, audience: Audience) -> Act {
+fn share(file_id: String, bytes: u64, mime: &str, audience: Audience) -> Act {
     Act::Notice {
-        notice: Notice::File { file_id: file, name: "photo".into(), bytes, mime: mime.into(), meta: None },
+        notice: Notice::File { file_id, name: "photo".into(), bytes, mime: mime.into(), meta: None },
         audience,
     }
 }

@@ -44,11 +44,11 @@ impl<T: Copy> WaitHistory<T> {
         self.are_requests_final |= !is_open;
         self.observe_requests(session, service);
         for turn in waits.turns.iter().filter(|turn| turn.kind == TurnKind::PersonAnswer) {
-            let stands = turn.loss.is_none();
+            let is_standing = turn.loss.is_none();
             if let Some(answer) = self.answers.get_mut(&turn.seq) {
-                answer.is_standing = stands;
+                answer.is_standing = is_standing;
             } else if turn.seq == session.seq && self.first_request_at.is_some() {
-                self.answers.insert(turn.seq, PersonAnswer { at: turn.at, author, is_standing: stands });
+                self.answers.insert(turn.seq, PersonAnswer { at: turn.at, author, is_standing });
             }
         }
         // An answer that a dismissal has removed from the fold can still be skipped, or fail.

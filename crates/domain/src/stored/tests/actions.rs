@@ -22,16 +22,13 @@ pub(super) fn events() -> [(&'static str, Event); 6] {
         model_data: "in words".into(),
         timeout_ms: 30_000,
     };
-    let (outcome, why) = (ActionOutcome::Unknown, ActionEnd::NoResponse);
+    let (outcome, reason) = (ActionOutcome::Unknown, ActionEnd::NoResponse);
     [
         ("action-proposed", ActionStep::Proposed(proposal)),
         ("action-confirmed", ActionStep::Confirmed),
         ("action-approved", ActionStep::Approved),
         ("action-started", ActionStep::Started),
-        (
-            "action-ended",
-            ActionStep::Ended { outcome, reason: why, result: "total".into(), is_truncated: true },
-        ),
+        ("action-ended", ActionStep::Ended { outcome, reason, result: "total".into(), is_truncated: true }),
         ("action-resolved", ActionStep::Resolved { happened: true }),
     ]
     .map(|(name, step)| {

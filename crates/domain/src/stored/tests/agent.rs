@@ -83,11 +83,11 @@ fn any_kind() -> impl Strategy<Value = AgentEventKind> {
 
 fn any_event() -> impl Strategy<Value = AgentEvent> {
     let id = option::of("[!-~]{1,64}".prop_map(MessageId));
-    (any::<u64>(), any::<u64>(), id, any_kind()).prop_map(|(seq, at, id, what)| AgentEvent {
+    (any::<u64>(), any::<u64>(), id, any_kind()).prop_map(|(seq, at, id, kind)| AgentEvent {
         seq: Seq(seq),
         at: Time(at),
         request_id: id,
-        kind: what,
+        kind,
     })
 }
 
@@ -152,13 +152,8 @@ fn unknown_kinds_are_kept_as_raw_bytes() {
     assert_eq!(event_bytes(&event), row);
 }
 
-fn sample(what: AgentEventKind) -> AgentEvent {
-    AgentEvent {
-        seq: Seq(3),
-        at: Time(1_700_000_000_123),
-        request_id: Some(MessageId("m-1".into())),
-        kind: what,
-    }
+fn sample(kind: AgentEventKind) -> AgentEvent {
+    AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), request_id: Some(MessageId("m-1".into())), kind }
 }
 
 fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
@@ -173,10 +168,10 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
         terms,
     };
     let reasons = Some(Box::new(MatchReasons { tier: 1, eligible_agents: 2, ..MatchReasons::default() }));
-    let released = |missed, cooldown_until| AgentEventKind::Released {
+    let released = |is_offer_missed, cooldown_until| AgentEventKind::Released {
         reservation,
         reason: ReleaseReason::BySession,
-        is_offer_missed: missed,
+        is_offer_missed,
         cooldown_until,
     };
     let terms = ReservationTerms::new(2, ReservationPurpose::Pull);

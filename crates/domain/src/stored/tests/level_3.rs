@@ -16,10 +16,9 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
     let reservation = RESERVATION;
     let queue = || "support".to_owned();
     let skills = || [("contracts".to_owned(), 3)].into();
-    let prefer = Some(AgentPreference { agent: eve(), duration_ms: 120_000 });
+    let preference = Some(AgentPreference { agent: eve(), duration_ms: 120_000 });
     let tiers = vec![Tier { opens_after_ms: 45_000, queue: queue(), min_skills: skills() }];
-    let requirements =
-        Some(Box::new(Requirements { weight: 2, preference: prefer, tiers, tag_priority: None }));
+    let requirements = Some(Box::new(Requirements { weight: 2, preference, tiers, tag_priority: None }));
     let reasons = Some(Box::new(MatchReasons {
         tier: 1,
         sessions_ahead: 2,
@@ -67,7 +66,7 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
 }
 
 fn consults() -> Vec<(&'static str, EventKind)> {
-    let consult = Seq(5);
+    let consult_seq = Seq(5);
     let reservation = RESERVATION;
     let deadline = Time(99);
     let target = ConsultTarget::Agent(eve());
@@ -77,8 +76,8 @@ fn consults() -> Vec<(&'static str, EventKind)> {
     let target = ConsultTarget::Queue("billing".into());
     let mode = ConsultMode::Consult;
     let queued = ConsultRequested { target, mode, note: None, weight: 0, queue_priority: 5, deadline };
-    let offered = ConsultOffered { consult_seq: consult, reservation, agent: eve(), deadline };
-    let declined = ConsultOfferEnded { consult_seq: consult, reservation, reason: OfferEnd::Declined };
+    let offered = ConsultOffered { consult_seq, reservation, agent: eve(), deadline };
+    let declined = ConsultOfferEnded { consult_seq, reservation, reason: OfferEnd::Declined };
     vec![
         ("consult-requested", EventKind::ConsultRequested(named)),
         ("consult-requested-queue", EventKind::ConsultRequested(queued)),
@@ -86,11 +85,11 @@ fn consults() -> Vec<(&'static str, EventKind)> {
         ("consult-offer-ended", EventKind::ConsultOfferEnded(declined)),
         (
             "consult-accepted",
-            EventKind::ConsultAccepted(ConsultAccepted { consult_seq: consult, reservation, agent: eve() }),
+            EventKind::ConsultAccepted(ConsultAccepted { consult_seq, reservation, agent: eve() }),
         ),
         (
             "consult-ended",
-            EventKind::ConsultEnded(ConsultEnded { consult_seq: consult, reason: ConsultEnd::Cancelled }),
+            EventKind::ConsultEnded(ConsultEnded { consult_seq, reason: ConsultEnd::Cancelled }),
         ),
     ]
 }

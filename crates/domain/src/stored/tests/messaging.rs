@@ -26,7 +26,7 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
     };
     let skipped =
         MessageMeta { skip_reason: Some(UndeliveredReason::ReplyWindowClosed), ..MessageMeta::default() };
-    let file = "f1".into();
+    let file_id = "f1".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
     let of_file = Some(Box::new(MessageMeta { attachment_seq: Some(Seq(6)), ..meta() }));
@@ -35,10 +35,7 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
         ("channel-message", message(None, Some(meta()))),
         ("channel-template", message(template(), None)),
         ("channel-skipped", message(None, Some(skipped))),
-        (
-            "channel-file",
-            EventKind::Notice(Notice::File { file_id: file, name, bytes: 9, mime, meta: of_file }),
-        ),
+        ("channel-file", EventKind::Notice(Notice::File { file_id, name, bytes: 9, mime, meta: of_file })),
         ("away-with-seen-seq", EventKind::Away { party: PartyId(1), seen_seq: Some(SEQ) }),
         (
             "identified-blocked",

@@ -16,7 +16,7 @@ use crate::session::{
 };
 use crate::stored::{decode_event, decode_head, decode_session, encode_head};
 
-pub(super) fn sample(what: EventKind) -> Event {
+pub(super) fn sample(kind: EventKind) -> Event {
     Event {
         seq: Seq(3),
         at: Time(1_700_000_000_123),
@@ -24,7 +24,7 @@ pub(super) fn sample(what: EventKind) -> Event {
         audience: Audience::Staff,
         request_id: Some(MessageId("m-1".into())),
         masked_count: 0,
-        kind: what,
+        kind,
     }
 }
 

@@ -69,10 +69,10 @@ fn audience() -> impl Strategy<Value = Audience> {
 fn session_init() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
     (text(), text(), any::<u64>(), option::of(text()), actor(), maps).prop_map(
-        |(service, unit, config, identity, creator, (contact, data))| SessionInit {
+        |(service, unit, config_version, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
-            config_version: config,
+            config_version,
             contact_attributes: contact,
             signed_subject: identity,
             creator,
@@ -158,14 +158,14 @@ fn routing_kind() -> impl Strategy<Value = EventKind> {
         btree_map(text(), text(), 0..3),
         option::of(text()),
     );
-    let entered = entered.prop_map(|(flow, idle, prefer, request, bot)| {
-        let idle_alert_after = idle;
-        let idle_close_after = idle.filter(|idle| idle % 2 == 0);
+    let entered = entered.prop_map(|(flow, idle, preferred_agent, request, bot)| {
+        let idle_alert_after_ms = idle;
+        let idle_close_after_ms = idle.filter(|idle| idle % 2 == 0);
         let entered = StepEntry {
             flow,
-            idle_alert_after_ms: idle_alert_after,
-            idle_close_after_ms: idle_close_after,
-            preferred_agent: prefer,
+            idle_alert_after_ms,
+            idle_close_after_ms,
+            preferred_agent,
             outbound_request: request,
             bot,
         };

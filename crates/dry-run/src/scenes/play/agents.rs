@@ -93,8 +93,8 @@ impl SceneRunner<'_> {
         agent: AgentId,
         invitation: ConsultInvitation,
     ) -> Result<(), String> {
-        let ConsultInvitation { reservation, queue, deadline, weight, consult_seq: consult } = invitation;
-        let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult));
+        let ConsultInvitation { reservation, queue, deadline, weight, consult_seq } = invitation;
+        let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult_seq));
         self.apply_input(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))
     }
 

@@ -113,16 +113,16 @@ impl<'a> SceneRunner<'a> {
         let at = scene.begin_value("at").unwrap_or("2026-06-03T12:00");
         let at: DateTime = at.parse().map_err(|_| format!("expected at=2026-12-24T23:10, not `{at}`"))?;
         let at = at.to_zoned_datetime(zone).map_err(|why| why.to_string())?.timestamp().as_millisecond();
-        let began = Time(at.unsigned_abs());
+        let started_at = Time(at.unsigned_abs());
         let mut play = Self {
             center,
             service: service.to_owned(),
             session: Session::new(SessionId([7; 16])),
-            presence: Presence::starting_at(began),
+            presence: Presence::starting_at(started_at),
             queues: SimulatedQueues::default(),
             masks: center.masks_of(found),
-            started_at: began,
-            now: began,
+            started_at,
+            now: started_at,
             last_id: 0,
             nicks: BTreeMap::new(),
             output: Vec::new(),
@@ -185,15 +185,15 @@ impl<'a> SceneRunner<'a> {
     fn decision_context(&self) -> DecisionContext<'_> {
         let service = &self.center.services[&self.service];
         let hours = service.hours.as_ref().and_then(|name| self.center.hours.get(name));
-        let (waiting, staffed) = self.queues.length_and_staffing(&service.queue);
+        let (others_waiting, is_staffed) = self.queues.length_and_staffing(&service.queue);
         DecisionContext {
             service,
             service_queue: &self.center.queues[&service.queue],
             is_service_open: hours.is_none_or(|hours| hours.is_open(self.now)),
             hours_ended_at: Time(0),
             restored_at: None,
-            is_staffed: staffed,
-            others_waiting: waiting,
+            is_staffed,
+            others_waiting,
             center: self.center,
             queues: &self.queues,
             masks: &self.masks,
@@ -422,7 +422,7 @@ impl<'a> SceneRunner<'a> {
             }
             EventKind::Disposition { code } => Some(format!("filed {code}")),
             EventKind::IdleAlert { .. } => Some("idle".to_owned()),
-            EventKind::Closed { reason: why, .. } => Some(format!("closed {}", close_reason_name(*why))),
+            EventKind::Closed { reason, .. } => Some(format!("closed {}", close_reason_name(*reason))),
             EventKind::Stopped { .. } => Some("over".to_owned()),
             EventKind::Step { step, state: StepState::CustomEntered(entered) } => {
                 self.entered_steps.insert((entered.flow.clone(), step.clone()));

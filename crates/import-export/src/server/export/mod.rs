@@ -199,14 +199,14 @@ impl RecordsService {
         Ok(page)
     }
 
-    async fn export_contact(&self, id: ContactId, changed: Time) -> Result<Candidate, RecordsError> {
+    async fn export_contact(&self, id: ContactId, changed_at: Time) -> Result<Candidate, RecordsError> {
         let reader = self.router.contacts();
         let Some(mut profile) = reader.profile(id).await?.filter(|profile| !profile.erased) else {
             return Ok(Candidate::Skipped);
         };
         let notes = reader.notes(&Contact::single(profile.clone())).await?;
         profile.recent_requests.clear();
-        Ok(Entry::new(Kind::Contact, id, &ContactBody { profile, changed_at: changed, notes }).into())
+        Ok(Entry::new(Kind::Contact, id, &ContactBody { profile, changed_at, notes }).into())
     }
 
     /// The cursor is the first agent of the page.

@@ -14,8 +14,7 @@ const NOTES_PER_REQUEST: usize = 128;
 
 impl BatchImport<'_> {
     pub(super) async fn import_contact(&self, body: ContactBody) -> ImportResult {
-        let (ContactBody { profile, changed_at: changed, mut notes }, reader) =
-            (body, self.records.router.contacts());
+        let (ContactBody { profile, changed_at, mut notes }, reader) = (body, self.records.router.contacts());
         if notes.len() > limits::NOTES_MAX || profile.erased {
             return Err(rejected("it has too many notes, or is marked as erased"));
         }
@@ -32,13 +31,7 @@ impl BatchImport<'_> {
                 return Ok(Outcome::Unchanged.into());
             }
         }
-        let whole = ProfileImport {
-            profile,
-            changed_at: changed,
-            notes,
-            is_last_batch: true,
-            deleted_notes: deleted,
-        };
+        let whole = ProfileImport { profile, changed_at, notes, is_last_batch: true, deleted_notes: deleted };
         ContactImport::Profile(Box::new(whole.clone())).validate(self.records.now()).map_err(rejected)?;
         if self.options.dry_run {
             return Ok(entry_result(whole.outcome(stored.as_ref())));
@@ -51,7 +44,7 @@ impl BatchImport<'_> {
             let deleted = deleted.clone();
             let import = ProfileImport {
                 profile,
-                changed_at: changed,
+                changed_at,
                 notes: batch,
                 is_last_batch: is_last,
                 deleted_notes: deleted,

@@ -20,12 +20,12 @@ const HEADER_FIELDS: &str =
 
 impl Channels {
     /// A mailbox that fails does not keep the others from being searched.
-    pub async fn delete_originals(&self, originals: &EmailSelector) -> Result<(), String> {
+    pub async fn delete_originals(&self, selector: &EmailSelector) -> Result<(), String> {
         let center = self.router.center();
         let mut outcome = Ok(());
-        for channel in &originals.mailboxes {
+        for channel in &selector.mailboxes {
             let result = match center.channels.get(channel).and_then(Channel::mailbox) {
-                Some(mailbox) => Sweep { channels: self, channel, mailbox, selector: originals }.run().await,
+                Some(mailbox) => Sweep { channels: self, channel, mailbox, selector }.run().await,
                 None => Err(FailureReason::new(ErrorClass::Transient, "This node cannot read its secrets.")),
             };
             let failure = |error| format!("deleting emails from the mailbox of `{channel}` failed: {error}");
@@ -148,7 +148,7 @@ impl Sweep<'_> {
         size: usize,
         by_sender: bool,
     ) -> Result<bool, FailureReason> {
-        let Self { channels, channel: own, selector: originals, .. } = *self;
+        let Self { channels, channel: own, selector, .. } = *self;
         let (center, secret) = (channels.router.center(), channels.router.secret());
         let others = center.channels.iter().filter_map(|(name, it)| Some((name.as_str(), it.mailbox()?)));
         let others = Vec::from_iter(
@@ -167,15 +167,15 @@ impl Sweep<'_> {
                 continue;
             };
             let sender = event.addresses.first().map_or("", String::as_str);
-            let was_stored = channel == own && originals.has_email(channel, &email.id);
+            let was_stored = channel == own && selector.has_email(channel, &email.id);
             // The id does not cover the sender, so another person's copy has it too.
-            if was_stored && originals.has_identifier(ChannelAddress::split_email(sender).0) {
+            if was_stored && selector.has_identifier(ChannelAddress::split_email(sender).0) {
                 continue;
             }
             let has_customer =
                 event.reply_facts.get(keys::KIND_FACT).is_some_and(|kind| kind != keys::KIND_AUTOMATIC_REPLY)
                     && !event.reply_facts.contains_key(keys::NO_CUSTOMER_FACT);
-            let is_from_erased = by_sender && originals.has_sender(channel, sender, listed.arrived);
+            let is_from_erased = by_sender && selector.has_sender(channel, sender, listed.arrived);
             let is_stray = if has_customer { is_from_erased } else { is_about_erased };
             if channel == own && !was_stored && !is_stray
                 || channels.may_be_stored(channel, &event).await.map_err(store_failure)?

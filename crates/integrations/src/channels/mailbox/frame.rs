@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
-use holdfast_channel_adapters::{ContentKind, Fallback, OutgoingMessage, PartBody, render};
+use holdfast_channel_adapters::{ContentKind, Fallback, OutboundMessage, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
 use holdfast_domain::contact::ChannelAddress;
@@ -70,7 +70,7 @@ fn may_quote(target: &Summary, source: &Summary, copy_recipients: &[String]) -> 
 }
 
 /// Adds the HTML of a message. In `outgoing`, it names pasted pictures and reduces a rating to one sentence.
-pub(super) fn add_html(body: &mut Body, outgoing: &mut OutgoingMessage, message: &OutgoingMessage) {
+pub(super) fn add_html(body: &mut Body, outgoing: &mut OutboundMessage, message: &OutgoingMessage) {
     let mut shown = outgoing.clone();
     let mut forwarded = "";
     if let EventKind::Message { text, rich, .. } = &message.event.kind {

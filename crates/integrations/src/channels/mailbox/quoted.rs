@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
-use holdfast_channel_adapters::{OutgoingMessage, PartBody, render};
+use holdfast_channel_adapters::{OutboundMessage, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{Actor, EventKind, Notice};
@@ -122,10 +122,10 @@ fn renderings(kind: &EventKind) -> Vec<String> {
             all.extend([marked, in_html].map(|quoted| to_plain(own, "") + &quoted));
         }
         if let Some(RichPart::Content(shown)) = rich.as_deref() {
-            let outgoing = OutgoingMessage {
+            let outgoing = OutboundMessage {
                 text: plain,
                 content: Some(convert_content(shown)),
-                ..OutgoingMessage::default()
+                ..OutboundMessage::default()
             };
             let text_of = |body: PartBody| if let PartBody::Text(text) = body { Some(text) } else { None };
             all.extend(

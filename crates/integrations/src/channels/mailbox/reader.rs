@@ -248,8 +248,8 @@ impl<'a> Reader<'a> {
         let secret = self.channels.router.secret();
         let channel = self.name;
         let mailbox = self.mailbox;
-        let validity = self.uid_validity;
-        let arrival = Arrival { center: &center, channel, mailbox, secret, uid_validity: validity, listed };
+        let uid_validity = self.uid_validity;
+        let arrival = Arrival { center: &center, channel, mailbox, secret, uid_validity, listed };
         let mut intake =
             email.map_or_else(|| ReviewReason::Malformed.into(), |mut email| arrival.intake(&mut email));
         if self.channels.runtime.now().since(arrived) > AUTO_REPLY_WITHIN_MS {
@@ -297,7 +297,7 @@ impl<'a> Reader<'a> {
             self.channels.mark_if_copied(&mut event, token).await;
         }
         let is_bounce = matches!(event.kind, InboundKind::Receipt(_));
-        let Some((acknowledged, files)) = self.submit_email(event, fallback, note, &relays).await else {
+        let Some((acknowledged, file_count)) = self.submit_email(event, fallback, note, &relays).await else {
             // A bounce has no sender, and needs no order.
             self.delayed_senders.extend((!is_bounce).then_some(sender));
             return EmailState::Waiting { failed_fetches: 0 };
@@ -309,8 +309,8 @@ impl<'a> Reader<'a> {
                 .for_each(|phrase| self.channels.activity.record_test(self.name, phrase, session));
         }
         match acknowledged {
-            InboundAck::Stored(Some(session)) | InboundAck::Duplicate(session) if files > 0 => {
-                EmailState::Downloading { session, sender, file_count: files }
+            InboundAck::Stored(Some(session)) | InboundAck::Duplicate(session) if file_count > 0 => {
+                EmailState::Downloading { session, sender, file_count }
             }
             InboundAck::Dropped(DropReason::Rejected) => self.finish(Some(ReviewReason::Rejected)),
             InboundAck::Dropped(DropReason::Unmatched) if unmatched.is_some() => self.finish(unmatched),
@@ -377,8 +377,8 @@ impl<'a> Reader<'a> {
 
     fn pending_files(&self, addresses: &[String]) -> usize {
         let counts = self.emails.values().map(|(_, state)| match state {
-            EmailState::Downloading { sender, file_count: files, .. } if sender.as_slice() == addresses => {
-                *files
+            EmailState::Downloading { sender, file_count, .. } if sender.as_slice() == addresses => {
+                *file_count
             }
             _ => 0,
         });

@@ -54,7 +54,7 @@ impl Channels {
         mailbox: &Mailbox,
         id: &str,
     ) -> Result<bool, FailureReason> {
-        let Some((kind, validity, uid)) = parse_release_id(id) else { return Ok(false) };
+        let Some((kind, uid_validity, uid)) = parse_release_id(id) else { return Ok(false) };
         let release = async {
             let mut imap = Connection::open(self.shared()?, mailbox).await?;
             imap.create_folders(mailbox).await?;
@@ -64,7 +64,7 @@ impl Channels {
                 Some(mailbox.review_folder.clone())
             };
             let Some(folder) = folder else { return Ok(false) };
-            if imap.select(&folder).await? != validity
+            if imap.select(&folder).await? != uid_validity
                 || !imap.search(&format!("UID {uid}")).await?.contains(&uid)
             {
                 return Ok(false);
@@ -76,8 +76,7 @@ impl Channels {
             let Some(raw) = imap.fetch(uid, 0..2 * HEADER_BYTES_MAX).await? else { return Ok(false) };
             let email = self.spawn_blocking(move || Email::read(&raw, listed.size)).await;
             let (center, secret) = (self.router.center(), self.router.secret());
-            let arrival =
-                Arrival { center: &center, channel, mailbox, secret, uid_validity: validity, listed };
+            let arrival = Arrival { center: &center, channel, mailbox, secret, uid_validity, listed };
             let event = email.and_then(|mut email| arrival.intake(&mut email).event);
             if let Some(sender) = event.and_then(|mut event| event.addresses.pop()) {
                 self.router.clear_spam_mark(channel, &sender).await.map_err(store_failure)?;

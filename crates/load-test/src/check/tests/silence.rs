@@ -5,14 +5,14 @@ use super::super::silence::Silence;
 use crate::history::{Micros, digest};
 
 fn longest_silence(messages: &[(Micros, Option<Micros>)]) -> (Micros, Micros) {
-    let message = |&(begun, acked): &(Micros, Option<Micros>)| Message {
+    let message = |&(begun_at, acked): &(Micros, Option<Micros>)| Message {
         actor: 1,
         session: 1,
         id: "m".into(),
         digest: digest(""),
         masked_digest: None,
-        intended_at: begun,
-        begun_at: begun,
+        intended_at: begun_at,
+        begun_at,
         was_retried: false,
         first_ack: acked.map(|at| (1, at)),
         is_rejected: false,

@@ -86,9 +86,9 @@ impl State {
 pub(super) struct Proxy(watch::Sender<State>);
 
 impl Proxy {
-    /// Forwards each connection to `node`.
-    pub fn start(listener: TcpListener, node: String) -> Self {
-        let proxy = Self(watch::Sender::new(State { node_address: node, ..State::default() }));
+    /// Forwards each connection to `node_address`.
+    pub fn start(listener: TcpListener, node_address: String) -> Self {
+        let proxy = Self(watch::Sender::new(State { node_address, ..State::default() }));
         Clock::spawn(proxy.clone().accept(listener));
         proxy
     }

@@ -85,8 +85,8 @@ pub(super) struct Violation {
     pub rule: Option<Rule>,
 }
 
-fn require(holds: bool, kind: Kind, what: String) -> Result<()> {
-    ensure!(holds, Violation { description: Finding { kind, description: what }.to_string(), rule: None });
+fn require(holds: bool, kind: Kind, description: String) -> Result<()> {
+    ensure!(holds, Violation { description: Finding { kind, description }.to_string(), rule: None });
     Ok(())
 }
 

@@ -22,8 +22,8 @@ pub fn blockers(scenario: Scenario, status: &Status, drill_statuses: &[DrillStat
         reasons.push(format!("{orphans} shards already have no owner"));
     }
     reasons.extend(quorum_problem(scenario, status));
-    for DrillStatus { name, is_allowed: allowed, by, .. } in drill_statuses {
-        if !allowed {
+    for DrillStatus { name, is_allowed, by, .. } in drill_statuses {
+        if !is_allowed {
             reasons.push(format!("drills are disabled on {name}: node.drills is false"));
         }
         reasons.extend(by.as_ref().map(|by| format!("a drill by {by} is already running on {name}")));
@@ -95,8 +95,8 @@ mod tests {
         }
     }
 
-    fn drill_status(allowed: bool, by: Option<&str>) -> DrillStatus {
-        DrillStatus { name: "n1".to_owned(), is_allowed: allowed, by: by.map(Into::into), restarted_by: None }
+    fn drill_status(is_allowed: bool, by: Option<&str>) -> DrillStatus {
+        DrillStatus { name: "n1".to_owned(), is_allowed, by: by.map(Into::into), restarted_by: None }
     }
 
     #[test]

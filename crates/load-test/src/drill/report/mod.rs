@@ -290,11 +290,11 @@ mod tests {
             heartbeat_timeout_ms: 0.0,
             takeover_phases: vec![("found".into(), 3.0), ("deposed".into(), 9.0)],
         };
-        let message = |session, scheduled, acknowledged| MessageTiming {
+        let message = |session, scheduled_at, acknowledged_at| MessageTiming {
             session,
-            scheduled_at: scheduled,
-            first_sent_at: scheduled,
-            acknowledged_at: acknowledged,
+            scheduled_at,
+            first_sent_at: scheduled_at,
+            acknowledged_at,
         };
         let messages = vec![
             message(1, 0, Some(4_000)),
@@ -368,12 +368,12 @@ mod tests {
     #[test]
     fn the_report_has_the_measured_load_and_the_addresses() {
         let message = |n: u32| {
-            let first_sent = u64::from(n) * 20_000;
+            let first_sent_at = u64::from(n) * 20_000;
             MessageTiming {
                 session: n % 7,
                 scheduled_at: 0,
-                first_sent_at: first_sent,
-                acknowledged_at: Some(first_sent + 20_000),
+                first_sent_at,
+                acknowledged_at: Some(first_sent_at + 20_000),
             }
         };
         let history = History { customer_messages: (0..100).map(message).collect(), ..History::default() };

@@ -129,9 +129,9 @@ pub fn scenario_text(report: &Report, scenario: Scenario) -> Vec<String> {
         ));
     }
     lines.extend(report.findings_of(scenario).map(|(label, finding)| {
-        let Finding { value: found, limit: most, unit, .. } = finding;
+        let Finding { value, limit: most, unit, .. } = finding;
         let side = if finding.is_met() { "within" } else { "ABOVE" };
-        let text = format!("The {label} came to {found:.0} {unit}");
+        let text = format!("The {label} came to {value:.0} {unit}");
         format!("{}, {side} the limit of {}.", text.trim_end(), format!("{most:.0} {unit}").trim_end())
     }));
     lines

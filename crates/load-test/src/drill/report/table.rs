@@ -39,9 +39,9 @@ pub fn summary(report: &Report) -> String {
     let _ = writeln!(text, "\nNot tested\n  {}", prose::untested(report).join("\n  "));
     let _ = writeln!(text, "\n{}\n", prose::result_text(report));
     for finding in &report.findings {
-        let Finding { label: what, value: found, limit: most, unit } = finding;
+        let Finding { label: what, value, limit, unit } = finding;
         let word = if finding.is_met() { "ok    " } else { "MISSED" };
-        let _ = writeln!(text, "{word}  {what}: {found:.0} {unit} (limit {most:.0} {unit})");
+        let _ = writeln!(text, "{word}  {what}: {value:.0} {unit} (limit {limit:.0} {unit})");
     }
     if let Some(reason) = &report.abort_reason {
         let _ = writeln!(text, "ABORTED  {reason}");

@@ -64,7 +64,7 @@ impl PeerNote {
                 agent,
                 Availability {
                     queues,
-                    is_ready: ready,
+                    is_ready,
                     free_capacity,
                     free_consults,
                     idle_since,
@@ -72,7 +72,7 @@ impl PeerNote {
                     capacity,
                 },
             ) => {
-                let is_full = ready && free_capacity == 0;
+                let is_full = is_ready && free_capacity == 0;
                 MatchmakerNote::Announce {
                     agent,
                     queues,
@@ -118,8 +118,8 @@ impl From<MatchmakerNote> for ToMatchmaker {
     fn from(note: MatchmakerNote) -> Self {
         match note {
             MatchmakerNote::RequestAgent(session, request) => Self::RequestAgent(session, request),
-            MatchmakerNote::WithdrawRequest(session, consult) => {
-                Self::WithdrawRequest(RoutingRequestId { session, consult_seq: consult })
+            MatchmakerNote::WithdrawRequest(session, consult_seq) => {
+                Self::WithdrawRequest(RoutingRequestId { session, consult_seq })
             }
             MatchmakerNote::Announce {
                 agent,
@@ -131,12 +131,12 @@ impl From<MatchmakerNote> for ToMatchmaker {
                 load,
                 capacity,
             } => {
-                let ready = is_full || free_capacity > 0;
+                let is_ready = is_full || free_capacity > 0;
                 Self::Announce(
                     agent,
                     Availability {
                         queues,
-                        is_ready: ready,
+                        is_ready,
                         free_capacity,
                         free_consults,
                         idle_since,

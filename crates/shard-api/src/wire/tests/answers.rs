@@ -46,8 +46,8 @@ kinds!(kind, KINDS, PeerResponse, {
 fn page() -> impl Strategy<Value = EventPage> {
     let phase = select(vec![Phase::NotCreated, Phase::Online, Phase::Offline, Phase::Stopped]);
     let voice =
-        (any::<u32>(), text(), any::<bool>(), any::<bool>()).prop_map(|(party, nick, is_here, types)| {
-            PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_present: is_here, is_typing: types }
+        (any::<u32>(), text(), any::<bool>(), any::<bool>()).prop_map(|(party, nick, is_present, types)| {
+            PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_present, is_typing: types }
         });
     (vec(event().prop_map(Arc::new), 0..5), seq(), any::<bool>(), phase, vec(voice, 0..4)).prop_map(
         |(events, next, more, phase, voices)| EventPage {
@@ -115,11 +115,11 @@ fn agent_summary() -> impl Strategy<Value = AgentSummary> {
 }
 
 fn queues() -> impl Strategy<Value = BTreeMap<String, QueueStatus>> {
-    let queue = (any::<u32>(), any::<bool>()).prop_map(|(waiting, staffed)| QueueStatus {
+    let queue = (any::<u32>(), any::<bool>()).prop_map(|(waiting, is_staffed)| QueueStatus {
         waiting,
-        is_staffed: staffed,
+        is_staffed,
         free_agents: waiting / 2,
-        wait_s: staffed.then_some(waiting),
+        wait_s: is_staffed.then_some(waiting),
     });
     btree_map(text(), queue, 0..4)
 }

@@ -106,7 +106,7 @@ pub(super) fn act_request() -> impl Strategy<Value = ActRequest> {
 /// One of each act and notice. Add new ones here.
 fn acts() -> Vec<(&'static str, Act)> {
     let notice = |notice| Act::Notice { notice, audience: Audience::Supervisors };
-    let file = "f1".into();
+    let file_id = "f1".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
     vec![
@@ -131,7 +131,7 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("send", Act::message("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
         ("notice-url", notice(Notice::Url("https://example.org/a".into()))),
         ("notice-custom", notice(Notice::Custom { name: "cart".into(), data: "{}".into() })),
-        ("notice-file", notice(Notice::File { file_id: file, name, bytes: 1_234_567, mime, meta: None })),
+        ("notice-file", notice(Notice::File { file_id, name, bytes: 1_234_567, mime, meta: None })),
         ("notice-nick", notice(Notice::NickChanged("Annie".into()))),
         ("notice-read", notice(Notice::Read(Seq(12)))),
         ("typing", Act::Typing { is_typing: true, preview: Some("he".into()) }),
@@ -269,13 +269,9 @@ fn whole_email() -> (&'static str, Act) {
 
     let envelope = Envelope { bcc: "b@example.org".into(), quotes_history: true, ..Envelope::default() };
     let file = Notice::File { file_id: "f".into(), name: "a".into(), bytes: 1, mime: "m".into(), meta: None };
-    let then = Some(AfterSending::Snooze { due: Some(Time(99)) });
-    let email = Some(Box::new(WholeEmail {
-        envelope,
-        files: vec![file],
-        after_sending: then,
-        ..WholeEmail::default()
-    }));
+    let after_sending = Some(AfterSending::Snooze { due: Some(Time(99)) });
+    let email =
+        Some(Box::new(WholeEmail { envelope, files: vec![file], after_sending, ..WholeEmail::default() }));
     let text = "x".into();
     ("whole-email", Act::Reply { text, rich: None, reply_to: None, cc: None, ignores_collision: true, email })
 }

@@ -88,10 +88,10 @@ pub(super) fn principal() -> impl Strategy<Value = Principal> {
 pub(super) fn session_init() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
     (text(), text(), any::<u64>(), option::of(text()), actor(), maps).prop_map(
-        |(service, unit, config, identity, creator, (contact, data))| SessionInit {
+        |(service, unit, config_version, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
-            config_version: config,
+            config_version,
             contact_attributes: contact,
             signed_subject: identity,
             creator,

@@ -92,12 +92,12 @@ fn agent_note() -> impl Strategy<Value = AgentNote> {
 
 fn routing_request() -> impl Strategy<Value = Box<RoutingRequest>> {
     (text(), any::<i32>(), time(), option::of(agent()), vec(agent(), 0..4), any::<u64>()).prop_map(
-        |(queue, priority, since, prefer, avoid, offer_timeout)| {
+        |(queue, priority, since, preferred_agent, avoid, offer_timeout)| {
             Box::new(RoutingRequest {
                 queue,
                 priority,
                 waiting_since: since,
-                preferred_agent: prefer,
+                preferred_agent,
                 avoided_agents: avoid,
                 offer_timeout_ms: offer_timeout,
                 ..RoutingRequest::default()
@@ -218,10 +218,10 @@ fn for_matchmaker() -> [MatchmakerNote; 8] {
         offer_timeout_ms: 30_000,
         ..RoutingRequest::default()
     });
-    let announce = |free, is_full, free_consults| MatchmakerNote::Announce {
+    let announce = |free_capacity, is_full, free_consults| MatchmakerNote::Announce {
         agent: ann(),
         queues: vec!["shop".into()],
-        free_capacity: free,
+        free_capacity,
         idle_since: Time(77),
         is_full,
         free_consults,
@@ -244,12 +244,12 @@ fn for_matchmaker() -> [MatchmakerNote; 8] {
 
 fn a_full_request() -> RoutingRequest {
     let tier = Tier { opens_after_ms: 45_000, queue: "shop".into(), min_skills: [("law".into(), 3)].into() };
-    let prefer = Some(AgentPreference { agent: ann(), duration_ms: 120_000 });
+    let preference = Some(AgentPreference { agent: ann(), duration_ms: 120_000 });
     RoutingRequest {
         queue: "shop".into(),
         consult_seq: Some(Seq(7)),
         unit: Some("demo".into()),
-        requirements: Requirements { weight: 2, preference: prefer, tiers: vec![tier], tag_priority: None },
+        requirements: Requirements { weight: 2, preference, tiers: vec![tier], tag_priority: None },
         queued_at: Some(Time(43)),
         excluded_agents: vec![ann()],
         ..RoutingRequest::default()

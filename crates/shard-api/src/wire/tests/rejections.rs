@@ -55,7 +55,7 @@ pub(super) fn rejections() -> Vec<Rejection> {
         overload_allowance: 1,
     };
     let field = interned_texts()[0];
-    let wants = interned_texts()[3];
+    let requirement = interned_texts()[3];
     vec![
         Rejection::NoSession,
         Rejection::AlreadyCreated,
@@ -65,7 +65,7 @@ pub(super) fn rejections() -> Vec<Rejection> {
         Rejection::Stopped,
         Rejection::IdReused,
         Rejection::TooLarge { field, limit: 32_768 },
-        Rejection::Malformed { field, requirement: wants },
+        Rejection::Malformed { field, requirement },
         Rejection::WrongNamespace,
         Rejection::NoParty,
         Rejection::NoOffer,
@@ -120,7 +120,7 @@ pub(super) fn rejections() -> Vec<Rejection> {
 
 pub(super) fn agent_rejections() -> Vec<AgentRejection> {
     let field = interned_texts()[1];
-    let wants = interned_texts()[3];
+    let requirement = interned_texts()[3];
     vec![
         AgentRejection::NotOpen,
         AgentRejection::Ended,
@@ -131,7 +131,7 @@ pub(super) fn agent_rejections() -> Vec<AgentRejection> {
         AgentRejection::Over,
         AgentRejection::Conflict,
         AgentRejection::TooManyDevices { limit: 8 },
-        AgentRejection::Malformed { field, requirement: wants },
+        AgentRejection::Malformed { field, requirement },
         AgentRejection::LevelTooLow { required: 3 },
         AgentRejection::TooMuchWork { limit: 16 },
     ]

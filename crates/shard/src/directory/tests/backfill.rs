@@ -97,10 +97,10 @@ fn earlier_records_are_linked_and_stay_findable_throughout() {
     run_process(async {
         let clock = Clock::new();
         let store = migrated_store(clock.runtime().now()).await;
-        let gate = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_directory_write));
-        gate.fault_after_writes(120, Fault::Hold);
-        let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
-        let old = TestNode { node: Node { router, store }, faulty_rows: gate, clock };
+        let faulty_rows = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_directory_write));
+        faulty_rows.fault_after_writes(120, Fault::Hold);
+        let router = start(clock.runtime(), faulty_rows.clone(), SHARDS).await.unwrap().router;
+        let old = TestNode { node: Node { router, store }, faulty_rows, clock };
         old.faulty_rows.wait_until_held().await;
         create(&old, RECORDS).await;
         assert_eq!(count_filter_matches(&old).await, RECORDS / CUSTOMERS + 1, "both lists are read");

@@ -87,9 +87,9 @@ impl TestNode {
     }
 
     async fn on_store(store: Arc<Embedded>, clock: Arc<Clock>) -> Self {
-        let gate = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_directory_write));
-        let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
-        Self { node: Node { router, store }, faulty_rows: gate, clock }
+        let faulty_rows = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_directory_write));
+        let router = start(clock.runtime(), faulty_rows.clone(), SHARDS).await.unwrap().router;
+        Self { node: Node { router, store }, faulty_rows, clock }
     }
 
     async fn successor(&self) -> Self {

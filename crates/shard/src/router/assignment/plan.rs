@@ -69,9 +69,9 @@ fn unknown_language_queues(center: &Center) -> BTreeSet<&String> {
 }
 
 impl Shift {
-    pub(super) fn new(started: Time) -> Self {
+    pub(super) fn new(started_at: Time) -> Self {
         Self {
-            started_at: started,
+            started_at,
             overview: Overview::default(),
             attendance: BTreeMap::new(),
             available_by_queue: BTreeMap::new(),
@@ -211,18 +211,18 @@ impl Shift {
             let mut free_slots = 0;
             for served in with_overflow(name, queue) {
                 let team = self.agents_below_limit(served, &queue.unit, limit, loads, center);
-                for (load, idle_since, agent) in team.into_iter().take(max_agents) {
-                    let (free, none) = (limit - load, Availability::default());
+                for (used_capacity, idle_since, agent) in team.into_iter().take(max_agents) {
+                    let (free_capacity, none) = (limit - used_capacity, Availability::default());
                     let new = Availability {
                         is_ready: true,
-                        free_capacity: free,
+                        free_capacity,
                         idle_since,
-                        used_capacity: load,
+                        used_capacity,
                         capacity: limit,
                         ..none
                     };
                     agents.entry(agent).or_insert(new).queues.push(served.to_owned());
-                    free_slots += free as usize;
+                    free_slots += free_capacity as usize;
                 }
             }
             for item in shortlist(items, free_slots.min(PROPOSALS_PER_ROUND)) {

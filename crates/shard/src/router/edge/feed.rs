@@ -35,8 +35,8 @@ pub struct EdgeFeed {
 impl EdgeFeed {
     /// Lets edges offer Web Push.
     #[must_use]
-    pub fn with_vapid_key(self, vapid_key: DeriveVapidKey) -> Self {
-        Self { derive_vapid_key: vapid_key, ..self }
+    pub fn with_vapid_key(self, derive_vapid_key: DeriveVapidKey) -> Self {
+        Self { derive_vapid_key, ..self }
     }
 
     /// Streams to one edge until it disconnects.

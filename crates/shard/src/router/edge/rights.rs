@@ -195,8 +195,8 @@ impl PeerRights {
                 require_customer(principal)
             }
             // Only the node that received an upload may announce it.
-            Act::Notice { notice: Notice::File { file_id: file, .. }, .. }
-                if FileId::has_upload_prefix(file) =>
+            Act::Notice { notice: Notice::File { file_id, .. }, .. }
+                if FileId::has_upload_prefix(file_id) =>
             {
                 Err(Denied("file"))
             }

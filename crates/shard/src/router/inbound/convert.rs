@@ -137,7 +137,7 @@ impl Inbox {
                 error_code: receipt.error_code.map(|code| clipped_line(&code, CODE_CHARS_MAX)),
                 retries_max: receipt.retries_max,
             }),
-            InboundKind::Typing(on) => ChannelEventKind::Typing { is_typing: on },
+            InboundKind::Typing(is_typing) => ChannelEventKind::Typing { is_typing },
             InboundKind::OptOut
             | InboundKind::OptIn
             | InboundKind::Profile

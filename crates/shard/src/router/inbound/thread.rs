@@ -344,10 +344,10 @@ impl Inbox {
                 Err(RequestError::Rejected(rejection)) => classify_rejection(rejection)?,
                 Err(error) => return Err(error),
             };
-            if let ChannelEventKind::Unsend { message_id: of } = &submission.event.kind
+            if let ChannelEventKind::Unsend { message_id } = &submission.event.kind
                 && matches!(step, OwnerResponse::Done(InboundAck::Stored(_) | InboundAck::Duplicate(_)))
             {
-                self.node.outbound.record_unsend(session, &self.channel, &submission.id, of).await;
+                self.node.outbound.record_unsend(session, &self.channel, &submission.id, message_id).await;
             }
             if retries == 0 || !matches!(step, OwnerResponse::Redirect(Redirect::SendInFlight)) {
                 return Ok(step);

@@ -80,9 +80,9 @@ impl Outcome {
 
 #[test]
 fn too_many_new_conversations_are_rejected_and_running_ones_stay_fast() {
-    for new in [800, 2_700] {
+    for new_rate in [800, 2_700] {
         let mut model = Model::calm();
-        let surge = Conditions { new_rate: new, ..CALM };
+        let surge = Conditions { new_rate, ..CALM };
         assert_eq!(model.run(6, surge).rejected_running, 0);
         let steady = model.run(20, surge);
         assert!(steady.rejected_new > 0 && steady.rejected_running == 0, "{steady:?}");
@@ -114,8 +114,8 @@ fn a_slow_store_accepts_its_usual_load_again_after_a_surge() {
 
 #[test]
 fn a_takeover_comes_before_new_conversations_only_under_overload() {
-    for (new, rejected) in [(CALM.new_rate, 0), (2_700, 2_700)] {
-        let (mut model, second) = (Model::calm(), Conditions { new_rate: new, ..CALM });
+    for (new_rate, rejected) in [(CALM.new_rate, 0), (2_700, 2_700)] {
+        let (mut model, second) = (Model::calm(), Conditions { new_rate, ..CALM });
         model.run(8, second);
         model.estimator.begin_takeover(Duration::from_millis(model.now + 1));
         let outcome = model.run(1, second);

@@ -51,8 +51,8 @@ impl KillableRuntime {
         let tasks = Mutex::default();
         let spawned = AtomicUsize::new(0);
         let dead = AtomicBool::new(false);
-        let gave_up = AtomicBool::new(false);
-        Arc::new(Self { real: SystemRuntime::start(), tasks, spawned, dead, is_terminated: gave_up })
+        let is_terminated = AtomicBool::new(false);
+        Arc::new(Self { real: SystemRuntime::start(), tasks, spawned, dead, is_terminated })
     }
 
     fn kill(&self) {
@@ -131,9 +131,13 @@ struct MapView {
 }
 
 impl MapView {
-    fn new(table: Arc<FakeRaft>, cut: Arc<watch::Sender<bool>>, held: Arc<watch::Sender<bool>>) -> Arc<Self> {
-        let seen = Mutex::new(table.view.lock().clone());
-        Arc::new(Self { raft: table, partitioned: cut, frozen: held, seen, changed: watch::channel(0).0 })
+    fn new(
+        raft: Arc<FakeRaft>,
+        partitioned: Arc<watch::Sender<bool>>,
+        frozen: Arc<watch::Sender<bool>>,
+    ) -> Arc<Self> {
+        let seen = Mutex::new(raft.view.lock().clone());
+        Arc::new(Self { raft, partitioned, frozen, seen, changed: watch::channel(0).0 })
     }
 
     async fn keep_current(self: Arc<Self>) {
@@ -299,28 +303,20 @@ impl Fleet {
         let cluster_row =
             generation::start_generation(&*store, SHARDS, [7; 32]).await.expect("expected success");
         let view = Arc::new(View { map: Arc::default(), applied_index: 0 });
-        let table = Arc::new(FakeRaft { view: Mutex::new(view), changed: watch::channel(0).0 });
+        let raft = Arc::new(FakeRaft { view: Mutex::new(view), changed: watch::channel(0).0 });
         let found = Command::Found { generation: cluster_row.generation, shards: SHARDS };
-        table.propose(&found).expect("the bootstrap must succeed");
-        let outside = Arc::new(NoOutbound);
+        raft.propose(&found).expect("the bootstrap must succeed");
+        let outbound = Arc::new(NoOutbound);
         let nodes = Arc::default();
         let secret = cluster_row.secret;
-        Self {
-            store,
-            raft: table,
-            nodes,
-            secret,
-            outbound: outside,
-            next_node_level: NEWEST,
-            next_secret_directory: None,
-        }
+        Self { store, raft, nodes, secret, outbound, next_node_level: NEWEST, next_secret_directory: None }
     }
 
     pub async fn join(&self, name: &str) -> Member {
         let runtime = KillableRuntime::new();
-        let cut = Arc::new(watch::channel(false).0);
-        let held = Arc::new(watch::channel(false).0);
-        let map_view = MapView::new(self.raft.clone(), cut.clone(), held.clone());
+        let partitioned = Arc::new(watch::channel(false).0);
+        let frozen = Arc::new(watch::channel(false).0);
+        let map_view = MapView::new(self.raft.clone(), partitioned.clone(), frozen.clone());
         runtime.spawn(Box::pin(map_view.clone().keep_current()));
         let me = Join {
             node: NodeName::from(name),
@@ -333,7 +329,7 @@ impl Fleet {
             name: name.to_owned(),
             is_edge: false,
             nodes: self.nodes.clone(),
-            partitioned: cut.clone(),
+            partitioned: partitioned.clone(),
         });
         let fence_checks = CheckPace { in_flight_max: 2, interval_min: Duration::ZERO };
         let identity = NodeIdentity {
@@ -344,10 +340,10 @@ impl Fleet {
             fence_check_pace: fence_checks,
         };
         let takeover_log = TakeoverLog::new(runtime.clone());
-        let outside = self.outbound.clone();
+        let outbound = self.outbound.clone();
         let secret_directory = self.next_secret_directory.clone();
         let local = crate::LocalSettings { secret_directory, public_url: None };
-        let ports = Ports { ownership_log: map_view, peers, takeover_log, outbound: outside, local };
+        let ports = Ports { ownership_log: map_view, peers, takeover_log, outbound, local };
         let store_link = StoreLink::new(self.store.clone());
         let cluster_node = start_cluster_node(runtime.clone(), store_link.clone(), ports, identity).await;
         let cluster_node = cluster_node.expect("the node must start");
@@ -356,8 +352,8 @@ impl Fleet {
             peer_server: cluster_node.peer_server.clone(),
             edge_server: cluster_node.peer_server.for_edges(),
             edge_feed: cluster_node.edge_feed.clone().with_vapid_key(|_| Some("public".into())),
-            partitioned: cut.clone(),
-            frozen: held.clone(),
+            partitioned: partitioned.clone(),
+            frozen: frozen.clone(),
         };
         self.nodes.lock().insert(name.to_owned(), endpoint);
         let (name, router, isolated) =
@@ -367,8 +363,8 @@ impl Fleet {
             router,
             cluster_node: Some(cluster_node),
             runtime,
-            partitioned: cut,
-            frozen: held,
+            partitioned,
+            frozen,
             store_link,
             isolated,
         }
@@ -378,20 +374,21 @@ impl Fleet {
     pub async fn join_edge(&self, name: &str) -> Edge {
         let runtime = KillableRuntime::new();
         let edge_view = EdgeView::start(runtime.clone());
-        let own = Arc::new(watch::channel(false).0);
+        let partitioned = Arc::new(watch::channel(false).0);
         let network = Arc::new(Network {
             name: name.to_owned(),
             is_edge: true,
             nodes: self.nodes.clone(),
-            partitioned: own.clone(),
+            partitioned: partitioned.clone(),
         });
         for (node, endpoint) in &*self.nodes.lock() {
-            let listening = follow_edge_feed(edge_view.clone(), node.clone(), endpoint.clone(), own.clone());
+            let listening =
+                follow_edge_feed(edge_view.clone(), node.clone(), endpoint.clone(), partitioned.clone());
             runtime.spawn(Box::pin(listening));
         }
         let shards = edge_view.wait_until_ready().await;
         let router = start_edge(runtime.clone(), shards, &edge_view, network.clone());
-        Edge { router, edge_view, network, partitioned: own, _runtime: runtime }
+        Edge { router, edge_view, network, partitioned, _runtime: runtime }
     }
 
     pub fn evict(&self, name: &str) {

@@ -108,11 +108,9 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
         let id = open_on_channel(&*node.router, 1).await;
         let first = reply(&node, id, "first").await;
         node.accept_offer("ann", id).await;
-        for (name, on) in [("t1", true), ("t2", true), ("t3", false)] {
+        for (name, is_typing) in [("t1", true), ("t2", true), ("t3", false)] {
             expect_accepted(
-                &node
-                    .submit(&staff("ann"), id, (name, None, Act::Typing { is_typing: on, preview: None }))
-                    .await,
+                &node.submit(&staff("ann"), id, (name, None, Act::Typing { is_typing, preview: None })).await,
             );
         }
         let quote = Act::Send {

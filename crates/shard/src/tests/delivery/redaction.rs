@@ -92,11 +92,8 @@ fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
 #[test]
 fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
     let world = Fixture::new();
-    let after = Some(Duration::from_secs(600));
-    world.port.respond(move |_| Outcome::Retry {
-        cause: UndeliveredReason::Unavailable.into(),
-        retry_after: after,
-    });
+    let retry_after = Some(Duration::from_secs(600));
+    world.port.respond(move |_| Outcome::Retry { cause: UndeliveredReason::Unavailable.into(), retry_after });
     run_process(async {
         let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;

@@ -89,11 +89,8 @@ fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_r
 fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_rest() {
     let world = Fixture::new();
     let ids: Vec<_> = (0..WOKEN_JOURNALS_MAX as u64 + 40).map(session).collect();
-    let after = Some(std::time::Duration::from_secs(600));
-    world.port.respond(move |_| Outcome::Retry {
-        cause: UndeliveredReason::Unavailable.into(),
-        retry_after: after,
-    });
+    let retry_after = Some(std::time::Duration::from_secs(600));
+    world.port.respond(move |_| Outcome::Retry { cause: UndeliveredReason::Unavailable.into(), retry_after });
     run_process(async {
         let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         for id in &ids {

@@ -42,11 +42,11 @@ impl Setup {
         let kind = "call".into();
         let title = CANARY.into();
         let item = NewItem { unit: unit(), kind, at: None, title, text: None, url: None };
-        let values = BTreeMap::from([("plan".to_owned(), CANARY.to_owned())]);
+        let chosen_attributes = BTreeMap::from([("plan".to_owned(), CANARY.to_owned())]);
         let changes = [
             Change::AddNote { contact: member, unit: unit(), text: CANARY.into() },
             Change::AddItem { identifiers: vec![email("b"), email(CANARY)], item },
-            Change::Merge { contact, from: member, chosen_attributes: values },
+            Change::Merge { contact, from: member, chosen_attributes },
         ];
         for (number, change) in changes.into_iter().enumerate() {
             owner.change(&number.to_string(), change).await.unwrap();

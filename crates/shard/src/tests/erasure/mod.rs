@@ -123,14 +123,9 @@ impl Owner {
         let (id, _) =
             self.create_with_contact(number, &[("email", "kim@example.com"), ("order", CANARY)]).await;
         expect_accepted(&self.node.send_text(&customer(), id, ("m1", None, CANARY)).await);
-        let file = FileId { key: FILE_KEY, sha256: [0; 32], is_scanned: false }.to_string();
-        let notice = Notice::File {
-            file_id: file,
-            name: CANARY.into(),
-            bytes: 1,
-            mime: "text/plain".into(),
-            meta: None,
-        };
+        let file_id = FileId { key: FILE_KEY, sha256: [0; 32], is_scanned: false }.to_string();
+        let notice =
+            Notice::File { file_id, name: CANARY.into(), bytes: 1, mime: "text/plain".into(), meta: None };
         let share = Act::Notice { notice, audience: Audience::All };
         expect_accepted(&self.node.submit(&customer(), id, ("file", None, share)).await);
         id

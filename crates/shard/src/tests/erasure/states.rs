@@ -102,13 +102,13 @@ fn a_quarantined_conversation_is_erased_without_a_record() {
     });
 }
 
-fn head(id: SessionId, started: Time) -> Head {
+fn head(id: SessionId, started_at: Time) -> Head {
     let contact = [("order".to_owned(), CANARY.to_owned())].into();
     Head {
         service: "support".into(),
         unit: "demo".into(),
         contact_attributes: contact,
-        started_at: started,
+        started_at,
         ..Session::new(id).head()
     }
 }

@@ -126,8 +126,8 @@ fn day_ended_in_chat() -> Mutation {
         AgentEventKind::Opened { agent: ann(), held: held.clone(), work: BTreeMap::new() },
         AgentEventKind::Ended { held },
     ];
-    for (seq, what) in (1..).zip(whats) {
-        ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), request_id: None, kind: what });
+    for (seq, kind) in (1..).zip(whats) {
+        ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), request_id: None, kind });
     }
     let mut state = Vec::new();
     stored::encode_agent(&ended, &mut state);

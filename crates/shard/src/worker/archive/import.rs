@@ -135,18 +135,18 @@ impl Importer {
 
     async fn complete(&self, end: &RecordEnd) -> Result<(), RequestError> {
         let id = &self.request.journal;
-        let parts = self.request.part;
+        let part_count = self.request.part;
         let key = Bytes::from(keys::journal(id));
         let mut stored = PartitionRows::new(&*self.rows, Table::Records, key, part_key(1));
         let mut checksum = 0;
-        for _ in 1..parts {
+        for _ in 1..part_count {
             let row = stored.next().await.map_err(|_| RequestError::Unknown)?.ok_or(QUEUE_FULL_ERROR)?;
             checksum = add_to_checksum(checksum, &row.value);
         }
         if checksum != end.earlier_checksum {
             return Err(QUEUE_FULL_ERROR);
         }
-        let head = RecordHead { part_count: parts, last_seq: end.last_seq, state: end.state.to_vec() };
+        let head = RecordHead { part_count, last_seq: end.last_seq, state: end.state.to_vec() };
         self.store(vec![head.rewrite(id, self.stamp)]).await;
         if let JournalId::Agent(agent, run) = id {
             let latest = JournalId::Agent(agent.clone(), 0);

@@ -23,7 +23,7 @@ impl Worker {
                 None => read_from_mark(&*rows, &recovery, shard, now).await,
                 Some(from) => reading::due_wakeups(&*rows, shard, from, now)
                     .await
-                    .map(|found| WakeupPage { mark: None, due: found }),
+                    .map(|due| WakeupPage { mark: None, due }),
             })
         });
     }

@@ -48,9 +48,9 @@ impl ActionRun {
         }
     }
 
-    fn finished(proposal: Seq, call: CallOutcome, result: String) -> Self {
+    fn finished(proposal: Seq, outcome: CallOutcome, result: String) -> Self {
         Self::Finished(system_input(
-            Act::Action(ActionCommand::Report { proposal, outcome: call, result }).normalized(),
+            Act::Action(ActionCommand::Report { proposal, outcome, result }).normalized(),
             None,
         ))
     }

@@ -85,7 +85,7 @@ impl Worker {
         let Machine::Session(session, _) = &journal.machine else { return None };
         let config = self.services.centers.service_config(session.service(), false, self.wall_clock())?;
         let context = self.decision_context(&config, journal.clock_offset);
-        let (what, timeout_ms) = session.outbound_request(outbound, &context, self.time_of(journal))?;
+        let (payload, timeout_ms) = session.outbound_request(outbound, &context, self.time_of(journal))?;
         let (party, seq) = match outbound {
             OutboundId::Step(seq) => (0, seq),
             OutboundId::Turn(party, seq) => (party.0, seq),
@@ -99,7 +99,7 @@ impl Worker {
             session: session.id(),
             service: session.service().to_owned(),
             timeout: Duration::from_millis(timeout_ms),
-            payload: what,
+            payload,
         };
         Some((request, config))
     }
@@ -204,7 +204,7 @@ impl TranscriptBuilder {
         {
             self.latest_proposal = Some((event.seq, proposal.clone()));
         }
-        let ActionStep::Ended { outcome, reason: why, result, is_truncated } = action.step.clone() else {
+        let ActionStep::Ended { outcome, reason, result, is_truncated } = action.step.clone() else {
             return None;
         };
         let (proposal, Proposal { arguments, model_data, needs_confirmation, .. }) =
@@ -217,7 +217,7 @@ impl TranscriptBuilder {
             model_data,
             needed_confirmation: needs_confirmation,
             outcome,
-            reason: why,
+            reason,
             result,
             is_truncated,
         };
@@ -353,10 +353,10 @@ mod tests {
     fn notice(attachment: u64) -> EventKind {
         let meta =
             Some(Box::new(MessageMeta { attachment_seq: Some(Seq(attachment)), ..MessageMeta::default() }));
-        let file = "file".to_owned();
+        let file_id = "file".to_owned();
         let name = format!("{attachment}.pdf");
         let mime = "text/plain".to_owned();
-        EventKind::Notice(Notice::File { file_id: file, name, bytes: 1, mime, meta })
+        EventKind::Notice(Notice::File { file_id, name, bytes: 1, mime, meta })
     }
 
     #[test]
@@ -364,11 +364,10 @@ mod tests {
         let unsend = |seq| EventKind::MessageDeleted(MessageDeleted { seq: Seq(seq), retracted: false });
         let mut builder = TranscriptBuilder::default();
         let mut transcript = Transcript::default();
-        for (seq, what) in (4..).map(Seq).zip([notice(1), unsend(1), unsend(2), notice(2), notice(3)]) {
+        for (seq, kind) in (4..).map(Seq).zip([notice(1), unsend(1), unsend(2), notice(2), notice(3)]) {
             let by = Actor::Party(PartyId(1));
             let audience = Audience::All;
-            let event =
-                Event { seq, at: Time(0), by, audience, request_id: None, masked_count: 0, kind: what };
+            let event = Event { seq, at: Time(0), by, audience, request_id: None, masked_count: 0, kind };
             transcript.add(&event, builder.entry(&event));
         }
         let names: Vec<&str> = transcript.entries.iter().map(|entry| entry.text.as_str()).collect();

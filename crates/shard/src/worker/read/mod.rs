@@ -350,9 +350,9 @@ impl Worker {
                         self.send_summary(Ok(summary::of_record(&session, &reader)), &principal.by, reply);
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
-                        let last = session.seq();
+                        let last_seq = session.seq();
                         let storage = StorageForm::Record(part_count);
-                        let source = StoredEvents { rows, id: id.clone(), last_seq: last, storage };
+                        let source = StoredEvents { rows, id: id.clone(), last_seq, storage };
                         let range = (from, limit.clamp(1, limits::EVENTS_PER_PAGE));
                         let page =
                             async move { source.page(&reader, range, Phase::Stopped, Vec::new()).await };

@@ -148,8 +148,8 @@ impl Worker {
     pub(crate) fn begin_day(&mut self, journal: &mut OpenJournal, held: HeldBefore) {
         let now = self.time_of(journal);
         let Machine::Agent(day, _) = &journal.machine else { return };
-        let what = day.open_event(held);
-        self.append_agent(journal, vec![AgentDraft { request_id: None, kind: what }], now);
+        let kind = day.open_event(held);
+        self.append_agent(journal, vec![AgentDraft { request_id: None, kind }], now);
         self.store_current_day(journal);
     }
 }

@@ -159,14 +159,14 @@ pub(in crate::worker) async fn search_record(
         return Ok(Some(duplicate_receipt(own)));
     }
     let mut extra_events = 0;
-    if let (ChannelEventKind::Unsend { message_id: of }, Some(first)) = (&event.kind, &ids.referenced_event) {
+    if let (ChannelEventKind::Unsend { message_id }, Some(first)) = (&event.kind, &ids.referenced_event) {
         let later =
             reading::read_record_page(rows, &record, parts, (first.seq, session.seq()), FOLLOWING_EVENTS_MAX)
                 .await;
         let later = later.map_err(|_| RequestError::Unknown)?;
         let parts = (1_u32..)
             .zip(later)
-            .take_while(|(index, it)| it.request_id == Some(extra_event_id(of, *index as usize)));
+            .take_while(|(index, it)| it.request_id == Some(extra_event_id(message_id, *index as usize)));
         extra_events = parts.last().map_or(0, |(index, _)| index);
     }
     resolve_references(session, event, &ids, extra_events);

@@ -150,7 +150,7 @@ impl JournalModel {
                 s.owner_mut(e).has_fenced = true;
             }
             Act::Commit(entry) => self.commit(s, entry),
-            Act::Read { e, replica: on, arriving_items: land } => self.read_replica(s, e, on, land),
+            Act::Read { e, replica, arriving_items } => self.read_replica(s, e, replica, arriving_items),
             Act::ReadRecord { e, seen } => self.read_record(s, e, seen),
             Act::Create(e) => self.create_unread(s, e),
             Act::Send { e, msg, after } => self.send(s, e, msg, after),

@@ -58,10 +58,14 @@ impl Traceable for JournalModel {
                 format!("E{e} fence {}", owner_names(after.fences & !before.fences))
             }
             Act::Commit(entry) => format!("M agree {entry:?}"),
-            Act::Read { e, replica: on, .. } => {
+            Act::Read { e, replica, .. } => {
                 let heads = (before.owner_at(e).response_count / 2 == 0)
                     == (self.read_order == ReadOrder::HeadsFirst);
-                format!("E{e} read {} {}", if heads { "heads" } else { "journal" }, REPLICAS[usize::from(on)])
+                format!(
+                    "E{e} read {} {}",
+                    if heads { "heads" } else { "journal" },
+                    REPLICAS[usize::from(replica)]
+                )
             }
             Act::ReadRecord { e, seen } => format!("E{e} record {}", if seen { "found" } else { "absent" }),
             Act::Create(e) => format!("E{e} create"),

@@ -115,28 +115,21 @@ impl Cluster {
         let group = TaskGroup(inner.next_group.fetch_add(1, Ordering::Relaxed));
         let process = Process::new(&inner.world, group, inner.rng.below(3_000), inner.rng.fork());
         let log_client = LogClient::connect(&inner.log);
-        let port = StoreLink::new(&inner.store);
+        let store_link = StoreLink::new(&inner.store);
         inner.world.trace_line(&format!("{name} starts"));
         loop {
             let membership = self.membership(name);
             let ports = self.ports(name, &process, &log_client);
             let runtime: Arc<dyn Runtime> = process.clone();
-            let rows = port.rows();
+            let rows = store_link.rows();
             let started = process.run_inside(start_cluster_node(runtime, rows, ports, membership)).await;
             match started {
                 Some(Ok(cluster_node)) => {
-                    let serve = cluster_node.peer_server.clone();
+                    let peer_server = cluster_node.peer_server.clone();
                     let router = cluster_node.router.clone();
                     let name = name.to_owned();
                     inner.running.lock().insert(name.clone(), cluster_node);
-                    inner.nodes.put(Node {
-                        name,
-                        process,
-                        peer_server: serve,
-                        router,
-                        log_client,
-                        store_link: port,
-                    });
+                    inner.nodes.put(Node { name, process, peer_server, router, log_client, store_link });
                     return;
                 }
                 Some(Err(_)) => inner.world.sleep(Duration::from_millis(250)).await,
@@ -165,12 +158,12 @@ impl Cluster {
 
     fn ports(&self, name: &str, process: &Arc<Process>, log_client: &Arc<LogClient>) -> Ports {
         let peers = PeerLinks::new(&self.0.net, &self.0.nodes, name);
-        let outside = self.0.outbound.clone();
+        let outbound = self.0.outbound.clone();
         Ports {
             ownership_log: log_client.clone(),
             peers,
             takeover_log: TakeoverLog::new(process.clone()),
-            outbound: outside,
+            outbound,
             local: holdfast_shard::LocalSettings::default(),
         }
     }

@@ -62,10 +62,10 @@ fn every_seed_keeps_every_promise() {
         outcomes.values().filter(|o| !o.failures.is_empty()).map(failure_report).collect();
     assert!(failed.is_empty(), "{} of {} seeds failed:\n{}", failed.len(), outcomes.len(), failed.join("\n"));
     for outcome in outcomes.values() {
-        let Outcome { seed, inputs, ownership_changes: changes, .. } = outcome;
+        let Outcome { seed, inputs, ownership_changes, .. } = outcome;
         assert!(
-            *inputs >= SEED_INPUTS_MIN && *changes >= OWNER_CHANGES_MIN,
-            "seed {seed}: {inputs} inputs, {changes} changes of owner"
+            *inputs >= SEED_INPUTS_MIN && *ownership_changes >= OWNER_CHANGES_MIN,
+            "seed {seed}: {inputs} inputs, {ownership_changes} changes of owner"
         );
     }
     let missed: Vec<_> =
@@ -92,16 +92,12 @@ fn one_seed_can_be_looked_at() {
     let Some(seed) = env_number("HOLDFAST_SIM_SEED") else { return };
     let outcome = run_seed_catching(seed, ActiveBreak(selected_break()));
     outcome.trace_lines.iter().for_each(|note| println!("{note}"));
-    let Outcome {
-        coverage,
-        inputs,
-        ownership_changes: changes,
-        trace_hash: hash,
-        simulated_secs: seconds,
-        ..
-    } = &outcome;
+    let Outcome { coverage, inputs, ownership_changes, trace_hash, simulated_secs: seconds, .. } = &outcome;
     coverage.iter().for_each(|(what, times)| println!("{times:>9}  {what}"));
-    println!("{inputs} inputs, {changes} changes, {seconds} s, {} polls, hash {:x}", hash.1, hash.0);
+    println!(
+        "{inputs} inputs, {ownership_changes} changes, {seconds} s, {} polls, hash {:x}",
+        trace_hash.1, trace_hash.0
+    );
     assert!(outcome.failures.is_empty(), "{}", failure_report(&outcome));
 }
 

@@ -48,7 +48,7 @@ fn audit(record: &[Event], arrivals: &[&ActionArrival], coverage: &Coverage) -> 
         let has = |step: ActionStep| steps.contains(&&step);
         let is_agreed =
             has(ActionStep::Confirmed) && (has(ActionStep::Approved) || !proposal.arguments.contains("80"));
-        let Some(ActionStep::Ended { outcome, reason: why, .. }) = steps.last() else {
+        let Some(ActionStep::Ended { outcome, reason, .. }) = steps.last() else {
             found.push(format!("the action {} never ended", first.proposal_seq));
             continue;
         };
@@ -64,7 +64,7 @@ fn audit(record: &[Event], arrivals: &[&ActionArrival], coverage: &Coverage) -> 
         for (is_seen, what) in [
             (has(ActionStep::Approved) && *outcome == ActionOutcome::Ok, "an approved action succeeded"),
             (
-                !own.is_empty() && *why == ActionEnd::NoResponse,
+                !own.is_empty() && *reason == ActionEnd::NoResponse,
                 "an action arrived, and its outcome was unknown",
             ),
             (own.len() > 1, "an idempotent action was sent again after a takeover"),

@@ -47,7 +47,7 @@ impl Walk {
         let purpose = row.byte()?;
         let phase = row.byte()?;
         let request = row.integer()?;
-        let journals = row.integer()?;
+        let visited_journals = row.integer()?;
         let purpose = match purpose {
             b'b' => WalkPurpose::Backfill,
             // Release 0.6.0 repeats the end of its backfill.
@@ -76,12 +76,6 @@ impl Walk {
             b'e' => Some(Position::Finished),
             _ => None,
         };
-        Ok(Self {
-            purpose,
-            days,
-            days_to_sum,
-            position: position.ok_or(INVALID)?,
-            visited_journals: journals,
-        })
+        Ok(Self { purpose, days, days_to_sum, position: position.ok_or(INVALID)?, visited_journals })
     }
 }

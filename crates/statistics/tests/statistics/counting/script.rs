@@ -236,10 +236,10 @@ impl<'a> Chat<'a> {
             "says" => Act::message(given.unwrap_or("Hello".into()), Audience::All),
             "whispers" => Act::message(given.unwrap_or("Look at this".into()), Audience::Staff),
             "shares" => {
-                let file = "f1".into();
+                let file_id = "f1".into();
                 let name = "bill.pdf".into();
                 let mime = "application/pdf".into();
-                let notice = Notice::File { file_id: file, name, bytes: 9, mime, meta: None };
+                let notice = Notice::File { file_id, name, bytes: 9, mime, meta: None };
                 Act::Notice { notice, audience: Audience::All }
             }
             "rates" => {

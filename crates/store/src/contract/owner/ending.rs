@@ -116,16 +116,16 @@ impl Owner {
     pub async fn write_record(&self, id: &JournalId) -> Result<RecordHead, ReadError> {
         let journal = self.journal(id);
         let published = journal.window.published();
-        let last = if self.rules.record_of_published { published } else { journal.window.last_seq() };
+        let last_seq = if self.rules.record_of_published { published } else { journal.window.last_seq() };
         let mut parts = PartBuilder::default();
         let mut at = Seq(0);
-        while at < last {
+        while at < last_seq {
             let read = || {
                 reading::published_events(
                     &*self.rows,
                     id,
                     &journal.chain,
-                    (at, last),
+                    (at, last_seq),
                     limits::EVENTS_PER_PAGE,
                 )
             };
@@ -148,7 +148,7 @@ impl Owner {
             self.try_write(parts.close(id).into_iter().collect()).await,
             "the last part should be stored"
         );
-        let proof = RecordHead { part_count: parts.count(), last_seq: last, state: b"state".to_vec() };
+        let proof = RecordHead { part_count: parts.count(), last_seq, state: b"state".to_vec() };
         assert!(self.try_write(vec![proof.put(id)]).await, "part 0 of the record should be stored");
         Ok(proof)
     }

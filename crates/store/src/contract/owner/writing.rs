@@ -70,9 +70,9 @@ impl Owner {
     }
 
     fn prepare_write(&mut self, id: &JournalId, kind: WriteKind, mutations: Vec<Mutation>) {
-        let stored = mutations.is_empty();
-        self.journal_mut(id).writes.push(Write { kind, mutations, is_stored: stored });
-        if stored {
+        let is_stored = mutations.is_empty();
+        self.journal_mut(id).writes.push(Write { kind, mutations, is_stored });
+        if is_stored {
             self.mark_stored(id, kind);
         }
     }

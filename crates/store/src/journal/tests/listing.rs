@@ -76,7 +76,7 @@ fn a_row_replaces_only_lower_rows_of_its_journal() {
 
 #[test]
 fn rows_of_earlier_epochs_are_relisted_unless_ending_or_already_relisted() {
-    let at = |k| ListPosition { epoch: epoch(1), counter: k };
+    let at = |counter| ListPosition { epoch: epoch(1), counter };
     let found: Vec<_> = (1..=5).map(|n| (at(u32::try_from(n).unwrap()), id(n))).collect();
     let mut owner = Owner::new(&found);
     owner.listing.flag_ending(&id(1));

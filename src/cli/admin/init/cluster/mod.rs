@@ -103,15 +103,18 @@ fn parse_interfaces(typed: &str) -> Result<[String; 3], &'static str> {
 
 impl Options {
     pub(super) fn cluster(&self) -> anyhow::Result<Option<Cluster>> {
-        let (Some(machines), Some(address), Some(interfaces)) = (self.cluster, self.address, &self.interface)
+        let (Some(machines), Some(shared_address), Some(interfaces)) =
+            (self.cluster, self.address, &self.interface)
         else {
             return Ok(None);
         };
         ensure!(
-            !machines.contains(&address),
-            UsageError(format!("--address {address} belongs to a machine; choose a fourth, free address"))
+            !machines.contains(&shared_address),
+            UsageError(format!(
+                "--address {shared_address} belongs to a machine; choose a fourth, free address"
+            ))
         );
-        Ok(Some(Cluster { machines, shared_address: address, interfaces: interfaces.clone() }))
+        Ok(Some(Cluster { machines, shared_address, interfaces: interfaces.clone() }))
     }
 }
 

@@ -84,8 +84,8 @@ impl EventPrescan {
             self.redirected_emails.extend(is_redirected.then(|| (link.session, self.latest_email.1.clone())));
         } else if let EventKind::Joined(party) = &event.kind {
             self.parties.insert(party.id, (party.role, party.nick.clone()));
-        } else if let EventKind::FileDeleted { file_seq: file, .. } = &event.kind {
-            self.deleted.insert(*file);
+        } else if let EventKind::FileDeleted { file_seq, .. } = &event.kind {
+            self.deleted.insert(*file_seq);
         } else if uploaded_file(event).is_some() {
             self.uploads.push(event.clone());
         }
@@ -126,12 +126,10 @@ fn customer_reader(session: &Session, parties: &BTreeMap<PartyId, (Role, String)
 }
 
 fn uploaded_file(event: &Event) -> Option<(Seq, UploadedFile)> {
-    let EventKind::Notice(Notice::File { file_id: file, name, bytes, mime, .. }) = &event.kind else {
-        return None;
-    };
+    let EventKind::Notice(Notice::File { file_id, name, bytes, mime, .. }) = &event.kind else { return None };
     let may_have_links = holdfast_mail::credentials::may_occur_in_type(mime);
     let path = format!("files/{}-{}", event.seq, safe_name(name));
-    Some((event.seq, UploadedFile { may_have_links, path, bytes: *bytes, key: FileId::parse(file)?.key }))
+    Some((event.seq, UploadedFile { may_have_links, path, bytes: *bytes, key: FileId::parse(file_id)?.key }))
 }
 
 impl Transcript {

@@ -258,8 +258,8 @@ impl Subscription {
         while !self.has_ended {
             let messages = match follower.next().await {
                 Ok(SessionUpdate::Events(events)) => self.event_messages(&events, chat, state),
-                Ok(SessionUpdate::Typing { party, is_typing: on, .. }) => {
-                    self.parties.set_typing(party, on);
+                Ok(SessionUpdate::Typing { party, is_typing, .. }) => {
+                    self.parties.set_typing(party, is_typing);
                     let last = position::last_seen_seq(self.from);
                     self.typing_messages(last, chat, state)
                 }

@@ -91,8 +91,8 @@ pub struct Named<K, T> {
 
 impl<K, T> Named<K, T> {
     /// Sets the rule for the names; `None` allows any.
-    pub const fn with_name_rule(self, rule: Option<NameRule>) -> Self {
-        Self { name_rule: rule, ..self }
+    pub const fn with_name_rule(self, name_rule: Option<NameRule>) -> Self {
+        Self { name_rule, ..self }
     }
 }
 

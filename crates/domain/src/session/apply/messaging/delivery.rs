@@ -121,7 +121,7 @@ impl Session {
 
     fn mark_pending(&mut self, index: usize, event: &Event) {
         let joinable_bytes = self.joinable_bytes(event);
-        let author = self.email_author_hash(&event.by);
+        let author_hash = self.email_author_hash(&event.by);
         let state = &mut self.messaging.delivery.targets[index];
         let before = std::mem::replace(&mut state.pending_seq, event.seq);
         match (state.target.kind, &mut self.messaging.delivery.outbox) {
@@ -131,7 +131,7 @@ impl Session {
             }
             (TargetKind::Channel, Some(outbox)) => {
                 let mut queued =
-                    QueuedMessage { joinable_bytes, author_hash: author, ..QueuedMessage::from_event(event) };
+                    QueuedMessage { joinable_bytes, author_hash, ..QueuedMessage::from_event(event) };
                 let previous = outbox.queue.back();
                 if let Some(part) =
                     previous.filter(|it| it.email_range.is_some_and(|(_, last)| event.seq <= last))
@@ -200,18 +200,18 @@ impl Session {
         }
     }
 
-    fn apply_resend(&mut self, event: &Event, message: Seq) {
+    fn apply_resend(&mut self, event: &Event, message_seq: Seq) {
         let channel =
             self.messaging.delivery.targets.iter_mut().find(|state| state.target.kind == TargetKind::Channel);
         let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
-        let mut queued = QueuedMessage { message_seq: message, ..QueuedMessage::from_event(event) };
-        if let Some(tracked) = outbox.find(message) {
+        let mut queued = QueuedMessage { message_seq, ..QueuedMessage::from_event(event) };
+        if let Some(tracked) = outbox.find(message_seq) {
             queued.next_part = tracked.failed_part.unwrap_or(0);
             queued.retries = if event.by == Actor::System { tracked.retries.saturating_add(1) } else { 0 };
             queued.had_unknown_outcome = tracked.latest_accepted_at.is_some();
             queued.email_range = tracked.email_range;
         }
-        outbox.tracked.retain(|tracked| tracked.message_seq != message);
+        outbox.tracked.retain(|tracked| tracked.message_seq != message_seq);
         outbox.enqueue(event, queued);
         state.pending_seq = event.seq;
         self.forget_repaired_failures();
@@ -320,8 +320,8 @@ impl ChannelOutbox {
 
     /// The entry of a message, which is added if it has none. Failed messages are forgotten last.
     fn track(&mut self, queued: QueuedMessage) -> &mut TrackedMessage {
-        let QueuedMessage { message_seq: message, send_position: position, queued_at: at, .. } = queued;
-        if let Some(index) = self.tracked.iter().position(|tracked| tracked.message_seq == message) {
+        let QueuedMessage { message_seq, send_position, queued_at: at, .. } = queued;
+        if let Some(index) = self.tracked.iter().position(|tracked| tracked.message_seq == message_seq) {
             return &mut self.tracked[index];
         }
         if self.tracked.len() >= TRACKED_MESSAGES_MAX {
@@ -334,8 +334,8 @@ impl ChannelOutbox {
             if self.head_progress.is_outcome_unknown { at } else { at.max(self.head_progress.changed_at) };
         let index = self.tracked.len();
         self.tracked.push_back(TrackedMessage {
-            message_seq: message,
-            send_position: position,
+            message_seq,
+            send_position,
             earliest_accepted_at: not_before,
             status: None,
             failed_part: None,
@@ -358,11 +358,11 @@ impl QueuedMessage {
         let email =
             envelope.map(|it| (event.seq, Seq(event.seq.0 + u64::from(it.part_count.saturating_sub(1)))));
         let message_seq = event.seq;
-        let position = event.seq;
+        let send_position = event.seq;
         let at = event.at;
         Self {
             message_seq,
-            send_position: position,
+            send_position,
             queued_at: at,
             next_part: 0,
             joinable_bytes: None,

@@ -105,13 +105,12 @@ impl Session {
         presence: &Presence,
     ) -> Option<ConfirmationReply> {
         let question = self.confirmation_question()?;
-        let Draft { by, kind: what, .. } =
-            decision.drafts.first().filter(|it| it.audience == Audience::All)?;
-        if !self.is_customer_request(by, what) {
+        let Draft { by, kind, .. } = decision.drafts.first().filter(|it| it.audience == Audience::All)?;
+        if !self.is_customer_request(by, kind) {
             return None;
         }
-        let EventKind::Message { text, rich, .. } = what else {
-            return matches!(what, EventKind::Notice(Notice::File { .. } | Notice::Url(_)))
+        let EventKind::Message { text, rich, .. } = kind else {
+            return matches!(kind, EventKind::Notice(Notice::File { .. } | Notice::Url(_)))
                 .then_some(ConfirmationReply::Other);
         };
         let reply = if let Some(answer) = rich.as_deref().and_then(RichPart::answer) {
@@ -165,8 +164,8 @@ impl Session {
         now: Time,
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        for Draft { by, audience, kind: what, .. } in decision.drafts {
-            builder.push(by, audience, what);
+        for Draft { by, audience, kind, .. } in decision.drafts {
+            builder.push(by, audience, kind);
         }
         builder.on_confirmation_reply(reply);
         builder.finish()

@@ -83,22 +83,21 @@ impl Session {
     pub(super) fn resolve_action(
         &self,
         request: &ActRequest,
-        proposal: Seq,
+        proposal_seq: Seq,
         happened: bool,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
         let by = self.authorize_approver(&self.caller(&request.by, rules)?, rules)?;
         let write = self.actions.as_ref().and_then(|actions| actions.unresolved_write.as_ref());
-        let action = write.filter(|write| write.seq == proposal).ok_or(Rejection::NoProposal)?.name.clone();
+        let action =
+            write.filter(|write| write.seq == proposal_seq).ok_or(Rejection::NoProposal)?.name.clone();
         let mut builder = DecisionBuilder::new(self, rules, now);
         if !happened {
             builder.wait_for_explanation();
         }
-        builder.push_action(
-            by,
-            ActionEvent { proposal_seq: proposal, action, step: ActionStep::Resolved { happened } },
-        );
+        builder
+            .push_action(by, ActionEvent { proposal_seq, action, step: ActionStep::Resolved { happened } });
         builder.drafts.last_mut().into_iter().for_each(|draft| draft.request_id = Some(request.id.clone()));
         Ok(builder.finish())
     }
@@ -151,10 +150,10 @@ impl DecisionBuilder<'_> {
                 self.drafts.last_mut().into_iter().for_each(|draft| draft.request_id = Some(id.clone()));
             }
             ActionCommand::Report { .. } if caller.by != Actor::System => return Err(Rejection::NotAllowed),
-            ActionCommand::Report { proposal, outcome: call, result }
+            ActionCommand::Report { proposal, outcome, result }
                 if is_at(proposal, ActionStage::AwaitingResponse) =>
             {
-                self.report_action(*call, result);
+                self.report_action(*outcome, result);
             }
             // A late report, or decided earlier.
             ActionCommand::Report { .. } | ActionCommand::Resolve { .. } => {}
@@ -230,10 +229,10 @@ impl DecisionBuilder<'_> {
     }
 
     fn step_action(&mut self, by: Actor, step: ActionStep) {
-        if let Some((proposal, action)) =
+        if let Some((proposal_seq, action)) =
             self.state.open_action().map(|open| (open.proposal_seq, open.name.clone()))
         {
-            self.push_action(by, ActionEvent { proposal_seq: proposal, action, step });
+            self.push_action(by, ActionEvent { proposal_seq, action, step });
         }
     }
 

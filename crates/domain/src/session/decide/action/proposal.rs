@@ -213,13 +213,9 @@ impl DecisionBuilder<'_> {
                     name,
                     Proposal { arguments, effect, model_data, ..Proposal::default() },
                 );
-                let (outcome, why) = (ActionOutcome::Rejected, ActionEnd::InvalidProposal);
-                let step = ActionStep::Ended {
-                    outcome,
-                    reason: why,
-                    result: rejection.to_string(),
-                    is_truncated: false,
-                };
+                let (outcome, reason) = (ActionOutcome::Rejected, ActionEnd::InvalidProposal);
+                let step =
+                    ActionStep::Ended { outcome, reason, result: rejection.to_string(), is_truncated: false };
                 let ended = ActionEvent { proposal_seq: self.state.seq, action: name.to_owned(), step };
                 self.push_action(Actor::System, ended);
                 if invalid_count >= INVALID_PROPOSALS_MAX - 1 {

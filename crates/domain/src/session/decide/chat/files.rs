@@ -17,9 +17,9 @@ impl Session {
         notice: &Notice,
         rules: &DecisionContext<'_>,
     ) -> Result<(), Rejection> {
-        let Notice::File { file_id: file, bytes, mime, .. } = notice else { return Ok(()) };
+        let Notice::File { file_id, bytes, mime, .. } = notice else { return Ok(()) };
         let configured = rules.service.files.as_ref();
-        if FileId::parse(file).is_none() {
+        if FileId::parse(file_id).is_none() {
             // An external file. If the service restricts files, only programs are trusted to describe one.
             let is_trusted = !configured.is_some_and(|files| files.has_restrictions())
                 || caller.privilege == Privilege::Program;
@@ -40,8 +40,9 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// Deletes a file, which its sender and staff may do.
-    pub fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Rejection> {
-        let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Rejection::NoFile)?;
+    pub fn remove_file(&mut self, caller: &Caller<'_>, file_seq: Seq) -> Result<(), Rejection> {
+        let shared =
+            self.state.files.iter().find(|shared| shared.seq == file_seq).ok_or(Rejection::NoFile)?;
         let reason = match caller.privilege {
             _ if shared.by == caller.by => DeletionReason::Sender,
             Privilege::Program if caller.by == Actor::System => DeletionReason::Retention,
@@ -61,7 +62,7 @@ impl DecisionBuilder<'_> {
         if reason != DeletionReason::Retention {
             self.state.check_may_edit(caller)?;
         }
-        self.push(caller.by.clone(), audience, EventKind::FileDeleted { file_seq: file, reason });
+        self.push(caller.by.clone(), audience, EventKind::FileDeleted { file_seq, reason });
         Ok(())
     }
 }

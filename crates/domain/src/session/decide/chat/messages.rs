@@ -71,7 +71,7 @@ impl Session {
     pub(in crate::session::decide) fn decide_typing(
         &self,
         caller: &Caller<'_>,
-        on: bool,
+        is_typing: bool,
         preview: Option<&str>,
         rules: &DecisionContext<'_>,
     ) -> Result<Decision, Rejection> {
@@ -81,7 +81,7 @@ impl Session {
             party,
             agent: caller.agent.filter(|_| caller.present.is_none()).cloned(),
             audience: self.effective_audience(caller, Audience::All)?,
-            is_typing: on,
+            is_typing,
             preview: preview.filter(|_| rules.service.typing_preview).map(str::to_owned),
         };
         Ok(Decision { typing_signals: vec![ephemeral], ..Decision::default() })
@@ -202,8 +202,8 @@ impl Caller<'_> {
         if let Some(present) = self.present.filter(|present| present.away_since.is_some()) {
             let kind = EventKind::Returned(present.party.id);
             let audience = present.party.audience;
-            let hidden = MaskedParts::default();
-            drafts.push(Draft { by: Actor::System, audience, request_id: None, kind, masked_parts: hidden });
+            let masked_parts = MaskedParts::default();
+            drafts.push(Draft { by: Actor::System, audience, request_id: None, kind, masked_parts });
         }
         Decision { drafts, ..Decision::default() }
     }

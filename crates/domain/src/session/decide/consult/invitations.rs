@@ -111,7 +111,7 @@ impl DecisionBuilder<'_> {
     /// An agent's journal has reserved capacity for a consult.
     pub(in crate::session::decide) fn offer_consult(
         &mut self,
-        consult: Seq,
+        consult_seq: Seq,
         reservation: ReservationId,
         agent: &AgentId,
         deadline: Time,
@@ -129,11 +129,11 @@ impl DecisionBuilder<'_> {
         };
         if state.phase != Phase::Online
             || state.was_used(reservation)
-            || !state.find_consult(consult).is_some_and(is_wanted)
+            || !state.find_consult(consult_seq).is_some_and(is_wanted)
         {
             return ReservationReply::Denied;
         }
-        let offered = ConsultOffered { consult_seq: consult, reservation, agent: agent.clone(), deadline };
+        let offered = ConsultOffered { consult_seq, reservation, agent: agent.clone(), deadline };
         self.push_system(Audience::Staff, EventKind::ConsultOffered(offered));
         ReservationReply::Held
     }

@@ -115,8 +115,8 @@ impl<'a> DecisionBuilder<'a> {
         let values = set.values.data.iter().map(|(key, value)| (key.clone(), self.render(value)));
         let values: BTreeMap<String, String> = values.collect();
         self.store_userdata(values);
-        let of = if set.of_contact { TagScope::Contact } else { TagScope::Conversation };
-        let change = TagChange { scope: of, add: set.add_tags.clone(), remove: set.remove_tags.clone() };
+        let scope = if set.of_contact { TagScope::Contact } else { TagScope::Conversation };
+        let change = TagChange { scope, add: set.add_tags.clone(), remove: set.remove_tags.clone() };
         self.tag_automatically(Actor::System, &change);
         if let Some(code) = &set.values.disposition {
             let code = self.render(code);

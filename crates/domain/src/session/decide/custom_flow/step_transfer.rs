@@ -37,8 +37,8 @@ impl<'a> DecisionBuilder<'a> {
         self.withdraw_offer(OfferEnd::Withdrawn);
         self.end_consults();
         if let Some(AcceptedOffer { reservation, agent }) = self.state.routing.assignment.clone() {
-            let why = ConcludeReason::Transferred;
-            self.push(by, Audience::Staff, EventKind::Concluded { reservation, agent, reason: why });
+            let reason = ConcludeReason::Transferred;
+            self.push(by, Audience::Staff, EventKind::Concluded { reservation, agent, reason });
         }
         let serving = self.state.present.iter().filter(|here| here.is_serving());
         let serving: Vec<PartyId> = serving.map(|here| here.party.id).collect();

@@ -73,8 +73,8 @@ impl Session {
             return decision;
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
-        for Draft { by, audience, kind: what, .. } in decision.drafts {
-            builder.push(by, audience, what);
+        for Draft { by, audience, kind, .. } in decision.drafts {
+            builder.push(by, audience, kind);
         }
         builder.finish()
     }
@@ -82,11 +82,11 @@ impl Session {
     /// The candidates for the messages among these drafts, or for their other triggers, in order.
     fn triggered_rules(&self, drafts: &[Draft], by_message: bool, rules: &DecisionContext<'_>) -> Vec<usize> {
         let mut positions = Vec::new();
-        for Draft { by, audience, kind: what, .. } in drafts {
-            if let Some(trigger) = self.event_trigger(by, *audience, what)
+        for Draft { by, audience, kind, .. } in drafts {
+            if let Some(trigger) = self.event_trigger(by, *audience, kind)
                 && (trigger == Trigger::Message) == by_message
             {
-                positions.extend(self.candidate_rules(rules.center, trigger, what));
+                positions.extend(self.candidate_rules(rules.center, trigger, kind));
             }
         }
         positions.sort_unstable();

@@ -138,8 +138,8 @@ impl DecisionBuilder<'_> {
         }
         if let Some(AcceptedOffer { reservation, agent }) = self.state.routing.assignment.clone() {
             let party = self.state.party_of(&agent);
-            let why = ConcludeReason::Transferred;
-            self.push_system(Audience::Staff, EventKind::Concluded { reservation, agent, reason: why });
+            let reason = ConcludeReason::Transferred;
+            self.push_system(Audience::Staff, EventKind::Concluded { reservation, agent, reason });
             party.into_iter().for_each(|party| self.leave_transferred(party));
         }
         self.enter_inbox(assignee);

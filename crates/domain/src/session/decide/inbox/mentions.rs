@@ -20,17 +20,17 @@ impl Session {
         let Actor::Staff(agent) = &request.by else { return Err(Rejection::NotAllowed) };
         let mut builder = DecisionBuilder::new(self, rules, now);
         self.reader_with_center(rules.center, &request.by, builder.has_role(agent, StaffRole::Supervisor))?;
-        let through = request.known_seq.unwrap_or(self.seq);
+        let through_seq = request.known_seq.unwrap_or(self.seq);
         let unread =
             self.inbox().filter(|it| it.assignee.as_ref() == Some(agent)).and_then(|it| it.last_unread);
         let mentions = self.unseen_mentions().iter().filter(|it| it.agent == *agent).map(|it| it.mark);
-        if mentions.chain(unread).all(|mark| mark.seq > through) {
+        if mentions.chain(unread).all(|mark| mark.seq > through_seq) {
             return Ok(Decision::default());
         }
         builder.push(
             request.by.clone(),
             Audience::Staff,
-            EventKind::Seen(Seen { agent: agent.clone(), through_seq: through }),
+            EventKind::Seen(Seen { agent: agent.clone(), through_seq }),
         );
         Ok(builder.finish())
     }

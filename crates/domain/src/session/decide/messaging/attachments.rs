@@ -36,8 +36,8 @@ impl DecisionBuilder<'_> {
             is_sent_externally: pending.is_sent_externally,
             ..MessageMeta::default()
         };
-        let AttachmentStored { file_id: file, name, bytes, mime, .. } = stored.clone();
-        let notice = Notice::File { file_id: file, name, bytes, mime, meta: Some(Box::new(meta)) };
+        let AttachmentStored { file_id, name, bytes, mime, .. } = stored.clone();
+        let notice = Notice::File { file_id, name, bytes, mime, meta: Some(Box::new(meta)) };
         validate::check_notice(&notice)?;
         match self.check_attachment(&pending, stored) {
             Ok(()) => {
@@ -100,8 +100,8 @@ impl DecisionBuilder<'_> {
         rules.admit(self.state.files_sent(), is_served, stored.bytes)
     }
 
-    fn fail_attachment(&mut self, attachment: Seq, reason: AttachmentFailure, limit_bytes: Option<u64>) {
-        let Some(pending) = self.state.pending_attachment(attachment) else { return };
+    fn fail_attachment(&mut self, attachment_seq: Seq, reason: AttachmentFailure, limit_bytes: Option<u64>) {
+        let Some(pending) = self.state.pending_attachment(attachment_seq) else { return };
         let should_notify = !pending.is_sent_externally
             && !email::is_signature_file(&pending.media)
             && !self.state.messaging.attachments.has_failed
@@ -110,7 +110,7 @@ impl DecisionBuilder<'_> {
         self.push_system(
             audience,
             EventKind::AttachmentFailed(AttachmentFailed {
-                attachment_seq: attachment,
+                attachment_seq,
                 reason,
                 exceeded_limit_bytes: None,
             }),

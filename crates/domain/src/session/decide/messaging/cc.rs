@@ -87,12 +87,12 @@ impl Session {
         }
         let set = BTreeMap::from([(REPLY_CC_KEY.to_owned(), list.to_owned())]);
         validate::check_userdata(&self.data, &set, &[])?;
-        let what = EventKind::UserdataChanged { set, removed: Vec::new() };
+        let kind = EventKind::UserdataChanged { set, removed: Vec::new() };
         Ok(Some(Draft {
             by: Actor::System,
             audience: Audience::Staff,
             request_id: None,
-            kind: what,
+            kind,
             masked_parts: MaskedParts::default(),
         }))
     }

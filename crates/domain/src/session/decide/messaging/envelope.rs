@@ -58,9 +58,9 @@ impl Session {
                 || !split_addresses(list).all(is_recipient)
                 || !rules.masks.mask(list).matched_rules.is_empty()
             {
-                let wants =
+                let requirement =
                     "must be email addresses that no masking rule hides, at most 10 in `cc` and `bcc`";
-                return Err(Rejection::Malformed { field, requirement: wants });
+                return Err(Rejection::Malformed { field, requirement });
             }
         }
         let is_hidden =
@@ -293,8 +293,8 @@ impl DecisionBuilder<'_> {
                 || draft.kind.meta().is_some_and(MessageMeta::is_from_channel)
         };
         let Some(first) = self.drafts.iter().position(is_part) else { return };
-        let parts = self.drafts[first..].iter().take_while(|draft| is_part(draft)).count() as u32;
-        let mut envelope = Envelope { part_count: parts, html_probe_text: String::new(), ..envelope.clone() };
+        let part_count = self.drafts[first..].iter().take_while(|draft| is_part(draft)).count() as u32;
+        let mut envelope = Envelope { part_count, html_probe_text: String::new(), ..envelope.clone() };
         envelope.omit_unstorable_html(!self.state.messaging.moderation.redactions.is_empty());
         self.drafts[first].kind.set_envelope(envelope);
     }

@@ -71,7 +71,7 @@ impl Session {
             (ChannelEventKind::Reaction { emoji, .. }, None) => builder.react(event, emoji.as_deref())?,
             (ChannelEventKind::Edit { text, .. }, None) => builder.edit(event, text)?,
             (ChannelEventKind::Unsend { .. }, None) => builder.unsend(event)?,
-            (ChannelEventKind::Typing { is_typing: on }, None) => return Ok(self.channel_typing(*on)),
+            (ChannelEventKind::Typing { is_typing }, None) => return Ok(self.channel_typing(*is_typing)),
             (ChannelEventKind::Consent, None) => builder.update_address(event)?,
             (ChannelEventKind::Supersede, None) => builder.supersede_session(),
             // Choices always have a reading, and a lookup is always redirected.
@@ -91,13 +91,13 @@ impl Session {
         Ok(builder.finish())
     }
 
-    fn channel_typing(&self, on: bool) -> Decision {
+    fn channel_typing(&self, is_typing: bool) -> Decision {
         let party = self.channel_party().filter(|_| self.is_open_on_channel());
         let typing = party.map(|party| TypingSignal {
             party,
             agent: None,
             audience: Audience::All,
-            is_typing: on,
+            is_typing,
             preview: None,
         });
         Decision { typing_signals: typing.into_iter().collect(), ..Decision::default() }
@@ -152,8 +152,8 @@ impl DecisionBuilder<'_> {
             self.store_userdata(event.data.clone());
         }
         if is_new {
-            let due = self.now.plus(self.rules.service.asynchronous.park_for);
-            self.park_as(&Actor::System, Parked { workbin: None, due_at: due, on_due: OnDue::Close });
+            let due_at = self.now.plus(self.rules.service.asynchronous.park_for);
+            self.park_as(&Actor::System, Parked { workbin: None, due_at, on_due: OnDue::Close });
         }
         Ok(())
     }

@@ -52,11 +52,11 @@ impl Session {
             Some(self.receive_channel_event(request, event, rules, now))
         } else if let Act::RecordDelivery(record) = &request.act {
             Some(self.on_delivery_report(request, record, rules, now))
-        } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), reason: why, .. }) =
+        } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), reason, .. }) =
             &request.act
             && request.by == Actor::System
         {
-            Some(Ok(self.on_target_gone(*id, *why, rules, now)))
+            Some(Ok(self.on_target_gone(*id, *reason, rules, now)))
         } else if let Act::RemoveDeliveryTarget(removal) = &request.act {
             Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::ResolveFollowUp(resolved) = &request.act {

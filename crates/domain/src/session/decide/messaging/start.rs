@@ -55,8 +55,8 @@ impl Session {
         if let Actor::Staff(agent) = &request.by {
             builder.assign_to_starter(agent, start.reservation)?;
         } else {
-            let due = now.plus(rules.service.asynchronous.park_for);
-            builder.park_as(&request.by, Parked { workbin: None, due_at: due, on_due: OnDue::Close });
+            let due_at = now.plus(rules.service.asynchronous.park_for);
+            builder.park_as(&request.by, Parked { workbin: None, due_at, on_due: OnDue::Close });
         }
         builder.apply_after_sending(request, sent)?;
         Ok(builder.finish())

@@ -38,8 +38,8 @@ impl Session {
             FromAgent::CommandDone { reservation, command } => {
                 builder.on_command_done(*reservation, *command)
             }
-            FromAgent::Absent { agent, alert_seq: alert } => {
-                builder.on_alert_missed(agent, *alert);
+            FromAgent::Absent { agent, alert_seq } => {
+                builder.on_alert_missed(agent, *alert_seq);
                 ReservationReply::Acknowledged
             }
         };

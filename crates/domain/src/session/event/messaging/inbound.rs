@@ -233,9 +233,9 @@ impl ChannelEventKind {
     pub fn referenced_id(&self) -> Option<&MessageId> {
         match self {
             Self::Message(message) | Self::Echo { message, .. } => message.reply_to.as_ref(),
-            Self::Reaction { message_id: of, .. }
-            | Self::Edit { message_id: of, .. }
-            | Self::Unsend { message_id: of } => Some(of),
+            Self::Reaction { message_id, .. }
+            | Self::Edit { message_id, .. }
+            | Self::Unsend { message_id } => Some(message_id),
             Self::Receipt(receipt) => receipt
                 .message_id
                 .as_ref()

@@ -283,21 +283,12 @@ impl Session {
     #[must_use]
     pub fn next_send(&self) -> Option<NextSend> {
         let outbox = self.messaging.delivery.outbox.as_deref()?;
-        let (
-            QueuedMessage {
-                message_seq: message,
-                send_position: position,
-                queued_at: at,
-                next_part: part,
-                retries,
-                ..
-            },
-            head,
-        ) = (*outbox.queue.front()?, outbox.head_progress);
+        let (QueuedMessage { message_seq, send_position, queued_at: at, next_part: part, retries, .. }, head) =
+            (*outbox.queue.front()?, outbox.head_progress);
         Some(NextSend {
             target: self.channel_target()?.id,
-            message_seq: message,
-            send_position: position,
+            message_seq,
+            send_position,
             part,
             queued_at: at,
             last_change: (head.changed_seq, head.changed_at),

@@ -122,12 +122,12 @@ impl Harness {
         )
     }
 
-    fn report(&mut self, call: CallOutcome, result: &str) -> &mut Self {
+    fn report(&mut self, outcome: CallOutcome, result: &str) -> &mut Self {
         let proposal = self.open_proposal();
         assert_eq!(
             self.send_action_command(
                 "system",
-                ActionCommand::Report { proposal, outcome: call, result: result.into() }
+                ActionCommand::Report { proposal, outcome, result: result.into() }
             ),
             ""
         );
@@ -150,8 +150,8 @@ impl Harness {
     fn last_action_end(&self) -> (ActionOutcome, ActionEnd, &str) {
         let end = self.events.iter().rev().find_map(|event| match &event.kind {
             EventKind::Action(action) => match &action.step {
-                ActionStep::Ended { outcome, reason: why, result, .. } => {
-                    Some((*outcome, *why, result.as_str()))
+                ActionStep::Ended { outcome, reason, result, .. } => {
+                    Some((*outcome, *reason, result.as_str()))
                 }
                 _ => None,
             },

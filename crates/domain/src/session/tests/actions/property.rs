@@ -17,14 +17,14 @@ fn perform(play: &mut Harness, step: u8, pick: usize) {
     let (action, arguments) =
         [("refund", SMALL), ("refund", LARGE), ("order", "{}"), ("refund", "{}")][pick % 4];
     let calls = [CallOutcome::Ok, CallOutcome::Ok, CallOutcome::NotSent, CallOutcome::MaybeSent];
-    let call = calls[pick % 4];
+    let outcome = calls[pick % 4];
     match step {
         0..=5 if play.bot_turn().is_some() => drop(play.propose(action, arguments)),
         0..=8 => drop(play.script("+1s customer says Yes")),
         9 => drop(play.script("+1s customer says What now?")),
         10..=13 => drop(play.send_action_command(
             "system",
-            ActionCommand::Report { proposal, outcome: call, result: "Yes".into() },
+            ActionCommand::Report { proposal, outcome, result: "Yes".into() },
         )),
         14..=15 => drop(play.send_action_command(who, ActionCommand::Approve { proposal })),
         16 => drop(play.send_action_command(who, ActionCommand::Decline { proposal })),

@@ -130,8 +130,8 @@ fn at_the_due_time_it_is_routed_or_closed() {
     let routed = lines_added_by(&mut parked(), "24:00:02 clock");
     assert_eq!(routed, ["24:00:02 - unparked Due [Staff]", "24:00:02 - queued support 0 since 24:00:02"]);
     let mut play = served();
-    let due = Some(play.now.plus(HOUR_MS));
-    park(&mut play, "eve", Park { due_at: due, on_due: OnDue::Close, ..Park::default() });
+    let due_at = Some(play.now.plus(HOUR_MS));
+    park(&mut play, "eve", Park { due_at, on_due: OnDue::Close, ..Park::default() });
     assert_eq!(lines_added_by(&mut play, "1:00:02 clock")[0], "1:00:02 - closed Idle");
     assert_eq!(play.session.head().parking, None);
 }
@@ -158,10 +158,10 @@ fn an_alert_ends_at_once_if_the_agent_is_signed_out() {
     play.service.asynchronous.alert_for = 900_000;
     play.script("1:00 customer says Hello?");
     let agent = AgentId("eve".into());
-    let alert = play.session.seq();
+    let alert_seq = play.session.seq();
     play.input(&Input::Agent(FromAgent::Absent { agent: agent.clone(), alert_seq: Seq(1) }));
     assert_eq!(play.session.queue(), None, "the reply to an earlier alert");
-    play.input(&Input::Agent(FromAgent::Absent { agent, alert_seq: alert }));
+    play.input(&Input::Agent(FromAgent::Absent { agent, alert_seq }));
     assert_eq!(play.session.queue(), Some("support"));
 }
 
@@ -331,14 +331,9 @@ fn a_parked_or_woken_customer_may_send_files_that_need_an_agent() {
     let mut play = parked();
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
     for key in [1, 2] {
-        let file = FileId { key, sha256: [1; 32], is_scanned: true }.to_string();
-        let notice = Notice::File {
-            file_id: file,
-            name: "photo".into(),
-            bytes: 1,
-            mime: "image/jpeg".into(),
-            meta: None,
-        };
+        let file_id = FileId { key, sha256: [1; 32], is_scanned: true }.to_string();
+        let notice =
+            Notice::File { file_id, name: "photo".into(), bytes: 1, mime: "image/jpeg".into(), meta: None };
         play.submit(play.by("customer"), Act::Notice { notice, audience: Audience::All });
     }
     assert_eq!((play.session.files_sent().count, play.output.as_str()), (2, ""));

@@ -143,10 +143,10 @@ fn an_optional_email_address_can_be_declined() {
 }
 
 pub(in crate::session::tests) fn send_file(play: &mut Harness) {
-    let file = "https://example.com/1".into();
+    let file_id = "https://example.com/1".into();
     let name = "receipt.pdf".into();
     let mime = "application/pdf".into();
-    let notice = Notice::File { file_id: file, name, bytes: 9, mime, meta: None };
+    let notice = Notice::File { file_id, name, bytes: 9, mime, meta: None };
     play.submit(play.by("customer"), Act::Notice { notice, audience: Audience::All });
 }
 

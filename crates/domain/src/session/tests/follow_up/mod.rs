@@ -255,21 +255,19 @@ fn a_complaint_or_a_request_in_the_survey_is_listed() {
 
 #[test]
 fn a_bot_cannot_answer_a_file_that_was_not_downloaded() {
-    for (why, expected) in [(AttachmentFailure::Unavailable, UNANSWERED), (AttachmentFailure::TooLarge, None)]
+    for (reason, expected) in
+        [(AttachmentFailure::Unavailable, UNANSWERED), (AttachmentFailure::TooLarge, None)]
     {
         let mut play = with_flow(BOT);
         let message = ChannelMessage { files: vec![MediaRef::default()], ..ChannelMessage::default() };
         receive(&mut play, ChannelEventKind::Message(message));
         let pending = play.events.iter().find(|event| matches!(event.kind, EventKind::AttachmentPending(_)));
-        let failed = AttachmentFailed {
-            attachment_seq: pending.unwrap().seq,
-            reason: why,
-            exceeded_limit_bytes: None,
-        };
+        let failed =
+            AttachmentFailed { attachment_seq: pending.unwrap().seq, reason, exceeded_limit_bytes: None };
         play.submit(Actor::System, Act::AttachmentFailed(failed));
         assert!(bot_turn(&mut play, Some("We have your file"), None));
         finish_deliveries(&mut play, DeliveryOutcome::Sent);
-        assert_eq!(follow_up_reason_after(play, ""), expected, "{why:?}");
+        assert_eq!(follow_up_reason_after(play, ""), expected, "{reason:?}");
     }
 }
 
@@ -286,10 +284,10 @@ fn a_retracted_reply_answers_nothing() {
 fn a_file_or_a_form_can_be_the_question() {
     let mut play = new();
     play.script("+0s customer creates");
-    let file = "f".into();
+    let file_id = "f".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
-    let notice = Notice::File { file_id: file, name, bytes: 1, mime, meta: None };
+    let notice = Notice::File { file_id, name, bytes: 1, mime, meta: None };
     play.submit(play.by("customer"), Act::Notice { notice, audience: Audience::All });
     assert_eq!(follow_up_reason_after(play, ""), UNANSWERED);
     for (key, expected) in [("details", UNANSWERED), ("subject", UNANSWERED), ("language", None)] {

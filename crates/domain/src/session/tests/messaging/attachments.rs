@@ -22,40 +22,27 @@ fn with_pending_files(count: usize) -> (Harness, Vec<Seq>) {
 
 fn add_pending(play: &mut Harness) -> Seq {
     let media = MediaRef { location: "media-1".into(), ..MediaRef::default() };
-    let what =
+    let kind =
         EventKind::AttachmentPending(Box::new(AttachmentPending { media, meta: MessageMeta::default() }));
     let seq = play.session.seq().next();
     let by = play.by("customer");
-    let event = Event {
-        seq,
-        at: play.now,
-        by,
-        audience: Audience::All,
-        request_id: None,
-        masked_count: 0,
-        kind: what,
-    };
+    let event =
+        Event { seq, at: play.now, by, audience: Audience::All, request_id: None, masked_count: 0, kind };
     play.session.apply(&event);
     play.events.push(event);
     seq
 }
 
-fn stored_act(attachment: Seq, mime: &str) -> Act {
-    let file = FileId { key: attachment.0.into(), sha256: [1; 32], is_scanned: true }.to_string();
+fn stored_act(attachment_seq: Seq, mime: &str) -> Act {
+    let file_id = FileId { key: attachment_seq.0.into(), sha256: [1; 32], is_scanned: true }.to_string();
     let name = "photo.jpg".to_owned();
     let mime = mime.to_owned();
-    Act::AttachmentStored(Box::new(AttachmentStored {
-        attachment_seq: attachment,
-        file_id: file,
-        name,
-        bytes: 10,
-        mime,
-    }))
+    Act::AttachmentStored(Box::new(AttachmentStored { attachment_seq, file_id, name, bytes: 10, mime }))
 }
 
-fn unavailable_act(attachment: Seq) -> Act {
+fn unavailable_act(attachment_seq: Seq) -> Act {
     Act::AttachmentFailed(AttachmentFailed {
-        attachment_seq: attachment,
+        attachment_seq,
         reason: AttachmentFailure::Unavailable,
         exceeded_limit_bytes: None,
     })

@@ -217,18 +217,10 @@ fn a_pending_notification_covers_a_retraction() {
     play.script("+1s eve says oops");
     let message = play.session.seq();
     let by = play.by("eve");
-    let what = EventKind::MessageDeleted(MessageDeleted { seq: message, retracted: true });
+    let kind = EventKind::MessageDeleted(MessageDeleted { seq: message, retracted: true });
     let seq = message.next();
     let audience = Audience::All;
-    play.session.apply(&Event {
-        seq,
-        at: play.now,
-        by,
-        audience,
-        request_id: None,
-        masked_count: 0,
-        kind: what,
-    });
+    play.session.apply(&Event { seq, at: play.now, by, audience, request_id: None, masked_count: 0, kind });
     assert_eq!(play.session.target(TargetId(1)).map(|state| state.pending_seq), Some(seq));
 }
 

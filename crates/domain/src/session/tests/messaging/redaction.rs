@@ -56,12 +56,12 @@ fn messages_edits_and_notes_are_redacted_and_structured_content_is_dropped() {
     };
     let rich = Some(Box::new(RichPart::Answer(answer)));
     let edit = |text: &str| EventKind::MessageEdited(MessageEdited { seq: Seq(1), text: text.into() });
-    for (what, expected) in [
+    for (kind, expected) in [
         (EventKind::Message { text: "secret".into(), rich, meta: None }, EventKind::message("******")),
         (edit("a\nb"), edit("***")),
         (EventKind::note("ü"), EventKind::note("*")),
     ] {
-        let mut event = Event { kind: what, ..message.clone() };
+        let mut event = Event { kind, ..message.clone() };
         redaction(message.seq.next(), &[]).apply(&mut event);
         assert_eq!(event.masked_count, 0, "another event was named");
         for _ in 0..2 {

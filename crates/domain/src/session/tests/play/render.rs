@@ -47,18 +47,18 @@ fn render_kind(what: &EventKind) -> String {
         EventKind::Offered { agent, deadline, .. } => {
             format!("offered {} until {}", agent.0, format_time(*deadline))
         }
-        EventKind::OfferEnded { reason: why, .. } => format!("offer ended {why:?}"),
+        EventKind::OfferEnded { reason, .. } => format!("offer ended {reason:?}"),
         EventKind::Assigned { agent, via: AssignedVia::Offer, .. } => format!("assigned {}", agent.0),
         EventKind::Assigned { agent, via, .. } => format!("assigned {} {via:?}", agent.0),
-        EventKind::Concluded { agent, reason: why, .. } => format!("concluded {} {why:?}", agent.0),
+        EventKind::Concluded { agent, reason, .. } => format!("concluded {} {reason:?}", agent.0),
         EventKind::Transferred(target) => format!("transferred {target:?}"),
         EventKind::Disposition { code } => format!("filed {code}"),
         EventKind::Note { text, .. } => format!("note {text}"),
         EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", format_time(*closes_at)),
-        EventKind::Closed { reason: why, .. } => format!("closed {why:?}"),
-        EventKind::Stopped { reason: why } => format!("stopped {why:?}"),
+        EventKind::Closed { reason, .. } => format!("closed {reason:?}"),
+        EventKind::Stopped { reason } => format!("stopped {reason:?}"),
         EventKind::CommandAcknowledged { command, .. } => format!("settled {command:?}"),
-        EventKind::FileDeleted { file_seq: file, reason: why } => format!("file {file} gone {why:?}"),
+        EventKind::FileDeleted { file_seq, reason } => format!("file {file_seq} gone {reason:?}"),
         EventKind::Identified(link) => format!("identified, verified {}", link.verified),
         EventKind::ConsultRequested(it) => format!("consult requested {:?} {:?}", it.target, it.mode),
         EventKind::ConsultOffered(it) => {

@@ -50,7 +50,7 @@ impl Erasure {
         let inventory = inventory.ok_or(Rejection::SessionOpen)?;
         let marker =
             inventory.stored_marker.or(inventory.record_marker).or(self.request.marker).unwrap_or_default();
-        let first_end = self.first_end(&inventory).await.map_err(|error| unavailable(&error))?;
+        let first_ended_at = self.first_end(&inventory).await.map_err(|error| unavailable(&error))?;
         let mut traces = self.store_message_ids(&inventory).await;
         traces.extend(self.store_fingerprints(&inventory).await?);
         let is_requested = self.request.requested_at.is_some();
@@ -59,12 +59,12 @@ impl Erasure {
             && inventory.stored_marker.is_none()
             && (is_requested || !self.services.has_expired(head))
         {
-            let end = first_end.unwrap_or(head.last_event_at);
+            let end = first_ended_at.unwrap_or(head.last_event_at);
             traces.extend(is_requested.then(|| put_first_end(head.id, end)));
             self.services.outbound.record_erasure(traces).await;
         }
         self.store(vec![marker.put(id)]).await;
-        Ok(MarkedErasure { erasure: self, marker, inventory, first_ended_at: first_end })
+        Ok(MarkedErasure { erasure: self, marker, inventory, first_ended_at })
     }
 
     /// After a restore, the erasure has ended the conversation a second time. Returns when it first ended, as

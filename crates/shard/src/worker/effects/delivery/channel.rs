@@ -297,12 +297,9 @@ impl Worker {
             }
             Outcome::Deferred { cause: Deferral::Busy, .. } => None,
         };
-        let retry_for = channel.map_or(0, |channel| channel.retry_for);
-        let backoff = Backoff {
-            pending_since: at.worker_time(send.queued_at),
-            retry_for_ms: retry_for,
-            max_ms: BACKOFF_MAX_MS,
-        };
+        let retry_for_ms = channel.map_or(0, |channel| channel.retry_for);
+        let backoff =
+            Backoff { pending_since: at.worker_time(send.queued_at), retry_for_ms, max_ms: BACKOFF_MAX_MS };
         if backoff.is_expired(at.now) {
             let expired =
                 FailureCause { reason: UndeliveredReason::Expired, code: cause.and_then(|cause| cause.code) };

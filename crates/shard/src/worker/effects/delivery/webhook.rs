@@ -156,12 +156,9 @@ impl Worker {
         run.due_since = Some(at.now);
         let (outcome, undelivered) = batch.early_stop?;
         let name = &at.state.target.name;
-        let retry_for = at.center.subscription(name).map_or(0, |subscription| subscription.retry_for);
-        let backoff = |since: Time| Backoff {
-            pending_since: since,
-            retry_for_ms: retry_for,
-            max_ms: WEBHOOK_BACKOFF_MAX_MS,
-        };
+        let retry_for_ms = at.center.subscription(name).map_or(0, |subscription| subscription.retry_for);
+        let backoff =
+            |since: Time| Backoff { pending_since: since, retry_for_ms, max_ms: WEBHOOK_BACKOFF_MAX_MS };
         let code = match &outcome {
             Outcome::Gone => return Some(removal_input(at.state, TargetRemoval::Gone)),
             Outcome::Failed(cause) => return Some(failure_input(at, undelivered.first()?.0, cause.clone())),

@@ -49,14 +49,14 @@ impl World {
     /// The oracle knows only the text, whose fate the files share.
     pub(super) fn send_email(&mut self, variant: usize) {
         let before = self.latest.session.seq();
-        let then = match variant % 4 {
+        let after_sending = match variant % 4 {
             0 => Some(AfterSending::Complete { disposition: None, note: None }),
             1 => Some(AfterSending::Snooze { due: None }),
             _ => None,
         };
         let email = Some(Box::new(WholeEmail {
             files: vec![file_notice(), file_notice()],
-            after_sending: then,
+            after_sending,
             ..WholeEmail::default()
         }));
         let (text, kind) = if variant % 3 == 2 { (PROMISE, Kind::Promise) } else { (ANSWER, Kind::Answer) };

@@ -32,8 +32,9 @@ pub struct World {
 }
 
 fn file_notice() -> Notice {
-    let file = holdfast_base::types::file::FileId { key: 9, sha256: [3; 32], is_scanned: true }.to_string();
-    Notice::File { file_id: file, name: "a.pdf".into(), bytes: 1, mime: "application/pdf".into(), meta: None }
+    let file_id =
+        holdfast_base::types::file::FileId { key: 9, sha256: [3; 32], is_scanned: true }.to_string();
+    Notice::File { file_id, name: "a.pdf".into(), bytes: 1, mime: "application/pdf".into(), meta: None }
 }
 
 impl World {
@@ -300,17 +301,17 @@ impl World {
         let conversations = self.earlier.len();
         self.customer_sends(None, Kind::Request);
         let before = if self.earlier.len() > conversations { Seq(0) } else { before };
-        let Some(attachment) = self.message_after(before, None).filter(|_| self.setup.channel.is_some())
+        let Some(attachment_seq) = self.message_after(before, None).filter(|_| self.setup.channel.is_some())
         else {
             return;
         };
-        let Notice::File { file_id: file, name, bytes, mime, .. } = file_notice() else { return };
+        let Notice::File { file_id, name, bytes, mime, .. } = file_notice() else { return };
         let failed = AttachmentFailed {
-            attachment_seq: attachment,
+            attachment_seq,
             reason: AttachmentFailure::Unavailable,
             exceeded_limit_bytes: None,
         };
-        let stored = AttachmentStored { attachment_seq: attachment, file_id: file, name, bytes, mime };
+        let stored = AttachmentStored { attachment_seq, file_id, name, bytes, mime };
         let acts = [Act::AttachmentFailed(failed), Act::AttachmentStored(Box::new(stored))];
         self.act(Actor::System, acts[variant % 2].clone());
     }
@@ -325,11 +326,11 @@ impl World {
     fn amend(&mut self, step: Step, variant: usize) {
         let seq = self.pick_message(&[Kind::Request, Kind::Thanks], variant);
         let Some(seq) = seq.filter(|_| self.setup.channel.is_some()) else { return };
-        let of = MessageId("own".into());
+        let message_id = MessageId("own".into());
         let is_open = self.latest.session.phase() == Phase::Online;
         let kind = match step {
-            Step::Edit => ChannelEventKind::Edit { message_id: of, text: QUESTION.into() },
-            _ => ChannelEventKind::Unsend { message_id: of },
+            Step::Edit => ChannelEventKind::Edit { message_id, text: QUESTION.into() },
+            _ => ChannelEventKind::Unsend { message_id },
         };
         let referenced = Some(ReferencedMessage { seq, extra_events: 0, is_from_customer: true });
         let is_removed = self.latest.events.iter().any(|event| {
