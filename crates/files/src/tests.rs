@@ -102,7 +102,8 @@ async fn only_orphaned_and_expired_files_are_swept() {
     let named = finished_upload(&files).await.copy;
     let forgotten = finished_upload(&files).await.copy;
     let file = FileId { key: named.key, sha256: [0; 32], is_scanned: false }.to_string();
-    let notice = Notice::File { file_id, name: "a".into(), bytes: 1, mime: "text/plain".into(), meta: None };
+    let notice =
+        Notice::File { file_id: file, name: "a".into(), bytes: 1, mime: "text/plain".into(), meta: None };
     submit(&*router, "file", Act::Notice { notice, audience: Audience::All }).await;
 
     let sweeper = Sweeper::new(files.clone(), router.clone(), runtime.clone());

@@ -14,7 +14,7 @@ use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
-    Park, SessionInit, TagChange, TransferTargetJson,
+    Park, SessionInit, TagChange, TransferTo,
 };
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::{DecisionContext, Presence, Session, email};
@@ -118,7 +118,7 @@ fn parse_agent_act(text: &str, now: Time) -> Act {
     let (command, rest) = text.split_once(' ').unwrap_or_default();
     let argument = rest.to_owned();
     match command {
-        "/assign" => Act::Transfer { target: TransferTargetJson::Agent(AgentId(argument)) },
+        "/assign" => Act::Transfer { target: TransferTo::Agent(AgentId(argument)) },
         "/tag" => Act::ChangeTags(TagChange { add: vec![argument], ..TagChange::default() }),
         "/snooze" => {
             Act::Park(Park { due_at: Some(now.plus(2 * DAY)), note: Some(argument), ..Park::default() })

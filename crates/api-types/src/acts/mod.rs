@@ -9,7 +9,7 @@ pub mod tags;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
-use holdfast_domain::session::event::{AfterLeave, Notice, TransferTargetJson};
+use holdfast_domain::session::event::{AfterLeave, Notice, TransferTo};
 use holdfast_domain::session::input::Act;
 use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
@@ -163,13 +163,13 @@ impl ActBody for bodies::Transfer {
     fn into_act(self) -> ParsedAct {
         let target = match (self.agent, self.queue, self.step) {
             (None, None, Some(step)) => {
-                Ok(TransferTargetJson::Step { step, returns_to_agent: self.r#return.unwrap_or(true) })
+                Ok(TransferTo::Step { step, returns_to_agent: self.r#return.unwrap_or(true) })
             }
             (_, _, None) if self.r#return.is_some() => {
                 Err(Problem::malformed("return", "`return` requires `step`."))
             }
-            (Some(agent), None, None) => Ok(TransferTargetJson::Agent(AgentId(agent))),
-            (None, Some(queue), None) => Ok(TransferTargetJson::Queue(queue)),
+            (Some(agent), None, None) => Ok(TransferTo::Agent(AgentId(agent))),
+            (None, Some(queue), None) => Ok(TransferTo::Queue(queue)),
             _ => Err(Problem::malformed(
                 "agent",
                 "A transfer needs exactly one of `agent`, `queue` and `step`.",

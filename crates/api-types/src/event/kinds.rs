@@ -1,9 +1,10 @@
 //! Maps each kind of event to its JSON.
 
+use holdfast_base::types::routing::Requirements;
 use holdfast_base::types::{AgentId, AssignedVia, PartyId, ReservationId};
 use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{
-    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, TransferTargetJson,
+    AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, TransferTo,
 };
 
 use super::center::RequirementsJson;
@@ -27,12 +28,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::UserdataChanged { set, removed } => Self::Data { set, removed },
             EventKind::Step { step, state } => Self::flow(step, state),
             EventKind::Queued { queue, priority, since, requirements } => {
-                // A customer must not learn of a tag.
-                let hidden =
-                    requirements.as_ref().and_then(|it| it.tag_priority.as_ref()).filter(|_| !is_staff);
-                let priority = priority.saturating_sub(hidden.map_or(0, |it| it.priority));
-                let requirements = requirements.as_deref().filter(|_| is_staff).map(RequirementsJson::from);
-                Self::Queued { queue, priority, since: Moment(*since), requirements }
+                Self::queued(queue, *priority, Moment(*since), requirements.as_deref(), is_staff)
             }
             EventKind::Offered { reservation, agent, queue, deadline, reasons } => {
                 let (reservation, reasons) = (reservation.to_string(), reasons.as_deref().map(Into::into));
@@ -105,11 +101,25 @@ impl<'a> EventKindJson<'a> {
         Self::Left { party: party.0, reason: reason.into(), then: then.into() }
     }
 
-    fn transferred(target: &'a TransferTargetJson) -> Self {
+    fn queued(
+        queue: &'a str,
+        priority: i32,
+        since: Moment,
+        requirements: Option<&'a Requirements>,
+        is_staff: bool,
+    ) -> Self {
+        // A customer must not learn of a tag.
+        let hidden = requirements.and_then(|it| it.tag_priority.as_ref()).filter(|_| !is_staff);
+        let priority = priority.saturating_sub(hidden.map_or(0, |it| it.priority));
+        let requirements = requirements.filter(|_| is_staff).map(RequirementsJson::from);
+        Self::Queued { queue, priority, since, requirements }
+    }
+
+    fn transferred(target: &'a TransferTo) -> Self {
         let (to, r#return) = match target {
-            TransferTargetJson::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
-            TransferTargetJson::Queue(queue) => (TransferTarget::Queue(queue), None),
-            TransferTargetJson::Step { step, returns_to_agent: returns } => {
+            TransferTo::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
+            TransferTo::Queue(queue) => (TransferTarget::Queue(queue), None),
+            TransferTo::Step { step, returns_to_agent: returns } => {
                 (TransferTarget::Step(step), Some(*returns))
             }
         };

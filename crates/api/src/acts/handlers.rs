@@ -164,8 +164,14 @@ pub async fn end_consult(
     let text = params.iter().find(|(name, _)| *name == "consult").map(|(_, text)| text);
     let consult = Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoConsult)?);
     let id = key.message_id(&state, None)?;
-    ops::submit_act(&state, writer.principal, writer.session, (id, None), Act::EndConsult { consult_seq })
-        .await
+    ops::submit_act(
+        &state,
+        writer.principal,
+        writer.session,
+        (id, None),
+        Act::EndConsult { consult_seq: consult },
+    )
+    .await
 }
 
 /// Send a failed message to the channel again

@@ -3,7 +3,7 @@
 
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, find_by_typed_name};
-use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, TransferTargetJson};
+use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, TransferTo};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::Principal;
 use holdfast_text::normalize::did_you_mean;
@@ -23,7 +23,7 @@ pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> R
                 *agent = found.ok_or_else(unknown)?;
             }
         }
-        Act::Transfer { target: TransferTargetJson::Agent(agent) }
+        Act::Transfer { target: TransferTo::Agent(agent) }
         | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
             let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
             *agent = found.ok_or_else(|| unknown_agent(center, &principal.units, &agent.0))?;
@@ -32,7 +32,7 @@ pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> R
         Act::Pull(Pull { expected_agent: Some(from), .. }) => {
             *from = center.agent(&from.0).map_or_else(|| from.clone(), |(agent, _)| agent.clone());
         }
-        Act::Transfer { target: TransferTargetJson::Queue(name) }
+        Act::Transfer { target: TransferTo::Queue(name) }
         | Act::Consult(Consult { target: ConsultTarget::Queue(name), .. }) => {
             let found = find_by_typed_name(&center.queues, name).map(|(queue, _)| queue.clone());
             *name = found.ok_or_else(|| {

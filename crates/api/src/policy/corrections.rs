@@ -8,7 +8,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email::{CC_ADDRESSES_MAX, REPLY_CC_KEY, split_addresses};
 use holdfast_domain::session::event::{
-    Correction, LinkKind, Merge, SessionLinked, TAGS_MAX, TagChange, TransferTargetJson,
+    Correction, LinkKind, Merge, SessionLinked, TAGS_MAX, TagChange, TransferTo,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
@@ -85,7 +85,7 @@ impl Caller {
         let agent = assignee(source)
             .flatten()
             .filter(|it| is_unassigned && center.is_team_member(it, &target.head.unit));
-        let assign = agent.map(|agent| Act::Transfer { target: TransferTargetJson::Agent(agent) });
+        let assign = agent.map(|agent| Act::Transfer { target: TransferTo::Agent(agent) });
         let copy = merged_cc(source, target).map(|cc| Act::ChangeUserdata {
             set: BTreeMap::from([(REPLY_CC_KEY.to_owned(), cc)]),
             remove: Vec::new(),

@@ -4,13 +4,13 @@
 use holdfast_base::codec::{DecodeError, Decoded, Field, Keys, Peer, Row, nested};
 
 use crate::session::content::RichPart;
-use crate::session::event::{Actor, TransferTargetJson};
+use crate::session::event::{Actor, TransferTo};
 use crate::session::input::BotAct;
 
 type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
 type Writer<'a> = holdfast_base::codec::Writer<'a, Peer>;
 
-nested!(Peer: TransferTargetJson);
+nested!(Peer: TransferTo);
 
 /// One key each for a party, a staff member, an integration and the system.
 impl Field<Peer> for Actor {
@@ -35,7 +35,7 @@ impl Field<Peer> for Actor {
     }
 }
 
-impl Row<Peer> for TransferTargetJson {
+impl Row<Peer> for TransferTo {
     const KEYS: Keys = Keys::of(&[1, 2, 3, 4]);
 
     fn write(&self, row: &mut Writer<'_>) {

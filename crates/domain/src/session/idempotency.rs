@@ -253,10 +253,7 @@ fn is_same_content(act: &Act, event: &Event) -> bool {
         }
         Act::RemoveDeliveryTarget(_) => matches!(kind, Kind::DeliveryTargetRemoved(_)),
         Act::Resend { seq } => matches!(kind, Kind::ResendRequested(stored) if stored.seq == *seq),
-        Act::Retract { seq } => {
-            matches!(kind, Kind::MessageDeleted(stored) if stored.seq == *seq)
-                || matches!(kind, Kind::Parked(_) | Kind::Unparked(_))
-        }
+        Act::Retract { seq } => retracts(*seq, kind),
         Act::Redact { redaction, .. } => same_redaction(redaction, kind),
         Act::ResolveFollowUp(resolved) => *kind == Kind::FollowUpResolved(*resolved),
         // It has no content.
@@ -399,6 +396,12 @@ fn same_consult(consult: &Consult, kind: &EventKind, masked: bool) -> bool {
     let EventKind::ConsultRequested(stored) = kind else { return false };
     let note = consult.note.as_ref().filter(|note| !note.trim().is_empty());
     consult.target == stored.target && consult.mode == stored.mode && (masked || note == stored.note.as_ref())
+}
+
+/// An undone snooze ends, or gives way to the one before it.
+fn retracts(seq: Seq, kind: &EventKind) -> bool {
+    matches!(kind, EventKind::MessageDeleted(stored) if stored.seq == seq)
+        || matches!(kind, EventKind::Parked(_) | EventKind::Unparked(_))
 }
 
 fn ends_consult(consult: Seq, kind: &EventKind) -> bool {

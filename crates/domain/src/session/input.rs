@@ -13,7 +13,7 @@ use crate::session::event::{
     ActionCommand, Actor, AfterLeave, AttachmentFailed, AttachmentStored, BotProposal, ChannelEvent, Consult,
     ContactIdentified, Correction, DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved,
     MessageRedacted, Notice, Park, Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit,
-    StartOnChannel, TagChange, TransferTargetJson, WholeEmail,
+    StartOnChannel, TagChange, TransferTo, WholeEmail,
 };
 
 /// An input of the session's state machine.
@@ -95,7 +95,7 @@ pub enum Act {
     #[peer(12)]
     Conclude { #[peer(25)] disposition: Option<String>, #[peer(10)] note: Option<String> },
     #[peer(13)]
-    Transfer { #[peer(26)] target: TransferTargetJson },
+    Transfer { #[peer(26)] target: TransferTo },
     #[peer(14)]
     Note { #[peer(10)] text: String },
     #[peer(15)]

@@ -5,7 +5,7 @@ use holdfast_base::types::{Seq, SessionId};
 
 use super::{Fields, KIND_KEY, UNKNOWN_KIND, VERSION, Writer, encode, parse};
 use crate::session::event::{
-    Actor, Event, EventKind, Notice, StepEntry, StepState, TransferTargetJson, UnknownEvent,
+    Actor, Event, EventKind, Notice, StepEntry, StepState, TransferTo, UnknownEvent,
 };
 use crate::session::{Head, IdleTimes, Session};
 
@@ -142,7 +142,7 @@ impl Row<Store> for StepState {
     }
 }
 
-impl Row<Store> for TransferTargetJson {
+impl Row<Store> for TransferTo {
     const KEYS: Keys = Keys::of(&[24, 26, 30, 64]);
 
     fn write(&self, row: &mut Writer<'_>) {

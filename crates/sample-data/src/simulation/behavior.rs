@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{AgentId, Audience, JournalId, PartyId, ReservationId, SessionId};
 use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Pull, SessionInit,
-    TagChange, TransferTargetJson,
+    TagChange, TransferTo,
 };
 use holdfast_domain::session::input::{Act, BotAct, Input};
 use holdfast_domain::session::{Effect, OutboundId, Phase, Presence, Session};
@@ -251,9 +251,7 @@ impl<'a> Simulation<'a> {
             Action::Customer(text) => return self.send_as_customer(chat, &text),
             Action::Agent(text) => (agent, Act::message(text, Audience::All)),
             Action::Tag(add) => (agent, Act::ChangeTags(TagChange { add, ..TagChange::default() })),
-            Action::Transfer(queue) => {
-                (agent, Act::Transfer { target: TransferTargetJson::Queue(queue.to_owned()) })
-            }
+            Action::Transfer(queue) => (agent, Act::Transfer { target: TransferTo::Queue(queue.to_owned()) }),
             Action::AgentCloses if chat.session.inbox().is_some() => (
                 agent,
                 Act::Conclude { disposition: Some(chat.facts.topic.disposition.to_owned()), note: None },

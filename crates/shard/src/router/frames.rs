@@ -52,7 +52,7 @@ impl StreamFrame {
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
         let (stream_id, number, to_owner) = decode_frame(bytes)?;
-        Some(Self { stream_id, number: number, to_owner })
+        Some(Self { stream_id, number, to_owner })
     }
 }
 

@@ -125,18 +125,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let traffic = Traffic::continuous(&cluster.plan, args.conversations, START_INTERVAL);
     tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
 
-    let Drill {
-        mut operator,
-        load: load_process,
-        mut records,
-        mut report,
-        ended_before_load: old,
-        restarts,
-        kills,
-        ..
-    } = drill;
+    let Drill { mut operator, load, mut records, mut report, ended_before_load, restarts, kills, .. } = drill;
     let pressure = sampler.stop();
-    let load = check_load(load_process, &load_history, &kills, &mut report)?;
+    let load = check_load(load, &load_history, &kills, &mut report)?;
     let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
     for (name, span, new_terms) in &restarts {
         if let Some(text) = timeline.explain(name, *span, *new_terms, &load, &pressure) {
@@ -148,7 +139,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         "failed scripted requests",
         &[history.retried_errors(), traffic.retried_errors()].concat(),
     );
-    let all = [old, traffic.ended_sessions()].concat();
+    let all = [ended_before_load, traffic.ended_sessions()].concat();
     report.headline("scripted conversations", all.len() as f64, "conversations");
     records.check("at the end", &all, Release::Current, &mut report)?;
     records.check_contacts(&all, &mut report)?;

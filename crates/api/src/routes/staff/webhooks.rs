@@ -65,7 +65,7 @@ async fn replay_webhook(
     state.audit_access(&caller.audit_event("webhook_replay").object(session), replayed.is_ok());
     let ReplayProgress { sent_count: sent, next_seq, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
-    Ok(Json(WebhookReplayed { sent, next: next.map(|seq| seq.0), reason, code }))
+    Ok(Json(WebhookReplayed { sent, next: next_seq.map(|seq| seq.0), reason, code }))
 }
 
 async fn replay(

@@ -6,7 +6,7 @@ use holdfast_config::center::{Agent, Center, Queue, Service, StaffRole, Texts, T
 
 use super::agreement::SessionSide;
 use super::*;
-use crate::session::event::{Actor, AfterLeave, Event, EventKind, SessionInit, TransferTargetJson};
+use crate::session::event::{Actor, AfterLeave, Event, EventKind, SessionInit, TransferTo};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{DecisionContext, Effect, Presence, Session};
 
@@ -137,7 +137,7 @@ impl SessionSide for Chat {
                 self.request(ann(), Act::Decline { reservation: ReservationId(id) }, now);
             }
             Some((_, true)) if assigned => {
-                self.request(ann(), Act::Transfer { target: TransferTargetJson::Queue("q".into()) }, now);
+                self.request(ann(), Act::Transfer { target: TransferTo::Queue("q".into()) }, now);
                 if self.current.is_some() {
                     self.request(ann(), Act::Conclude { disposition: None, note: None }, now);
                 }

@@ -8,7 +8,7 @@ use proptest::prelude::*;
 
 use super::*;
 use crate::agent::event::{Pull, Stage};
-use crate::session::event::{self, Consult, ConsultTarget, PullReservation, TransferTargetJson};
+use crate::session::event::{self, Consult, ConsultTarget, PullReservation, TransferTo};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::{Harness as SessionPlay, StartState};
 use crate::session::{Decision, Effect, Rejection};
@@ -131,7 +131,7 @@ impl World {
             }),
             Verb::Accept => Act::Accept { reservation },
             Verb::Decline => Act::Decline { reservation },
-            Verb::Transfer => Act::Transfer { target: TransferTargetJson::Agent(other) },
+            Verb::Transfer => Act::Transfer { target: TransferTo::Agent(other) },
             Verb::Leave => Act::Leave { then: event::AfterLeave::Keep },
         };
         self.request_count += 1;

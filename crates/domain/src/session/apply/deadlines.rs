@@ -3,7 +3,7 @@
 use holdfast_base::types::{AssignedVia, Audience, Role, Seq, Time};
 
 use crate::session::Session;
-use crate::session::event::{Actor, DeadlineKind, Event, EventKind, LeaveReason, Notice, TransferTargetJson};
+use crate::session::event::{Actor, DeadlineKind, Event, EventKind, LeaveReason, Notice, TransferTo};
 use crate::session::state::deadlines::DeadlineState;
 
 impl Session {
@@ -57,7 +57,7 @@ impl Session {
                 }
             }
             // The flow's next queue step starts the deadline of a first reply again.
-            EventKind::Transferred(TransferTargetJson::Step { .. }) => {
+            EventKind::Transferred(TransferTo::Step { .. }) => {
                 deadlines.end_wait();
                 (deadlines.has_first_reply, *counts_from) = (false, None);
             }

@@ -5,7 +5,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Seq, Time};
 
 use crate::session::event::{
-    Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, TransferTargetJson, UnparkReason,
+    Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, TransferTo, UnparkReason,
 };
 use crate::session::waiting::{AnswerTrust, Wait};
 use crate::session::{EventMark, Inbox, ParkStage, Parking, Phase, Session, UnseenMention};
@@ -67,7 +67,7 @@ impl Session {
             return;
         } else if matches!(
             event.kind,
-            EventKind::Transferred(TransferTargetJson::Step { .. }) | EventKind::Closed { .. }
+            EventKind::Transferred(TransferTo::Step { .. }) | EventKind::Closed { .. }
         ) {
             self.inbox.bot_listing = None;
             self.inbox.deferred_rules.clear();
@@ -77,9 +77,7 @@ impl Session {
         }
         let after = self.inbox_facts();
         let Some(mut inbox) = self.inbox.current.take() else { return };
-        if let EventKind::Transferred(TransferTargetJson::Step { returns_to_agent: returns, .. }) =
-            &event.kind
-        {
+        if let EventKind::Transferred(TransferTo::Step { returns_to_agent: returns, .. }) = &event.kind {
             self.pull.return_to = inbox.assignee.take().filter(|_| *returns);
             (self.park.current, self.inbox.unreported_change) = (None, None);
             return self.update_deadline_start();

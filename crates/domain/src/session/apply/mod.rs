@@ -17,7 +17,7 @@ use holdfast_base::types::Seq;
 
 use crate::session::event::{
     Actor, AfterLeave, ContactIdentified, Event, EventKind, InboxReason, LinkKind, Notice, SessionInit,
-    SessionLinked, TAGS_MAX, TagChange, TagScope, TransferTargetJson, messaging_event,
+    SessionLinked, TAGS_MAX, TagChange, TagScope, TransferTo, messaging_event,
 };
 use crate::session::state::contact::{ContactState, IDENTIFYING_ATTRIBUTES};
 use crate::session::state::corrections::Completion;
@@ -51,9 +51,7 @@ impl Session {
             EventKind::Created(init) => self.apply_created(event, init),
             EventKind::Joined(party) => self.apply_joined(event, party),
             EventKind::Left { party, reason, then } => self.apply_left(event, *party, *reason, *then),
-            EventKind::Away { party, .. } => {
-                self.update_party(*party, |present| present.away_since = Some(event.at))
-            }
+            EventKind::Away { party, .. } => self.update_party(*party, |it| it.away_since = Some(event.at)),
             EventKind::Returned(party) => self.update_party(*party, |present| present.away_since = None),
             EventKind::Message { rich, .. } => self.apply_message(event, rich.as_deref()),
             EventKind::Notice(notice) => self.apply_notice(event, notice),
@@ -256,9 +254,7 @@ impl Session {
 
 impl Session {
     fn apply_pull(&mut self, event: &Event) {
-        if let EventKind::Transferred(TransferTargetJson::Step { returns_to_agent: returns, .. }) =
-            &event.kind
-        {
+        if let EventKind::Transferred(TransferTo::Step { returns_to_agent: returns, .. }) = &event.kind {
             // The agent is concluded by a later event of the same decision.
             self.pull.return_to = self.assignment().filter(|_| *returns).map(|(agent, _)| agent.clone());
             self.routing.is_waiting = false;

@@ -5,7 +5,7 @@ use holdfast_base::types::routing::Requirements;
 use holdfast_base::types::{AgentId, ReservationId, Time};
 use holdfast_text::language;
 
-use crate::session::event::{Event, OfferEnd, ReservationCommand, TransferTargetJson};
+use crate::session::event::{Event, OfferEnd, ReservationCommand, TransferTo};
 use crate::session::{AcceptedOffer, PendingCommand, Phase, QueueEntry, Session};
 
 impl Session {
@@ -96,12 +96,12 @@ impl Session {
         }
     }
 
-    pub(super) fn apply_transferred(&mut self, target: &TransferTargetJson) {
+    pub(super) fn apply_transferred(&mut self, target: &TransferTo) {
         self.routing.is_transferred = true;
         self.end_preference(None);
         self.routing.preferred_agent = match target {
-            TransferTargetJson::Agent(agent) => Some(agent.clone()),
-            TransferTargetJson::Queue(_) | TransferTargetJson::Step { .. } => None,
+            TransferTo::Agent(agent) => Some(agent.clone()),
+            TransferTo::Queue(_) | TransferTo::Step { .. } => None,
         };
     }
 

@@ -9,7 +9,7 @@ use holdfast_text::{date, language};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::email::SUBJECT_KEY;
-use crate::session::event::{Actor, EventKind, InboxReason, MessageMeta, TransferTargetJson};
+use crate::session::event::{Actor, EventKind, InboxReason, MessageMeta, TransferTo};
 use crate::session::language::{CHOSEN_KEY, DETECTED_KEY, GUESS_KEY};
 use crate::session::{DecisionContext, Draft, Session};
 
@@ -140,7 +140,7 @@ impl DecisionBuilder<'_> {
         let (queue, priority) = [matching.and_then(|rule| rule.queue.clone()), previous]
             .into_iter()
             .flatten()
-            .find_map(|queue| self.target_queue(&TransferTargetJson::Queue(queue)).ok())
+            .find_map(|queue| self.target_queue(&TransferTo::Queue(queue)).ok())
             .unwrap_or_else(|| (rules.service.queue.clone(), rules.service_queue.priority));
         // An assignee whom only the wrong queue has brought does not follow.
         let serves = |agent: &AgentId, queue: &String| {
@@ -164,6 +164,6 @@ impl DecisionBuilder<'_> {
             && queue_step.assignment.is_none()
             && self.state.inbox().is_none();
         let queue = rule.queue.clone().filter(|_| is_open && !rule.languages.is_empty())?;
-        self.target_queue(&TransferTargetJson::Queue(queue)).ok().map(|(queue, _)| queue)
+        self.target_queue(&TransferTo::Queue(queue)).ok().map(|(queue, _)| queue)
     }
 }

@@ -35,7 +35,7 @@ use holdfast_text::masking::EarlierMessages;
 
 use self::chat::messages;
 use crate::contact::signed;
-use crate::session::event::{Actor, Event, EventKind, Notice, TransferTargetJson, UnparkReason};
+use crate::session::event::{Actor, Event, EventKind, Notice, TransferTo, UnparkReason};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -309,7 +309,7 @@ impl Session {
             Act::Conclude { disposition, note } => {
                 builder.conclude(caller, disposition.as_deref(), note.as_deref())?;
             }
-            Act::Transfer { target: TransferTargetJson::Step { step, returns_to_agent: returns } } => {
+            Act::Transfer { target: TransferTo::Step { step, returns_to_agent: returns } } => {
                 builder.transfer_to_step(caller, step, *returns)?
             }
             Act::Transfer { target } => builder.transfer(caller, target)?,

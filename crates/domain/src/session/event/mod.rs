@@ -136,7 +136,7 @@ pub enum EventKind {
         #[store(12)] reason: ConcludeReason,
     },
     #[store(15)]
-    Transferred(#[store(flatten)] TransferTargetJson),
+    Transferred(#[store(flatten)] TransferTo),
     #[store(16)]
     Disposition { #[store(32)] code: String },
     /// A staff note of 1 byte to 32 KiB.
@@ -412,7 +412,7 @@ pub struct StepEntry {
 }
 
 #[derive(Clone, Redacted, PartialEq, Eq)]
-pub enum TransferTargetJson {
+pub enum TransferTo {
     /// This agent gets the first offer, and the agent's queue the next one.
     Agent(AgentId),
     Queue(#[show] String),

@@ -3,7 +3,7 @@
 use holdfast_base::codec::{Row, not_redacted};
 use holdfast_base::types::{AgentId, ReservationId, Time};
 
-use crate::session::event::{Consult, Correction, StartOnChannel, TransferTargetJson};
+use crate::session::event::{Consult, Correction, StartOnChannel, TransferTo};
 use crate::session::input::Act;
 
 /// A request to assign a conversation at once: a pull, a takeover or a warm transfer.
@@ -57,7 +57,7 @@ impl Act {
                 | Self::Consult(_)
                 | Self::StartOnChannel(_)
                 | Self::Correct(Correction::Reopen { .. })
-                | Self::Transfer { target: TransferTargetJson::Agent(_) }
+                | Self::Transfer { target: TransferTo::Agent(_) }
         )
     }
 
@@ -66,7 +66,7 @@ impl Act {
     pub fn with_capacity(self, reservation: Option<PullReservation>) -> Self {
         match self {
             Self::Pull(pull) => Self::Pull(Pull { reservation, ..pull }),
-            Self::Transfer { target: TransferTargetJson::Agent(to) } => {
+            Self::Transfer { target: TransferTo::Agent(to) } => {
                 Self::Pull(Pull { expected_agent: None, transfer_to: Some(to), reservation })
             }
             Self::Consult(consult) => Self::Consult(Consult { is_agent_available: true, ..consult }),

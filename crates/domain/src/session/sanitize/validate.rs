@@ -87,9 +87,7 @@ impl SizeLimits {
                 rich.iter().try_for_each(|rich| self.check_rich(rich))
             }
             Act::Notice { notice, .. } | Act::GuardedNotice { notice } => self.check_notice(notice),
-            Act::Typing { preview, .. } => {
-                preview.iter().try_for_each(|text| self.check_text("preview", text))
-            }
+            Act::Typing { preview, .. } => preview.iter().try_for_each(|it| self.check_text("preview", it)),
             Act::ChangeUserdata { set, remove } => {
                 self.at_most("data", remove.len(), limits::USERDATA_KEYS_MAX)?;
                 self.check_data(set)
@@ -99,7 +97,7 @@ impl SizeLimits {
             | Act::Correct(Correction::Complete { disposition, note, .. }) => {
                 disposition
                     .iter()
-                    .try_for_each(|code| self.check_name("disposition", code, limits::NAME_CHARS))?;
+                    .try_for_each(|it| self.check_name("disposition", it, limits::NAME_CHARS))?;
                 note.iter().try_for_each(|note| self.check_text("note", note))
             }
             Act::Note { text } | Act::Mention { text, .. } | Act::Correct(Correction::LateNote { text }) => {

@@ -5,7 +5,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId,
 
 use super::play::session_init;
 use super::{Harness, StartState};
-use crate::session::event::{Actor, AfterLeave, Notice, TransferTargetJson};
+use crate::session::event::{Actor, AfterLeave, Notice, TransferTo};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Rejection};
 
@@ -90,7 +90,7 @@ fn customers_cannot_perform_staff_acts() {
         Act::Note { text: "x".into() },
         Act::Disposition { code: "solved".into() },
         Act::Conclude { disposition: None, note: None },
-        Act::Transfer { target: TransferTargetJson::Queue("billing".into()) },
+        Act::Transfer { target: TransferTo::Queue("billing".into()) },
         Act::Accept { reservation: ReservationId(1) },
         Act::Decline { reservation: ReservationId(1) },
         Act::RemoveParty { party: PartyId(2) },
@@ -128,9 +128,9 @@ fn staff_cannot_act_as_the_system_and_integrations_cannot_accept_offers() {
     assert_eq!(rejection_of(&play, play.by("eve"), set_userdata("system.a", "1")), Rejection::WrongNamespace);
     let nobody = Act::message("x", Audience::Nobody);
     assert_eq!(rejection_of(&play, play.by("eve"), nobody), Rejection::NotAllowed);
-    let nowhere = Act::Transfer { target: TransferTargetJson::Queue("nowhere".into()) };
+    let nowhere = Act::Transfer { target: TransferTo::Queue("nowhere".into()) };
     assert_eq!(rejection_of(&play, play.by("eve"), nowhere), Rejection::UnknownTarget);
-    let sam = Act::Transfer { target: TransferTargetJson::Agent(AgentId("sam".into())) };
+    let sam = Act::Transfer { target: TransferTo::Agent(AgentId("sam".into())) };
     assert_eq!(rejection_of(&play, play.by("eve"), sam), Rejection::UnknownTarget);
     assert_eq!(
         rejection_of(&play, play.by("eve"), Act::Disposition { code: "odd".into() }),

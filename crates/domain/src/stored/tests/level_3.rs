@@ -57,10 +57,7 @@ fn extended_kinds() -> Vec<(&'static str, EventKind)> {
         ),
         (
             "transferred-step",
-            EventKind::Transferred(TransferTargetJson::Step {
-                step: "payment".into(),
-                returns_to_agent: true,
-            }),
+            EventKind::Transferred(TransferTo::Step { step: "payment".into(), returns_to_agent: true }),
         ),
     ]
 }

@@ -174,8 +174,7 @@ fn routing_kind() -> impl Strategy<Value = EventKind> {
     // Boxed, because the nested value trees would overflow the test's stack.
     let entered = entered.boxed();
     let step = prop_oneof![Just(StepState::BuiltInEntered), text().prop_map(StepState::Done), entered];
-    let target =
-        prop_oneof![agent().prop_map(TransferTargetJson::Agent), text().prop_map(TransferTargetJson::Queue)];
+    let target = prop_oneof![agent().prop_map(TransferTo::Agent), text().prop_map(TransferTo::Queue)];
     prop_oneof![
         (text(), step).prop_map(|(step, state)| EventKind::Step { step, state }),
         (text(), any::<i32>(), time()).prop_map(|(queue, priority, since)| EventKind::Queued {

@@ -5,7 +5,7 @@ use holdfast_base::types::{
 };
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{
-    Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, TransferTargetJson,
+    Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, TransferTo,
 };
 use holdfast_domain::session::input::{Act, FromAgent, Input};
 
@@ -110,11 +110,11 @@ impl SceneRunner<'_> {
         Act::Consult(Consult { target, mode, note: None, is_agent_available: false })
     }
 
-    fn transfer_target(&self, text: &str) -> Result<TransferTargetJson, String> {
+    fn transfer_target(&self, text: &str) -> Result<TransferTo, String> {
         if !text.contains('=') {
             return Ok(self
                 .colleague(text)
-                .map_or_else(|| TransferTargetJson::Queue(text.to_owned()), TransferTargetJson::Agent));
+                .map_or_else(|| TransferTo::Queue(text.to_owned()), TransferTo::Agent));
         }
         let mut step = String::new();
         let mut returns = true;
@@ -125,7 +125,7 @@ impl SceneRunner<'_> {
                 _ => return Err(format!("expected step=NAME or return=false, not `{key}={value}`")),
             }
         }
-        Ok(TransferTargetJson::Step { step, returns_to_agent: returns })
+        Ok(TransferTo::Step { step, returns_to_agent: returns })
     }
 
     fn parse_park(&self, options: &str) -> Result<Park, String> {

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::*;
 use holdfast_domain::samples::content;
-use holdfast_domain::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, TransferTargetJson};
+use holdfast_domain::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, TransferTo};
 use holdfast_domain::session::input::{Act, ActRequest, BotAct};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -61,8 +61,7 @@ fn chat_act() -> impl Strategy<Value = Act> {
 
 fn routing_act() -> impl Strategy<Value = Act> {
     let then = select(vec![AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close]);
-    let target =
-        prop_oneof![agent().prop_map(TransferTargetJson::Agent), text().prop_map(TransferTargetJson::Queue)];
+    let target = prop_oneof![agent().prop_map(TransferTo::Agent), text().prop_map(TransferTo::Queue)];
     prop_oneof![
         then.prop_map(|then| Act::Leave { then }),
         party_id().prop_map(|party| Act::RemoveParty { party }),
@@ -158,8 +157,8 @@ fn acts() -> Vec<(&'static str, Act)> {
         ("accept", Act::Accept { reservation: RESERVATION }),
         ("decline", Act::Decline { reservation: RESERVATION }),
         ("conclude", Act::Conclude { disposition: Some("solved".into()), note: Some("called".into()) }),
-        ("transfer-agent", Act::Transfer { target: TransferTargetJson::Agent(ann()) }),
-        ("transfer-queue", Act::Transfer { target: TransferTargetJson::Queue("billing".into()) }),
+        ("transfer-agent", Act::Transfer { target: TransferTo::Agent(ann()) }),
+        ("transfer-queue", Act::Transfer { target: TransferTo::Queue("billing".into()) }),
         ("note", Act::Note { text: "called back".into() }),
         ("disposition", Act::Disposition { code: "solved".into() }),
         ("remove-file", Act::RemoveFile { file_seq: Seq(12) }),
@@ -194,9 +193,7 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
         ),
         (
             "transfer-step",
-            Act::Transfer {
-                target: TransferTargetJson::Step { step: "payment".into(), returns_to_agent: true },
-            },
+            Act::Transfer { target: TransferTo::Step { step: "payment".into(), returns_to_agent: true } },
         ),
         ("park", Act::Park(Park { workbin, due_at: Some(Time(99)), on_due: OnDue::Close, note: note() })),
         ("tags", Act::ChangeTags(tag_change())),

@@ -158,7 +158,7 @@ pub(super) fn event() -> impl Strategy<Value = Event> {
         session_init().prop_map(EventKind::Created).boxed(),
         party().prop_map(EventKind::Joined).boxed(),
         text().prop_map(EventKind::message),
-        agent().prop_map(|agent| EventKind::Transferred(TransferTargetJson::Agent(agent))),
+        agent().prop_map(|agent| EventKind::Transferred(TransferTo::Agent(agent))),
         reservation()
             .prop_map(|reservation| EventKind::OfferEnded { reservation, reason: OfferEnd::Withdrawn }),
     ];

@@ -183,6 +183,7 @@ impl PeerRights {
     }
 
     fn authorize_edge_act(principal: &Principal, request: &ActRequest) -> Result<(), Denied> {
+        let is_upload = FileId::has_upload_prefix;
         match &request.act {
             // An invited customer has no party yet, and acts with the inviter's authority.
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
@@ -195,9 +196,7 @@ impl PeerRights {
                 require_customer(principal)
             }
             // Only the node that received an upload may announce it.
-            Act::Notice { notice: Notice::File { file_id, .. }, .. }
-                if FileId::has_upload_prefix(file_id) =>
-            {
+            Act::Notice { notice: Notice::File { file_id, .. }, .. } if is_upload(file_id) => {
                 Err(Denied("file"))
             }
             Act::Send { .. }

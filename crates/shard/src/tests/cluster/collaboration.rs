@@ -6,7 +6,7 @@ use holdfast_base::types::{AgentId, AssignedVia, ConsultMode, MessageId, Reserva
 use holdfast_domain::agent::PULL_TIMEOUT_MS;
 use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_domain::session::Rejection;
-use holdfast_domain::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, TransferTargetJson};
+use holdfast_domain::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, TransferTo};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::{Principal, RequestError, capacity};
 use holdfast_store::rows::embedded::disk::Disk;
@@ -153,8 +153,7 @@ fn a_warm_transfer_whose_owner_dies_moves_the_capacity() {
         expect_accepted(&perform(&here, "ann", id, consult_ben()).await);
         ben_accepts(&here, id).await;
         wait_for_confirmations(&here, id, 2).await;
-        let transfer =
-            ("transfer", Act::Transfer { target: TransferTargetJson::Agent(AgentId("ben".into())) });
+        let transfer = ("transfer", Act::Transfer { target: TransferTo::Agent(AgentId("ben".into())) });
         expect_accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, transfer)).await);
         wait_for_stages(&here, "ann", &[]).await;
         wait_for_stages(&here, "ben", &[Stage::Engaged]).await;

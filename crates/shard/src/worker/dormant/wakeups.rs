@@ -179,7 +179,7 @@ mod tests {
             worker.next_wakeup_at = None;
             worker.schedule_wakeup(soon);
             let found = WakeupScan { due: Vec::new(), next_due_at: next, next_key: reading::KEY_AFTER_MARK };
-            worker.on_wakeups(&mut Journals::default(), Ok(WakeupPage { mark: None, due }));
+            worker.on_wakeups(&mut Journals::default(), Ok(WakeupPage { mark: None, due: found }));
             assert_eq!(worker.next_wakeup_at, Some(soon));
         }
     }

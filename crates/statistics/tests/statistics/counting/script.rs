@@ -13,7 +13,7 @@ use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Consult, ConsultTarget,
     Correction, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Notice, Park, Pull, PullReservation,
-    SessionInit, StartOnChannel, TagChange, TagScope, TransferTargetJson,
+    SessionInit, StartOnChannel, TagChange, TagScope, TransferTo,
 };
 use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_domain::session::{DecisionContext, Effect, Presence, QueueLookup, Rejection, Session};
@@ -236,15 +236,11 @@ impl<'a> Chat<'a> {
             "says" => Act::message(given.unwrap_or("Hello".into()), Audience::All),
             "whispers" => Act::message(given.unwrap_or("Look at this".into()), Audience::Staff),
             "shares" => {
-                let file_id = "f1".into();
-                let name = "bill.pdf".into();
-                let mime = "application/pdf".into();
+                let [file_id, name, mime] = ["f1", "bill.pdf", "application/pdf"].map(String::from);
                 let notice = Notice::File { file_id, name, bytes: 9, mime, meta: None };
                 Act::Notice { notice, audience: Audience::All }
             }
-            "rates" => {
-                Act::ChangeUserdata { set: [("customer.stars".into(), text)].into(), remove: Vec::new() }
-            }
+            "rates" => Act::ChangeUserdata { set: [("customer.stars".into(), text)].into(), remove: vec![] },
             "leaves" => {
                 Act::Leave { then: if given.is_some() { AfterLeave::Close } else { AfterLeave::Keep } }
             }
@@ -254,11 +250,9 @@ impl<'a> Chat<'a> {
             "declines" => Act::Decline { reservation },
             "concludes" => Act::Conclude { disposition: given, note: None },
             "discards" => Act::Dismiss { disposition: None, note: None, is_spam: true },
-            "transfers" => Act::Transfer { target: TransferTargetJson::Queue(text) },
-            "hands" => Act::Transfer { target: TransferTargetJson::Agent(named) },
-            "sends" => {
-                Act::Transfer { target: TransferTargetJson::Step { step: text, returns_to_agent: false } }
-            }
+            "transfers" => Act::Transfer { target: TransferTo::Queue(text) },
+            "hands" => Act::Transfer { target: TransferTo::Agent(named) },
+            "sends" => Act::Transfer { target: TransferTo::Step { step: text, returns_to_agent: false } },
             "pulls" => Act::Pull(Pull { expected_agent: given.map(AgentId), ..Pull::default() }),
             "consults" => consult(ConsultMode::Consult),
             "confers" => consult(ConsultMode::Conference),
@@ -270,17 +264,12 @@ impl<'a> Chat<'a> {
             }
             "fails" => {
                 let next = self.session.next_send().expect("a queued message");
-                Act::RecordDelivery(DeliveryRecorded::new(
-                    next.target,
-                    next.message_seq,
-                    DeliveryOutcome::Failed,
-                ))
+                let failure = DeliveryRecorded::new(next.target, next.message_seq, DeliveryOutcome::Failed);
+                Act::RecordDelivery(failure)
             }
-            "tags" => Act::ChangeTags(TagChange {
-                scope: TagScope::Conversation,
-                add: vec![text],
-                remove: Vec::new(),
-            }),
+            "tags" => {
+                Act::ChangeTags(TagChange { scope: TagScope::Conversation, add: vec![text], remove: vec![] })
+            }
             "replies" => {
                 Act::BotTurn { party, seq, step_result: given, acts: vec![BotAct::SendText("Beep".into())] }
             }

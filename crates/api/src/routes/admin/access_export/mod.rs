@@ -89,8 +89,15 @@ async fn create_access_export(
     let detail = format!("{} conversations, {scope} internal data", sessions.len());
     let event = caller.audit_event("access_export").object(subject).detail(detail);
     let excluded = request.exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
-    let export =
-        Export { state: state.0, router: router.0, contact, sessions, forwards, excluded, includes_internal };
+    let export = Export {
+        state: state.0,
+        router: router.0,
+        contact,
+        sessions,
+        forwards,
+        excluded,
+        includes_internal: internal,
+    };
     let body = start_export(export, event, permit).await?;
     let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
     Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)

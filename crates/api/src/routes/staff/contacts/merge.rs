@@ -35,7 +35,11 @@ async fn merge_contacts(
     let outcome = async {
         let [target, source] = user.editable_pair([contact, from], &params).await?;
         let values = Sanitizer::new(&user.center, &target.units).attributes("values", body.values)?;
-        user.submit_change(id, Change::Merge { contact: target.id, from: source.id, chosen_attributes }).await
+        user.submit_change(
+            id,
+            Change::Merge { contact: target.id, from: source.id, chosen_attributes: values },
+        )
+        .await
     };
     Ok(Json(user.audited("contact_merge", format!("{from} into {contact}"), outcome.await)?.into()))
 }

@@ -61,7 +61,7 @@ async fn add_contact_note(
         let contact = user.member_through(&target, &params).await?;
         let through = params.text("through").and_then(SessionId::parse);
         let change = match through {
-            Some(through) => Change::AddNoteViaSession { contact, unit, text, via_session },
+            Some(through) => Change::AddNoteViaSession { contact, unit, text, via_session: through },
             None => Change::AddNote { contact, unit, text },
         };
         user.submit_change(id, change).await

@@ -5,7 +5,7 @@ use holdfast_base::types::{Audience, PartyId};
 
 use super::FlowPosition;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{ConcludeReason, EventKind, OfferEnd, TransferTargetJson};
+use crate::session::event::{ConcludeReason, EventKind, OfferEnd, TransferTo};
 use crate::session::{AcceptedOffer, Rejection, Session};
 
 /// How long the next wait is reserved for the agent who transferred the customer, in milliseconds.
@@ -32,7 +32,7 @@ impl<'a> DecisionBuilder<'a> {
             return Err(Rejection::NoParty);
         }
         let by = caller.named_actor();
-        let target = TransferTargetJson::Step { step: step.to_owned(), returns_to_agent };
+        let target = TransferTo::Step { step: step.to_owned(), returns_to_agent };
         self.push(by.clone(), Audience::Staff, EventKind::Transferred(target));
         self.withdraw_offer(OfferEnd::Withdrawn);
         self.end_consults();

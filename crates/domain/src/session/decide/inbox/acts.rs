@@ -7,8 +7,8 @@ use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
-    Actor, AfterLeave, EventKind, FollowUpResolved, InboxReason, LeaveReason, Notice, Pull,
-    TransferTargetJson, UnparkReason,
+    Actor, AfterLeave, EventKind, FollowUpResolved, InboxReason, LeaveReason, Notice, Pull, TransferTo,
+    UnparkReason,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, Phase, Presence, Rejection, SPAM_KEY, Session};
@@ -142,10 +142,10 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn transfer_in_inbox(
         &mut self,
         caller: &Caller<'_>,
-        target: &TransferTargetJson,
+        target: &TransferTo,
     ) -> Result<(), Rejection> {
         self.push(caller.named_actor(), Audience::Staff, EventKind::Transferred(target.clone()));
-        let assignee = if let TransferTargetJson::Agent(agent) = target {
+        let assignee = if let TransferTo::Agent(agent) = target {
             self.require_team_member(agent)?;
             Some(agent.clone())
         } else {

@@ -10,8 +10,8 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::decide::{DecisionBuilder, validate};
 use crate::session::event::{
-    Actor, CloseReason, EventKind, InboxReason, OnDue, Parked, RuleApplied, TagChange, TagScope,
-    TransferTargetJson, UnparkReason,
+    Actor, CloseReason, EventKind, InboxReason, OnDue, Parked, RuleApplied, TagChange, TagScope, TransferTo,
+    UnparkReason,
 };
 use crate::session::state::inbox::UNSEEN_MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Draft, Phase, Session, TemplateFailure};
@@ -353,7 +353,7 @@ impl<'a> DecisionBuilder<'a> {
             if is_overruled || current.is_none() && self.state.last_queue() == Some(queue.as_str()) {
                 return;
             }
-            let Ok((queue, priority)) = self.target_queue(&TransferTargetJson::Queue(queue.clone())) else {
+            let Ok((queue, priority)) = self.target_queue(&TransferTo::Queue(queue.clone())) else {
                 return run.record_skipped("queue");
             };
             if rule.routes_by_language() && self.state.known_language().is_none() {

@@ -6,7 +6,7 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 use super::UnscheduledWait;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    ConcludeReason, Correction, EventKind, InboxChanged, InboxReason, InboxWait, TransferTargetJson,
+    ConcludeReason, Correction, EventKind, InboxChanged, InboxReason, InboxWait, TransferTo,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::email::HANDED_OVER_RESULT;
@@ -67,7 +67,7 @@ impl Session {
             matches!(
                 act,
                 Act::Pull(_)
-                    | Act::Transfer { target: TransferTargetJson::Agent(_) | TransferTargetJson::Queue(_) }
+                    | Act::Transfer { target: TransferTo::Agent(_) | TransferTo::Queue(_) }
                     | Act::Park(_)
                     | Act::Conclude { .. }
                     | Act::Dismiss { .. }

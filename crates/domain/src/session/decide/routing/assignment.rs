@@ -8,8 +8,7 @@ use holdfast_text::normalize::fold_name;
 
 use crate::session::decide::{Caller, DecisionBuilder, Privilege, validate};
 use crate::session::event::{
-    Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull,
-    TransferTargetJson,
+    Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull, TransferTo,
 };
 use crate::session::{Phase, PresentParty, ReceiptDetail, Rejection};
 
@@ -194,16 +193,12 @@ impl DecisionBuilder<'_> {
     }
 
     /// Transfers the interaction. The customer's waiting time so far still counts in the new queue.
-    pub(crate) fn transfer(
-        &mut self,
-        caller: &Caller<'_>,
-        target: &TransferTargetJson,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &TransferTo) -> Result<(), Rejection> {
         let work = self.assignment_for(caller)?;
         if self.state.inbox().is_some() {
             return self.transfer_in_inbox(caller, target);
         }
-        if let TransferTargetJson::Agent(agent) = target
+        if let TransferTo::Agent(agent) = target
             && self.state.active_consult(agent).is_some()
         {
             return self.pull(caller, &Pull { transfer_to: Some(agent.clone()), ..Pull::default() });
@@ -232,13 +227,13 @@ impl DecisionBuilder<'_> {
 
     pub(in crate::session::decide) fn target_queue(
         &self,
-        target: &TransferTargetJson,
+        target: &TransferTo,
     ) -> Result<(String, i32), Rejection> {
         let center = self.rules.center;
         let queue = match target {
-            TransferTargetJson::Queue(queue) => queue,
-            TransferTargetJson::Step { .. } => return Err(Rejection::UnknownTarget),
-            TransferTargetJson::Agent(agent) => {
+            TransferTo::Queue(queue) => queue,
+            TransferTo::Step { .. } => return Err(Rejection::UnknownTarget),
+            TransferTo::Agent(agent) => {
                 let agent = center.agents.get(agent).ok_or(Rejection::UnknownTarget)?;
                 if !agent.roles.contains(&StaffRole::Agent) {
                     return Err(Rejection::UnknownTarget);

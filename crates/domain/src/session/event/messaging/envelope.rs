@@ -4,7 +4,7 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Time};
 
 use super::CHANNEL_OPAQUE_BYTES_MAX;
-use crate::session::event::{EventKind, Notice, TagChange, TransferTargetJson};
+use crate::session::event::{EventKind, Notice, TagChange, TransferTo};
 use crate::session::input::Act;
 
 /// The headers of an email, on its first event. The lists hold addresses, separated by commas.
@@ -84,12 +84,8 @@ pub struct WholeEmail {
 
 impl WholeEmail {
     /// The transfers that follow it, in order.
-    pub fn transfers(&self) -> impl Iterator<Item = TransferTargetJson> {
-        self.queue
-            .clone()
-            .map(TransferTargetJson::Queue)
-            .into_iter()
-            .chain(self.agent.clone().map(TransferTargetJson::Agent))
+    pub fn transfers(&self) -> impl Iterator<Item = TransferTo> {
+        self.queue.clone().map(TransferTo::Queue).into_iter().chain(self.agent.clone().map(TransferTo::Agent))
     }
 }
 

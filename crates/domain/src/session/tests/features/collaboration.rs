@@ -8,7 +8,7 @@ use holdfast_base::types::{
 };
 
 use crate::session::event::{
-    Actor, Consult, ConsultTarget, EventKind, Pull, PullReservation, ReservationCommand, TransferTargetJson,
+    Actor, Consult, ConsultTarget, EventKind, Pull, PullReservation, ReservationCommand, TransferTo,
 };
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::{Harness, assert_retry_is_recognized};
@@ -81,10 +81,10 @@ impl Harness {
             "pulls" => {
                 Act::Pull(Pull { expected_agent: (!word.is_empty()).then_some(other), ..Pull::default() })
             }
-            "hands" => Act::Transfer { target: TransferTargetJson::Agent(other) },
-            "sends" => Act::Transfer {
-                target: TransferTargetJson::Step { step: word.into(), returns_to_agent: true },
-            },
+            "hands" => Act::Transfer { target: TransferTo::Agent(other) },
+            "sends" => {
+                Act::Transfer { target: TransferTo::Step { step: word.into(), returns_to_agent: true } }
+            }
             "invited" | "unavailable" | "quits" => {
                 let message = self.journal_message(verb, agent, reservation);
                 message.into_iter().for_each(|message| self.input(&Input::Agent(message)));

@@ -3,7 +3,7 @@
 use holdfast_base::types::{AgentId, ReservationId};
 
 use super::consult::{CONFERRING, CONSULTING, check_after_setup, releasing_agents};
-use crate::session::event::{Pull, PullReservation, TransferTargetJson};
+use crate::session::event::{Pull, PullReservation, TransferTo};
 use crate::session::input::Act;
 use crate::session::tests::flows::with_flow;
 use crate::session::tests::{Harness, StartState, check};
@@ -171,9 +171,7 @@ fn without_return_no_agent_is_preferred() {
     let mut play = served_in_flow();
     play.submit(
         play.by("eve"),
-        Act::Transfer {
-            target: TransferTargetJson::Step { step: "payment".into(), returns_to_agent: false },
-        },
+        Act::Transfer { target: TransferTo::Step { step: "payment".into(), returns_to_agent: false } },
     );
     assert_eq!((play.session.assignment(), &play.session.pull.return_to), (None, &None));
 }

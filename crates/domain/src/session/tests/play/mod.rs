@@ -355,8 +355,8 @@ impl Harness {
             }
             "transfers" => {
                 let target = match self.center.agents.contains_key(&AgentId(first.into())) {
-                    true => TransferTargetJson::Agent(AgentId(first.into())),
-                    false => TransferTargetJson::Queue(first.into()),
+                    true => TransferTo::Agent(AgentId(first.into())),
+                    false => TransferTo::Queue(first.into()),
                 };
                 self.submit(by, Act::Transfer { target });
             }

@@ -162,7 +162,7 @@ fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee(
     play.script("0:01 adam transfers eve");
     play.submit(
         play.by("sam"),
-        Act::Transfer { target: TransferTargetJson::Step { step: "intro".into(), returns_to_agent: true } },
+        Act::Transfer { target: TransferTo::Step { step: "intro".into(), returns_to_agent: true } },
     );
     assert_eq!((assignee(&play), play.transcript().matches("inbox Entered").count()), (Some("eve"), 2));
 }

@@ -506,8 +506,7 @@ impl World {
     }
 
     fn transfer(&mut self, variant: usize) {
-        let targets =
-            [TransferTargetJson::Queue("support".into()), TransferTargetJson::Agent(AgentId("adam".into()))];
+        let targets = [TransferTo::Queue("support".into()), TransferTo::Agent(AgentId("adam".into()))];
         let session = &self.latest.session;
         let is_new = self.oracle.wait().earliest.is_none();
         // A customer does not learn of an assignment in the inbox.
