@@ -100,7 +100,7 @@ async fn untrusted_server_certificate_is_rejected() {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let ca = folder.path().join("stranger.pem");
     std::fs::write(&ca, stranger.cert.pem()).expect("the file should be writable");
-    options.tls = Some(Tls { ca_file, identity: None, skip_host_name_check: true });
+    options.tls = Some(Tls { ca_file: ca, identity: None, skip_host_name_check: true });
     let why = connect_error(&options).await.to_lowercase();
     assert!(
         why.contains("certificate") || why.contains("unknown issuer") || why.contains("unknownissuer"),

@@ -208,7 +208,7 @@ async fn the_last_verdict_of_each_drill_scenario_survives_a_restart() {
     assert_eq!(values, expected);
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     until("the same verdicts", || async { (verdicts(&node).await == before).then_some(()) }).await;
     let audit = node.ops_request("GET", "/v1/admin/audit?action=drill").send().await.ok_json();
     assert!(audit.to_string().contains("verdict of freeze: Aborted"), "{audit}");

@@ -96,15 +96,9 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     let local_address = socket.local_addr().context("cannot read the address of the peer port")?;
     let address = settings.cluster.advertise.clone().unwrap_or_else(|| local_address.to_string());
     let rows = inputs.rows.clone();
-    let join_timeout = inputs.join_timeout;
-    let bootstrap = Bootstrap {
-        settings,
-        peer_address: &address,
-        lifecycle,
-        runtime,
-        rows,
-        base_join_timeout: join_timeout,
-    };
+    let base_join_timeout = inputs.join_timeout;
+    let bootstrap =
+        Bootstrap { settings, peer_address: &address, lifecycle, runtime, rows, base_join_timeout };
     let stored = bootstrap.read_or_claim_row().await?;
     let secret = stored.row.secret;
     let raft_thread = RaftThread::start(&**inputs.runtime).context("cannot start the Raft thread")?;
@@ -158,14 +152,9 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     network.edge_handler.start_serving(node.peer_server.for_edges(), Some(edge_services));
     let router = node.router.clone();
     let isolated = node.isolated.clone();
-    let links = network.links.clone();
-    let node_handler = network.node_handler.clone();
-    let relay = LinkedRelay {
-        node_name: settings.node.name.clone(),
-        links,
-        handler: node_handler,
-        cluster: cluster.clone(),
-    };
+    let (links, handler) = (network.links.clone(), network.node_handler.clone());
+    let node_name = settings.node.name.clone();
+    let relay = LinkedRelay { node_name, links, handler, cluster: cluster.clone() };
     let stop: StopShards = Box::new(move |deadline| Box::pin(stop(node, network, cluster, deadline)));
     Ok(Member { router, outbound, admin, stop, relay, isolated })
 }

@@ -57,7 +57,7 @@ async fn a_new_owner_takes_no_yes_without_proof_of_the_question() {
         (shop.chat_with_open_question(true).await, shop.chat_with_open_question(false).await);
     let after = positioned.events().await.last().expect("the question")["seq"].clone();
     shop.node.kill();
-    shop.node.start_again().await;
+    shop.node.start_and_wait().await;
     assert_eq!(shop.answer(&positioned, json!({"text": "Yes", "after": after})).await["step"], "confirmed");
     yes_reply(&shop.answer(&polling, json!({"text": "Yes"})).await);
     polling.events().await;

@@ -65,7 +65,7 @@ async fn after_a_crash_a_write_is_unknown_and_other_actions_are_sent_again() {
         customer.send("m1", "Still there?").await.ok_json();
     }
     shop.node.kill();
-    shop.node.start_again().await;
+    shop.node.start_and_wait().await;
     let ends = join_all(customers.iter().map(|customer| shop.wait_for_outcome(customer))).await;
     assert_eq!(ends, ["unknown no_response 1", "ok response 2", "ok response 2"]);
 
@@ -96,7 +96,7 @@ async fn a_graceful_stop_waits_for_a_running_write() {
     .await;
     shop.receiver.release.send_replace(true);
     assert!(shop.node.wait_for_exit().await.success());
-    shop.node.start_again().await;
+    shop.node.start_and_wait().await;
     assert_eq!(shop.wait_for_outcome(&customer).await, "ok response 1");
 }
 
@@ -110,7 +110,7 @@ async fn a_restore_runs_no_open_action() {
     shop.node.kill();
     let backup = shop.node.scratch_dir().join("backup");
     copy_directory(&shop.node.data_dir(), &backup);
-    shop.node.start_again().await;
+    shop.node.start_and_wait().await;
     shop.post(&waiting, &approve, &json!({})).await.ok_json();
     assert_eq!(shop.wait_for_outcome(&waiting).await, "ok response 1");
     let is_resent = || running.iter().all(|customer| shop.receiver.request_ids(customer).len() == 2);
@@ -120,7 +120,7 @@ async fn a_restore_runs_no_open_action() {
     std::fs::remove_dir_all(shop.node.data_dir()).unwrap();
     copy_directory(&backup, &shop.node.data_dir());
     expect_command(&shop.node, "store restore --without-log", 0, "signed out").await;
-    shop.node.start_again().await;
+    shop.node.start_and_wait().await;
     shop.sue = Agent::sign_in(&shop.node, "sue").await;
     assert_eq!(shop.post(&waiting, &approve, &json!({})).await.error_code(), "no_proposal");
     let ends =

@@ -76,7 +76,7 @@ async fn used_codes_and_counted_guesses_survive_a_crash() {
         assert_eq!(post(&node, "/second-factor", with(&json!(wrong))).await.error_code(), "wrong_code");
     }
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(post(&node, "/second-factor", with(&codes[0])).await.error_code(), "wrong_code");
     assert_eq!(post(&node, "/second-factor", with(&codes[1])).await.error_code(), "too_many_attempts");
 }

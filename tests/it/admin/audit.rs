@@ -44,7 +44,7 @@ async fn actions_are_recorded_without_what_users_typed() {
     // A node that stops stores its queue.
     Agent::sign_in(&node, "ben").await;
     assert!(node.stop().await.success());
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(audit_summary(&node, "actor=ben").await, ["agent:ben sign_in done"]);
     assert!(!csv(&node, "").await.to_lowercase().contains(CANARY));
 }

@@ -85,7 +85,7 @@ async fn the_set_up_adds_its_tables_once_and_never_blocks_the_operators_files() 
     node.stop().await;
     std::fs::write(node.scratch_dir().join("center.toml"), center() + "[tag.new]\n")
         .expect("a writable file");
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(count(&Canary::start(&node).metrics_after("not_set_up").await, "failed"), 0);
 
     // The operator may keep them in their own file instead.

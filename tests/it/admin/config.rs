@@ -98,7 +98,7 @@ async fn a_retry_applies_once_also_after_a_restart() {
     let passwords = post(&node, "/password-resets", 2, "reset", &reset).await.ok_json()["passwords"].clone();
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!(node.log().contains("the initial configuration is ignored"));
     let retry = post(&node, "/changes", 1, "once", &body).await.ok_json();
     assert_eq!((&retry["version"], &retry["replayed"]), (&json!(2), &json!(true)));
@@ -350,7 +350,7 @@ async fn an_agents_absence_needs_no_console_and_lasts_until_a_file_names_another
     set_away(&node, json!("2099-03-01")).await;
     apply(&node, "1", "").await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(away_until(&node).await, "2099-03-01T00:00:00.000Z");
 
     apply(&node, "2", "away_until = '2099-04-01'").await;

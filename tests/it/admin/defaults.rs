@@ -87,7 +87,7 @@ async fn a_restart_with_the_file_that_raised_the_level_switches_nothing_on() {
     let raised = node.ops_request("GET", "/v1/config").send().await;
     assert!(raised.text.contains("inbox = false # as before the upgrade"), "{}", raised.text);
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(node.ops_request("GET", "/v1/config").send().await.etag, raised.etag);
     assert_eq!(service_flags(&node, "support").await, json!([false, false]));
 }

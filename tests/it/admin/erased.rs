@@ -110,7 +110,7 @@ async fn an_erased_conversation_is_gone_from_the_api_and_from_every_file() {
     assert!(compacted.status.success(), "{compacted:?}");
     assert_eq!(files_containing(&node.data_dir(), CANARY), Vec::<PathBuf>::new());
 
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_rejected(&node, &Customer::existing(&node, field("session"), 1, field("token"))).await;
     let transcript = admin(&node, "GET", &format!("/v1/records/{}/transcript", kept.session)).send().await;
     assert!(transcript.text.contains("zqkeptzq"), "{}", transcript.text);

@@ -83,7 +83,7 @@ async fn a_chosen_password_revokes_old_tokens_and_lasts_until_an_admin_configure
     // Neither applying a configuration that has the old hash nor a crash reverts the password change.
     apply_replacing(&node, "nick = \"Ann\"", "nick = \"Anna\"").await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(status(&renewed).await, 200);
     sign_in(&node, "ann", "test", "gru\u{308}ne A\u{308}pfel 7").await.ok_json();
 

@@ -213,7 +213,7 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
     let backup = node.scratch_dir().join("backup");
     node.stop().await;
     assert!(Command::new("cp").arg("-a").arg(node.data_dir()).arg(&backup).status().unwrap().success());
-    node.start_again().await;
+    node.start_and_wait().await;
     let hold = post(&node, "holds", json!({"session": held, "reference": "LIT-1"})).await.ok_json();
     let request = request_erasure(&node, json!({"contact_id": contact})).await;
     wait_for_status(&node, &request, "partial").await;
@@ -224,7 +224,7 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
     std::fs::rename(backup, node.data_dir()).unwrap();
     std::fs::remove_dir_all(node.scratch_dir().join("data-decisions")).unwrap();
     assert_eq!(run(&node, "store restore --without-log --data data").await.0, Some(0));
-    node.start_again().await;
+    node.start_and_wait().await;
     let saved = std::fs::read_to_string(node.scratch_dir().join("saved.jsonl")).unwrap();
     std::fs::write(node.scratch_dir().join("cut.jsonl"), &saved[..saved.len() - 50]).expect("written");
     let (status, output) = run(&node, "erasure replay cut.jsonl").await;

@@ -97,7 +97,7 @@ async fn an_answer_is_redacted_with_the_copies_that_a_flow_made() {
         assert_eq!(customer.events().await, events, "a repetition changes nothing");
     }
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     expect_no_copies(&node, &open.session).await;
     archive(&node, &open.session).await;
     expect_no_copies(&node, &open.session).await;

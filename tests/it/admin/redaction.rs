@@ -177,7 +177,7 @@ async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() 
     check_rejections(&node, &sue, session, &parked).await;
     redact(&Agent::sign_in(&node, "adam").await, session, &parked, range(0, 10)).await.ok_json();
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     for absent in [CANARY, "parkedword"] {
         expect_everywhere(&node, &customer, absent, "********** here").await;
     }
@@ -197,7 +197,7 @@ async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() 
     expect_everywhere(&node, &customer, "archivedword", "************ here").await;
     wait_for_hits(&node, "archivedword", 0).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     for absent in [CANARY, "parkedword", "archivedword"] {
         expect_everywhere(&node, &customer, absent, "************ here").await;
     }

@@ -74,7 +74,7 @@ async fn an_old_file_restores_nothing_that_a_newer_file_revoked_also_after_a_res
     let newer = config_text(&node).await.replace(&crm_key(), "");
     node.ops_request("PUT", "/v1/config").header("If-Match", "1").text(newer).send().await.ok_json();
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_output(&node.run_cli(&["apply", "center.toml"]).await, 1, "key.crm.key_sha256");
     assert!(!crm_key_works(&node).await);
 }
@@ -193,12 +193,12 @@ async fn the_last_admin_keeps_access_although_a_key_is_an_admin_too() {
 async fn only_a_start_after_a_kill_records_a_gap() {
     let mut node = start("").await;
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(audit_entries(&node, "action=gap").await.len(), 0);
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     let gaps = audit_entries(&node, "action=gap").await;
     assert_eq!(gaps.iter().map(|gap| &gap["detail"]).collect::<Vec<_>>(), ["the node did not stop cleanly"]);
 }

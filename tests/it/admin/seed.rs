@@ -15,7 +15,7 @@ fn write(node: &Node, text: &str) {
 async fn version_after_restart(node: &mut Node, text: &str) -> String {
     node.stop().await;
     write(node, text);
-    node.start_again().await;
+    node.start_and_wait().await;
     node.ops_request("GET", "/v1/config").send().await.etag
 }
 
@@ -66,6 +66,6 @@ async fn a_node_that_was_the_demo_does_not_keep_its_password() {
     let file = center();
     let lines = file.lines().map(|line| if line.starts_with("password_hash") { &own } else { line });
     write(&node, &lines.collect::<Vec<_>>().join("\n"));
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!(!signs_in(&node, "sue").await && !signs_in(&node, "eva").await);
 }

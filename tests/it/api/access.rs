@@ -176,7 +176,7 @@ async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
     for restart in [false, true] {
         if restart {
             node.kill();
-            node.start_again().await;
+            node.start_and_wait().await;
         }
         for revoked in [&first, &second] {
             assert_eq!(status(revoked).await, 401);
@@ -200,14 +200,14 @@ async fn an_agent_who_is_offline_can_sign_out() {
     // With the current decision log, the node would require a restore, which signs everyone out.
     let [log, log_copy] = ["data-decisions", "log-copy"].map(|name| node.scratch_dir().join(name));
     copy_directory(&log, &log_copy);
-    node.start_again().await;
+    node.start_and_wait().await;
     let ann = Agent::sign_in(&node, "ann").await;
     node.kill();
     std::fs::remove_dir_all(&data).expect("removed");
     std::fs::rename(&copy, &data).expect("restored");
     std::fs::remove_dir_all(&log).expect("removed");
     std::fs::rename(&log_copy, &log).expect("restored");
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(ann.request("POST", "/v1/sign-out").send().await.status, 204);
     assert_eq!(status(&ann).await, 401);
 }

@@ -29,7 +29,7 @@ async fn a_list_can_be_answered_after_a_kill() {
     assert_eq!(page.wait_message("Which delivery?\n1 Today\n2 Tomorrow").await["content"], list);
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let answer = |id: &str, picked: &str| json!({"op": "send", "id": id, "text": "Today", "answer": {"to": asked["seq"], "picked": [picked]}});
     let mut page = customer.socket(0).await.expect("a socket");
     let mut desk = ann.socket().await.expect("a socket");

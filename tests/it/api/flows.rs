@@ -70,6 +70,6 @@ async fn a_node_restarts_with_an_initial_file_that_only_an_earlier_release_accep
     }
     store.close();
     drop(store);
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!(texts(&Customer::create(&node, "shop").await.events().await).contains(&"Bye.".to_owned()));
 }

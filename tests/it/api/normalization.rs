@@ -187,7 +187,7 @@ async fn only_the_first_client_can_use_an_invitation() {
         assert!(other.text.contains("This invitation has already been used"), "{}", other.text);
     }
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(
         join(&node, Some("browser-of-lou"), None).await.error_code(),
         "invitation_used",

@@ -53,7 +53,7 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
     );
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let lea = Agent::with_token(&node, signed["token"].as_str().expect("a token"));
     let mut desk = lea.go_ready().await;
     let customer = Customer::create(&node, "support").await;
@@ -225,7 +225,7 @@ async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
     let email = "O'Neil@example.com";
     let first = agent(&node, &user(&node, Some("1"), email).await);
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(user(&node, Some("2"), email).await.error_code(), "sign_in_failed");
     assert_eq!(user(&node, None, email).await.error_code(), "sign_in_failed");
     assert_eq!(user(&node, Some("1"), "renamed@example.com").await.ok_json()["agent"], "o'neil@example.com");

@@ -104,7 +104,7 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
     assert_eq!(sent("again").await.1, "first");
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let text =
         http_request("GET", &format!("{}/v1/responses", node.staff_url())).bearer(API_KEY).send().await.text;
     assert!(text.contains("[response.terms]"), "a node that starts has its responses: {text}");

@@ -26,7 +26,7 @@ async fn a_conversation_survives_a_kill() {
     let seen = page.wait_message("Let me look.").await["seq"].as_u64().expect("a seq");
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     // Retry an acknowledged message with its id, as a client would after a lost response. The message must
     // not be stored twice.
     let repeated = customer.send("c1", "My parcel is late.").await.ok_json();

@@ -195,7 +195,7 @@ async fn fill_and_recover(bytes_left: u64) {
     let burst = end_burst(&mut in_flight).await;
     sent.assert_stored(&customer).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     sent.assert_stored(&customer).await;
     assert_stored_once(&burst, &customer).await;
     assert!(sent.send(&customer, "after the kill").await.is_none());

@@ -48,7 +48,7 @@ async fn a_node_that_kills_itself_loses_nothing() {
     customer.send("m1", "before").await.ok_json();
     inject_fault(&node, "a", json!("kill"), 0).await.ok_json();
     assert!(!node.wait_for_exit().await.success());
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(last_text(&customer).await, "before");
     inject_fault(&node, "a", json!("stop"), 0).await.ok_json();
     assert!(node.wait_for_exit().await.success());

@@ -43,7 +43,7 @@ async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
     customer.send("m1", "before").await.ok_json();
     assert!(node.stop().await.success());
     let signer = signer(&node).await;
-    node.start_again().await;
+    node.start_and_wait().await;
 
     let session = SessionId::parse(&customer.session).expect("a session id");
     let party = PartyId(u32::try_from(customer.party).expect("a small number"));
@@ -88,7 +88,7 @@ async fn an_account_link_of_release_0_4_0_is_invalid() {
     let hash = ann.split('"').find(|value| value.starts_with("$argon2")).unwrap();
     let expires = in_millis(3_600_000).0;
     let key = signer(&node).await.derive("account link", &["ann", hash, "", &format!("0/{expires}")]);
-    node.start_again().await;
+    node.start_and_wait().await;
     let link = json!({"account": "ann", "expires": expires, "key": format!("{key:032x}")});
     let response =
         http_request("POST", &format!("{}/v1/sign-in/link", node.staff_url())).json(&link).send().await;

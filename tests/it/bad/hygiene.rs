@@ -107,7 +107,7 @@ async fn content_and_credentials_are_in_no_log_line_or_metric() {
     })
     .await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     customer.events().await;
     assert!(node.stop().await.success());
 

@@ -70,7 +70,7 @@ async fn pages_of_a_closed_conversation_are_bounded_and_complete() {
     large::close(&customer).await;
     // Afterwards, the events can only come from the record.
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     let customer = Customer::existing(&node, &customer.session, customer.party, &customer.token);
     for is_gms in [false, true] {
         let (messages, largest) = read_all(&node, &customer, is_gms).await;

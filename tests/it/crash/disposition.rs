@@ -24,7 +24,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         customer.request("POST", "/leave").json(&json!({"id": "l1", "then": "close"})).send().await.ok_json();
         // Kill the node after the customer has left and before the agent sends the disposition.
         node.kill();
-        node.start_again().await;
+        node.start_and_wait().await;
 
         let filed = json!({"id": "d1", "code": "solved"});
         let first =
@@ -82,7 +82,7 @@ async fn send_through_kill(
         node.kill();
     };
     let (first, ()) = tokio::join!(ann.request("POST", &path).json(body).try_send(), kill);
-    node.start_again().await;
+    node.start_and_wait().await;
     let first = first.filter(|response| response.status < 500).map(|response| response.ok_json());
     let response = until("a response", || async {
         let response = ann.request("POST", &path).json(body).try_send().await?;

@@ -75,7 +75,7 @@ async fn kill_repeatedly(node: &mut Node, rng: &mut Rng, max_kills: usize, perio
         wait_for_sends(node, ack_count(node).await + ACKS_UNTIL_RESUMED).await;
         kill_times.push(now_millis());
         node.kill();
-        node.start_again().await;
+        node.start_and_wait().await;
     }
     kill_times
 }

@@ -34,7 +34,7 @@ async fn a_conversation_with_a_later_releases_event_continues() {
     store.write(Batch { mutations: vec![row] }).await.expect("the write should succeed");
     drop(store);
 
-    node.start_again().await;
+    node.start_and_wait().await;
     customer.send("m2", "after").await.ok_json();
     let events = customer.events().await;
     let later =

@@ -45,7 +45,7 @@ async fn timers_fire_on_time_after_a_kill_without_traffic() {
     drop((desk, quiet_desk));
     node.kill();
     let began = now_millis();
-    node.start_again().await;
+    node.start_and_wait().await;
     let back = now_millis() - began;
 
     // Poll only the metrics, because any other request could load a session. Loading a session restarts its

@@ -61,7 +61,7 @@ async fn check_isolation(corruption: Corruption, max_missing: usize) {
 
     // After every restart, the node reads the corrupt journal again and must keep running.
     for round in 0..3 {
-        node.start_again().await;
+        node.start_and_wait().await;
         for customer in &others {
             let sent = customer.send(&format!("r{round}"), "after").await.ok_json();
             assert_eq!(sent["repeated"], false);

@@ -15,7 +15,7 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     let data = node.data_dir();
     let backup = node.scratch_dir().join("backup");
     copy_directory(&data, &backup);
-    node.start_again().await;
+    node.start_and_wait().await;
     let lost = customer.send("m2", "after the backup").await.ok_json()["seq"].as_u64().expect("a seq");
     let created_after_backup = Customer::create(&node, "support").await;
     assert!(node.stop().await.success());
@@ -23,7 +23,7 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     copy_directory(&backup, &data);
     let restored = node.run_cli(&["store", "restore", "--data", "data"]).await;
     assert!(restored.status.success(), "{restored:?}");
-    node.start_again().await;
+    node.start_and_wait().await;
 
     let refused = customer.request("GET", &format!("/events?from={lost}")).send().await;
     assert_eq!((refused.status, refused.error_code().as_str()), (409, "rewound"), "{}", refused.text);

@@ -33,7 +33,7 @@ async fn a_stop_is_graceful_and_loses_nothing() {
     assert_eq!(node.wait_for_exit().await.code(), Some(0));
     assert!(!node.data_dir().join("addresses.json").exists());
 
-    node.start_again().await;
+    node.start_and_wait().await;
     let mut socket = customer.socket(0).await.expect("a socket");
     socket.wait_message("before the stop").await;
 }

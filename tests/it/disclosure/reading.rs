@@ -64,7 +64,7 @@ impl Run {
         // Recovery reads the journals, and must not log them.
         if self.seed.is_multiple_of(4) {
             self.node.kill();
-            self.node.start_again().await;
+            self.node.start_and_wait().await;
             self.read_all(|line| line.request.url.ends_with("/events")).await;
         }
         self.read_all(|line| line.request.listener == "ops").await;

@@ -57,7 +57,7 @@ async fn a_damaged_row_is_reported_and_affects_only_its_conversation() {
     }
     store.close();
     drop(store);
-    node.start_again().await;
+    node.start_and_wait().await;
 
     intact.send("m2", "still here").await.ok_json();
     assert_eq!(open.send("m2", "hello").await.error_code(), "quarantined");

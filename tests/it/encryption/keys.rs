@@ -180,7 +180,7 @@ async fn keys_are_rotated_and_audited() {
     fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, &key_name(3)).await;
 
     configure(node.scratch_dir(), "encryption.key_file = '3.key'");
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!(texts(&customer.events().await).concat().contains("quokka"));
     expect_command(&node, "doctor", 0, "3 keys open it").await;
     let audit = get(&node, "admin/audit").await.text;

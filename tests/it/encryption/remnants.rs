@@ -92,7 +92,7 @@ async fn after_its_certificate_an_erased_word_is_in_no_file() {
     let (session, _) = archived_chat(&node).await;
     // The restart moves the rows from the log into the database.
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(extensions_with_word(&node), ["", "log", "redb", "term"]);
     let kept = Customer::create(&node, "support").await;
     kept.send("m1", "before").await.ok_json();
@@ -102,7 +102,7 @@ async fn after_its_certificate_an_erased_word_is_in_no_file() {
 
     kept.send("m2", "after").await.ok_json();
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let texts = texts(&kept.events().await);
     assert!(["before", "after"].iter().all(|sent| texts.iter().any(|text| text == sent)), "{texts:?}");
     assert_eq!(extensions_with_word(&node), [""; 0]);
@@ -115,7 +115,7 @@ async fn with_encryption_a_word_is_never_readable_and_its_ciphertext_is_erased()
     assert_eq!(extensions_with_word(&node), [""; 0]);
     node.stop().await;
     let ciphertext = [stored_record_tail(&node)];
-    node.start_again().await;
+    node.start_and_wait().await;
     wait_for_hits(&node, 1).await;
     assert!(!node.log().contains("cannot be used"), "the index must be reused: {}", node.log());
     assert!(!files_containing(&node.data_dir(), &ciphertext).is_empty());
@@ -142,12 +142,12 @@ async fn clear_and_unused_indexes_are_deleted() {
         }
     }
     assert_eq!(extensions_with_word(&node), ["term"]);
-    node.start_again().await;
+    node.start_and_wait().await;
     wait_for_hits(&node, 1).await;
     assert_eq!(extensions_with_word(&node), [""; 0]);
 
     fs::write(plain.scratch_dir().join("holdfast.toml"), "search.index = false").unwrap();
-    plain.start_again().await;
+    plain.start_and_wait().await;
     assert!(!extensions_with_word(&plain).contains(&"term".to_owned()));
 }
 
@@ -188,7 +188,7 @@ async fn a_redacted_word_leaves_the_store_within_a_week() {
     node.stop().await;
     assert!(extensions_with_word(&node).contains(&"log".to_owned()));
     fs::write(&offset, "+8d").unwrap();
-    node.start_again().await;
+    node.start_and_wait().await;
     until("the rewrite", || ready(node.log().contains("removed from the store's files").then_some(()))).await;
     assert!(
         !extensions_with_word(&node).iter().any(|extension| ["log", "redb"].contains(&extension.as_str()))
@@ -237,7 +237,7 @@ async fn the_duration_of_a_rewrite_and_the_slowest_send() {
         let (session, _) = archived_chat(&node).await;
         node.stop().await;
         add_filler_rows(&node, megabytes).await;
-        node.start_again().await;
+        node.start_and_wait().await;
         let before = send_until(&node, |sends| sends == 500).await;
         let request = request_erasure(&node, &session).await;
         let logged =

@@ -42,7 +42,7 @@ async fn doctor_tests_its_own_key_beside_a_running_node() {
     expect_command(&node, "doctor", 0, "the key is usable, but may not be one of them").await;
 
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     node.kill();
     assert!(copy.exists());
     expect_command(&node, "store encryption add --key-file 2.key", 0, "file:").await;

@@ -185,12 +185,12 @@ async fn an_upload_interrupted_by_a_kill_is_invisible_and_can_be_retried() {
     let begun = || std::future::ready((!files_below(&folder).is_empty()).then_some(()));
     super::support::wait::until("the first bytes to be written", begun).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(file_events(&customer.events().await).len(), 0);
     let upload = || customer.request("POST", "/files?id=p1&name=a.png").body(sent.clone());
     assert_eq!(upload().send().await.ok_json()["repeated"], false);
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(upload().send().await.ok_json()["repeated"], true);
     assert_eq!(file_events(&customer.events().await).len(), 1);
 }

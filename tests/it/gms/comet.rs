@@ -71,7 +71,7 @@ async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
     let received = client.poll_data().await;
     assert_eq!(received["messages"][0]["text"], "Hello", "{received}");
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let poll = json!({"channel": "/meta/connect", "id": "1", "clientId": client.id, "connectionType": "long-polling"});
     let responses = client.post("", &poll).await;
     let unknown = json!([{"channel": "/meta/connect", "id": "1", "successful": false, "error": "402::Unknown client",

@@ -133,7 +133,7 @@ async fn polling_clients_get_every_message_once_despite_crashes() {
     while left.load(Ordering::Relaxed) > 0 && (many.is_some() || kills < DEFAULT_KILLS_MAX) {
         wait(if many.is_some() { 3_000 } else { 300 }).await;
         node.kill();
-        node.start_again().await;
+        node.start_and_wait().await;
         kills += 1;
         if let Some(Err(failed)) = talks.try_join_next() {
             panic!("{failed}");

@@ -31,7 +31,7 @@ async fn the_client_receives_messages_and_typing_and_its_chat_survives_a_crash()
     let before = chat.clone();
     assert_eq!(message_texts(&chat.call("send", &[("message", "Thank you")]).await), ["Thank you"]);
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     check_retries(&node, &mut chat, before).await;
     let ended = ann.request("POST", &format!("/v1/sessions/{}/close", chat.id)).json(&json!({})).send().await;
     ended.ok_json();

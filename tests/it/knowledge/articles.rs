@@ -91,7 +91,7 @@ async fn a_killed_node_keeps_a_whole_import_or_none() {
         () = is_writing => {}
     }
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!([4, 1_000].contains(&ids(&node).await.as_array().unwrap().len()));
     assert_eq!(import(&node, &body).await.ok_json()["version"], 2);
 }

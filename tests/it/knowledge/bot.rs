@@ -184,7 +184,7 @@ async fn a_hung_model_falls_back_in_time_and_a_killed_node_answers_once() {
     reconfigure(&node, &tables(&mock.url, "10m")).await;
     for _ in 0..2 {
         node.kill();
-        node.start_again().await;
+        node.start_and_wait().await;
         await_text(&customer, "Did this answer").await;
     }
     customer.send("m", "no").await.ok_json();

@@ -31,7 +31,7 @@ async fn vectors_find_synonyms_survive_a_restart_and_are_optional() {
 
     node.kill();
     let before = mock.requests("/").len();
-    node.start_again().await;
+    node.start_and_wait().await;
     wait_for_search_state(&node, "hybrid").await;
     await_text(&chat(&node, "postage").await, "1. Shipping").await;
     put(&node, "a", json!({"title": "Short", "text": "Now it fits."})).await;

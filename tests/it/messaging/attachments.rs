@@ -153,7 +153,7 @@ async fn a_download_is_retried_and_resumed_after_a_crash() {
     until("a second attempt", || std::future::ready((attempts() >= 2).then_some(()))).await;
     harness.node.kill();
     is_up.store(true, Ordering::SeqCst);
-    harness.node.start_again().await;
+    harness.node.start_and_wait().await;
     let (link, _, bytes) =
         download_file(&harness, &session, &wait_for_attachment(&harness, &session, 0).await).await;
     assert_eq!((&link["name"], &bytes[..]), (&json!("image.png"), PNG));

@@ -49,7 +49,7 @@ async fn opening_an_expired_file_link_sends_one_new_link() {
     }
     harness.node.stop().await;
     std::fs::write(&offset, "+8d").unwrap();
-    harness.node.start_again().await;
+    harness.node.start_and_wait().await;
     let open = async |text: &str| {
         let path = &text[text.find("/v1/files/").expect("a link")..];
         http_request("GET", &format!("{}{path}", harness.node.public_url())).send_raw().await

@@ -76,7 +76,7 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
     let customer = abandoned_chat(&node, json!({"email": "cleo@example.com"})).await;
     let session = customer.session.as_str();
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let ben = Agent::sign_in(&node, "ben").await;
     let page = expect_listed(&ann, &[session]).await;
@@ -153,7 +153,7 @@ async fn a_held_reply_keeps_its_name_in_the_inbox_after_a_restart_and_without_th
     let next = replied["session"].as_str().unwrap();
     let entered = customer.request("POST", "/follow-up").send().await.ok_json();
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let row = async |status: &str| {
         let page = sue.request("GET", "/v1/inbox?view=all").send().await.ok_json();
@@ -401,7 +401,7 @@ async fn a_follow_up_is_answered_after_its_service_is_removed_or_moved() {
     let warnings = apply_config(&node, &(base + &service("moved", "other", "other"))).await;
     assert!(warnings.contains("will use the service `support`"), "{warnings}");
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     for (name, customer) in names.into_iter().zip(customers) {
         assert!(warnings.contains(&format!("service.{name}: Needs follow-up lists 1 ")), "{warnings}");
         assert_eq!(reach(&ann, &customer.session).await.0, "widget");

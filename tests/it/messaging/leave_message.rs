@@ -55,7 +55,7 @@ async fn a_message_left_at_night_is_answered_by_email_and_rated() {
 
     wait_for_events(&node, &silent.session, "closed", 1).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.go_ready().await;
     ann.accept(&mut desk, session).await;
@@ -106,7 +106,7 @@ impl AnsweredMessage {
 
     async fn start_in(service: &str, tables: &str, recipient_replies: &[&'static str]) -> Self {
         let smtp = SmtpServer::start(Behavior::PlainOnly).await;
-        smtp.record.lock().recipient_replies = recipient_replies.to_vec();
+        smtp.recording.lock().recipient_replies = recipient_replies.to_vec();
         let mail =
             format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
         let node = NodePlan::new().center(&format!("{}{TABLES}{mail}{tables}", center())).start().await;
@@ -155,7 +155,7 @@ async fn resume_email_alone_sends_nothing_without_a_public_url() {
     assert_eq!(replied["via"], "widget");
     let events = wait_for_events(&chat.node, replied["session"].as_str().unwrap(), "assigned", 1).await;
     assert!(events.iter().all(|event| event["type"] != "delivery_target_added"));
-    assert!(chat.smtp.record.lock().messages.is_empty());
+    assert!(chat.smtp.recording.lock().messages.is_empty());
 }
 
 #[tokio::test]
@@ -165,7 +165,7 @@ async fn without_a_public_url_each_reply_is_emailed_once_and_without_links() {
     chat.post("messages", json!({"text": "Second answer"})).await;
     chat.post("conclude", json!({})).await;
     chat.expect_outcomes(&["sent", "sent"]).await;
-    let messages = chat.smtp.record.lock().messages.clone();
+    let messages = chat.smtp.recording.lock().messages.clone();
     let plain = messages.iter().filter_map(|email| email.split("text/html").next());
     let emails: String = plain.flat_map(str::lines).filter(|line| !line.starts_with('>')).collect();
     let counts = ["First answer", "Second answer", "http", "Unsubscribe", "rate this"]
@@ -179,7 +179,7 @@ async fn a_deferred_email_is_marked_once_and_concluding_sends_no_second_one() {
     chat.expect_outcomes(&["retrying", "sent"]).await;
     chat.post("conclude", json!({})).await;
     chat.expect_outcomes(&["retrying", "sent", "skipped"]).await;
-    assert_eq!(chat.smtp.record.lock().messages.len(), 1);
+    assert_eq!(chat.smtp.recording.lock().messages.len(), 1);
 }
 
 #[tokio::test]

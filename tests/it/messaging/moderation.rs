@@ -67,7 +67,7 @@ async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted
     assert!(first.events().await.iter().any(|event| event["type"] == "closed"));
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!(is_blocked(&node, &create_customer(&node, "care").await).await);
     assert!(!is_blocked(&node, &create_customer(&node, "other").await).await);
     let claims = json!({"sub": "kim", "exp": 4_000_000_000_u64, "email": "kim@example.com"});

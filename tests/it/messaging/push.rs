@@ -219,7 +219,7 @@ async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
     receiver.script.lock().extend([("/gone", StatusCode::GONE), ("/forbidden", StatusCode::FORBIDDEN)]);
     reply(&node, &customer.session, json!({ "text": "Secret words" })).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
 
     wait_for_events(&node, &customer.session, "away", 1).await;
     let sent = receiver.wait_for_request("/forbidden", 0).await;
@@ -319,7 +319,7 @@ async fn a_gms_app_is_notified_while_it_is_away() {
     reply(&node, begun.ok_json()["chatId"].as_str().expect("a chat"), json!({ "text": "Hello" })).await;
     // Otherwise the client would count as present until its next poll is due.
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let posted = receiver.wait_for_request("/gms", 0).await.json();
     assert_eq!(
         (&posted["deviceId"], &posted["message"]),

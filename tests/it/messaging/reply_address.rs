@@ -78,7 +78,8 @@ async fn identifying_redirects_replies_and_revokes_emailed_links() {
     }
     reply(&node, session, json!({"text": "Second answer"})).await;
     post(&sue, &customer, "close", json!({})).await;
-    let second = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
+    let second =
+        until("an email", || std::future::ready(smtp.recording.lock().messages.get(1).cloned())).await;
     let second = Email::parse(&second);
     assert_eq!(second.header("To"), CORRECT_ADDRESS);
     resume(&node, session, second.link_token("resume")).await.ok_json();
@@ -159,7 +160,7 @@ async fn removing_an_address_revokes_its_links_before_and_after_the_close() {
 
 async fn email_to(smtp: &SmtpServer, address: &str, text: &str) {
     let is_wanted = |email: &Email| email.header("To") == address && email.body.contains(text);
-    let find = || smtp.record.lock().messages.iter().map(|it| Email::parse(it)).find(is_wanted);
+    let find = || smtp.recording.lock().messages.iter().map(|it| Email::parse(it)).find(is_wanted);
     until(text, || std::future::ready(find())).await;
 }
 

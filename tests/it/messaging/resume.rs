@@ -104,7 +104,7 @@ async fn the_link_in_an_email_opens_only_its_conversation() {
     // The close does not wait for the interval between two emails.
     reply(&node, session, json!({ "text": "Last answer" })).await;
     close(&node, session).await;
-    let last = until("an email", || std::future::ready(smtp.record.lock().messages.get(1).cloned())).await;
+    let last = until("an email", || std::future::ready(smtp.recording.lock().messages.get(1).cloned())).await;
     let last = Email::parse(&last).body;
     assert!(last.contains("Last answer") && !last.contains("Wrong answer"), "{last}");
     ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.ok_json();
@@ -144,7 +144,7 @@ async fn a_greeting_is_emailed_together_with_the_answer_that_follows_it() {
     let later = Customer::create_with(&node, &body).await;
     reply(&node, &later.session, json!({ "text": "It is on its way" })).await;
     let email_to = |name: &'static str| {
-        let find = || smtp.record.lock().messages.iter().find(|email| email.contains(name)).cloned();
+        let find = || smtp.recording.lock().messages.iter().find(|email| email.contains(name)).cloned();
         std::future::ready(find())
     };
     until("Dan's email", || email_to("To: dan@")).await;
@@ -181,7 +181,7 @@ async fn only_a_post_unsubscribes() {
     reply(&node, session, json!({ "text": "Last answer" })).await;
     close(&node, session).await;
     wait_for_events(&node, session, "stopped", 1).await;
-    assert_eq!(smtp.record.lock().messages.len(), 1);
+    assert_eq!(smtp.recording.lock().messages.len(), 1);
     assert_eq!(one_click().await, 204);
 }
 

@@ -77,7 +77,7 @@ async fn an_acknowledged_part_is_encrypted_and_survives_a_kill() {
         }
     }
     expect_binds(&harness, (0, 0)).await;
-    harness.node.start_again().await;
+    harness.node.start_and_wait().await;
     expect_binds(&harness, (1, 0)).await;
     assert_eq!(harness.simulator.post(&parts[1]).await, Some(200));
     let texts = inbound_texts(&harness, &phone).await;

@@ -86,7 +86,7 @@ async fn one_of_two_replies_is_sent_and_its_author_keeps_the_thread_across_a_cra
     assert_eq!(won.ok_json()["seq"], sent["seq"]);
     team.harness.wait_received(&team.phone, |message| message.text == "Today.").await;
     team.harness.node.kill();
-    team.harness.node.start_again().await;
+    team.harness.node.start_and_wait().await;
     let winner = Agent::sign_in(&team.harness.node, name).await;
     assert_eq!(team.act(&winner, "messages", body).await.ok_json()["seq"], sent["seq"]);
     team.act(&winner, "conclude", json!({})).await.ok_json();

@@ -98,7 +98,7 @@ impl Office {
     }
 
     async fn email(&self, index: usize) -> String {
-        until("an email", || ready(self.smtp.record.lock().messages.get(index).cloned())).await
+        until("an email", || ready(self.smtp.recording.lock().messages.get(index).cloned())).await
     }
 }
 
@@ -110,7 +110,7 @@ fn file_names(email: &str) -> Vec<String> {
 #[tokio::test]
 async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
     let office = start_office().await;
-    office.smtp.record.lock().recipient_replies = vec!["550 5.1.1 unknown"];
+    office.smtp.recording.lock().recipient_replies = vec!["550 5.1.1 unknown"];
     let signature = json!({"signature": "**Annie**", "channel": "fast"});
     assert_eq!(
         office.ann.request("PUT", "/v1/agents/me/signature").json(&signature).send().await.status,

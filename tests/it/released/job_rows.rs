@@ -79,7 +79,7 @@ async fn file_cleanup_rows_keep_their_keys() {
     {
         let (_directory, rows) = store_with(Table::RecordIndex, name).await;
         let ledger = Ledger::new(RetryingStore::new(rows.clone(), SystemRuntime::start()));
-        ledger.remove(&LedgerEntry { copy, at: Time(0x01a2_c733_2b38), reason }).await.unwrap();
+        ledger.remove(&LedgerEntry { copy, at: Time(0x01a2_c733_2b38), reason: why }).await.unwrap();
         let left = reading::partition(&*rows, Table::RecordIndex, golden(name, "partition"), Bytes::new());
         assert!(left.await.unwrap().is_empty(), "{name}");
     }

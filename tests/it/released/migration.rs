@@ -80,7 +80,7 @@ async fn a_store_without_contacts_waits_for_the_command_which_can_set_their_rule
     assert!(is_done && output.contains("statistics rebuild"), "{output}");
     assert_eq!(upgrade(&data, &options).await, (true, "The store needs no migration.\n".to_owned()));
 
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(node.ops_request("GET", "/v1/admin/store").send().await.ok_json()["level"], 6);
     assert_eq!(sources(&node).await.len(), 3);
     let finished = || std::future::ready(node.log().contains("contact backfill has finished").then_some(()));
@@ -128,7 +128,7 @@ async fn text_that_the_first_release_stored_unmasked_does_not_become_searchable(
     downgrade_config(&mut node, 1).await;
     std::fs::remove_dir_all(node.data_dir().join("search")).unwrap();
     assert!(upgrade(&node.data_dir(), &[]).await.0);
-    node.start_again().await;
+    node.start_and_wait().await;
     let page: Value = until("the backfill", || found(&node, "q=marzipan")).await.parse().unwrap();
     let snippets = page["records"][0]["snippets"].to_string();
     assert!(snippets.contains("marzipan") && !snippets.contains(card) && !snippets.contains(iban), "{page}");
@@ -166,9 +166,9 @@ async fn the_migration_happens_once_and_keeps_the_warning_about_overwritten_chan
     assert!(!is_done, "a running node has the store: {output}");
 
     downgrade_config(&mut node, 5).await;
-    node.start_again().await;
+    node.start_and_wait().await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(sources(&node).await, ["upgrade", "apply", "console", "seed"]);
     let migrated = get(&node, "/v1/admin/config/versions/4").await;
     assert_eq!(migrated["change_count"], 0);

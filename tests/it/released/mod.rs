@@ -73,7 +73,7 @@ async fn clients_of_the_latest_release_get_unchanged_responses() {
     let node = plan(&folder).start().await;
     let mut story = Story::read(&folder, "requests.jsonl");
     // The only difference: a new store reports the newest storage level.
-    for line in story.lines.iter_mut().filter(|line| line.ask.contains(" /v1/admin/store")) {
+    for line in story.exchanges.iter_mut().filter(|line| line.ask.contains(" /v1/admin/store")) {
         if let Some(level) = line.answer.get_mut("level") {
             *level = holdfast_config::center::level::NEWEST.into();
         }

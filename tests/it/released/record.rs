@@ -66,7 +66,7 @@ async fn record() {
     // `data.jsonl` has that request.
     assert!(node.stop().await.success());
     restore(&node.data_dir(), &[]).await;
-    node.start_again().await;
+    node.start_and_wait().await;
     Story::read(&folder, "data.jsonl").run(node.addresses(), &mut known).await.expect_accepted();
     // Kill the node, as a power cut would, so that some data is only in the write-ahead log.
     node.kill();

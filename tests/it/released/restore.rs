@@ -27,7 +27,7 @@ async fn restore_and_play(folder: &Path, story: &Story) -> Responses {
 
 /// Continues with the killed node whose store has just been archived.
 pub async fn record(folder: &Path, mut node: Node, saved: &mut SavedValues) {
-    node.start_again().await;
+    node.start_and_wait().await;
     Story::read(folder, DECISIONS_STORY).run(node.addresses(), saved).await.expect_accepted();
     assert!(node.stop().await.success());
     pack(&folder.join(LATER_LOG_ARCHIVE), &decision_log_path(&node.data_dir()));

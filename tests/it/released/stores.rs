@@ -55,7 +55,7 @@ async fn run_story_and_kill(folder: &Path, name: &str, node: &mut Node, mut save
         let (to, ask, who) = ("staff".into(), "GET /v1/contacts/{contact}".into(), "key".into());
         let erased =
             Exchange { to, ask, who, until: "\"status\":404".into(), status: 404, ..Exchange::default() };
-        *story.lines.last_mut().expect("the wait for the erasure") = erased;
+        *story.exchanges.last_mut().expect("the wait for the erasure") = erased;
     }
     story.run(node.addresses(), &mut saved).await.expect_accepted();
     node.kill();

@@ -72,7 +72,7 @@ async fn sample_data_is_exported_to_those_who_may_see_it() {
     the_nightly_export_is_written(&node, folder.path()).await;
 
     assert!(node.stop().await.success());
-    node.start_again().await;
+    node.start_and_wait().await;
     let records = get(&sue, "/v1/records?limit=100").await;
     assert_eq!(
         records["records"].as_array().map(Vec::len),

@@ -7,7 +7,7 @@ use holdfast_store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use serde_json::json;
 
 use super::log::wait_until_logged;
-use super::story::{closed_chat, erase_contact, get, hold, post};
+use super::story::{closed_chat, erase_contact, get, place_hold, post};
 use super::{back_up, copy, replace_store};
 use crate::support::Node;
 use crate::support::node::{NodePlan, center};
@@ -48,7 +48,7 @@ async fn work_without_log(node: &mut Node, work: impl AsyncFnOnce(&Node)) {
     replace_store(node, "backup");
     let [log, aside] = [DEFAULT_LOG_DIR, "aside"].map(|name| node.scratch_dir().join(name));
     fs::rename(&log, &aside).expect("moved");
-    node.start_again().await;
+    node.start_and_wait().await;
     work(node).await;
     assert!(node.stop().await.success());
     fs::remove_dir_all(&log).expect("removed");
@@ -85,13 +85,13 @@ async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_
     back_up(&mut node, "backup").await;
     apply(&node, &key_table('b')).await;
     apply(&node, &(key_table('b') + "[storage]\nlevel = 7\n")).await;
-    hold(&node, &other).await;
+    place_hold(&node, &other).await;
     erase_contact(&node, &erased).await;
 
     let (mut own_config, mut own_hold) = Default::default();
     work_without_log(&mut node, async |node| {
         apply(node, &(key_table('a') + &key_table('c'))).await;
-        (own_config, own_hold) = (config(node).await, hold(node, &other).await);
+        (own_config, own_hold) = (config(node).await, place_hold(node, &other).await);
     })
     .await;
     copy(&node.data_dir(), &node.scratch_dir().join("second"));
@@ -101,7 +101,7 @@ async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_
     assert!(warnings.contains("key.a") && !warnings.contains("key.c"), "{warnings}");
     assert!(warnings.contains("holds and erasure requests that conflict with the store's: 1"), "{warnings}");
     restore(&node).await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(config(&node).await, own_config);
     assert_eq!(get(&node, "admin/holds").await.ok_json()["holds"][0]["id"], own_hold);
     assert_eq!(get(&node, &format!("records/{erased}")).await.status, 410);
@@ -112,7 +112,7 @@ async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_
     wait_until_logged(&node).await;
     replace_store(&mut node, "second");
     restore(&node).await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(config(&node).await, later);
     assert_eq!(get(&node, "admin/holds").await.ok_json()["holds"][0]["id"], own_hold);
 }
@@ -126,13 +126,13 @@ async fn a_leftover_log_adds_no_configuration_to_a_store_that_has_only_had_conve
     let abandoned = config(&node).await;
     work_without_log(&mut node, async |node| drop(closed_chat(node, "quokka").await)).await;
     restore(&node).await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(config(&node).await, own_config);
 
     // The backup itself was never in use, so the log continues it.
     replace_store(&mut node, "backup");
     restore(&node).await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(config(&node).await, abandoned);
 }
 
@@ -158,7 +158,7 @@ async fn neither_an_offline_command_nor_an_earlier_run_makes_a_backup_look_used(
         let warnings = restore(&node).await;
         assert!(!warnings.contains("was in use"), "{run}: {warnings}");
     }
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(config(&node).await, latest);
 }
 
@@ -183,7 +183,7 @@ async fn a_leftover_log_does_not_block_the_second_upgrade_from_level_2() {
     replace_store(&mut node, "backup");
     restore(&node).await;
     assert!(node.run_cli(&["store", "upgrade", "--data", "data"]).await.status.success());
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(config(&node).await, own_config);
     assert_eq!(get(&node, &format!("records/{}", session.as_str().unwrap())).await.status, 410);
 }

@@ -6,7 +6,7 @@ use holdfast_provider_simulator::{Fault, Kind, Phone, Simulator};
 use serde_json::json;
 
 use super::removals::{session_and_contact, session_with_text, staff_request};
-use super::story::{chat_with_message, contact_of, get, hold, post, text};
+use super::story::{chat_with_message, contact_of, get, place_hold, post, text};
 use super::{LOG_DIR, LOG_VARIABLE, back_up, expect_command, restore};
 use crate::support::http::http_request;
 use crate::support::node::{NodePlan, center};
@@ -189,8 +189,11 @@ async fn holds_on_lost_conversations_and_contacts_still_cover_the_restored_ones(
     let moved = session_and_contact(&node, "bob").await;
     let free = session_and_contact(&node, "cyd").await;
     back_up(&mut node, "backup").await;
-    hold(&node, &text(&first.request("POST", "/reopen").json(&json!({})).send().await.ok_json()["session"]))
-        .await;
+    place_hold(
+        &node,
+        &text(&first.request("POST", "/reopen").json(&json!({})).send().await.ok_json()["session"]),
+    )
+    .await;
     let contact = session_and_contact(&node, "dee").await.1;
     post(&node, &format!("contacts/{contact}/merge"), json!({"from": merged.1})).await.ok_json();
     post(&node, &format!("sessions/{}/identify", moved.0), json!({"contact_id": contact})).await.ok_json();

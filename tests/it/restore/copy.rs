@@ -41,7 +41,7 @@ async fn a_killed_copy_into_an_encrypted_store_is_repeated_and_all_work_continue
     assert!(before.values().filter(|bytes| is_readable(bytes)).count() >= 3);
     assert!(!file_contents(&new.data_dir()).values().any(is_readable));
 
-    new.start_again().await;
+    new.start_and_wait().await;
     work.assert_continues(&new, &smtp).await;
     assert!(new.stop().await.success());
     fs::remove_dir_all(new.scratch_dir().join("decisions")).unwrap();
@@ -71,12 +71,12 @@ async fn a_copy_that_would_lose_or_overwrite_data_is_rejected() {
     // The first copy could keep rows that the source has erased since.
     configure(new.scratch_dir(), ENCRYPTION_SETTINGS);
     interrupt_copy(&old, &mut new, "Copying rows").await;
-    old.start_again().await;
+    old.start_and_wait().await;
     super::chat_with_message(&old, "support", "quokka").await;
     assert!(old.stop().await.success());
     expect_copy(&old, &new, 1, "the source has changed").await;
 
-    old.start_again().await;
+    old.start_and_wait().await;
     replace_store(&mut old, "backup");
     expect_copy(&old, &new, 1, "run `holdfast store restore`").await;
 }

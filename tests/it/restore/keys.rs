@@ -33,7 +33,7 @@ async fn tokens_are_valid_during_the_overlap_of_a_rotation_and_not_afterward() {
     let second = sign_in(&node).await;
     expect_command(&node, "store rotate-keys --overlap 12h", 0, "").await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!((statuses(&first).await, statuses(&second).await), ([401, 401], [200, 200]));
 }
 

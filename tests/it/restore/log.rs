@@ -67,7 +67,7 @@ async fn without_any_setting_a_restore_repeats_an_erasure() {
     assert!(!node.wait_for_exit().await.success() && node.log().contains("run `holdfast store restore`"));
     let restored = node.run_cli(&["store", "restore", "--data", "data"]).await;
     assert!(restored.status.success(), "{restored:?}");
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(get(&node, &format!("records/{session}")).await.status, 410);
 }
 
@@ -78,7 +78,7 @@ async fn a_changed_center_file_is_logged() {
     assert!(node.stop().await.success());
     let changed = center() + "[service.later]\nunit = 'demo'\nqueue = 'support'\n";
     fs::write(node.scratch_dir().join("center.toml"), changed).unwrap();
-    node.start_again().await;
+    node.start_and_wait().await;
     wait_until_logged(&node).await;
     replace_store(&mut node, "backup");
     expect_command(&node, "store restore", 0, "signed out").await;
@@ -100,7 +100,7 @@ async fn the_default_log_marks_the_store_only_from_level_7_on() {
         let rows = embedded::open(embedded::Options::new(node.data_dir())).unwrap();
         assert_eq!(holdfast_decision_log::last_served_at(&*rows).await.unwrap().is_some(), is_marked);
         drop(rows);
-        node.start_again().await;
+        node.start_and_wait().await;
     }
 }
 
@@ -126,7 +126,7 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
 
     replace_store(&mut node, "backup");
     expect_command(&node, "store restore", 0, "articles that the log lacks were removed: 1").await;
-    node.start_again().await;
+    node.start_and_wait().await;
     for (id, status) in [("deleted", 404), ("lost", 404), ("kept", 200)] {
         assert_eq!(get(&node, &format!("knowledge/articles/{id}")).await.status, status, "{id}");
     }
@@ -166,7 +166,7 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_stops_
             fs::create_dir(&folder).unwrap();
             fs::write(folder.join("new"), "").unwrap();
         }
-        node.start_again().await;
+        node.start_and_wait().await;
         node.kill();
     }
 }
@@ -198,13 +198,13 @@ async fn an_empty_or_deleted_bucket_stops_the_start_and_an_unavailable_one_is_ch
         );
     }
     *listing.lock() = (StatusCode::SERVICE_UNAVAILABLE, "");
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!(!has_metric(&node, "holdfast_decisions_pending 0").await, "an entry would hide the loss");
     *listing.lock() = empty;
     assert!(!node.wait_for_exit().await.success());
 
     *listing.lock() = (StatusCode::FORBIDDEN, "");
-    node.start_again().await;
+    node.start_and_wait().await;
     let one = "<ListBucketResult><Contents><Key>new</Key><Size>0</Size>\
                <LastModified>2026-01-01T00:00:00Z</LastModified></Contents></ListBucketResult>";
     *listing.lock() = (StatusCode::OK, one);
@@ -303,7 +303,7 @@ async fn a_restore_from_an_outdated_copy_of_the_log_is_noticed_with_the_complete
     node.spawn();
     assert!(!node.wait_for_exit().await.success() && node.log().contains("older than its decision log"));
     expect_command(&node, "store restore", 0, "signed out").await;
-    node.start_again().await;
+    node.start_and_wait().await;
     get(&node, "knowledge/articles/later").await.ok_json();
 }
 
@@ -343,7 +343,7 @@ async fn mailboxes_and_smpp_binds_wait_for_the_release() {
         server.set_nonblocking(true).unwrap();
         while server.accept().is_ok() {}
     }
-    node.start_again().await;
+    node.start_and_wait().await;
     closed_chat(&node, "ada").await;
     assert!(servers.iter().all(|server| server.accept().is_err()));
     expect_command(&node, "store release", 0, "running").await;

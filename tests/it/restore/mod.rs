@@ -20,7 +20,7 @@ use holdfast_provider_simulator::Simulator;
 use serde_json::json;
 
 use self::log::{entries, wait_until_logged};
-use self::story::{BackupRound, chat_with_message, closed_chat, erase_contact, get, hold, post};
+use self::story::{BackupRound, chat_with_message, closed_chat, erase_contact, get, place_hold, post};
 use crate::api::outbound::smtp_server;
 use crate::support::node::{API_KEY, NodePlan, center, holdfast, run};
 use crate::support::wait::until;
@@ -53,7 +53,7 @@ fn copy(from: &Path, to: &Path) {
 async fn back_up(node: &mut Node, name: &str) {
     assert!(node.stop().await.success());
     copy(&node.data_dir(), &node.scratch_dir().join(name));
-    node.start_again().await;
+    node.start_and_wait().await;
 }
 
 /// Kills the node, and replaces its store.
@@ -66,7 +66,7 @@ fn replace_store(node: &mut Node, name: &str) {
 async fn restore(node: &mut Node, name: &str) {
     replace_store(node, name);
     expect_command(node, "store restore", 0, "All staff are signed out").await;
-    node.start_again().await;
+    node.start_and_wait().await;
 }
 
 async fn has_metric(node: &Node, line: &str) -> bool {
@@ -112,7 +112,7 @@ async fn restore_repeatedly(configure: fn(NodePlan) -> NodePlan) {
     replace_store(&mut node, "first");
     expect_command(&node, "store restore", 0, "").await;
     expect_command(&node, "store restore", 0, "").await;
-    node.start_again().await;
+    node.start_and_wait().await;
     rounds[0].check_restored(&node).await;
     assert!(!node.ops_request("GET", "/v1/config").send().await.text.contains("key.crm"));
 }
@@ -143,7 +143,7 @@ async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
     fs::create_dir(node.scratch_dir().join(LOG_DIR)).unwrap();
     expect_command(&node, "store restore", 1, "no entry of this store").await;
     expect_command(&node, "store restore --without-log", 0, "signed out").await;
-    node.start_again().await;
+    node.start_and_wait().await;
 
     expect_command(&node, "doctor", 0, "ok     decision_log").await;
     assert_eq!(agent.request("GET", "/v1/agents/me").send().await.status, 401);
@@ -172,7 +172,7 @@ async fn a_recovered_log_repeats_the_erasures_that_an_earlier_restore_abandoned(
     wait_until_logged(&node).await;
     replace_store(&mut node, "backup");
     expect_command(&node, "store restore --without-log", 0, "signed out").await;
-    node.start_again().await;
+    node.start_and_wait().await;
     expect_command(&node, "store release", 0, "running").await;
     let tag = node.ops_request("GET", "/v1/config").send().await.etag;
     let longer = center() + &"\n# A comment.".repeat(2_000);
@@ -188,7 +188,7 @@ async fn a_recovered_log_repeats_the_erasures_that_an_earlier_restore_abandoned(
     expect_command(&node, "store restore", 1, "newest configuration cannot be read").await;
     fs::rename(&aside, &largest).unwrap();
     expect_command(&node, "store restore", 0, "signed out").await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(get(&node, &format!("records/{erased}")).await.status, 410);
 }
 
@@ -200,7 +200,7 @@ async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterwar
     let log = node.scratch_dir().join(LOG_DIR);
     fs::remove_dir_all(&log).unwrap();
     fs::write(&log, "not a directory").unwrap();
-    let placed = hold(&node, &customer.session).await;
+    let placed = place_hold(&node, &customer.session).await;
     assert!(has_metric(&node, "holdfast_decisions_pending 1").await);
     fs::remove_file(&log).unwrap();
     until("the retry", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
@@ -208,7 +208,7 @@ async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterwar
 
     replace_store(&mut node, "backup");
     expect_command(&node, "store restore --incomplete-log", 0, "rows written back: 1").await;
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(get(&node, "admin/holds").await.ok_json()["holds"][0]["id"], placed);
 }
 
@@ -216,9 +216,9 @@ async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterwar
 async fn a_migrated_store_logs_its_holds_and_records_backups() {
     let node = NodePlan::new().at_level_6().env(LOG_VARIABLE, LOG_DIR).start().await;
     let (customer, _) = chat_with_message(&node, "support", "quokka").await;
-    let kept = hold(&node, &customer.session).await;
-    let released = hold(&node, &customer.session).await;
-    let new = hold(&node, &customer.session).await;
+    let kept = place_hold(&node, &customer.session).await;
+    let released = place_hold(&node, &customer.session).await;
+    let new = place_hold(&node, &customer.session).await;
     node.ops_request("DELETE", &format!("/v1/admin/holds/{released}")).send().await.ok_json();
     let holds = get(&node, "admin/holds").await.ok_json()["holds"].take();
     assert_eq!(json!([holds[0]["id"], holds[1]["id"], holds[2]]), json!([new, kept, null]));

@@ -15,7 +15,7 @@ use holdfast_store::status::StatusCell;
 use serde_json::{Value, json};
 
 use super::log::wait_until_logged;
-use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, hold, post, text};
+use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, place_hold, post, text};
 use super::{LOG_DIR, LOG_VARIABLE, back_up, copy, restore};
 use crate::admin::accounts::enable_second_factor;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
@@ -168,7 +168,7 @@ async fn a_partial_erasure_is_repeated_despite_a_later_hold() {
     let mut node = NodePlan::new().env(LOG_VARIABLE, LOG_DIR).start().await;
     let erased = closed_chat(&node, "ada").await.0.session;
     let held = closed_chat(&node, "ada").await.0.session;
-    hold(&node, &held).await;
+    place_hold(&node, &held).await;
     back_up(&mut node, "backup").await;
 
     let contact = contact_of(&node, &erased).await;

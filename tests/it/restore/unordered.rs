@@ -14,7 +14,7 @@ use holdfast_store::rows::{Mutation, Rows, Table};
 use holdfast_store::status::{StatusCell, StoreStatus};
 use serde_json::{Value, json};
 
-use super::story::{chat_with_message, hold, text};
+use super::story::{chat_with_message, place_hold, text};
 use super::{LOG_DIR, LOG_VARIABLE, expect_command};
 use crate::cost::call;
 use crate::support::in_process::InProcess;
@@ -251,11 +251,11 @@ async fn the_decisions_of_a_pause_are_replayed_despite_their_receipts() {
     let (customer, _) = chat_with_message(&node, "support", "quokka").await;
     let pause = json!({"expires": "1h"});
     node.ops_request("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.ok_json();
-    hold(&node, &customer.session).await;
+    place_hold(&node, &customer.session).await;
     super::log::wait_until_logged(&node).await;
     node.kill();
     expect_command(&node, "store restore", 0, "Newest entry").await;
-    node.start_again().await;
+    node.start_and_wait().await;
     expect_command(&node, "store backup end", 1, "no backup pause is active").await;
     node.ops_request("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.ok_json();
     expect_command(&node, "store backup end", 0, "Last recorded backup:     20").await;

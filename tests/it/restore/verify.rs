@@ -24,7 +24,7 @@ async fn overwrite_record_events(node: &mut Node, session: &str) {
     rows.write(Batch { mutations: vec![put] }).await.expect("written");
     rows.close();
     drop(rows);
-    node.start_again().await;
+    node.start_and_wait().await;
 }
 
 #[tokio::test]

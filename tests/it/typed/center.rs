@@ -117,7 +117,7 @@ async fn a_configuration_change_survives_a_kill_and_is_audited() {
     let response = node.ops_request("PUT", "/v1/config").header("if-match", "1").text(center()).send().await;
     assert_eq!(response.ok_json()["version"], 2);
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let response = node.ops_request("GET", "/v1/config").send().await;
     assert_eq!((response.status, response.etag.as_str()), (200, "2"));
     assert_eq!(node.ops_request("GET", "/v1/config/1").send().await.status, 200);

@@ -57,13 +57,13 @@ async fn other_text_is_rejected_and_a_retry_succeeds_after_the_masks_change() {
     assert!(node.run_cli(&["apply", "other.toml"]).await.status.success());
     expect_results(&customer, true).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     expect_results(&customer, true).await;
     customer.request("POST", "/close").json(&json!({})).send().await.ok_json();
     wait_for_stop(&Agent::sign_in(&node, "sue").await, &customer.session).await;
     expect_results(&customer, true).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     expect_results(&customer, true).await;
 }
 

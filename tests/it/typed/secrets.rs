@@ -64,7 +64,7 @@ async fn a_mounted_secret_is_reloaded_and_fails_closed() {
     let errors = || node.log().matches("service.vip.identity_key: the secret file `key` is empty").count();
     until("one error in the log", || std::future::ready((errors() == 1).then_some(()))).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert!(!accepts(&node, "").await && !accepts(&node, "file:key").await);
 
     update_volume(volume.path(), "..4", "hunter-four");

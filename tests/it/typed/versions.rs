@@ -28,7 +28,7 @@ async fn records_can_be_filtered_by_names_of_an_earlier_version_with_5000_agents
     apply(&node, &(agents + tables)).await;
     apply(&node, "").await;
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     for filter in ["agent=first.last-4999@example.com", "service=old", "queue=old", "disposition=gone"] {
         let answer = http_request("GET", &format!("{}/v1/records?{filter}", node.staff_url()))
             .bearer(API_KEY)
@@ -56,7 +56,7 @@ async fn an_earlier_version_is_not_read_at_startup_and_is_checked_before_a_rollb
     }
     store.close();
     drop(store);
-    node.start_again().await;
+    node.start_and_wait().await;
 
     let output = node.run_cli(&["apply", "--version", "3"]).await;
     let error = String::from_utf8_lossy(&output.stderr);

@@ -38,11 +38,10 @@ impl<'a> EventKindJson<'a> {
                 Self::OfferEnded { reservation: reservation.to_string(), why: (*reason).into() }
             }
             EventKind::Assigned { reservation, agent, via } => Self::assigned(*reservation, agent, *via),
-            EventKind::Concluded { reservation, agent, reason } => Self::Concluded {
-                reservation: reservation.to_string(),
-                agent: &agent.0,
-                why: (*reason).into(),
-            },
+            EventKind::Concluded { reservation, agent, reason } => {
+                let reservation = reservation.to_string();
+                Self::Concluded { reservation, agent: &agent.0, why: (*reason).into() }
+            }
             EventKind::Transferred(target) => Self::transferred(target),
             EventKind::Disposition { code } => Self::Disposition { code },
             EventKind::Note { text, mentions, .. } => Self::note(text, mentions),

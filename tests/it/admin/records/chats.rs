@@ -108,7 +108,7 @@ async fn no_customer_route_returns_an_imported_note() {
     let session = session_id("old", "7", 1);
     let token =
         signer(&node).await.sign(&Claim::Customer { session, party: PartyId(1) }, Time(4_000_000_000_000));
-    node.start_again().await;
+    node.start_and_wait().await;
     let customer = Customer::existing(&node, &session.to_string(), 1, &token);
     for path in ["", "/events", "/transcript", "/transcript?format=xml"] {
         let response = customer.request("GET", path).send().await;
@@ -166,7 +166,7 @@ async fn progress_is_shown_and_an_interrupted_import_continues_without_duplicate
     importer.kill().unwrap();
     node.kill();
     importer.wait().unwrap();
-    node.start_again().await;
+    node.start_and_wait().await;
 
     import(&node, 0, &["The import is complete"]).await;
     let report = "/v1/statistics?from=2020-09-13&to=2020-09-14&metrics=started";

@@ -139,7 +139,7 @@ async fn a_message_is_routed_at_once_if_the_workbins_agent_is_signed_out() {
     let sue = Agent::sign_in(&node, "sue").await;
     act(&sue, &customer, "park", json!({"workbin": "agent:ben"})).await.ok_json();
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let ann = Agent::sign_in(&node, "ann").await;
     let customer = Customer::existing(&node, &customer.session, 1, &customer.token);

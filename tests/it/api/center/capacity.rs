@@ -144,7 +144,7 @@ async fn external_work_withdraws_an_offer_survives_a_restart_and_ends() {
     assert_eq!((&work[0]["work"], &work[0]["weight"]), (&json!("call-1"), &json!(3)));
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     assert_eq!(send(&node, PHONE_KEY, "PUT ann/busy/call-1", call).await.ok_json()["repeated"], true);
     assert_eq!(status(&ann).await["work"], work);
     let mut socket = ann.socket().await.unwrap();

@@ -96,7 +96,7 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
     assert_eq!(get_changes(&Agent::with_token(&node, &left.token), &since).await.status, 401);
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let key = Agent::with_token(&node, API_KEY);
     assert_eq!(sessions(&key, &since).await, both);
     assert_eq!(get_changes(&key, "2020-01-01").await.error_code(), "changes_expired");

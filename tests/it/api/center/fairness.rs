@@ -80,7 +80,7 @@ async fn chats_are_spread_in_a_burst_and_after_a_restart() {
     let mut got = burst(&node, 2).await;
     assert_ne!(got[0], got[1]);
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let key = Agent::with_token(&node, API_KEY);
     until("all agents", || async {
         (get(&key, "/v1/board").await.ok_json()["queues"][0]["ready"] == 3).then_some(())
@@ -165,7 +165,7 @@ async fn the_chats_in_a_removed_workbin_are_open_to_its_unit() {
         .await
         .ok_json();
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
 
     let [sue, bob, oli] = [
         Agent::sign_in(&node, "sue").await,

@@ -80,7 +80,7 @@ async fn tags_reach_the_session_and_its_record_but_not_the_customer() {
     assert!(!customer.request("GET", "").send().await.text.contains("damaged"));
 
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let key = Agent::with_token(&node, API_KEY);
     assert_eq!(get(&key, &format!("/v1/sessions/{session}")).await["head"]["tags"], json!(["damaged"]));
     until("the record", || async {

@@ -26,7 +26,7 @@ fn configuration(smtp_port: u16, accounts: &str) -> String {
 
 async fn email_to(smtp: &SmtpServer, name: &str) -> String {
     let header = format!("To: {name}@example.com");
-    let find = || smtp.record.lock().messages.iter().find(|message| message.contains(&header)).cloned();
+    let find = || smtp.recording.lock().messages.iter().find(|message| message.contains(&header)).cloned();
     until("a digest", || std::future::ready(find())).await
 }
 
@@ -38,7 +38,7 @@ async fn a_left_message_reaches_signed_out_staff_without_its_text_even_after_a_c
     let mut node = NodePlan::new().center(&configuration(smtp.port, &accounts)).start().await;
     Customer::create_with(&node, &json!({"service": "care", "nick": "Canary", "text": "Canary?"})).await;
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let email = email_to(&smtp, "ann").await;
     let slack = until("Slack", || std::future::ready(chat.requests("/slack").pop())).await.json();
     let teams = until("Teams", || std::future::ready(chat.requests("/teams").pop())).await.json();

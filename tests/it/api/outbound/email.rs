@@ -136,7 +136,7 @@ async fn an_untrusted_certificate_gets_no_password_but_an_open_relay_still_works
     let server = SmtpServer::start(Behavior::StartTls).await;
     let node = plan(&[settings(&server, "smtp://me:pw@HOST", "")]).start().await;
     chat(&node, "copy", "Hi").await;
-    until("a retry", || std::future::ready((server.record.lock().closed >= 2).then_some(()))).await;
+    until("a retry", || std::future::ready((server.recording.lock().closed_count >= 2).then_some(()))).await;
     assert_eq!(send(&plan(&[settings(&server, "smtp://HOST", "")]).start().await).await, "ok");
     assert!(!server.commands().contains("AUTH"));
 }
@@ -192,8 +192,8 @@ async fn a_silent_server_is_cut_off_at_the_deadline_and_blocks_nothing_else() {
     ];
     let node = start(&server, "smtp://HOST", &tables.join("\n")).await;
     let connections = |accepted, closed| {
-        let record = server.record.lock();
-        std::future::ready((record.accepted == accepted && record.closed == closed).then_some(()))
+        let record = server.recording.lock();
+        std::future::ready((record.accepted_count == accepted && record.closed_count == closed).then_some(()))
     };
     assert_logged_once(&node, &chat(&node, "brief", "Hi").await, &["mail", "waiting for a response"]).await;
     until("the connection to close", || connections(1, 1)).await;
@@ -204,7 +204,7 @@ async fn a_silent_server_is_cut_off_at_the_deadline_and_blocks_nothing_else() {
     until("three open connections", || connections(4, 1)).await;
     assert_eq!(wait_for_result(&chat(&node, "crm", "Hi").await).await, "ok");
     assert_logged_once(&node, &chat(&node, "brief", "Hi").await, &["mail", "concurrency limit"]).await;
-    assert_eq!(server.record.lock().accepted, 4);
+    assert_eq!(server.recording.lock().accepted_count, 4);
 }
 
 #[tokio::test]

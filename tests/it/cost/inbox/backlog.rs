@@ -256,7 +256,7 @@ async fn inbox_benchmark() {
         () = keep_changing(&*store, size, filled) => false,
     };
     node.stop().await;
-    node.start_again().await;
+    node.start_and_wait().await;
     let mut counts = measure_counts(&node, "Counts after a restart", open).await;
     let query = "SELECT max FROM system_views.tombstones_per_read WHERE keyspace_name = ? AND table_name = 'workbins'";
     let session = store.session().expect("a connection");

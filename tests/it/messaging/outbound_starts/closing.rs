@@ -75,10 +75,10 @@ async fn nobody_completes_a_conversation_while_a_colleagues_file_is_on_its_way()
 async fn a_completing_reply_is_listed_while_the_mail_server_defers_it() {
     let shop = Shop::start("team").await;
     let session = shop.start_by_email("pass", CLEO, "Lid").await;
-    shop.smtp.record.lock().recipient_replies = vec!["421 4.3.2 try again later"; 100];
+    shop.smtp.recording.lock().recipient_replies = vec!["421 4.3.2 try again later"; 100];
     shop.reply_and_conclude(&session, "It arrives today.").await;
     assert_eq!(expect_listed(&shop.ann, &[&session]).await["entries"][0]["reason"], "undelivered");
-    shop.smtp.record.lock().recipient_replies.clear();
+    shop.smtp.recording.lock().recipient_replies.clear();
     shop.wait_for_sent("It arrives today.").await;
     expect_listed(&shop.ann, &[]).await;
 }
@@ -131,7 +131,7 @@ async fn the_files_of_an_email_do_not_turn_its_promise_into_an_answer() {
 #[tokio::test]
 async fn a_rejected_forward_wakes_its_source() {
     let shop = Shop::start_with_delay("team", "", "1s").await;
-    shop.smtp.record.lock().recipient_replies = vec!["550 5.1.1 no such user"];
+    shop.smtp.recording.lock().recipient_replies = vec!["550 5.1.1 no such user"];
     let (source, forward) = shop.forward_and_snooze().await;
     shop.assert_woken_by(&source, &forward).await;
 }

@@ -17,7 +17,7 @@ async fn the_follow_up_of_an_email_is_answered_from_a_copy_of_the_store() {
     std::fs::write(shop.node.scratch_dir().join("holdfast.toml"), settings).unwrap();
     let mut new = empty_target_node(ENCRYPTION_SETTINGS).await;
     expect_copy(&shop.node, &new, 0, "Copied and verified").await;
-    new.start_again().await;
+    new.start_and_wait().await;
     let ann = Agent::with_token(&new, &shop.ann.token);
     post(&ann, &format!("/v1/follow-ups/{session}/reply"), json!({"text": "It ships today"})).await.ok_json();
     assert!(

@@ -219,7 +219,7 @@ async fn reopening_without_a_message_restores_the_tags_and_a_dismissed_wait() {
     act(&shop.ann, next, "conclude", json!({})).await;
     let last = shop.reopen(next).await.2["session"].clone();
     assert!(shop.status(last.as_str().expect("a session")).await["waiting_since"].is_null());
-    assert_eq!(shop.smtp.record.lock().messages.len(), 1);
+    assert_eq!(shop.smtp.recording.lock().messages.len(), 1);
 }
 
 #[tokio::test]

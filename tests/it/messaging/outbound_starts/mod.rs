@@ -192,7 +192,7 @@ impl Shop {
 
     async fn wait_for_sent(&self, text: &str) -> String {
         let find = || {
-            self.smtp.record.lock().messages.iter().map(|it| decoded_text(it)).find(|it| it.contains(text))
+            self.smtp.recording.lock().messages.iter().map(|it| decoded_text(it)).find(|it| it.contains(text))
         };
         until(text, || ready(find())).await
     }

@@ -245,7 +245,7 @@ async fn a_card_number_is_masked_if_its_first_half_precedes_the_checkpoint_of_a_
     customer.send("1", "4111 1111").await.ok_json();
     while note().await < holdfast_base::limits::EVENTS_PER_CHECKPOINT + 4 {}
     node.kill();
-    node.start_again().await;
+    node.start_and_wait().await;
     let send = http_request("POST", &format!("{}{path}/messages", node.public_url())).bearer(&customer.token);
     assert_eq!(send.json(&json!({"id": "2", "text": "1111 1111"})).send().await.ok_json()["masked"], 1);
 }

@@ -25,7 +25,7 @@ impl Shop {
     }
 
     fn all_sent(&self) -> Vec<String> {
-        self.smtp.record.lock().messages.iter().map(|it| decoded_text(it)).collect()
+        self.smtp.recording.lock().messages.iter().map(|it| decoded_text(it)).collect()
     }
 
     async fn send_as_ann(&self, session: &str, text: &str) -> Value {

@@ -45,7 +45,7 @@ async fn start() -> Node {
     }
     store.close();
     drop(store);
-    node.start_again().await;
+    node.start_and_wait().await;
     node
 }
 

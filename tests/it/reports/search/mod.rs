@@ -51,7 +51,7 @@ async fn staff_find_what_they_may_read() {
     assert!(!log.contains("cracked") && !log.contains("whisperword"), "queries are not logged");
 
     std::fs::remove_dir_all(node.data_dir().join("search")).expect("the index is in the store's directory");
-    node.start_again().await;
+    node.start_and_wait().await;
     wait_for_count(&scene.supervisor, "/v1/records?q=lid", 3).await;
     wait_for_count(&scene.supervisor, "/v1/contacts/items?q=invoice", 2).await;
 }

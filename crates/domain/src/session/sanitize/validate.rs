@@ -95,9 +95,8 @@ impl SizeLimits {
             Act::Conclude { disposition, note }
             | Act::Dismiss { disposition, note, .. }
             | Act::Correct(Correction::Complete { disposition, note, .. }) => {
-                disposition
-                    .iter()
-                    .try_for_each(|it| self.check_name("disposition", it, limits::NAME_CHARS))?;
+                let check_code = |code: &String| self.check_name("disposition", code, limits::NAME_CHARS);
+                disposition.iter().try_for_each(check_code)?;
                 note.iter().try_for_each(|note| self.check_text("note", note))
             }
             Act::Note { text } | Act::Mention { text, .. } | Act::Correct(Correction::LateNote { text }) => {

@@ -338,15 +338,8 @@ fn an_edge_can_act_only_as_a_customer() {
                 epoch: 0,
                 open: StreamRequest::Session { principal, session: id }.encode(),
             };
-            assert!(
-                edge.network
-                    .open_stream("a", opening.encode())
-                    .expect("expected a link")
-                    .next()
-                    .await
-                    .is_none(),
-                "{of}"
-            );
+            let mut stream = edge.network.open_stream("a", opening.encode()).expect("expected a link");
+            assert!(stream.next().await.is_none(), "{of}");
         }
         let agents_join = Act::Join {
             role: Role::Agent,
