@@ -283,7 +283,8 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
 }
 
 /// Records in the store that a cluster generation is abandoned, so that the nodes may bootstrap a new
-/// cluster. Each bootstrap starts a new generation. `lost_generation` is the number of the generation to abandon.
+/// cluster. Each bootstrap starts a new generation. `lost_generation` is the number of the generation to
+/// abandon.
 pub(super) async fn abandon_generation(settings: Settings, lost_generation: u32) -> anyhow::Result<Exit> {
     // If Cassandra is unreachable, `store` waits forever. `session` returns an error instead, so call
     // `session` first.

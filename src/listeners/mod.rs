@@ -75,7 +75,8 @@ pub struct Listener {
     tls: Option<Arc<Tls>>,
     max_connections: u32,
     slots: Arc<Semaphore>,
-    /// Limits how many connections beyond `max_connections` may stay open while the listener sends them an error.
+    /// Limits how many connections beyond `max_connections` may stay open while the listener sends them an
+    /// error.
     rejection_slots: Arc<Semaphore>,
 }
 
@@ -171,7 +172,8 @@ impl Listener {
                 None => {
                     holdfast_metrics::count_shed("connections");
                     // All rejection slots are in use too. Write the error without waiting, and close the
-                    // connection. Write nothing on a TLS listener, because a TLS client cannot read plain text.
+                    // connection. Write nothing on a TLS listener, because a TLS client cannot read plain
+                    // text.
                     let written = self
                         .tls
                         .is_none()

@@ -77,7 +77,8 @@ impl ConnectionTimer {
         self.enter(if upgraded { Phase::Upgraded } else { Phase::Idle });
     }
 
-    /// Completes when the current phase has timed out. `is_nearly_full` returns whether the listener is nearly full.
+    /// Completes when the current phase has timed out. `is_nearly_full` returns whether the listener is
+    /// nearly full.
     pub(super) async fn wait_for_timeout(&self, is_nearly_full: impl Fn() -> bool) {
         loop {
             let (phase, since) = self.phase();

@@ -48,7 +48,8 @@ fn checksum(frame: &[u8]) -> u32 {
     hasher.finalize()
 }
 
-/// Decodes the frame at the start of `bytes`. `previous_number` is the previous frame's number, if there is one.
+/// Decodes the frame at the start of `bytes`. `previous_number` is the previous frame's number, if there is
+/// one.
 pub fn decode(bytes: &[u8], previous_number: Option<u64>) -> Decoded {
     let Some(header) = bytes.get(..HEADER_BYTES) else {
         return if bytes.iter().all(|byte| *byte == 0) {
@@ -85,8 +86,8 @@ fn complete_frame(bytes: &[u8]) -> Option<&[u8]> {
     bytes.get(..HEADER_BYTES + usize::try_from(len).ok()?).filter(|frame| frame.len() > HEADER_BYTES)
 }
 
-/// Whether `bytes` contains a valid frame with a number above `previous_number`. If so, invalid data that precedes
-/// that frame is corruption rather than a torn final write.
+/// Whether `bytes` contains a valid frame with a number above `previous_number`. If so, invalid data that
+/// precedes that frame is corruption rather than a torn final write.
 pub fn has_later_frame(bytes: &[u8], previous_number: u64) -> bool {
     // Checking the number first is cheap, and rules out almost every offset.
     let likely = |at: &usize| {

@@ -60,8 +60,8 @@ struct ConfigState {
     last_password_change: u64,
 }
 
-/// A service's masking rules: `before_storage` is applied before any text is stored. Text that is sent to bots is also
-/// masked with `bots`.
+/// A service's masking rules: `before_storage` is applied before any text is stored. Text that is sent to
+/// bots is also masked with `bots`.
 #[derive(Debug, Default)]
 pub(super) struct ServiceMasks {
     before_storage: Masks,
@@ -310,8 +310,8 @@ impl Centers {
         self.state.load().last_sso_user_change
     }
 
-    /// Applies changes to passwords and absences. The changes come from the stored rows up to number `last_change`.
-    /// Does nothing if those rows have already been applied.
+    /// Applies changes to passwords and absences. The changes come from the stored rows up to number
+    /// `last_change`. Does nothing if those rows have already been applied.
     pub(super) fn add_passwords(&self, last_change: u64, changed: Overrides) {
         self.change(|known| {
             if last_change > known.last_password_change {
@@ -344,6 +344,7 @@ impl Centers {
         !self.state.load().declared.agents.contains_key(agent)
     }
 
+    /// A single sign-on user.
     #[must_use]
     pub fn sso_user(&self, agent: &AgentId) -> Option<SsoUser> {
         self.state.load().sso_users.get(agent).cloned()
@@ -403,9 +404,9 @@ impl Centers {
     }
 
     /// Returns a service as the active version defines it. The open sessions of a removed service still need
-    /// its rules, so they get the service's last definition. A session that is being created (`is_new_session` is
-    /// true) gets `None` for a removed service. The result is also `None` if this node has read no version
-    /// that has the service.
+    /// its rules, so they get the service's last definition. A session that is being created
+    /// (`is_new_session` is true) gets `None` for a removed service. The result is also `None` if this node
+    /// has read no version that has the service.
     #[must_use]
     pub fn service_config(&self, service: &str, is_new_session: bool, now: Time) -> Option<ServiceConfig> {
         let known = self.state.load();

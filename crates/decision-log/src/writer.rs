@@ -57,7 +57,8 @@ struct OpenLog {
 }
 
 impl DecisionLog {
-    /// It writes nothing before [`Self::open`]. `is_default_location` means that no setting names the location.
+    /// It writes nothing before [`Self::open`]. `is_default_location` means that no setting names the
+    /// location.
     #[must_use]
     pub fn new(
         location: LogLocation,

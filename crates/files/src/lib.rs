@@ -229,8 +229,8 @@ impl Upload {
         self.files.with_timeout(self.writer.finish()).await
     }
 
-    /// Keeps the copy. Call this once an event refers to the copy. `retention_ms` is the service's optional retention
-    /// period, in milliseconds. If updating the ledger fails, a later sweep repeats the update.
+    /// Keeps the copy. Call this once an event refers to the copy. `retention_ms` is the service's optional
+    /// retention period, in milliseconds. If updating the ledger fails, a later sweep repeats the update.
     pub async fn keep(self, retention_ms: Option<u64>) {
         let _ = self.files.ledger.mark_referenced(&self.entry, retention_ms).await;
     }

@@ -35,8 +35,8 @@ const BOUNDED_ROUND_PARTITIONS: [usize; 3] = [16, 64, 128];
 /// The target number of partitions per round when counting a unit's list. It is low, so that the count leaves
 /// store capacity for other readers.
 const COUNT_ROUND_PARTITIONS: usize = 16;
-/// Milliseconds that a partition must be unchanged before it is cached. `CACHE_AGE_MS` limits how long it stays
-/// cached.
+/// Milliseconds that a partition must be unchanged before it is cached. `CACHE_AGE_MS` limits how long it
+/// stays cached.
 const CACHE_AFTER_MS: u64 = 2_000;
 const CACHE_AGE_MS: u64 = 3_600_000;
 /// The most rows in a node's cache. Each partition counts as one more.

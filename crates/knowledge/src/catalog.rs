@@ -101,7 +101,8 @@ impl Catalog {
         self.entries().find(|entry| entry.short_name == short_name).map(|entry| &entry.article)
     }
 
-    /// The next version: without the articles that `should_remove` selects, and then with these valid, screened ones.
+    /// The next version: without the articles that `should_remove` selects, and then with these valid,
+    /// screened ones.
     pub fn next_version(
         &self,
         articles: Vec<Article>,

@@ -124,8 +124,8 @@ impl Headers {
         self.has_reply_prefix || !self.references.is_empty()
     }
 
-    /// Whether a website may have sent it. With a `is_shared_sender` sender such as `info@`, it is enough that no header
-    /// names a person's mail program.
+    /// Whether a website may have sent it. With a `is_shared_sender` sender such as `info@`, it is enough
+    /// that no header names a person's mail program.
     #[must_use]
     pub const fn may_be_from_site(&self, is_shared_sender: bool) -> bool {
         self.is_from_script || is_shared_sender && !self.is_from_mail_program

@@ -73,7 +73,8 @@ impl Cassandra {
         }
     }
 
-    /// Sets the request counter of one kind and outcome. The argument `total` is the store's own running total.
+    /// Sets the request counter of one kind and outcome. The argument `total` is the store's own running
+    /// total.
     pub fn set_requests(&self, kind: &'static str, outcome: &'static str, total: u64) {
         crate::raise_to(&self.requests.with_label_values(&[kind, outcome]), total);
     }

@@ -94,7 +94,8 @@ impl ScriptFacts<'_> {
         script
     }
 
-    /// The agent resolves the question. `waited_ms` is the customer's wait in milliseconds, which lowers the score.
+    /// The agent resolves the question. `waited_ms` is the customer's wait in milliseconds, which lowers the
+    /// score.
     pub(crate) fn with_agent(&self, habits: Habits, waited_ms: u64, random: &mut Random) -> Script {
         let mut script = self.greeting(habits, random);
         let checks_at = random.index(4);

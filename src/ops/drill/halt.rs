@@ -41,8 +41,8 @@ pub(super) async fn start_freeze(runtime: &Arc<dyn Runtime>, duration: Duration)
 /// When the repeated freezes end, in monotonic nanoseconds.
 static STUTTER_ENDS_AT_NANOS: AtomicU64 = AtomicU64::new(0);
 
-/// Freezes this process for `stall` and lets it run for `run`, until `duration` has passed. Returns as [`start_freeze`]
-/// does for the first freeze.
+/// Freezes this process for `stall` and lets it run for `run`, until `duration` has passed. Returns as
+/// [`start_freeze`] does for the first freeze.
 pub(super) async fn stutter(
     runtime: &Arc<dyn Runtime>,
     stall: Duration,

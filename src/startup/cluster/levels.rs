@@ -25,7 +25,7 @@ impl LevelRaiser {
             runtime,
             cluster,
             is_proposing: AtomicBool::new(false),
-            store_level: AtomicU32::new(INITIAL_LEVEL),
+            store_level: AtomicU32::new(FIRST),
         })
     }
 
@@ -74,7 +74,7 @@ impl LevelRaiser {
 }
 
 /// The minimum level of a map that has nodes.
-const INITIAL_LEVEL: u32 = 1;
+const FIRST: u32 = 1;
 
 /// The level to raise the map to: the store's level, capped at the highest level that all nodes support.
 /// Returns `None` if the map has already reached it.

@@ -42,8 +42,8 @@ async fn a_damaged_epoch_start_affects_no_other_session() {
 }
 
 /// Corrupts one session, and checks the node over three restarts. From a damaged journal, the node serves an
-/// event only if a later row marks that event as final. The last events may therefore be missing. `max_missing` is
-/// the maximum number of missing events.
+/// event only if a later row marks that event as final. The last events may therefore be missing.
+/// `max_missing` is the maximum number of missing events.
 async fn check_isolation(corruption: Corruption, max_missing: usize) {
     let mut node = Node::start().await;
     let mut others = Vec::new();

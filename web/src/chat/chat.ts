@@ -83,22 +83,20 @@ export class Chat {
     window.addEventListener("storage", () => {
       const before = session;
       session = storedVisit(this.name)?.session;
-      if (session !== before) this.openIfStartedElsewhere();
+      if (session !== before) this.openStarted();
     });
     // A customer who signs in may have a conversation on another device.
     let { token } = visitor.peek();
     visitor.subscribe((next) => {
       const wasLocked = lockedFor.peek();
-      if (next.token && next.token !== token)
-        queueMicrotask(() => (wasLocked ? this.enterIdentified() : this.openIfStartedElsewhere(true)));
+      if (next.token && next.token !== token) queueMicrotask(() => (wasLocked ? this.enterIdentified() : this.openStarted(true)));
       token = next.token;
     });
     computed(() => this.state.value?.step ?? "").subscribe((step) => (this.step.value = step));
     effect(() => this.updateUnread());
     effect(() => {
-      const [page, conversation] = [sitePage.value, this.conversation.value];
-      if (page && conversation && !lockedFor.value && this.connectionState.value === "connected")
-        this.pages.report(conversation, page);
+      const [page, current] = [sitePage.value, this.conversation.value];
+      if (page && current && !lockedFor.value && this.connectionState.value === "connected") this.pages.report(current, page);
       else this.pages.stop();
     });
     effect(() => {
@@ -161,7 +159,7 @@ export class Chat {
     this.comment.value = "";
     this.question.value = kept.join("\n\n");
     this.wantsForm.value = true;
-    this.openIfStartedElsewhere();
+    this.openStarted();
   }
 
   /** Drops the previous customer's conversation without closing it. */
@@ -170,7 +168,7 @@ export class Chat {
     this.push.reset();
     this.wantsForm.value = false;
     this.formError.value = "";
-    this.openIfStartedElsewhere();
+    this.openStarted();
   }
 
   /** The text stays in the draft until the new conversation exists. If that is rejected, it moves to the form. */
@@ -282,7 +280,7 @@ export class Chat {
   }
 
   /** Opens a conversation that another tab or device has started, but only if this tab shows the form. */
-  private openIfStartedElsewhere(asksServer = false): void {
+  private openStarted(asksServer = false): void {
     const visit = storedVisit(this.name);
     if (this.view.value !== "form" || !(visit ? visit.session && mayLoad(visit) : asksServer)) return;
     if (visit && !this.isInvited && !visitor.peek().token) lockIfPrivate();

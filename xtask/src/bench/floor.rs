@@ -60,7 +60,8 @@ struct Round {
     p99: f64,
     /// Microseconds of server CPU per send.
     server_cpu_us: f64,
-    /// Microseconds of CPU per send: `stores` for the Cassandra servers, and `machine_cpu_us` for the whole machine.
+    /// Microseconds of CPU per send: `stores` for the Cassandra servers, and `machine_cpu_us` for the whole
+    /// machine.
     store_cpu_us: f64,
     machine_cpu_us: f64,
     fence_checks: f64,

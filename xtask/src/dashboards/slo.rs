@@ -74,7 +74,8 @@ const ALL: [Slo; 4] = [
 const BURN_RATE_ALERTS: [(&str, &str, f64, bool); 4] =
     [("5m", "1h", 14.4, true), ("30m", "6h", 6.0, true), ("2h", "1d", 3.0, false), ("6h", "3d", 1.0, false)];
 
-/// `QUICK_WINDOWS` windows are evaluated at the default interval, and `SLOW_WINDOWS` windows every two minutes.
+/// `QUICK_WINDOWS` windows are evaluated at the default interval, and `SLOW_WINDOWS` windows every two
+/// minutes.
 const QUICK_WINDOWS: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW_WINDOWS: [&str; 3] = ["1d", "3d", "30d"];
 

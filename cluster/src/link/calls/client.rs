@@ -121,8 +121,8 @@ impl CallClient {
         self.closed.cancelled().await;
     }
 
-    /// Makes a call with the timeout `time_limit`, capped at [`limits::CALL_TIMEOUT_MAX`]. Dropping the future cancels
-    /// the peer's handler if it is still running.
+    /// Makes a call with the timeout `time_limit`, capped at [`limits::CALL_TIMEOUT_MAX`]. Dropping the
+    /// future cancels the peer's handler if it is still running.
     pub async fn call(&self, method: u16, body: Bytes, time_limit: Duration) -> Result<Bytes, CallError> {
         let outcome = self.send_call(method, body, time_limit.min(limits::CALL_TIMEOUT_MAX)).await;
         let counters = &self.state.counters;

@@ -77,8 +77,8 @@ fn permits_for(body: &Bytes) -> u32 {
     u32::try_from(body.len()).unwrap_or(u32::MAX)
 }
 
-/// Writes queued frames until the connection fails or all senders are dropped. `take_deferred` supplies frames that
-/// were deferred because the queue was full.
+/// Writes queued frames until the connection fails or all senders are dropped. `take_deferred` supplies
+/// frames that were deferred because the queue was full.
 pub(super) async fn write_frames(
     mut queued: mpsc::Receiver<OutgoingFrame>,
     mut writer: FramedWrite<IoWriteHalf, FrameEncoder>,

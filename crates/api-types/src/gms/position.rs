@@ -29,8 +29,8 @@ pub struct TypingUpdate {
 }
 
 /// Returns the typing entry for a client that requested the entries from `position` onward and has now seen
-/// all events up to `last`. `is_typing` says whether another participant is typing now. Between two events, only
-/// the first start and the first stop of typing are reported.
+/// all events up to `last`. `is_typing` says whether another participant is typing now. Between two events,
+/// only the first start and the first stop of typing are reported.
 pub const fn typing_update(position: u64, last: Seq, is_typing: bool) -> TypingUpdate {
     let base = of_event(last);
     // `state` is the client's typing indicator:

@@ -362,8 +362,8 @@ impl OfferedSession {
     }
 }
 
-/// An offer as clients see it. If `offered` is `None`, the offer has only the fields from the agent's journal,
-/// and no details of the session.
+/// An offer as clients see it. If `offered` is `None`, the offer has only the fields from the agent's
+/// journal, and no details of the session.
 #[must_use]
 pub fn offer_json<'a>(
     reservation: ReservationId,

@@ -27,8 +27,8 @@ impl Caller {
         current_block(self, &summary.head).await
     }
 
-    /// Blocks the customer for `duration_ms` milliseconds and closes the chat, or without it lifts the block. Returns
-    /// the block that then applies.
+    /// Blocks the customer for `duration_ms` milliseconds and closes the chat, or without it lifts the block.
+    /// Returns the block that then applies.
     pub async fn set_block(
         &self,
         session: SessionId,

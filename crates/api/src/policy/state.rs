@@ -232,8 +232,8 @@ impl ApiState {
         }));
     }
 
-    /// How long a subscription waits before it resumes after a failover. `last_event_at` is the monotonic time of the
-    /// subscription's last event, or 0 if there was no event. Active conversations do not wait.
+    /// How long a subscription waits before it resumes after a failover. `last_event_at` is the monotonic
+    /// time of the subscription's last event, or 0 if there was no event. Active conversations do not wait.
     pub fn resubscribe_delay(&self, last_event_at: u64) -> Duration {
         let now = self.runtime.monotonic_nanos();
         if last_event_at > 0 && now.saturating_sub(last_event_at) < QUIET_AFTER_MS * 1_000_000 {

@@ -115,8 +115,8 @@ async fn is_routed_to(state: &ApiState, principal: &Principal, summary: &Summary
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
     let holds =
         status.reservations.values().filter(|held| held.session == session).any(|held| match held.stage {
-            // An agent can pull a conversation (take it without an offer). The agent's capacity is then reserved
-            // before the session agrees, so the reservation alone grants no access.
+            // An agent can pull a conversation (take it without an offer). The agent's capacity is then
+            // reserved before the session agrees, so the reservation alone grants no access.
             Stage::Reserved if held.terms.purpose == ReservationPurpose::Pull => is_present,
             Stage::Reserved | Stage::Offered => true,
             Stage::Engaged => is_present || summary.head.state == RecordState::Offline,

@@ -180,6 +180,7 @@ impl Writer {
         Self { format, is_staff, has_started: false }
     }
 
+    /// Writes one event.
     pub fn write_event(&mut self, out: &mut Vec<u8>, event: &Event) {
         let first = self.start_once(out);
         match &mut self.format {

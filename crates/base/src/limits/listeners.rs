@@ -2,6 +2,7 @@
 
 /// The listen backlog: connections that the kernel queues until they are accepted.
 pub const LISTEN_BACKLOG: i32 = 4_096;
+/// TLS handshake timeout, in milliseconds.
 pub const TLS_HANDSHAKE_TIMEOUT_MS: u64 = 10_000;
 /// Milliseconds between checks of the certificate files for changes.
 pub const TLS_RELOAD_MS: u64 = 10_000;

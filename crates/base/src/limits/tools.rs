@@ -22,6 +22,7 @@ pub const LOAD_RESPONSE_TIMEOUT: std::time::Duration = std::time::Duration::from
 pub const LOAD_RETRY_DELAY: std::time::Duration = std::time::Duration::from_millis(200);
 /// A load client's initial reconnect backoff. It doubles up to [`LOAD_RECONNECT_BACKOFF_MAX`].
 pub const LOAD_RECONNECT_BACKOFF: std::time::Duration = std::time::Duration::from_millis(50);
+/// A load client's maximum reconnect backoff.
 pub const LOAD_RECONNECT_BACKOFF_MAX: std::time::Duration = std::time::Duration::from_millis(500);
 /// A load client counts as idle after this long without activity. If an idle client loses its connection, it
 /// delays its reconnect, so that active conversations resume first.

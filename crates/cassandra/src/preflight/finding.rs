@@ -70,6 +70,7 @@ impl Finding {
         Self { code, severity, message: message.into(), runbook_page: "docs/runbook/cassandra.md" }
     }
 
+    /// Links to another runbook page.
     #[must_use]
     pub fn with_runbook_page(mut self, page: &'static str) -> Self {
         self.runbook_page = page;

@@ -67,7 +67,8 @@ fn are_uniform(parts: &PartsBuilder<'_>, cards: &[Item], limits: &CardLimits) ->
         && (cards.iter().all(has_one_link) || cards.iter().all(has_answers))
 }
 
-/// Adds one card of a sequence and returns the number of its answers, which start at position `first_position`.
+/// Adds one card of a sequence and returns the number of its answers, which start at position
+/// `first_position`.
 fn add_card(parts: &mut PartsBuilder<'_>, card: &Item, first_position: usize) -> usize {
     let answer = |it: &Action| Item { id: it.id.clone(), title: it.title.clone(), ..Item::default() };
     let answers: Vec<Item> = card.actions.iter().filter(|it| it.url.is_none()).map(answer).collect();

@@ -40,8 +40,8 @@ impl Telegram {
         }
     }
 
-    /// With `is_fallback`, a file is sent as a document and an image as its link. Text has no `parse_mode`, so it is
-    /// never read as markup.
+    /// With `is_fallback`, a file is sent as a document and an image as its link. Text has no `parse_mode`,
+    /// so it is never read as markup.
     fn send_request(&self, cx: &Context, delivery: &Delivery, is_fallback: bool) -> Request {
         let mut parameters = json!({"chat_id": chat_id(&delivery.to)});
         let quoted = delivery.part.reply_to.as_ref().and_then(|id| id.split(':').nth(1)?.parse::<u64>().ok());

@@ -27,8 +27,8 @@ impl Contact {
         self.profiles().iter().find_map(|profile| profile.source_session(identifier))
     }
 
-    /// The `sessions` that joined through the identifier that `typist` added, or through each other. Those that
-    /// depend on another come first, so that an interrupted move finds the rest again.
+    /// The `sessions` that joined through the identifier that `typist` added, or through each other. Those
+    /// that depend on another come first, so that an interrupted move finds the rest again.
     pub fn sessions_joined_through(
         &self,
         mistyped: &Identifier,

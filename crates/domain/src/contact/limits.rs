@@ -34,6 +34,7 @@ pub const PROFILE_REQUEST_IDS_MAX: usize = 32;
 pub const LINK_REQUEST_IDS_MAX: usize = 8;
 /// Notes of one contact.
 pub const NOTES_MAX: usize = 1_000;
+/// Bytes of a note.
 pub const NOTE_BYTES_MAX: usize = 4 << 10;
 /// Bytes of an item's title, text and URL together.
 pub const ITEM_BYTES_MAX: usize = 8 << 10;

@@ -52,7 +52,8 @@ struct File<'a> {
     content: &'a [u8],
 }
 
-/// Of a damaged container, it returns what precedes the damage. Decompressed bytes are added to `unpacked_bytes`.
+/// Of a damaged container, it returns what precedes the damage. Decompressed bytes are added to
+/// `unpacked_bytes`.
 pub(super) fn unpack(content: &[u8], unpacked_bytes: &mut usize) -> Option<Unpacked<'static>> {
     let mut message = Message::default();
     let is_intact = message.read(Cursor(content.get(SIGNATURE.len() + 2..)?)).is_some();

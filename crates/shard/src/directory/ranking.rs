@@ -52,7 +52,8 @@ impl Directory {
         }
     }
 
-    /// `skipped_session` gets the tags with the request's result. The lock keeps two runs in the order of their reads.
+    /// `skipped_session` gets the tags with the request's result. The lock keeps two runs in the order of
+    /// their reads.
     async fn retag(&self, id: ContactId, skipped_session: Option<SessionId>) -> DirectoryResult<()> {
         let (_guard, mut found) = self.lock_candidates(&[id]).await?;
         let Some(contact) = found.pop() else { return Ok(()) };

@@ -262,7 +262,8 @@ impl AdaptiveLimit {
         }
     }
 
-    /// The target number of permits. `has_recent_request` is true if the node has recently received a request.
+    /// The target number of permits. `has_recent_request` is true if the node has recently received a
+    /// request.
     fn target_permits(&self, has_recent_request: bool) -> usize {
         match (self.is_large_takeover, has_recent_request) {
             (true, true) => self.limit.max(LARGE_TAKEOVER_PERMITS),
@@ -275,7 +276,8 @@ impl AdaptiveLimit {
         nanos / limits::RECOVERY_SLOW_READ_FACTOR < self.fastest_read_ns
     }
 
-    /// Adapts the limit to a journal read that took `nanos`. `is_saturated` is true if all permits were taken.
+    /// Adapts the limit to a journal read that took `nanos`. `is_saturated` is true if all permits were
+    /// taken.
     fn record_read(&mut self, nanos: u64, is_saturated: bool) {
         self.fastest_read_ns = self.fastest_read_ns.min(nanos.max(1));
         let is_quick = self.is_near_baseline(nanos);

@@ -34,8 +34,8 @@ impl PartSet {
 }
 
 /// Groups the parts with one sender, reference and total. Senders reuse references, so a part starts the next
-/// message if its place is taken by other content, or if it arrived `within_ms` milliseconds or more after the
-/// first.
+/// message if its place is taken by other content, or if it arrived `within_ms` milliseconds or more after
+/// the first.
 pub(super) fn group(mut parts: Vec<StoredPart>, within_ms: u64) -> Vec<PartSet> {
     parts.sort_by_key(|part| part.key);
     let mut sets: Vec<PartSet> = Vec::new();

@@ -272,8 +272,8 @@ impl ActiveList {
         self.positions.get(id).map_or(&[], Vec::as_slice)
     }
 
-    /// Removes the journal's rows below `replacement`, and returns them for deletion. The row at `replacement` must be stored
-    /// and covered by a fence check.
+    /// Removes the journal's rows below `replacement`, and returns them for deletion. The row at
+    /// `replacement` must be stored and covered by a fence check.
     pub fn remove_replaced(&mut self, id: &JournalId, replacement: ListPosition) -> Vec<ListPosition> {
         let positions = self.positions(id);
         let old = positions[..positions.partition_point(|known| *known < replacement)].to_vec();

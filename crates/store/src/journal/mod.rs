@@ -67,9 +67,9 @@ impl Unreadable {
     }
 }
 
-/// Visits the fields of a versioned CBOR map. `decode_field` decodes a known key's value and returns true; other keys
-/// come from a later release and are skipped. A missing key in `required_keys` is an error, because a default such
-/// as an empty chain would be mistaken for real data.
+/// Visits the fields of a versioned CBOR map. `decode_field` decodes a known key's value and returns true;
+/// other keys come from a later release and are skipped. A missing key in `required_keys` is an error,
+/// because a default such as an empty chain would be mistaken for real data.
 pub(crate) fn decode_fields<'b>(
     kind: &'static str,
     version: u8,

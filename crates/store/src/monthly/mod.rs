@@ -124,8 +124,8 @@ async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadE
     Ok(ListPage { rows: page.rows, next_key: next })
 }
 
-/// Builds the mutations that delete an entry from its month's partition and from its bucket. `unhashed` is the
-/// same list's partition under its older, unhashed key, if there is one.
+/// Builds the mutations that delete an entry from its month's partition and from its bucket. `unhashed` is
+/// the same list's partition under its older, unhashed key, if there is one.
 ///
 /// If the quarter hour has a bucket, the entry is deleted from a month's partition only if it exists there.
 /// Otherwise, a tombstone for every entry of a busy list would make that partition as large as it would be

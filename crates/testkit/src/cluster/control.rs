@@ -19,8 +19,8 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// A cluster with this plan. With `dies_with_thread`, its processes are killed when the thread that started them
-    /// ends.
+    /// A cluster with this plan. With `dies_with_thread`, its processes are killed when the thread that
+    /// started them ends.
     pub fn from_plan(plan: Plan, dies_with_thread: bool) -> Self {
         Self { plan, dies_with_thread }
     }

@@ -93,9 +93,9 @@ impl Node<'_> {
         Snapshot::fetch(self.slot.ops())
     }
 
-    /// Starts the process unless it is running. If `may_bootstrap` is true, the node may bootstrap the cluster.
-    /// Otherwise the node joins through the other nodes. If `dies_with_thread` is true, the process is killed when the
-    /// calling thread ends.
+    /// Starts the process unless it is running. If `may_bootstrap` is true, the node may bootstrap the
+    /// cluster. Otherwise the node joins through the other nodes. If `dies_with_thread` is true, the process
+    /// is killed when the calling thread ends.
     pub fn start(self, may_bootstrap: bool, dies_with_thread: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());

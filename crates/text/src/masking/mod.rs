@@ -166,8 +166,8 @@ fn builtin_rule(name: &str) -> Option<Rule> {
 }
 
 impl Masks {
-    /// The rules with these names; `custom_pattern` looks up custom patterns. Unknown names and invalid patterns are
-    /// ignored, because the configuration has already been [checked](Pattern::check).
+    /// The rules with these names; `custom_pattern` looks up custom patterns. Unknown names and invalid
+    /// patterns are ignored, because the configuration has already been [checked](Pattern::check).
     #[must_use]
     pub fn new<'p>(
         names: impl IntoIterator<Item = &'p str>,

@@ -2,7 +2,8 @@
 //! (F12), unknown outcomes (F13) and agent capacity (F14). Most of these traces run full nodes. Two run the
 //! agent state machine on a scripted journal.
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use std::sync::Arc;
 use std::time::Duration;

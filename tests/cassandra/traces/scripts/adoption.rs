@@ -1,7 +1,8 @@
 //! Rules 6, 7, 8 and 19: once an owner has adopted and published events, all later owners adopt the same ones
 //! (traces F3, F4, F11, F15).
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use holdfast_base::types::Seq;
 use holdfast_store::journal::adopt::{self, JournalRows};

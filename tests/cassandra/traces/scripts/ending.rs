@@ -1,6 +1,7 @@
 //! Rules 5, 15 and 16: an archived session never continues (trace F9).
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use super::super::flight::PendingWrite;
 use super::super::owner::{OpenOutcome, Owner};

@@ -1,7 +1,8 @@
 //! Rules 5, 8, 10 and 11: reads start after the fences are stored, fence checks start after the events are
 //! stored, and nothing is published earlier (traces F2, F6).
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use super::super::owner::Owner;
 use super::super::testbed::TraceRun;

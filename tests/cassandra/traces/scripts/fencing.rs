@@ -1,7 +1,8 @@
 //! Rules 1 to 4 and 13: every owner that could still acknowledge is fenced before the journal is read (traces
 //! F1, F5, F8).
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use holdfast_store::rows::{FenceKey, fences};
 

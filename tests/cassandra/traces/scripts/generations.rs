@@ -2,7 +2,8 @@
 //! grants shards or reads. These traces run the production code, and break the rule by dropping its fence
 //! writes.
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use std::sync::Arc;
 

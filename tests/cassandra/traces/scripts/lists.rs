@@ -1,6 +1,7 @@
 //! Rules 14 and 20: an active session stays listed despite late deletes (traces F9, F15).
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use holdfast_store::journal::lists::ListClock;
 

@@ -2,7 +2,8 @@
 //! session can be found another way, and an owner never moves the mark beyond a live row, which would hide
 //! that row from readers. The production `ActiveList` computes the marks.
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use holdfast_base::types::{JournalId, SessionId};
 use holdfast_store::journal::lists::{ActiveList, ListPosition};

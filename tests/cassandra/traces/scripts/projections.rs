@@ -1,7 +1,8 @@
 //! Rule 18 and trace F10: *projections* (rows derived from a journal, such as its record head) reflect only
 //! published events. Their timestamps, including those of deletes, are derived from the epoch and seq.
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use holdfast_store::journal::lists::stamp;
 use holdfast_store::journal::{keys, record};

@@ -1,6 +1,7 @@
 //! A decision with several events is published and adopted atomically.
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use holdfast_base::types::Seq;
 use holdfast_store::journal::Epoch;

@@ -1,6 +1,7 @@
 //! Rule 9 and trace F7: a key is never written with two values, and retried messages are deduplicated.
 //!
-//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
+//! Each script obeys its rule if `obeys_rule` is true. E0, E1, etc. are successive owners; A, B and C are
+//! replicas.
 
 use holdfast_base::types::Seq;
 use holdfast_store::journal::ids::{self, IdLookup, RecentIds};

@@ -13,8 +13,8 @@ pub const fn json_type(value: &Value) -> &'static str {
     }
 }
 
-/// Checks that the current response (`current`) contains everything in the recorded response (`recorded`). The current
-/// response may have more fields and list items, and longer strings.
+/// Checks that the current response (`current`) contains everything in the recorded response (`recorded`).
+/// The current response may have more fields and list items, and longer strings.
 pub fn check_compatible(recorded: &Value, current: &Value) -> Result<(), String> {
     let other = || Err(format!("{current} instead of {recorded}"));
     match (recorded, current) {

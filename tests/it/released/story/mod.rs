@@ -342,9 +342,9 @@ impl Responses {
     }
 
     /// Returns each request with the parts of its response that are the same in `self` and `other`.
-    /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`. `is_archived_store`
-    /// means that the story ran on an archived store. In that case, responses keep their exact seqs, except
-    /// for responses to POST requests.
+    /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`.
+    /// `is_archived_store` means that the story ran on an archived store. In that case, responses keep their
+    /// exact seqs, except for responses to POST requests.
     pub fn common_parts(&self, other: &Self, is_archived_store: bool) -> Vec<Exchange> {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
             let mut answer = common_value(&stable_part(line, *status, one), &stable_part(line, *status, two));

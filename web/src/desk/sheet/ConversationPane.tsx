@@ -12,17 +12,17 @@ import {
   useSessionChannel,
 } from "../../channels/index.ts";
 import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
-import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
+import { dayAndTime } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { urlQuery } from "../../staff/address.ts";
 import { availableTags, channelOf, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { isLeftMessage } from "../../staff/deferral.ts";
 import { describeWithNames } from "../../staff/describe.ts";
-import { asOf, isCurrent, now, retryStaff, waitTime } from "../../staff/index.ts";
+import { retryStaff } from "../../staff/index.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { type OutboxEntry, uid } from "../../transport/index.ts";
-import { Button, EyeOffIcon, MailIcon, OfflineIcon, WarningIcon } from "../../ui/index.tsx";
+import { Button } from "../../ui/index.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
 import { ActionCards, InviteDialog, Matches, MergeDialog, ParkDialog, Routing, Translation } from "../deferred.ts";
 import { replyErrorText } from "../email/send.ts";
@@ -31,13 +31,14 @@ import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { isOverdue, isServing, isWithBot } from "../state/facts.ts";
+import { isServing } from "../state/facts.ts";
 import { view } from "../state/view.ts";
 import { DeskComposer } from "./DeskComposer.tsx";
 import { describeOnDesk } from "./describe.ts";
 import { Header, hasSubject, Reference } from "./Header.tsx";
+import { Notices } from "./Notices.tsx";
 import { PastConversation } from "./PastConversation.tsx";
-import { NextButton, ReadOnlyFooter } from "./ReadOnlyFooter.tsx";
+import { ReadOnlyFooter } from "./ReadOnlyFooter.tsx";
 
 import "./sheet.css";
 
@@ -244,68 +245,4 @@ function PendingActions({ conversation, entry }: { conversation: Conversation; e
       {tDesk("pending.back")}
     </Button>
   );
-}
-
-/**
- * Shows a notice above the composer, for example when the connection is lost, the chat is about to close for
- * inactivity, or the customer is away.
- */
-function Notices({ desk, conversation }: { desk: Desk; conversation: Conversation }) {
-  const { closesAt, phase, present: here, customer, email, inbox, parked } = conversation.facts.value;
-  const left = closesAt ? Math.max(0, (Date.parse(closesAt) - now.value) / 1000) : 0;
-  if (!isCurrent.value) {
-    return (
-      <p class="notice" role="status">
-        <OfflineIcon />
-        <span>
-          <b>{tDesk("lost.since", { time: clockTime(asOf.value) })}</b> {tDesk("lost.writeOn")}
-        </span>
-      </p>
-    );
-  }
-  if (phase !== "open") return null;
-  if (inbox && parked) {
-    return (
-      <p class="notice quiet">
-        <span class="grow">{tDesk("done.parked", { due: dayAndTime(parked.due) })}</span>
-        <Button bare small onClick={() => void desk.pull(conversation.session, inbox.assignee)}>
-          {tDesk("workbin.resume")}
-        </Button>
-        <NextButton desk={desk} conversation={conversation} />
-      </p>
-    );
-  }
-  if (isWithBot(conversation.facts.value)) {
-    return (
-      <p class="notice quiet">
-        <span class="grow">
-          <b>{tInbox("withBot")}.</b> {tInbox("withBot.hint")}
-        </span>
-        <Button bare small onClick={() => void desk.pull(conversation.session, null)}>
-          {tInbox("takeOver")}
-        </Button>
-      </p>
-    );
-  }
-  if (isOverdue(conversation.facts.value)) {
-    return (
-      <p class="notice overdue">
-        <WarningIcon />
-        {tDesk("sheet.overdue", { name: isolate(conversation.name) })}
-      </p>
-    );
-  }
-  if (closesAt) return <p class="notice">{tDesk("sheet.closes", { time: waitTime(left) })}</p>;
-  if (here.get(customer)?.away) {
-    return (
-      <p class="notice quiet">
-        {email ? <MailIcon /> : <EyeOffIcon />}
-        {tDesk(email ? "sheet.awayEmail" : "sheet.away", {
-          name: isolate(conversation.name),
-          email: isolate(email?.address ?? ""),
-        })}
-      </p>
-    );
-  }
-  return null;
 }

@@ -25,7 +25,7 @@ import { isNarrow, view } from "./view.ts";
 import { Visits } from "./visits.ts";
 
 /** The number of completed conversations that stay in the list. */
-const FINISHED_KEPT_MAX = 10;
+const FINISHED_MAX = 10;
 /** For this many milliseconds after the socket connects, events count as replayed and play no sound. */
 const SETTLE_MS = 3000;
 
@@ -75,9 +75,8 @@ export class Desk {
       onFrame: (frame) => this.receive(frame),
       onConnect: () => this.onConnect(),
     });
-    this.order = stableOrderSignal(() =>
-      sortIntoParts(this.liveChats.value.map(({ session, facts }) => ({ session, facts: facts.value }))),
-    );
+    const chats = () => this.liveChats.value.map(({ session, facts }) => ({ session, facts: facts.value }));
+    this.order = stableOrderSignal(() => sortIntoParts(chats()));
     for (const session of this.tab.get<string[]>("finished") ?? []) this.open(session, "own");
     this.disposers.push(
       effect(() => this.keepFinished(this.order.value.finished)),
@@ -294,8 +293,8 @@ export class Desk {
   }
 
   private keepFinished(finished: readonly string[]): void {
-    this.tab.set("finished", finished.slice(0, FINISHED_KEPT_MAX));
-    for (const session of finished.slice(FINISHED_KEPT_MAX))
+    this.tab.set("finished", finished.slice(0, FINISHED_MAX));
+    for (const session of finished.slice(FINISHED_MAX))
       if (session !== this.chosen.peek()) queueMicrotask(() => this.close(session));
   }
 }

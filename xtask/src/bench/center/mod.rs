@@ -151,7 +151,7 @@ fn measure_cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
     Ok((machine::cpu_secs(server.pid())? - before) / began.elapsed().as_secs_f64())
 }
 
-/// Calls `step(0)`, `step(1)` and so on at the interval `interval`. `due` is the time of the first call. No call
+/// Calls `step(0)`, `step(1)` and so on at each `interval`. `due` is the time of the first call. No call
 /// starts after `end`. Returns the number of calls that succeeded.
 fn run_at_interval(
     desks: &Desks,

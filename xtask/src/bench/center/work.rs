@@ -60,8 +60,8 @@ impl<'a> Actor<'a> {
         Ok(parked)
     }
 
-    /// Runs a ten-message chat that is routed to the team of the desk `team_desk`. Appends the latency of each
-    /// send, in milliseconds, to `latencies_ms`.
+    /// Runs a ten-message chat that is routed to the team of the desk `team_desk`. Appends the latency of
+    /// each send, in milliseconds, to `latencies_ms`.
     pub fn run_chat(&self, team_desk: usize, latencies_ms: &mut Vec<f64>) -> anyhow::Result<()> {
         let chat = self.enqueue(team_desk)?;
         let (desk, reservation) =

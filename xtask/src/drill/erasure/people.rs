@@ -41,8 +41,8 @@ impl Population {
         (self.victim_sessions.len() + self.bystander_sessions.len() + 1) as u32
     }
 
-    /// Runs `closed_count` complete conversations for the contact, and leaves three more open: one queued, one
-    /// parked and one assigned.
+    /// Runs `closed_count` complete conversations for the contact, and leaves three more open: one queued,
+    /// one parked and one assigned.
     pub fn create_sessions(drill: &Drill<'_>, closed_count: u32) -> anyhow::Result<Self> {
         let total = closed_count + closed_count / 4;
         eprintln!("--- hold {total} conversations");

@@ -39,8 +39,8 @@ impl PublicEndpoints {
         Self(FailoverClient::new(nodes.iter().map(|node| node.public()).collect(), TIMEOUTS))
     }
 
-    /// Tries the nodes in turn until one accepts the request, and returns its JSON response. `headers` are the
-    /// request headers.
+    /// Tries the nodes in turn until one accepts the request, and returns its JSON response. `headers` are
+    /// the request headers.
     pub fn request_any(
         &self,
         method: &str,

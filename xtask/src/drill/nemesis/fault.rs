@@ -39,8 +39,8 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Returns all faults that apply. `has_many_servers` says whether the store has several Cassandra servers, as
-    /// `KillStoreServer` requires.
+    /// Returns all faults that apply. `has_many_servers` says whether the store has several Cassandra
+    /// servers, as `KillStoreServer` requires.
     pub fn applicable(has_many_servers: bool) -> Vec<Self> {
         let all = [
             Self::Kill,

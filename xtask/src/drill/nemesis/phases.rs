@@ -65,8 +65,8 @@ pub struct ConversationTimeline {
     pub phases: Vec<(Phase, Span)>,
 }
 
-/// Returns the phase that begins with an event of this kind. `current` is the current phase. Returns `None` if
-/// the current phase continues, and `Some(None)` if the conversation is over.
+/// Returns the phase that begins with an event of this kind. `current` is the current phase. Returns `None`
+/// if the current phase continues, and `Some(None)` if the conversation is over.
 fn phase_begun_by(kind: &str, current: Option<Phase>) -> Option<Option<Phase>> {
     Some(Some(match kind {
         "created" => Phase::Created,

@@ -33,7 +33,8 @@ impl TimerDelays {
         Self { window, by_kind: BTreeMap::new(), missing_count: 0, overdue: Vec::new() }
     }
 
-    /// Measures the timers in one session's events. `is_victim_owned` is true if the killed node owned the session.
+    /// Measures the timers in one session's events. `is_victim_owned` is true if the killed node owned the
+    /// session.
     pub fn add_session(
         &mut self,
         session: &str,

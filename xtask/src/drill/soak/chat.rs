@@ -1,5 +1,5 @@
-//! One conversation on any channel. Each message has a unique word, `KIND:CONVERSATION:RESUME_FROM_POSITION`, by which
-//! the transcript and the customer's device are compared with what was sent.
+//! One conversation on any channel. Each message has a unique word, `KIND:CONVERSATION:RESUME_FROM_POSITION`,
+//! by which the transcript and the customer's device are compared with what was sent.
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::api::{Api, items, text};

@@ -129,8 +129,8 @@ fn run_shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Starts the jobs evenly over `length`. `inject_faults` runs on this thread, because a node dies with the thread
-/// that started it.
+/// Starts the jobs evenly over `length`. `inject_faults` runs on this thread, because a node dies with the
+/// thread that started it.
 pub fn run_jobs(
     soak: &Soak,
     desks: &Desks,

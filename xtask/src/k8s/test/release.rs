@@ -68,8 +68,8 @@ impl Release {
         Ok(Self { preset, ..Self::new(binary, folder, helm, values)? })
     }
 
-    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `sessions_and_agents`
-    /// holds the number of sessions and the number of agents.
+    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values.
+    /// `sessions_and_agents` holds the number of sessions and the number of agents.
     pub fn prepare(
         binary: &Path,
         folder: &Path,

@@ -46,8 +46,8 @@ pub fn cluster_programs() -> Vec<String> {
 }
 
 /// Downloads or builds each missing program that `only` lists, and returns a directory with links to the
-/// programs. An empty `only` selects all programs. If `from_source` is true, programs are built from source even
-/// when an older prebuilt version is available.
+/// programs. An empty `only` selects all programs. If `from_source` is true, programs are built from source
+/// even when an older prebuilt version is available.
 pub fn ensure(only: &[String], from_source: bool) -> anyhow::Result<PathBuf> {
     for name in only {
         let names = TOOLS.map(|tool| tool.name).join(", ");

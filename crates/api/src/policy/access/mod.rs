@@ -104,8 +104,9 @@ impl Grant {
         if is_current { Ok(()) } else { Err(LapseReason::RightsChanged) }
     }
 
-    /// Like [`Self::check`], but cheap enough for every frame of a socket. `checked_under` remembers the configuration
-    /// of the last success; until that changes, only an expiry or a revocation can end the grant.
+    /// Like [`Self::check`], but cheap enough for every frame of a socket. `checked_under` remembers the
+    /// configuration of the last success; until that changes, only an expiry or a revocation can end the
+    /// grant.
     pub(crate) fn recheck(
         &self,
         state: &ApiState,

@@ -17,7 +17,7 @@ const HOUR_MS: u64 = 3_600_000;
 #[derive(Serialize, ToSchema)]
 pub struct Backlog {
     total: BacklogFigures,
-    /// By the value of the dimension in `group_by`. Values for which nobody waits are omitted.
+    /// By the value of the dimension in `of`. Values for which nobody waits are omitted.
     rows: BTreeMap<String, BacklogFigures>,
     /// The total by the length of the wait, shortest first.
     ages: Vec<BacklogAge>,

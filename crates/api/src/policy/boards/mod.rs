@@ -163,9 +163,9 @@ pub fn board_frame(
     if view.is_shared() { group.frame.get_or_init(render).clone() } else { render() }
 }
 
-/// Completes when an agent's board may differ from the frame with the hash `shown_hash`. A board of only queues is
-/// the same for a whole team, so one task renders it at each refresh, and the team's sockets sleep. Other boards
-/// get `None`.
+/// Completes when an agent's board may differ from the frame with the hash `shown_hash`. A board of only
+/// queues is the same for a whole team, so one task renders it at each refresh, and the team's sockets sleep.
+/// Other boards get `None`.
 pub fn team_board_changed(
     state: &Arc<ApiState>,
     feed: &BoardFeed,

@@ -5,14 +5,14 @@ use crate::center::reader::formats::Integer;
 use crate::center::reader::{Section, Table};
 
 /// Files of earlier releases name levels from this one on.
-const LOWEST_ACCEPTED_LEVEL: u32 = 4;
+const LOWEST_ACCEPTED: u32 = 4;
 
 /// The storage level that the operator asks for.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 #[section(validate)]
 pub struct Storage {
     /// The lowest storage level to use. It never falls, and older releases can no longer open the store.
-    #[key(Integer(LOWEST_ACCEPTED_LEVEL..=NEWEST), default = LOWEST_ACCEPTED_LEVEL)]
+    #[key(Integer(LOWEST_ACCEPTED..=NEWEST), default = LOWEST_ACCEPTED)]
     pub level: u32,
 }
 

@@ -8,7 +8,8 @@ use crate::session::input::{Act, ActRequest};
 use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Rejection, Session};
 
 impl Session {
-    /// Rejects a close that would drop unfinished work. `known_seq` is the last event that its author has seen.
+    /// Rejects a close that would drop unfinished work. `known_seq` is the last event that its author has
+    /// seen.
     pub(super) fn check_may_close(&self, known_seq: Option<Seq>) -> Result<(), Rejection> {
         let running = self.open_action().filter(|open| open.stage == ActionStage::AwaitingResponse);
         if self.awaits_approval() || running.is_some_and(|open| open.proposal.effect.is_write()) {

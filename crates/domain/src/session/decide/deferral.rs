@@ -206,8 +206,8 @@ impl DecisionBuilder<'_> {
         });
     }
 
-    /// Queues the message of a customer who has ignored the step at `step_index`. It becomes a left message if
-    /// it could otherwise drop out of the queue: the customer is away, or the queue has led to this step.
+    /// Queues the message of a customer who has ignored the step at `step_index`. It becomes a left message
+    /// if it could otherwise drop out of the queue: the customer is away, or the queue has led to this step.
     pub(super) fn queue_past_question(&mut self, step_index: usize) {
         let state = &self.state;
         let is_here =

@@ -89,8 +89,8 @@ pub struct InboxWait {
     pub unattended_at: Time,
     #[store(3)]
     pub due_at: Time,
-    /// Whether the customer has heard nothing since their message, so that `due_at` is a deadline. Otherwise they
-    /// were promised an answer, or a wake or a failed delivery started it.
+    /// Whether the customer has heard nothing since their message, so that `due_at` is a deadline. Otherwise
+    /// they were promised an answer, or a wake or a failed delivery started it.
     #[store(4)]
     pub is_customer_waiting: bool,
 }

@@ -411,6 +411,7 @@ pub struct StepEntry {
     pub bot: Option<String>,
 }
 
+/// The destination of a transfer.
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum TransferTo {
     /// This agent gets the first offer, and the agent's queue the next one.

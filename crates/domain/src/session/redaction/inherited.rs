@@ -44,8 +44,8 @@ impl InheritableValue {
     }
 
     /// The ranges to redact in a field of another conversation, if it holds this value. `masks` are that
-    /// conversation's. `is_successor` marks the creation of the direct successor, whose value is recognized even if
-    /// an earlier redaction reached only one of the two.
+    /// conversation's. `is_successor` marks the creation of the direct successor, whose value is recognized
+    /// even if an earlier redaction reached only one of the two.
     #[must_use]
     pub fn ranges_in(
         &self,

@@ -227,7 +227,8 @@ impl Masker<'_> {
         }
     }
 
-    /// Masks keys and values. `classify_key` returns a key's field, and the length of its prefix that is never masked.
+    /// Masks keys and values. `classify_key` returns a key's field, and the length of its prefix that is
+    /// never masked.
     fn mask_map(
         &mut self,
         map: &mut BTreeMap<String, String>,

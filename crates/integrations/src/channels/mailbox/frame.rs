@@ -36,8 +36,8 @@ fn are_all_in(copy_recipients: &[String], cc: &str) -> bool {
     copy_recipients.iter().all(|address| split_addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
 }
 
-/// The latest merge into a conversation whose Cc then lacked one of `copy_recipients`. They must not read what precedes
-/// it, because they may have been copied only on the source.
+/// The latest merge into a conversation whose Cc then lacked one of `copy_recipients`. They must not read
+/// what precedes it, because they may have been copied only on the source.
 fn last_merge_without(copy_recipients: &[String], events: &[Arc<Event>]) -> Option<Seq> {
     let (mut cc, mut merge) = ("", None);
     for event in events {

@@ -248,8 +248,8 @@ impl Shift {
     }
 }
 
-/// The conversations of a queue that can get one of `free_slots` places: the most urgent, and the oldest, which have
-/// the most agents. One that excludes an agent does not keep the others off the list.
+/// The conversations of a queue that can get one of `free_slots` places: the most urgent, and the oldest,
+/// which have the most agents. One that excludes an agent does not keep the others off the list.
 fn shortlist(items: Vec<&OpenSession>, free_slots: usize) -> Vec<&OpenSession> {
     if free_slots == 0 {
         return Vec::new();

@@ -226,8 +226,8 @@ impl Worker {
 
 impl OpenJournal {
     /// Frees the recent events and the buffers of an email that waits in a queue. Thousands may wait for hours,
-    /// each with its quoted history, and nobody reads them until an agent does. [`has_head_changed`] needs the events
-    /// that the head does not cover.
+    /// each with its quoted history, and nobody reads them until an agent does. [`has_head_changed`] needs
+    /// the events that the head does not cover.
     pub(crate) fn shrink_if_queued_email(&mut self) {
         let is_queued = self.session().is_some_and(|session| session.is_in_queue() && session.is_on_email());
         if !is_queued || !self.followers.is_empty() {

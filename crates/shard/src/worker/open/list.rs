@@ -173,8 +173,8 @@ impl Worker {
         }
     }
 
-    /// The journal's row at `position` is stored and a later fence check was clean, so the rows that it replaces
-    /// may be deleted.
+    /// The journal's row at `position` is stored and a later fence check was clean, so the rows that it
+    /// replaces may be deleted.
     pub(crate) fn on_listing_confirmed(&mut self, id: &JournalId, position: ListPosition) {
         let old = self.active_list.remove_replaced(id, position);
         if !old.is_empty() {

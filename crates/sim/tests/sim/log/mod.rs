@@ -33,8 +33,8 @@ struct State {
     client_views: BTreeMap<u64, Arc<MapView>>,
     client_count: u64,
     leaderless_until: u64,
-    /// `unknown_per_mille` is the rate of unknown outcomes, and `stale_per_mille` is the rate of delayed map updates. Both are per
-    /// thousand.
+    /// `unknown_per_mille` is the rate of unknown outcomes, and `stale_per_mille` is the rate of delayed map
+    /// updates. Both are per thousand.
     unknown_per_mille: u64,
     stale_per_mille: u64,
     ownership_changes: u64,

@@ -77,8 +77,8 @@ impl Owner {
         }
     }
 
-    /// Makes one attempt at each unconfirmed write that `is_selected` selects. Returns whether all of those are
-    /// stored.
+    /// Makes one attempt at each unconfirmed write that `is_selected` selects. Returns whether all of those
+    /// are stored.
     pub async fn send(&mut self, id: &JournalId, is_selected: impl Fn(&WriteKind) -> bool) -> bool {
         let open = self.journal(id).writes.iter().enumerate();
         let open: Vec<_> = open

@@ -93,8 +93,8 @@ impl<T> Queue<T> {
         self.state.lock().entries.len()
     }
 
-    /// Takes entries up to the weight `max_weight`, but at least one. If the queue is empty, waits for `max_wait`,
-    /// or indefinitely if that is `None`.
+    /// Takes entries up to the weight `max_weight`, but at least one. If the queue is empty, waits for
+    /// `max_wait`, or indefinitely if that is `None`.
     pub(super) fn take(&self, max_weight: Weight, max_wait: Option<Duration>) -> Taken<T> {
         let mut state = self.state.lock();
         if state.entries.is_empty() && !state.closed {

@@ -56,9 +56,10 @@ fn jvm_arguments(
     format!("{MODULE_ARGS}{filled}")
 }
 
-/// Generates the files for one server in a cluster of containers. `node` is the server's number, and `node_count`
-/// is the cluster's size. Returns each file's path (relative to `folder`) and content. Hosts are named
-/// `cassandra-0` and so on, like the pods of a StatefulSet, and each server listens on its host's address.
+/// Generates the files for one server in a cluster of containers. `node` is the server's number, and
+/// `node_count` is the cluster's size. Returns each file's path (relative to `folder`) and content. Hosts are
+/// named `cassandra-0` and so on, like the pods of a StatefulSet, and each server listens on its host's
+/// address.
 pub fn container_files(
     folder: &Path,
     jars: &[PathBuf],

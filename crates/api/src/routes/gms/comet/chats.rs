@@ -161,8 +161,8 @@ fn should_retry(state: &ApiState, problem: &Problem, began: u64) -> bool {
     problem.code.spec().status == 503 && !is_late && !state.streams.has_ended()
 }
 
-/// Pushes a conversation's events to the client, starting at position `from`. With `notify_if_empty`, the first
-/// notification is sent even without events.
+/// Pushes a conversation's events to the client, starting at position `from`. With `notify_if_empty`, the
+/// first notification is sent even without events.
 fn follow(state: &Arc<ApiState>, channel: &ClientChannel, chat: Chat, from: u64, notify_if_empty: bool) {
     let Some(stop) = channel.client.subscribe(chat.session) else {
         return channel.send(&chat.empty_response(from).rejected(&Code::TooMany.into()));

@@ -239,10 +239,10 @@ impl Client {
         self.state.lock().acknowledges
     }
 
-    /// Records a poll, and returns whether the client may have lost messages. `is_immediate` is true if the poll
-    /// asks for an immediate response. From a client that has already sent a long poll, such a request means
-    /// that the previous poll failed. The server can resend that poll's messages only if the client uses
-    /// acknowledgements.
+    /// Records a poll, and returns whether the client may have lost messages. `is_immediate` is true if the
+    /// poll asks for an immediate response. From a client that has already sent a long poll, such a request
+    /// means that the previous poll failed. The server can resend that poll's messages only if the client
+    /// uses acknowledgements.
     pub fn may_have_missed(&self, is_immediate: bool) -> bool {
         let mut waiting = self.state.lock();
         waiting.has_long_polled |= !is_immediate;

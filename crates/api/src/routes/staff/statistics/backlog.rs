@@ -21,7 +21,7 @@ pub(super) fn routes() -> Routes {
 
 /// Count the customers who wait now
 ///
-/// It counts the queues, the inbox, snoozed conversations and follow-ups. `group_by` groups by `unit`, `service`,
+/// It counts the queues, the inbox, snoozed conversations and follow-ups. `of` groups by `unit`, `service`,
 /// `channel`, `queue` or `agent`, and each of them is also a filter, as in a report. Agents get only their own
 /// figures. The numbers lag by five seconds, plus one for every 100 conversations in a unit's lists.
 #[utoipa::path(get, path = "/v1/statistics/backlog", tag = "statistics",

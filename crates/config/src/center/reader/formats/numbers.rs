@@ -13,8 +13,11 @@ use crate::center::values::{
     format_duration_ms, format_size, is_canonical_duration, parse_duration_ms, parse_size,
 };
 
+/// In milliseconds.
 pub const SECOND_MS: u64 = 1_000;
+/// In milliseconds.
 pub const MINUTE_MS: u64 = 60 * SECOND_MS;
+/// In milliseconds.
 pub const HOUR_MS: u64 = 60 * MINUTE_MS;
 
 /// A Boolean, or a word such as `"yes"`.

@@ -168,6 +168,7 @@ impl Flow {
         ask.choices.iter().filter_map(|choice| self.step_index(step.on.get(choice)?)).collect()
     }
 
+    /// The index of a step.
     #[must_use]
     pub fn step_index(&self, name: &str) -> Option<usize> {
         self.steps.iter().position(|step| step.name == name)

@@ -24,8 +24,8 @@ const GOODBYE_WAIT_MS: u64 = 60 * MINUTE_MS;
 const COURTESY_EVENTS_MAX: u64 = 40;
 
 impl Session {
-    /// The flows that run after the chat, in order. `custom` is the one that has run so far. The survey may stay
-    /// open for days, so it is last, unless the customer would have to wait for it.
+    /// The flows that run after the chat, in order. `custom` is the one that has run so far. The survey may
+    /// stay open for days, so it is last, unless the customer would have to wait for it.
     fn after_chat_flows<'a>(
         &self,
         custom: Option<FlowPosition<'a>>,

@@ -250,8 +250,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// `last_sent_seq` is the last event that this owner handed to the party. After a takeover only the read marker is
-    /// known.
+    /// `last_sent_seq` is the last event that this owner handed to the party. After a takeover only the read
+    /// marker is known.
     pub(in crate::session::decide) fn mark_away(&mut self, party: PartyId, last_sent_seq: Seq) {
         let read = self.state.present_party(party).map_or(Seq(0), |present| present.read_seq);
         let seen_seq = self.state.can_be_notified(party).then(|| last_sent_seq.max(read).min(self.state.seq));

@@ -32,7 +32,8 @@ struct Run {
     history: History,
     /// Incremented for each write, and used as both the row's value and its timestamp.
     clock: u64,
-    /// Acknowledged writes and power failures (`power_cuts`) are counted to verify that the run was not trivial.
+    /// Acknowledged writes and power failures (`power_cuts`) are counted to verify that the run was not
+    /// trivial.
     acked_writes: u64,
     power_cuts: u64,
 }
