@@ -1800,11 +1800,11 @@ let t=s_()
 ;r&&(this.name=`invited.${r.session}`),n&&!c_(s_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
 let i=s_(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
-;(i=s_(this.name)?.session)!==e&&this.openIfStartedElsewhere()
+;(i=s_(this.name)?.session)!==e&&this.openStarted()
 });
 let{token:a}=Y.peek()
 ;Y.subscribe(e=>{let t=$.peek()
-;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.openIfStartedElsewhere(!0)),a=e.token
+;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.openStarted(!0)),a=e.token
 }),I(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),L(()=>this.updateUnread()),L(()=>{let[e,t]=[pg.value,this.conversation.value]
 ;e&&t&&!$.value&&this.connectionState.value===`connected`?this.pages.report(t,e):this.pages.stop()
 }),L(()=>{ug.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(ug.value).catch(console.error)
@@ -1831,9 +1831,9 @@ startOver(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e
 ,t=[this.question.value,...e,this.text.value].filter(e=>e.trim())
 ;this.leave(),f1(),this.text.value=``,this.comment.value=``,this.question.value=t.join(`
 
-`),this.wantsForm.value=!0,this.openIfStartedElsewhere()
+`),this.wantsForm.value=!0,this.openStarted()
 }
-reset(){this.leave(),this.push.reset(),this.wantsForm.value=!1,this.formError.value=``,this.openIfStartedElsewhere()
+reset(){this.leave(),this.push.reset(),this.wantsForm.value=!1,this.formError.value=``,this.openStarted()
 }
 async reopen(e,t){if(this.text.value=t,this.requestState.value)return;this.requestState.value=`connecting`;
 let n=await t0(e,t)
@@ -1870,7 +1870,7 @@ async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=awa
 }
 leave(){this.conversation.value?.forget(),(e=>Z.remove(n0(e)))(this.name),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
 }
-openIfStartedElsewhere(e=!1){let t=s_(this.name)
+openStarted(e=!1){let t=s_(this.name)
 ;this.view.value===`form`&&(t?t.session&&p1(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&l1(),this.enter(void 0,!e))
 }
 updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]

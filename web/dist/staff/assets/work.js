@@ -32,7 +32,7 @@ function eu({offer:e,rings:t,onAccept:n,onDecline:r}){let{nick:i,service:a,queue
 ,H=K(`div`,{class:`tide`,style:{"--t":(g-ht.value)/Math.max(1,g-d)}})
 ;return t?K(`li`,{class:`offer rings ${f||p||e.from?`explained`:``}`,"data-reservation":e.reservation,children:[K(`div`,{class:`row`,children:[K(`div`,{class:`grow`,children:[K(`b`,{dir:`auto`,children:y}),K(`p`,{class:`row small-text soft`,children:[m?K(es,{channel:m}):K(_n,{size:`small`}),K(`span`,{class:`cut`,children:L.join(`, `)})]})]}),S]}),f&&K(`b`,{children:_l(e,`title.offer`)}),!f&&e.from&&K(`b`,{children:Y(`offer.transferred`,{name:T(G(e.from))})}),h&&K(`p`,{class:`first`,dir:`auto`,title:h,children:h}),c&&K(`p`,{class:`small-text`,children:Y(`offer.afterwards`)}),!c&&!f&&(s||x)&&K(`p`,{class:`small-text soft`,children:[s&&Y(`offer.waits`,{time:ea(ri(s))}),` `,x&&Y(`offer.before`,{names:T(x)})]}),p&&!f&&K(`p`,{class:`small-text soft why-me`,children:[K(`b`,{children:Y(`why.title`)}),` `,gl(p)]}),K(`div`,{class:`row`,children:[K(U,{primary:!0,class:`grow`,onClick:n,children:[Y(`offer.accept`),` `,K(`kbd`,{children:X(`accept`)})]}),K(U,{onClick:r,children:Y(`offer.decline`)})]}),H]}):K(`li`,{class:`offer brief`,"data-reservation":e.reservation,children:[K(`b`,{class:`cut grow`,dir:`auto`,title:[L.join(`, `),h].filter(Boolean).join(`
 `),children:f?`${Y(`invite.${f}`)}: ${y}`:y}),K(es,{channel:m,bare:!0}),S,K(U,{small:!0,"aria-label":Y(`offer.acceptWhom`,{name:y}),onClick:n,children:Y(`offer.accept`)}),K(U,{bare:!0,small:!0,iconLabel:Y(`offer.declineWhom`,{name:y}),icon:k,onClick:r}),H]})}
-var tu={link:null,consults:[],invitedAs:null,parked:null,inbox:null,completing:null,mergedInto:``,mention:0,wasMentioned:!1,tags:[],overdue:null,phase:`taking`,isClosed:!1,service:``,channel:``,queue:``,unit:``,thread:``,isOwnStart:!1,applyAssigned:``,customer:0,nick:``,contact:{},data:{},email:null,identity:``,me:0,audience:`all`,present:new Map,since:null,last:null,read:0,disposition:``,closesAt:null,doneAt:``}
+var tu={link:null,consults:[],invitedAs:null,parked:null,inbox:null,completing:null,mergedInto:``,mention:0,wasMentioned:!1,tags:[],overdue:null,phase:`taking`,isClosed:!1,service:``,channel:``,queue:``,unit:``,thread:``,isOwnStart:!1,assigned:``,customer:0,nick:``,contact:{},data:{},email:null,identity:``,me:0,audience:`all`,present:new Map,since:null,last:null,read:0,disposition:``,closesAt:null,doneAt:``}
 ,nu=({phase:e,audience:t,invitedAs:n})=>e===`open`&&t===`all`&&!n
 ,ru=({inbox:e,isClosed:t})=>e?.why===`with_bot`&&!t
 ,iu=e=>e.overdue!==null&&nu(e)
@@ -46,13 +46,13 @@ function lu(e,t,n){let r={...e,assigned:t.agent}
 ;return t.agent===n?{...r,phase:e.isClosed?`wrap-up`:`open`}:r}
 function uu(e,t,n){let r={...e,...function(e,t,n){let r=e=>({consults:e,invitedAs:e.findLast(({agent:e})=>e===n)?.mode??null})
 ;switch(t.type){case`identified`:return{link:t};case`consult_requested`:return r([...e.consults,{consult:t.seq,mode:t.mode,target:t.target,agent:``}]);case`consult_offered`:case`consult_offer_ended`:return{};case`consult_accepted`:return r(e.consults.map(e=>e.consult===t.consult?{...e,agent:t.agent}:e));case`consult_ended`:return r(e.consults.filter(({consult:e})=>e!==t.consult));case`parked`:return{parked:t,overdue:null};case`unparked`:return{parked:null};case`inbox_changed`:return t.why===`routed`?{inbox:null}:{inbox:t,...t.state===`open`&&{parked:null},...!t.waiting_since&&{overdue:null}};case`seen`:return t.agent===n&&t.through>=e.mention?{mention:0}:{};case`completing`:return{completing:t};case`completion_canceled`:return{completing:null};case`linked`:return t.relation===`merged_into`?{mergedInto:t.linked_session}:{};case`tags_changed`:return t.of===`contact`?{}:{tags:[...new Set([...e.tags,...t.added])].filter(e=>!t.removed.includes(e))};case`rule_applied`:case`action`:case`follow_up_resolved`:return{};case`reply_deadline_missed`:return{overdue:t.kind}}}(e,t,n)}
-;return t.type===`parked`?{...r,closesAt:null}:!e.invitedAs&&r.invitedAs===`consult`?{...r,since:t.at}:e.invitedAs&&!r.invitedAs&&e.applyAssigned!==n?ou(r,t.at):r}
+;return t.type===`parked`?{...r,closesAt:null}:!e.invitedAs&&r.invitedAs===`consult`?{...r,since:t.at}:e.invitedAs&&!r.invitedAs&&e.assigned!==n?ou(r,t.at):r}
 function du(e,t,n){let r=new Map(e.present).set(t.party,t)
 ;return t.role===`customer`?{...e,present:r,customer:t.party,nick:t.nick??``}:t.agent===n?{...e,present:r,phase:`open`,me:t.party,audience:t.audience??`all`}:{...e,present:r}}
 function fu(e,{party:t,reason:n,at:r},i){let a=new Map(e.present)
 ;a.delete(t);
-let o={...e,here:a}
-;return e.audience!==`all`&&(e.invitedAs===`conference`||e.applyAssigned===i)?o:t===e.me&&n!==`closed`&&e.phase===`open`?ou(o,r):o}
+let o={...e,present:a}
+;return e.audience!==`all`&&(e.invitedAs===`conference`||e.assigned===i)?o:t===e.me&&n!==`closed`&&e.phase===`open`?ou(o,r):o}
 function pu(e,t){let n=mu(e,t)
 ;if(e.invitedAs!==`consult`||t.audience!==`staff`)return n;let{seq:r,by:i=0,text:a,at:o}=t
 ;return{...n,last:{seq:r,text:a,at:o,by:i},since:i===e.me?null:e.since??o}}
@@ -672,98 +672,101 @@ function dv({desk:e,conversation:t,onPerson:n}){let{phase:r,invitedAs:i,inbox:a,
 ,m=I(null)
 ;return R(()=>{gp()&&!e.onlySession&&!document.activeElement?.offsetParent&&m.current?.focus()
 },[t]),K(`header`,{children:[K(cv,{desk:e}),K(`div`,{class:`grow`,children:[K(`h2`,{class:`cut`,dir:`auto`,tabIndex:-1,ref:m,children:t.name}),!lv(t)&&K(`p`,{class:`topic cut`,dir:`auto`,title:d,children:d})]}),lv(t)&&K(`div`,{class:`subject`,children:[K(`p`,{class:`topic grow`,dir:`auto`,title:d,children:d}),K(uv,{conversation:t})]}),K(`div`,{class:`actions`,children:[c&&!a&&K(U,{bare:!0,small:!0,icon:li,iconLabel:Y(`invite.go`),title:Y(`invite.long`),onClick:()=>t.dialog.value=`invite`}),c&&ro(h.value?.channels,p).length>0&&K(U,{bare:!0,small:!0,icon:re,iconLabel:J(`email.forward`),onClick:()=>e.newMessage.value=p}),c&&a&&!f&&sa(p.channel)?.kind===`email`&&K(U,{bare:!0,small:!0,icon:tn,iconLabel:Q(`merge`),title:Q(`merge.title`),onClick:()=>t.dialog.value=`merge`}),c&&a&&K(tv,{conversation:t,me:e.agent}),!a&&(c||r===`reading`&&!o&&B.value)&&K(g0,{conversation:t}),t.canPark&&K(i0,{conversation:t}),c&&a&&K(U,{bare:!0,small:!0,icon:u,"aria-label":Y(`finish.spam`),onClick:()=>t.complete({spam:!0}),children:Q(`spam`)}),c&&K(iv,{conversation:t}),r===`open`&&i&&K(U,{small:!0,onClick:()=>t.leave(),children:Y(`colleague.leave.${i}`)}),r===`open`&&!i&&!a&&K(sv,{conversation:t,isServing:c})]}),K(U,{small:!0,class:`fold`,icon:ge,iconLabel:Y(`person.title`),onClick:n})]})}
-function fv({conversation:e,past:t}){return K(C,{children:[K(`p`,{class:`notice quiet`,children:[K(`span`,{class:`grow`,children:Y(`past.title`,{service:v(t.service),day:l(t.started)})}),K(U,{small:!0,onClick:()=>e.past.value=null,children:Y(`past.back`)})]}),K(pv,{session:t.session,through:e.through},t.session)]})}
-function pv({session:e,through:t}){let n=a(null)
-,r=a(``)
-;return R(()=>(sc(e,t).then(e=>n.value=e,e=>r.value=e instanceof dr?z(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?K(uo,{model:n.value,describe:g1,through:t}):K(`p`,{class:`roll waits`,role:`status`,children:r.value||Y(`past.loads`)})}
-var mv={session:``,seq:0,nick:``,status:`active`,at:``,service:``,queue:null,channel:null,agent:null,workbin:null,tags:[],overdue:!1,readable:!0,unread:!1,mentioned:!1,undelivered:!1}
-,hv=({status:e})=>e===`active`||e===`wrap_up`
-,gv=({status:e,readable:t,channel:n,service:r})=>e===`waiting`&&t&&!n&&!!O(r)?.inbox
-;function _v({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
-var ey=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
-,ty=({at:e,inbox:t})=>t?.last_activity??e
-;function ny({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
-;return[...e.map(e=>({...e,status:`waiting`})),...n].map(e=>({...mv,...e,nick:e.nick??``,at:e.since,overdue:!!e.overdue}))}
-function ry(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
+var fv={session:``,seq:0,nick:``,status:`active`,at:``,service:``,queue:null,channel:null,agent:null,workbin:null,tags:[],overdue:!1,readable:!0,unread:!1,mentioned:!1,undelivered:!1}
+,pv=({status:e})=>e===`active`||e===`wrap_up`
+,mv=({status:e,readable:t,channel:n,service:r})=>e===`waiting`&&t&&!n&&!!O(r)?.inbox
+;function hv({mentioned:e,inbox:t,agent:n,unread:r},i){return!!(e||(t?t.unread&&(n??i)===i:r))}
+var gv=({status:e,at:t,inbox:n})=>e===`waiting`?t:n?.waiting_since??null
+,_v=({at:e,inbox:t})=>t?.last_activity??e
+;function ey({waiting:e,open:t}){let n=t.filter(({state:e,agent:t})=>e===`online`||t).map(e=>({...e,status:e.state===`online`?e.agent?`active`:`unassigned`:`wrap_up`}))
+;return[...e.map(e=>({...e,status:`waiting`})),...n].map(e=>({...fv,...e,nick:e.nick??``,at:e.since,overdue:!!e.overdue}))}
+function ty(e){let{session:t,service:n,queue:r,channel:i=null,tags:a=[],started:o}=e
 ,s=e.ended?e.state===`closed`?`closed`:`wrap_up`:e.parked?`parked`:`open`
 ,c=e.inbox?e.inbox.assignee:e.last_agent??e.agents.at(-1)??null
-;return{...mv,session:t,service:n,queue:r,channel:i,tags:a,at:o,status:s,agent:c,nick:e.contact.name??``}}
-var iy=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
-,ay=e=>Object.fromEntries(iy.flatMap(t=>e[t]?[[t,e[t]]]:[]))
-,oy=e=>[...iy,`text`].some(t=>e[t])
-,sy=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
-,cy=e=>[...new Map(e.map(e=>[e.session,e])).values()]
-,ly=({tags:e,priority_tag:t})=>[...new Set(t?[t,...e]:e)]
-,uy=({status:e,priority:t=0})=>e===`parked`||e===`follow_up`?0:t
-,dy=3e5
-;function fy({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
-;return K(`li`,{class:`listed`,children:[K(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...da({open:t},()=>e.choose(t)),children:[K(`span`,{class:`portrait`,children:[K(_t,{name:n,class:lc(n),.../^\p{L}/u.test(n)?{}:{icon:tt}}),K(st,{channel:r??void 0})]}),K(`span`,{class:`name`,children:[K(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?K(py,{...o}):K(`span`,{class:`time`,children:s}),c]}),K(`label`,{class:`select`,children:K(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
-function py({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
-,i=n?1:(ht.value-r)/(t?Date.parse(t)-r:dy)
+;return{...fv,session:t,service:n,queue:r,channel:i,tags:a,at:o,status:s,agent:c,nick:e.contact.name??``}}
+var ny=[`state`,`queue`,`service`,`channel`,`agent`,`unit`,`tag`]
+,ry=e=>Object.fromEntries(ny.flatMap(t=>e[t]?[[t,e[t]]]:[]))
+,iy=e=>[...ny,`text`].some(t=>e[t])
+,ay=[`queued`,`live`,`mentions`,`waiting`,`bot`,`answered`,`snoozed`,`follow_up`]
+,oy=e=>[...new Map(e.map(e=>[e.session,e])).values()]
+,sy=({tags:e,priority_tag:t})=>[...new Set(t?[t,...e]:e)]
+,cy=({status:e,priority:t=0})=>e===`parked`||e===`follow_up`?0:t
+,ly=3e5
+;function uy({desk:e,session:t,name:n,channel:r,class:i,badges:a,wait:o,time:s,children:c}){let l=e.chosen.value===t
+;return K(`li`,{class:`listed`,children:[K(`a`,{class:`line ${i} ${l?`here`:``}`,"aria-current":l?`true`:void 0,"data-session":t,...da({open:t},()=>e.choose(t)),children:[K(`span`,{class:`portrait`,children:[K(_t,{name:n,class:lc(n),.../^\p{L}/u.test(n)?{}:{icon:tt}}),K(st,{channel:r??void 0})]}),K(`span`,{class:`name`,children:[K(`b`,{class:`cut`,dir:`auto`,children:n}),a]}),o?K(dy,{...o}):K(`span`,{class:`time`,children:s}),c]}),K(`label`,{class:`select`,children:K(`input`,{type:`checkbox`,"aria-label":Q(`select`,{name:n}),checked:e.bulk.selected.value.includes(t),onChange:({currentTarget:n})=>e.bulk.select([t],n.checked)})})]})}
+function dy({since:e,due:t,isOverdue:n}){let r=Date.parse(e)
+,i=n?1:(ht.value-r)/(t?Date.parse(t)-r:ly)
 ,a=i>=1?`hot`:i>=2/3?`warm`:``
 ;return K(C,{children:[K(`span`,{class:`time wait ${a}`,children:ea(ri(e))}),K(`span`,{class:`tide ${a}`,style:{"--t":i.toFixed(2)}})]})}
-var my=3
-,hy=({agent:e,workbin:t})=>e?na(e):t?pa(t):``
-;function gy({session:e,readable:t,status:n,preview:r}){let i=a(null)
+var fy=3
+,py=({agent:e,workbin:t})=>e?na(e):t?pa(t):``
+;function my({session:e,readable:t,status:n,preview:r}){let i=a(null)
 ,o=t&&!r&&(n!==`follow_up`||B.value||_r())
 ;return R(()=>{let t=o
 ;return is(e,()=>t).then(e=>{t&&(i.value=e),t&&e?.isSample&&(po.value=!0)
 }),()=>{t=!1
 }},[e,o,n===`unassigned`,_a.value]),i.value}
-function _y({desk:e,entry:t,found:n}){let{session:r,status:i,queue:a,channel:o,preview:s,overdue:c}=t
-,l=gy(t)
+function hy({desk:e,entry:t,found:n}){let{session:r,status:i,queue:a,channel:o,preview:s,overdue:c}=t
+,l=my(t)
 ,u=t.subject||l?.subject
-,d=ey(t)
-,f=_v(t,e.agent)
+,d=gv(t)
+,f=hv(t,e.agent)
 ,p=e.chosen.value!==r&&e.store.get(`session.${r}.draft.all`)
-,m=ly(t)
+,m=sy(t)
 ,h=n?.result||t.inbox?.with_bot&&Q(`withBot`)||(n||i===`wrap_up`)&&Q(`status.${i}`)
-;return K(fy,{desk:e,session:r,name:q(ac(t.nick)||ac(l?.nick)||n?.alias,r),channel:o,class:`${f?`unread`:``} ${n?`hit`:``}`,wait:d?{since:d,due:t.inbox?.reply_by,isOverdue:c}:null,time:K(`time`,{dateTime:ty(t),children:n?.time??ca(ty(t))}),badges:K(C,{children:[t.mentioned?K(`span`,{class:`count mention`,children:Q(`mentioned`)}):f&&K(`span`,{class:`dot on`,children:K(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&K(`span`,{class:`overdue`,children:Y(`followUp.undelivered`)}),t.action_unknown&&K(`span`,{class:`overdue`,children:Y(`followUp.action`)}),c&&K(`span`,{class:`overdue`,children:Y(`line.overdue`)})]}),children:[u&&K(`span`,{class:`last subject cut`,dir:`auto`,children:u}),n?.snippets||t.readable&&K(`span`,{class:`last opening cut`,dir:`auto`,children:[p?K(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}):s?.from_customer===!1&&K(nn,{size:`small`}),p||s?.from_customer===!1?ls(p||(s?.text??``)):(s??l)?.text]}),K(`span`,{class:`details`,children:[K(es,{channel:o??void 0,bare:!0}),K(`span`,{class:`cut`,children:a?A(a):v(t.service)}),m.slice(0,my).map(e=>K(`span`,{class:`chip cut ${e===t.priority_tag?`priority`:lc(e)}`,children:rt(e)},e)),m.length>my&&K(`span`,{title:m.map(rt).join(`, `),children:[`+`,m.length-my]}),K(`span`,{class:`cut end`,children:[h,($.value!==`mine`||t.agent!==e.agent)&&hy(t)].filter(Boolean).join(` · `)})]})]})}
-function e2({desk:e,conversation:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
-;return n===`taking`?K(`p`,{class:`done`,children:Y(`done.taking`,{name:T(t.name)})}):n===`wrap-up`&&i===`all`&&!a?K(`div`,{class:`done wrap-up`,children:[K(i2,{conversation:t}),K(`p`,{children:Y(`done.file`)}),K(ov,{conversation:t})]}):s?K(o2,{desk:e,conversation:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:K(U,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?K(C,{children:[K(ip,{desk:e,conversation:t}),K(r2,{desk:e,conversation:t})]}):o?K(C,{children:[K(i2,{conversation:t}),K(a2,{desk:e,conversation:t})]}):null}
-function t2({model:e}){let t=e.events.value.findLast(({type:e})=>e===`delivery_recorded`)
+;return K(uy,{desk:e,session:r,name:q(ac(t.nick)||ac(l?.nick)||n?.alias,r),channel:o,class:`${f?`unread`:``} ${n?`hit`:``}`,wait:d?{since:d,due:t.inbox?.reply_by,isOverdue:c}:null,time:K(`time`,{dateTime:_v(t),children:n?.time??ca(_v(t))}),badges:K(C,{children:[t.mentioned?K(`span`,{class:`count mention`,children:Q(`mentioned`)}):f&&K(`span`,{class:`dot on`,children:K(`span`,{class:`unseen`,children:Q(`unread`)})}),t.undelivered&&K(`span`,{class:`overdue`,children:Y(`followUp.undelivered`)}),t.action_unknown&&K(`span`,{class:`overdue`,children:Y(`followUp.action`)}),c&&K(`span`,{class:`overdue`,children:Y(`line.overdue`)})]}),children:[u&&K(`span`,{class:`last subject cut`,dir:`auto`,children:u}),n?.snippets||t.readable&&K(`span`,{class:`last opening cut`,dir:`auto`,children:[p?K(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}):s?.from_customer===!1&&K(nn,{size:`small`}),p||s?.from_customer===!1?ls(p||(s?.text??``)):(s??l)?.text]}),K(`span`,{class:`details`,children:[K(es,{channel:o??void 0,bare:!0}),K(`span`,{class:`cut`,children:a?A(a):v(t.service)}),m.slice(0,fy).map(e=>K(`span`,{class:`chip cut ${e===t.priority_tag?`priority`:lc(e)}`,children:rt(e)},e)),m.length>fy&&K(`span`,{title:m.map(rt).join(`, `),children:[`+`,m.length-fy]}),K(`span`,{class:`cut end`,children:[h,($.value!==`mine`||t.agent!==e.agent)&&py(t)].filter(Boolean).join(` · `)})]})]})}
+function gy({desk:e,conversation:t}){let{phase:n,isClosed:r,audience:i,invitedAs:a,service:o,completing:s,inbox:c}=t.facts.value
+;return n===`taking`?K(`p`,{class:`done`,children:Y(`done.taking`,{name:T(t.name)})}):n===`wrap-up`&&i===`all`&&!a?K(`div`,{class:`done wrap-up`,children:[K(n2,{conversation:t}),K(`p`,{children:Y(`done.file`)}),K(ov,{conversation:t})]}):s?K(i2,{desk:e,conversation:t,text:Q(s.outcome===`spam`?`done.spam`:`done.closed`),children:K(U,{disabled:e.pulling.value.has(t.session),onClick:()=>void e.pull(t.session,c?.assignee),children:Q(`undo`)})},`completing`):r?K(C,{children:[K(ip,{desk:e,conversation:t}),K(t2,{desk:e,conversation:t})]}):o?K(C,{children:[K(n2,{conversation:t}),K(r2,{desk:e,conversation:t})]}):null}
+function _y({model:e}){let t=e.events.value.findLast(({type:e})=>e===`delivery_recorded`)
 ;return t?.type===`delivery_recorded`&&t.outcome===`retrying`}
-var n2=e=>!e.fullDraft(`all`).isEmpty&&!e.isSending.value
-;function r2({desk:e,conversation:t}){let n={session:t.session}
+var e2=e=>!e.fullDraft(`all`).isEmpty&&!e.isSending.value
+;function t2({desk:e,conversation:t}){let n={session:t.session}
 ,{disposition:r,phase:i,mergedInto:o}=t.facts.value
 ,{error:s,run:c}=ui()
 ,l=a(null)
 ,u=ma(()=>e.board.value?.follow_ups).value
 ,d=I(!1)
-;d.current||=n2(t);
+;d.current||=e2(t);
 let f=i===`reading`||$.value===`follow_up`||d.current
 ,{data:p,problem:m}=si(async()=>f?P(`GET /v1/follow-ups/{session}`,{path:n}):null,`${f}`,`${u} ${t.model.events.value.length}`)
-;if(p.value&&p.value.entry.reason!==`action`)return K(rp,{desk:e,conversation:t,title:Y(`followUp.${t2(t)?`delayed`:p.value.entry.reason}`),reach:m.value?void 0:p.value.reach,problem:m.value?.details,onClose:()=>e.choose(null)});if(o)return K(o2,{desk:e,conversation:t,text:Q(`done.merged`),children:!e.onlySession&&K(U,{onClick:()=>e.choose(o),children:Q(`merge.open`)})});if(l.value)return K(rp,{desk:e,conversation:t,reach:l.value,isReopening:!0,onClose:()=>l.value=null});let h=async()=>l.value=await P(`GET /v1/records/{session}/reach`,{path:n})
-;return K(C,{children:[K(i2,{conversation:t}),K(o2,{desk:e,conversation:t,text:r?Y(`done.as`,{result:T(j(r))}):Y(`done.done`),children:[!e.onlySession&&!uc(t.model.events.value)&&K(U,{onClick:()=>void c(h),children:Q(`reopen`)}),K(dt,{text:s.value})]})]})}
-function i2({conversation:e}){if(!n2(e))return null;let t=e.fullDraft(`all`)
+;if(p.value&&p.value.entry.reason!==`action`)return K(rp,{desk:e,conversation:t,title:Y(`followUp.${_y(t)?`delayed`:p.value.entry.reason}`),reach:m.value?void 0:p.value.reach,problem:m.value?.details,onClose:()=>e.choose(null)});if(o)return K(i2,{desk:e,conversation:t,text:Q(`done.merged`),children:!e.onlySession&&K(U,{onClick:()=>e.choose(o),children:Q(`merge.open`)})});if(l.value)return K(rp,{desk:e,conversation:t,reach:l.value,isReopening:!0,onClose:()=>l.value=null});let h=async()=>l.value=await P(`GET /v1/records/{session}/reach`,{path:n})
+;return K(C,{children:[K(n2,{conversation:t}),K(i2,{desk:e,conversation:t,text:r?Y(`done.as`,{result:T(j(r))}):Y(`done.done`),children:[!e.onlySession&&!uc(t.model.events.value)&&K(U,{onClick:()=>void c(h),children:Q(`reopen`)}),K(dt,{text:s.value})]})]})}
+function n2({conversation:e}){if(!e2(e))return null;let t=e.fullDraft(`all`)
 ,n=()=>{t.clear(),ar()
 }
 ;return K(`div`,{class:`done row unsent`,role:`status`,children:[K(`div`,{class:`grow`,children:[K(`b`,{children:Y(`done.unsent`)}),K(ms,{text:[t.text.value,...t.files.map(({name:e})=>e)].join(`
 `),markdown:!0})]}),K(U,{onClick:n,children:de(`talk.throwAway`)})]})}
-function a2({desk:e,conversation:t}){let{session:n}=t
-,{parked:r,applyAssigned:i,queue:a,phase:o}=t.facts.value
+function r2({desk:e,conversation:t}){let{session:n}=t
+,{parked:r,assigned:i,queue:a,phase:o}=t.facts.value
 ,s=si(()=>P(`GET /v1/inbox/{session}`,{path:{session:n}}),n,`${r?.seq} ${i} ${a}`).data.value
-,c=s&&[Q(`status.${s.status}`),hy(s)].filter(Boolean).join(` · `)
+,c=s&&[Q(`status.${s.status}`),py(s)].filter(Boolean).join(` · `)
 ,l=!!r||s?.status===`parked`
 ,u=B.value&&!e.onlySession&&(o===`reading`||$.value!==`mine`)
 ,d=l||u||s?.status===`waiting`&&rm(s)
 ,f=x(`inbox`,`watch`,e.isServing)
-;return K(o2,{desk:e,conversation:t,text:r?Y(`done.parked`,{due:ca(r.due)}):c??``,children:[u&&K(C,{children:[K(U,{bare:!0,title:Y(`done.whyLong`),onClick:()=>t.dialog.value=`routing`,children:Y(`done.why`)}),K(`a`,{class:`button`,...f,href:`${f.href}?monitor=${n}`,children:Y(`done.coach`)})]}),d&&K(U,{primary:o===`reading`,disabled:e.pulling.value.has(n),onClick:()=>void e.pull(n,i),children:l?Y(`workbin.resume`):Q(i?`takeOver`:`take`)})]})}
-function o2({desk:e,conversation:t,text:n,children:r}){let i=I(null)
+;return K(i2,{desk:e,conversation:t,text:r?Y(`done.parked`,{due:ca(r.due)}):c??``,children:[u&&K(C,{children:[K(U,{bare:!0,title:Y(`done.whyLong`),onClick:()=>t.dialog.value=`routing`,children:Y(`done.why`)}),K(`a`,{class:`button`,...f,href:`${f.href}?monitor=${n}`,children:Y(`done.coach`)})]}),d&&K(U,{primary:o===`reading`,disabled:e.pulling.value.has(n),onClick:()=>void e.pull(n,i),children:l?Y(`workbin.resume`):Q(i?`takeOver`:`take`)})]})}
+function i2({desk:e,conversation:t,text:n,children:r}){let i=I(null)
 ,a=t.facts.value.phase===`done`
 ;return R(()=>{a&&document.activeElement===document.body&&i.current?.querySelector(`button`)?.focus()
-},[]),K(`div`,{ref:i,class:`done row`,children:[K(`span`,{class:`grow`,children:n}),a&&K(s2,{desk:e,conversation:t,primary:!0}),a&&K(U,{onClick:()=>e.close(t.session),children:Y(`done.close`)}),r]})}
-function s2({desk:e,conversation:t,primary:n=!1}){let r=e.conversations.value.get(e.order.value.waiting[0]??``)
+},[]),K(`div`,{ref:i,class:`done row`,children:[K(`span`,{class:`grow`,children:n}),a&&K(a2,{desk:e,conversation:t,primary:!0}),a&&K(U,{onClick:()=>e.close(t.session),children:Y(`done.close`)}),r]})}
+function a2({desk:e,conversation:t,primary:n=!1}){let r=e.conversations.value.get(e.order.value.waiting[0]??``)
 ,i=e.lists.listed.value.filter(({session:e,status:n})=>e!==t.session&&n===`open`)
 ,a=i.find(({session:t})=>t===e.lists.sessionAt(1))??i[0]
 ,o=r??(a&&{session:a.session,name:q(a.nick,a.session)})
 ;return!o||e.onlySession?null:K(U,{primary:n,small:!n,class:`next`,onClick:()=>e.choose(o.session),children:K(`span`,{class:`cut`,children:Y(`done.next`,{name:T(o.name)})})})}
-var c2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`,data:`language.title`}
-;function l2(e,{frame:t}){return t.op===`send`?_g(e):t.op===`consult`||t.op===`transfer`?mm(e):z(e)}
-function u2(e){let t=c2[e.frame.op]
+function o2({desk:e,conversation:t}){let{closesAt:n,phase:r,present:i,customer:a,email:s,inbox:c,parked:l}=t.facts.value
+,u=n?Math.max(0,(Date.parse(n)-ht.value)/1e3):0
+;return en.value?r===`open`?c&&l?K(`p`,{class:`notice quiet`,children:[K(`span`,{class:`grow`,children:Y(`done.parked`,{due:ca(l.due)})}),K(U,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,c.assignee),children:Y(`workbin.resume`)}),K(a2,{desk:e,conversation:t})]}):ru(t.facts.value)?K(`p`,{class:`notice quiet`,children:[K(`span`,{class:`grow`,children:[K(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),K(U,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):iu(t.facts.value)?K(`p`,{class:`notice overdue`,children:[K(gn,{}),Y(`sheet.overdue`,{name:T(t.name)})]}):n?K(`p`,{class:`notice`,children:Y(`sheet.closes`,{time:ea(u)})}):i.get(a)?.away?K(`p`,{class:`notice quiet`,children:[K(s?re:o,{}),Y(s?`sheet.awayEmail`:`sheet.away`,{name:T(t.name),email:T(s?.address??``)})]}):null:null:K(`p`,{class:`notice`,role:`status`,children:[K(ln,{}),K(`span`,{children:[K(`b`,{children:Y(`lost.since`,{time:ot(di.value)})}),` `,Y(`lost.writeOn`)]})]})}
+function s2({conversation:e,past:t}){return K(C,{children:[K(`p`,{class:`notice quiet`,children:[K(`span`,{class:`grow`,children:Y(`past.title`,{service:v(t.service),day:l(t.started)})}),K(U,{small:!0,onClick:()=>e.past.value=null,children:Y(`past.back`)})]}),K(c2,{session:t.session,through:e.through},t.session)]})}
+function c2({session:e,through:t}){let n=a(null)
+,r=a(``)
+;return R(()=>(sc(e,t).then(e=>n.value=e,e=>r.value=e instanceof dr?z(e.details):String(e)),()=>n.peek()?.dispose()),[e]),n.value?K(uo,{model:n.value,describe:g1,through:t}):K(`p`,{class:`roll waits`,role:`status`,children:r.value||Y(`past.loads`)})}
+var l2={transfer:`transfer.go`,conclude:`finish.go`,leave:`more.leave`,close:`more.close`,pull:`assign.me`,accept:`offer.accept`,consult:`invite.go`,end_consult:`colleague.remove`,park:`park.go`,tags:`tags.title`,data:`language.title`}
+;function u2(e,{frame:t}){return t.op===`send`?_g(e):t.op===`consult`||t.op===`transfer`?mm(e):z(e)}
+function d2(e){let t=l2[e.frame.op]
 ;return _o(e)??(t?Y(t):e.frame.op)}
-var d2=`conversation-tags`
-;function f2({desk:e,conversation:t,onPerson:n}){let{model:r}=t
+var f2=`conversation-tags`
+;function p2({desk:e,conversation:t,onPerson:n}){let{model:r}=t
 ,{service:i,queue:a,phase:o,thread:s,audience:c,data:l,wasMentioned:u,isClosed:d,customer:f}=t.facts.value
 ,p=co(r)
 ;{let e=t
@@ -784,19 +787,16 @@ var d2=`conversation-tags`
 ,x=()=>t.dialog.value=null
 ,S=$.value===`all`&&!e.isActive(t.session)&&W.value.q
 ,H=[i&&v(i),a&&A(a)].filter((e,t,n)=>e&&n.indexOf(e)===t)
-;return K(`section`,{class:`sheet`,"aria-label":Y(`sheet.title`,{name:g}),children:[K(dv,{desk:e,conversation:t,onPerson:n}),K(`div`,{class:`about`,children:[K(es,{channel:t.facts.value.channel}),p?.kind===`email`&&K(`bdi`,{class:`address cut`,children:ns(p.address)}),l[`system.spam_suspected`]&&K(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),oc(l)&&L&&K(`span`,{class:`left-message`,children:Y(`sheet.leftMessage`)}),K(`span`,{class:`soft cut`,children:H.join(`, `)}),K(m2,{desk:e,conversation:t}),K(`span`,{class:`grow`}),y&&K(`span`,{class:`soft`,children:Y(`sheet.replyDue`,{due:ca(y)})}),!lv(t)&&K(uv,{conversation:t})]}),S&&K(lp,{conversation:t,q:S}),s&&K(a_,{conversation:t,thread:s}),t.past.value?K(fv,{conversation:t,past:t.past.value}):K(uo,{model:r,describe:o===`reading`?ic:g1,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasAssistModel?uf:void 0,prefersText:!!S,unread:t.firstUnreadSeq.value,pinned:t.extraRows.value,through:t.through,children:[K(hc,{model:r}),K(ec,{model:r,explain:l2,describeWrite:u2,onEdit:(e,n)=>t.returnToDraft(e,n),actions:e=>K(_2,{conversation:t,entry:e})}),K(ds,{model:r,explain:z})]}),!t.past.value&&K(df,{desk:e,conversation:t}),K(e4,{desk:e,conversation:t}),o!==`open`&&K(e2,{desk:e,conversation:t}),(o===`open`||u&&!d)&&K(p2,{desk:e,conversation:t,channel:p}),_&&t.dialog.value===`invite`&&K(of,{conversation:t,onClose:x}),_&&t.dialog.value===`park`&&K(ep,{conversation:t,onClose:x}),_&&p&&t.dialog.value===`merge`&&K(ap,{desk:e,conversation:t,address:p.address,onClose:x}),t.dialog.value===`routing`&&K(op,{session:t.session,name:g,onClose:x})]})}
-function p2({desk:e,conversation:t,channel:n}){let r=(sa(t.facts.value.channel)?.kind??`email`)===`email`
+;return K(`section`,{class:`sheet`,"aria-label":Y(`sheet.title`,{name:g}),children:[K(dv,{desk:e,conversation:t,onPerson:n}),K(`div`,{class:`about`,children:[K(es,{channel:t.facts.value.channel}),p?.kind===`email`&&K(`bdi`,{class:`address cut`,children:ns(p.address)}),l[`system.spam_suspected`]&&K(`b`,{class:`suspected`,title:J(`email.spamWhy`),children:J(`email.spam`)}),oc(l)&&L&&K(`span`,{class:`left-message`,children:Y(`sheet.leftMessage`)}),K(`span`,{class:`soft cut`,children:H.join(`, `)}),K(h2,{desk:e,conversation:t}),K(`span`,{class:`grow`}),y&&K(`span`,{class:`soft`,children:Y(`sheet.replyDue`,{due:ca(y)})}),!lv(t)&&K(uv,{conversation:t})]}),S&&K(lp,{conversation:t,q:S}),s&&K(a_,{conversation:t,thread:s}),t.past.value?K(s2,{conversation:t,past:t.past.value}):K(uo,{model:r,describe:o===`reading`?ic:g1,canWrite:m||!!t.facts.value.completing,onQuote:m&&p?.capabilities?.quotes?h:void 0,Below:t.hasAssistModel?uf:void 0,prefersText:!!S,unread:t.firstUnreadSeq.value,pinned:t.extraRows.value,through:t.through,children:[K(hc,{model:r}),K(ec,{model:r,explain:u2,describeWrite:d2,onEdit:(e,n)=>t.returnToDraft(e,n),actions:e=>K(e4,{conversation:t,entry:e})}),K(ds,{model:r,explain:z})]}),!t.past.value&&K(df,{desk:e,conversation:t}),K(o2,{desk:e,conversation:t}),o!==`open`&&K(gy,{desk:e,conversation:t}),(o===`open`||u&&!d)&&K(m2,{desk:e,conversation:t,channel:p}),_&&t.dialog.value===`invite`&&K(of,{conversation:t,onClose:x}),_&&t.dialog.value===`park`&&K(ep,{conversation:t,onClose:x}),_&&p&&t.dialog.value===`merge`&&K(ap,{desk:e,conversation:t,address:p.address,onClose:x}),t.dialog.value===`routing`&&K(op,{session:t.session,name:g,onClose:x})]})}
+function m2({desk:e,conversation:t,channel:n}){let r=(sa(t.facts.value.channel)?.kind??`email`)===`email`
 ;return n===void 0&&r?K(`p`,{class:`done`,children:Q(`loading`)}):K(h1,{desk:e,conversation:t,name:t.name,channel:n??null})}
-function m2({desk:e,conversation:t}){let{tags:n,unit:r,phase:i,isClosed:a,completing:o}=t.facts.value
+function h2({desk:e,conversation:t}){let{tags:n,unit:r,phase:i,isClosed:a,completing:o}=t.facts.value
 ,s=i===`open`||i===`wrap-up`||!!o
-;return K(pc,{creates:!0,id:d2,label:Y(`tags.title`),addLabel:Y(`tags.add`),tags:n,available:c(r),onChange:s?e=>t.request({op:`tags`,...e}):a?n=>gt(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:hr(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.error.value=hi(t)):void 0})}
-var h2=[410,413,422]
-,g2=[`already_answered`,`unread_messages`]
-;function _2({conversation:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
-;return i.op===`send`?n===`refused`&&!h2.includes(a?.status??0)?K(U,{small:!0,onClick:()=>e.model.resend(t),children:Y(g2.includes(a?.code??``)?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:K(U,{bare:!0,small:!0,onClick:()=>e.returnToDraft(e.model.withdraw(t),t),children:Y(`pending.back`)}):null}
-function e4({desk:e,conversation:t}){let{closesAt:n,phase:r,present:i,customer:a,email:s,inbox:c,parked:l}=t.facts.value
-,u=n?Math.max(0,(Date.parse(n)-ht.value)/1e3):0
-;return en.value?r===`open`?c&&l?K(`p`,{class:`notice quiet`,children:[K(`span`,{class:`grow`,children:Y(`done.parked`,{due:ca(l.due)})}),K(U,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,c.assignee),children:Y(`workbin.resume`)}),K(s2,{desk:e,conversation:t})]}):ru(t.facts.value)?K(`p`,{class:`notice quiet`,children:[K(`span`,{class:`grow`,children:[K(`b`,{children:[Q(`withBot`),`.`]}),` `,Q(`withBot.hint`)]}),K(U,{bare:!0,small:!0,onClick:()=>void e.pull(t.session,null),children:Q(`takeOver`)})]}):iu(t.facts.value)?K(`p`,{class:`notice overdue`,children:[K(gn,{}),Y(`sheet.overdue`,{name:T(t.name)})]}):n?K(`p`,{class:`notice`,children:Y(`sheet.closes`,{time:ea(u)})}):i.get(a)?.away?K(`p`,{class:`notice quiet`,children:[K(s?re:o,{}),Y(s?`sheet.awayEmail`:`sheet.away`,{name:T(t.name),email:T(s?.address??``)})]}):null:null:K(`p`,{class:`notice`,role:`status`,children:[K(ln,{}),K(`span`,{children:[K(`b`,{children:Y(`lost.since`,{time:ot(di.value)})}),` `,Y(`lost.writeOn`)]})]})}
+;return K(pc,{creates:!0,id:f2,label:Y(`tags.title`),addLabel:Y(`tags.add`),tags:n,available:c(r),onChange:s?e=>t.request({op:`tags`,...e}):a?n=>gt(`POST /v1/sessions/{session}/tags`,{path:{session:t.session},body:{id:hr(),...n}}).then(()=>t.readLateEvents()).catch(t=>e.error.value=hi(t)):void 0})}
+var g2=[410,413,422]
+,_2=[`already_answered`,`unread_messages`]
+;function e4({conversation:e,entry:t}){let{state:n,tried:r,frame:i,refusal:a}=t
+;return i.op===`send`?n===`refused`&&!g2.includes(a?.status??0)?K(U,{small:!0,onClick:()=>e.model.resend(t),children:Y(_2.includes(a?.code??``)?`pending.anyway`:`pending.again`)}):n!==`sending`||r?null:K(U,{bare:!0,small:!0,onClick:()=>e.returnToDraft(e.model.withdraw(t),t),children:Y(`pending.back`)}):null}
 function t4(e){let t={name:``,identifiers:[]}
 ;return ro(h.value?.channels,t).length===0?[]:[{group:`others`,label:J(`new.title`),icon:ut,run:()=>e.newMessage.value=t}]}
 var n4=[`break`,`lunch`,`after call work`,`training`]
@@ -901,7 +901,7 @@ function c3({desk:e,session:t}){R(()=>_e(()=>e.socket.lastReceivedAt),[e]);
 let n=a(!1)
 ,{value:r}=e.current
 ,i=e.offers.value.find(e=>e.session===t)
-;return K(`div`,{class:`staff desk embedded`,children:[K(`main`,{children:[r&&!i?K(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[K(f2,{desk:e,conversation:r,onPerson:()=>n.value=!n.value}),K(a3,{desk:e,conversation:r,isOpen:n.value,onClose:()=>n.value=!1})]}):K(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:K(`div`,{class:`empty`,children:i?K(`ul`,{"aria-label":Y(`offer.title`),children:K(eu,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):K(`p`,{role:`status`,children:Y(`embedded.notYours`)})})}),K(f4,{desk:e})]}),e.newMessage.value&&K(mf,{desk:e,recipient:e.newMessage.value}),K(`footer`,{class:`status ${en.value?``:`lost`}`,children:[K(`h1`,{class:`unseen`,children:`Holdfast`}),K(`span`,{class:`grow`}),K(ft,{state:e.socket.state.value})]})]})}
+;return K(`div`,{class:`staff desk embedded`,children:[K(`main`,{children:[r&&!i?K(`div`,{class:`panel`,"data-phase":r.facts.value.phase,"data-session":t,children:[K(p2,{desk:e,conversation:r,onPerson:()=>n.value=!n.value}),K(a3,{desk:e,conversation:r,isOpen:n.value,onClose:()=>n.value=!1})]}):K(`section`,{class:`sheet wide`,"aria-label":Y(`empty.title`),children:K(`div`,{class:`empty`,children:i?K(`ul`,{"aria-label":Y(`offer.title`),children:K(eu,{offer:i,rings:!0,onAccept:()=>e.accept(i),onDecline:()=>e.decline(i)})}):K(`p`,{role:`status`,children:Y(`embedded.notYours`)})})}),K(f4,{desk:e})]}),e.newMessage.value&&K(mf,{desk:e,recipient:e.newMessage.value}),K(`footer`,{class:`status ${en.value?``:`lost`}`,children:[K(`h1`,{class:`unseen`,children:`Holdfast`}),K(`span`,{class:`grow`}),K(ft,{state:e.socket.state.value})]})]})}
 var l3=5e3
 ,u3=6e4
 ,d3=[`pointermove`,`pointerdown`,`keydown`,`focus`]
@@ -931,7 +931,7 @@ var h3=20
 ;for(let i=0
 ;i<t.pages;i+=1){let i=await P(`GET /v1/inbox`,{query:{...e,...r,cursor:n.cursor,limit:50}})
 ;if(n.entries.push(...i.entries.map(e=>e.status===`waiting`?{...e,seq:0}:e)),n.partial||=i.partial,n.cursor=i.cursor??``,!n.cursor)break;t.notBefore=Math.max(t.notBefore,Date.now())+_3
-}return{...n,entries:cy(n.entries)}}
+}return{...n,entries:oy(n.entries)}}
 var n6=class extends ai{constructor(e){let t={pages:h3,notBefore:0}
 ;super(()=>(t.notBefore=0,Promise.all(e.map(e=>t6(e,t))))),this.entries=F(()=>this.data.value?.flatMap(({entries:e})=>e)??[]),this.hasMore=F(()=>!!this.data.value?.some(({cursor:e})=>e)),this.scan=t
 }
@@ -952,14 +952,14 @@ var a6={waiting:(e,t)=>o6(e.since??`~`,t.since??`~`),answered:(e,t)=>o6(t.last?.
 ,h=m||(d?Y(`line.writes`):a===`taking`?Y(`line.taking`):p)
 ,g=K(`span`,{class:`last cut ${d?`writes`:``}`,dir:`auto`,children:[m&&K(`b`,{class:`draft`,children:[Y(`line.draft`),` `]}),h]})
 ,_=iu(t.facts.value)
-;return K(fy,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:_}:null,time:r&&ca(r.at),badges:K(C,{children:[l>0&&K(`span`,{class:`count`,children:[l,K(`span`,{class:`unseen`,children:[` `,Y(`line.unread`,{count:l})]})]}),K(es,{channel:c,bare:!0}),_&&K(`span`,{class:`overdue`,children:Y(`line.overdue`)}),s&&K(`span`,{class:`invited ${s}`,children:Y(`invite.${s}`)}),n&&g]}),children:!n&&g})}
+;return K(uy,{desk:e,session:t.session,name:u,channel:c,class:`${n?`brief`:``} ${l?`unread`:``}`,wait:i&&!n?{since:i,isOverdue:_}:null,time:r&&ca(r.at),badges:K(C,{children:[l>0&&K(`span`,{class:`count`,children:[l,K(`span`,{class:`unseen`,children:[` `,Y(`line.unread`,{count:l})]})]}),K(es,{channel:c,bare:!0}),_&&K(`span`,{class:`overdue`,children:Y(`line.overdue`)}),s&&K(`span`,{class:`invited ${s}`,children:Y(`invite.${s}`)}),n&&g]}),children:!n&&g})}
 function c6({title:e,class:t,action:n,children:r,count:i=r.length}){return r.length===0?null:K(`section`,{class:t,"aria-label":e,children:[K(`h2`,{children:[K(`b`,{children:e}),` `,i]}),n,K(`ul`,{children:r})]})}
 var l6=[`waiting`,`answered`,`filing`]
 ,u6=8e3
 ,d6=(e,t)=>t.flatMap(t=>e.conversations.value.get(t)??[])
-;function f6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,applyAssigned:o,tags:s,overdue:c,phase:l}=n.value
+;function f6({session:e,name:t,facts:n}){let{service:r,queue:i,channel:a,assigned:o,tags:s,overdue:c,phase:l}=n.value
 ,u=l===`done`?`closed`:l===`wrap-up`?`wrap_up`:`active`
-;return{...mv,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
+;return{...fv,session:e,nick:t,service:r,queue:i,status:u,channel:a||null,agent:o||null,tags:[...s],overdue:!!c}}
 function p6({desk:e,part:t,chats:n}){return K(c6,{class:t,title:Y(`list.${t}`),children:n.map(n=>K(s6,{desk:e,conversation:n,brief:t!==`waiting`},n.session))})}
 function m6({desk:e,stableOrder:{order:t,handlers:n}}){let r=l6.flatMap(n=>d6(e,t[n])).map(f6)
 ;return pi(()=>{e.lists.liveRows.value=r
@@ -983,7 +983,7 @@ function eb({desk:e,view:t,stableOrder:{order:n,handlers:r}}){let{value:i}=W
 ;return t.current=[...n,t.current].find(t=>t?.mentioned&&t.session===e.chosen.value),t.current?[t.current,...n]:n}(e)
 ,l=a(o?g6:50)
 ,u=e=>function(e,t){let{nick:n,subject:r,preview:i,queue:a,service:o}=e
-,s=ly(e)
+,s=sy(e)
 ,c=e.agent??e.workbin?.match(/^agent:(.*)/)?.[1]
 ,l=t.state===`late`&&e.status===`waiting`&&ii(e.at).heat===`hot`
 ,u=t.state===`overdue`&&e.overdue
@@ -991,15 +991,15 @@ function eb({desk:e,view:t,stableOrder:{order:n,handlers:r}}){let{value:i}=W
 ,f={tag:s.find(e=>e===t.tag),state:d,queue:a,service:o,agent:c,channel:e.channel??`web`,unit:O(o)?.unit}
 ,p=[n,r,i?.text,a&&A(a),c&&G(c),...s.map(rt)]
 ,h=m(t.text??``).split(/\s+/)
-;return iy.every(e=>!t[e]||t[e]===f[e])&&h.every(e=>m(p.join(` `)).includes(e))}(e,i)
+;return ny.every(e=>!t[e]||t[e]===f[e])&&h.every(e=>m(p.join(` `)).includes(e))}(e,i)
 ,d=t===`open`&&B.value?e.board.value:null
-,f=d?ny(d).filter(u):[]
-,p=d&&i.tag?ny(d).length:0
+,f=d?ey(d).filter(u):[]
+,p=d&&i.tag?ey(d).length:0
 ,h=[...f,...o?c:s.entries.value]
 ,g=l6.flatMap(e=>n[e])
-,_=function(e,t){let n=e=>Date.parse(ey(e)??e.inbox?.last_activity??``)||0
-,r=cy(e).sort((e,t)=>uy(t)-uy(e)||n(e)-n(t))
-;return sy.map(e=>[e,r.filter(n=>function(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?ey(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}(n,t)===e)]).filter(([,e])=>e.length>0)}(function(e,t){let n=I(t)
+,_=function(e,t){let n=e=>Date.parse(gv(e)??e.inbox?.last_activity??``)||0
+,r=oy(e).sort((e,t)=>cy(t)-cy(e)||n(e)-n(t))
+;return ay.map(e=>[e,r.filter(n=>function(e,t){return t&&e.mentioned?`mentions`:e.status===`open`?gv(e)?`waiting`:e.inbox?.with_bot?`bot`:`answered`:e.status===`parked`?t&&e.unread?`waiting`:`snoozed`:e.status===`follow_up`?`follow_up`:e.status===`waiting`?`queued`:`live`}(n,t)===e)]).filter(([,e])=>e.length>0)}(function(e,t){let n=I(t)
 ,r=[...t]
 ,i=new Set(e.bulk.selected.value)
 ;for(let{session:e}
@@ -1017,16 +1017,16 @@ let x=(o||!!d)&&d6(e,g).some(e=>u(f6(e)))
 ,w=()=>{l.value+=50,S||s.readMore()
 }
 ,ee=({session:t},n)=>n<l.value||t===e.chosen.value
-;return K(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>K(c6,{class:`entries`,title:Q(`group.${t}`),count:n.length,action:K(tb,{desk:e,group:t,groups:new Map(_)}),children:n.filter(ee).map(t=>K(_y,{desk:e,entry:t},t.session))},t)),H&&K(U,{bare:!0,small:!0,class:`more`,onClick:w,children:Q(`more`)}),K(p6,{desk:e,part:`finished`,chats:y}),K(nb,{listing:s,view:t,isEmpty:L.length===0&&!H&&!x,omitted:d?d.more.waiting+d.more.open+p:0}),t===`follow_up`&&K(h6,{})]})}
+;return K(`div`,{class:`scroll`,...r,children:[_.map(([t,n])=>K(c6,{class:`entries`,title:Q(`group.${t}`),count:n.length,action:K(tb,{desk:e,group:t,groups:new Map(_)}),children:n.filter(ee).map(t=>K(hy,{desk:e,entry:t},t.session))},t)),H&&K(U,{bare:!0,small:!0,class:`more`,onClick:w,children:Q(`more`)}),K(p6,{desk:e,part:`finished`,chats:y}),K(nb,{listing:s,view:t,isEmpty:L.length===0&&!H&&!x,omitted:d?d.more.waiting+d.more.open+p:0}),t===`follow_up`&&K(h6,{})]})}
 function tb({desk:e,group:t,groups:n}){let r=n.get(t)??[]
-,i=t===`queued`&&r.some(gv)&&n.get(`waiting`)
+,i=t===`queued`&&r.some(mv)&&n.get(`waiting`)
 ,a=t=>()=>{let n=t.map(({session:e})=>e)
 ;e.bulk.select(n,!0)
 }
 ,o=Q(`select.group.label`,{group:Q(`group.${t}`)})
 ;return K(`div`,{class:`select-group`,children:[i&&K(U,{bare:!0,small:!0,onClick:a([...r,...i]),children:Q(`select.waiting`)}),r.length>1&&K(U,{bare:!0,small:!0,"aria-label":o,onClick:a(r),children:Q(`select.group`)})]})}
 function nb({listing:e,view:t,isEmpty:n,omitted:r}){let[i,a]=[e.data.value,e.problem.value]
-;if(a)return K(dt,{text:ie()?hi(a):``});let o=[n&&Q(i?oy(W.value)?`empty.filtered`:`empty.${t}`:`loading`),e.hasMore.value&&Q(`checked`,{count:e.entries.value.length}),i?.some(({partial:e})=>e)&&Q(`partial`),r>0&&Q(`omitted`,{count:r})]
+;if(a)return K(dt,{text:ie()?hi(a):``});let o=[n&&Q(i?iy(W.value)?`empty.filtered`:`empty.${t}`:`loading`),e.hasMore.value&&Q(`checked`,{count:e.entries.value.length}),i?.some(({partial:e})=>e)&&Q(`partial`),r>0&&Q(`omitted`,{count:r})]
 ;return K(`p`,{class:`remarks`,"aria-live":`polite`,children:o.filter(Boolean).join(` `)})}
 var rb=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
 ;function ib(){let[e,t]=[W.value,function(){let{queues:e=[],services:t=[],channels:n=[],agents:r=[],units:i=[]}=h.value??{}
@@ -1034,8 +1034,8 @@ var rb=[`late`,`overdue`,`waiting`,`active`,`wrap_up`,`open`]
 ;return{state:rb.map(e=>({value:e,label:Q(`status.${e}`,{time:ne(lr.value)})})),queue:e.map(({queue:e})=>({value:e,label:A(e)})),service:t.map(({service:e})=>({value:e,label:v(e)})),channel:[{value:`web`,label:Q(`filter.web`)},...n.map(({channel:e})=>({value:e,label:lt(e)}))],agent:a?r.map(e=>({value:e.agent,label:ni(e)})):[],unit:i.map(({unit:e,title:t})=>({value:e,label:t||e})),tag:c().map(e=>({value:e,label:rt(e)}))}}()]
 ,n=e.text??``
 ,r=()=>b({..._p(`all`),q:n.trim()},{step:!0})
-;return K(C,{children:[K(`div`,{class:`find`,role:`search`,children:[K(gi,{}),K(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>b({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),K(d,{label:Q(`filter`),icon:sn,class:`bare`,form:!0,lazy:!0,children:K(`form`,{children:iy.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&fo.value?K(ci,{label:Q(`filter.agent`),choices:t.agent,chosen:G(e[n]??``),onChange:e=>b({agent:e})},n):K(fa,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>b({[n]:e.value})},n))})})]}),K(`div`,{class:`chips`,children:[iy.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?G:String)(e[n]??``)
-;return K(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>b({[n]:``}),children:[r,K(k,{size:`small`})]},n)}),iy.some(t=>e[t])&&K(pp,{}),n!==``&&K(U,{small:!0,icon:gi,onClick:r,children:Q(`search.all`)})]})]})}
+;return K(C,{children:[K(`div`,{class:`find`,role:`search`,children:[K(gi,{}),K(`input`,{type:`search`,dir:`auto`,"aria-label":Q(`search`),placeholder:Q(`search`),value:n,onInput:({currentTarget:e})=>b({text:e.value}),onKeyDown:e=>e.key===`Enter`&&!e.isComposing&&r()}),K(d,{label:Q(`filter`),icon:sn,class:`bare`,form:!0,lazy:!0,children:K(`form`,{children:ny.filter(e=>t[e].length>(e===`tag`?0:1)).map(n=>n===`agent`&&fo.value?K(ci,{label:Q(`filter.agent`),choices:t.agent,chosen:G(e[n]??``),onChange:e=>b({agent:e})},n):K(fa,{label:Q(`filter.${n}`),emptyLabel:Q(`filter.any`),choices:t[n],value:e[n]??``,onChange:({currentTarget:e})=>b({[n]:e.value})},n))})})]}),K(`div`,{class:`chips`,children:[ny.filter(t=>e[t]).map(n=>{let r=t[n].find(({value:t})=>t===e[n])?.label??(n===`agent`?G:String)(e[n]??``)
+;return K(`button`,{type:`button`,class:`chip`,"aria-label":Q(`filter.remove`,{label:r}),onClick:()=>b({[n]:``}),children:[r,K(k,{size:`small`})]},n)}),ny.some(t=>e[t])&&K(pp,{}),n!==``&&K(U,{small:!0,icon:gi,onClick:r,children:Q(`search.all`)})]})]})}
 function ab({desk:e,onCommands:t}){let n=$.value===`contacts`?`mine`:$.value
 ;pi(()=>e.bulk.clear(),[n]);
 let{value:r}=e.offers
@@ -1179,7 +1179,7 @@ let s=o.type===`message_redacted`&&o.field?this.model.eventList:[o]
 ;this.latestFacts=s.reduce((e,n)=>function(e,t,n){switch(t.type){case`created`:{let{service:e,channel:r=``,contact:i={},data:a={},identity:o=``,unit:s=``,thread:c=``}=t
 ,l=(t.by_staff??a[`system.started_by`])===n
 ;return{...tu,service:e,channel:r,unit:s,thread:c,contact:i,data:a,identity:o,isOwnStart:l}}case`joined`:return du(e,t.party,n);case`left`:return fu(e,t,n);case`away`:case`back`:return{...e,present:gu(e.present,t.party,{away:t.type===`away`})};case`message`:return pu(e,t);case`notice`:return hu(e,t);case`attachment_pending`:return pu(e,{...t,type:`message`,text:t.name??``});case`message_edited`:return su(e,t.of,t.text,t.seq);case`message_deleted`:return su(e,t.of,``);case`message_redacted`:return t.field?e:cu(e,t);case`reaction`:return t.emoji?{...e,last:{seq:t.seq,text:t.emoji,at:t.at,by:t.by??0}}:e;case`data`:return{...e,data:_u(e.data,t.set,t.removed)};case`delivery_target_added`:return t.kind===`email`?{...e,email:{target:t.target,address:t.address??``}}:e;case`delivery_target_removed`:return t.target===e.email?.target?{...e,email:null}:e;case`note`:return t.mentions?.includes(n)?{...e,mention:t.seq,wasMentioned:!0}:e;case`transferred`:return e.inbox&&`step`in t.to?ou({...e,inbox:null,parked:null},t.at):e;case`idle_alert`:return{...e,closesAt:t.closes_at};case`queued`:return{...e,queue:t.queue};case`assigned`:return lu(e,t,n);case`disposition`:return{...e,disposition:t.code};case`closed`:{let t=e.phase===`open`?`wrap-up`:e.phase
-;return{...e,isClosed:!0,phase:t,since:null,closesAt:null,parked:null,overdue:null,completing:null}}case`concluded`:{let r=t.agent===e.applyAssigned?{...e,assigned:``}:e
+;return{...e,isClosed:!0,phase:t,since:null,closesAt:null,parked:null,overdue:null,completing:null}}case`concluded`:{let r=t.agent===e.assigned?{...e,assigned:``}:e
 ;return t.agent===n?ou(r,t.at):r}case`stopped`:return ou(e,t.at);case`identified`:case`consult_requested`:case`consult_offered`:case`consult_offer_ended`:case`consult_accepted`:case`consult_ended`:case`parked`:case`unparked`:case`inbox_changed`:case`seen`:case`completing`:case`completion_canceled`:case`linked`:case`rule_applied`:case`action`:case`tags_changed`:case`follow_up_resolved`:case`reply_deadline_missed`:return uu(e,t,n);default:return t.type,e}}(e,n,t.agent),this.latestFacts),i()&&((o.type===`notice`?o.kind===`file`||o.kind===`url`:f8.includes(o.type))||h8.includes(o.type))&&a.refresh()
 }
 ;this.model=n===`record`?rc(e,{onEvent:o}):t.socket.open(e,{serverStarts:n===`assigned`,onEvent:o});
@@ -1261,7 +1261,7 @@ unreadSeqs(){let{customer:e,read:t,consults:n}=this.facts.value
 }
 ,ex=[200,1500]
 ,tx=3e4
-,nx=class{constructor(e){this.mine=new n6([{view:`mine`}]),this.assigned=F(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!hv(e)))),this.unread=F(()=>this.assigned.value.filter(e=>_v(e,this.desk.agent))),this.liveRows=D([]),this.viewRows=D([]),this.listed=F(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
+,nx=class{constructor(e){this.mine=new n6([{view:`mine`}]),this.assigned=F(()=>this.mine.entries.value.filter(e=>!this.desk.isActive(e.session)&&(e.mentioned||!pv(e)))),this.unread=F(()=>this.assigned.value.filter(e=>hv(e,this.desk.agent))),this.liveRows=D([]),this.viewRows=D([]),this.listed=F(()=>{let e=new Set(this.liveRows.value.map(({session:e})=>e))
 ;return[...this.liveRows.value,...this.viewRows.value.filter(({session:t})=>!e.has(t))]}),this.readRest=async()=>{},this.revision=D(0),this.refreshes=[],this.chosenRow=0,this.desk=e
 }
 start(){let e=m3(()=>void this.mine.load(),tx)
@@ -1379,10 +1379,12 @@ of n)t.set(e,r)
 }
 ,gx=10
 ,_x=3e3
-,e5=class{constructor(e,t=null){this.conversations=D(new Map),this.agentState=D(null),this.requestedState=D(null),this.board=D(null),this.error=D(``),this.chosen=F(()=>this.onlySession??W.value.open?.toLowerCase()??null),this.current=F(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.liveChats=F(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new ix,this.offers=this.offered.all,this.lists=new nx(this),this.bulk=new s8(()=>this.lists.listed.peek()),this.visits=new hx(this),this.newMessage=D(null),this.pulling=D(new Set),this.connectedAt=Date.now(),this.rechecks=new dx(this),this.disposers=[],this.chosenFrom=!1,this.onlySession=t,this.agent=e.agent,this.store=new ur(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new ur(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new ta(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()}),this.order=function(e){let t
+,e5=class{constructor(e,t=null){this.conversations=D(new Map),this.agentState=D(null),this.requestedState=D(null),this.board=D(null),this.error=D(``),this.chosen=F(()=>this.onlySession??W.value.open?.toLowerCase()??null),this.current=F(()=>$.value===`contacts`?null:this.conversations.value.get(this.chosen.value??``)??null),this.liveChats=F(()=>[...this.conversations.value.values()].filter(({isHeld:e})=>e)),this.offered=new ix,this.offers=this.offered.all,this.lists=new nx(this),this.bulk=new s8(()=>this.lists.listed.peek()),this.visits=new hx(this),this.newMessage=D(null),this.pulling=D(new Set),this.connectedAt=Date.now(),this.rechecks=new dx(this),this.disposers=[],this.chosenFrom=!1,this.onlySession=t,this.agent=e.agent,this.store=new ur(`localStorage`,`holdfast.desk.${e.agent}.`),this.tab=new ur(`sessionStorage`,`holdfast.desk.${e.agent}.`),this.socket=new ta(e,{store:this.store,onFrame:e=>this.receive(e),onConnect:()=>this.onConnect()});
+let n=()=>this.liveChats.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))
+;this.order=function(e){let t
 ;return F(()=>{let n=e()
 ;return t=t&&r6.every(e=>String(n[e])===String(t?.[e]))&&t?t:n})}(()=>function(e){let t=t=>e.filter(({facts:e})=>i6(e)===t).sort((e,n)=>a6[t](e.facts,n.facts)).map(({session:e})=>e)
-;return{waiting:t(`waiting`),answered:t(`answered`),filing:t(`filing`),finished:t(`finished`)}}(this.liveChats.value.map(({session:e,facts:t})=>({session:e,facts:t.value}))));
+;return{waiting:t(`waiting`),answered:t(`answered`),filing:t(`filing`),finished:t(`finished`)}}(n()));
 for(let e
  of this.tab.get(`finished`)??[])this.open(e,`own`);
 this.disposers.push(S(()=>this.keepFinished(this.order.value.finished)),function(e){return S(()=>{let{value:t}=e.current
@@ -1572,7 +1574,7 @@ function n5({desk:e}){let t=a(null)
 let p=I(null)
 ;return pi(()=>{i.value=!1,!s&&document.activeElement===document.body&&p.current?.focus(),p.current=document.querySelector(`.line[data-session="${CSS.escape(s??``)}"]`),p.current?.scrollIntoView({block:`nearest`})
 },[s]),R(()=>{_a.peek()&&s&&(e.visits.load(),e.lists.refresh(),e.rechecks.now(s))
-},[_a.value]),K(H,{page:c?`contacts`:`inbox`,socket:e.socket,status:K(ub,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[K(`main`,{class:u?`shows-list`:``,children:[K(ab,{desk:e,onCommands:d.showCommands}),l?K(cp,{}):c?K(dp,{opened:r}):o?K(`div`,{class:`panel`,"data-phase":o.facts.value.phase,"data-session":o.session,children:[K(f2,{desk:e,conversation:o,onPerson:()=>d.showPerson()}),K(a3,{desk:e,conversation:o,isOpen:i.value,onClose:()=>i.value=!1})]},o.session):s?K(fb,{desk:e,session:s}):K(db,{desk:e}),K(f4,{desk:e})]}),t.value&&K(_f,{all:t.value,customer:o?.name??``,onContact:e=>{e.contact_id===o?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
+},[_a.value]),K(H,{page:c?`contacts`:`inbox`,socket:e.socket,status:K(ub,{desk:e}),isServing:e.isServing,onKeys:d.showKeys,class:c||u?`desk`:`desk full-width`,children:[K(`main`,{class:u?`shows-list`:``,children:[K(ab,{desk:e,onCommands:d.showCommands}),l?K(cp,{}):c?K(dp,{opened:r}):o?K(`div`,{class:`panel`,"data-phase":o.facts.value.phase,"data-session":o.session,children:[K(p2,{desk:e,conversation:o,onPerson:()=>d.showPerson()}),K(a3,{desk:e,conversation:o,isOpen:i.value,onClose:()=>i.value=!1})]},o.session):s?K(fb,{desk:e,session:s}):K(db,{desk:e}),K(f4,{desk:e})]}),t.value&&K(_f,{all:t.value,customer:o?.name??``,onContact:e=>{e.contact_id===o?.facts.value.link?.contact_id?d.showPerson(!0):r.value=e
 },onClose:()=>t.value=null}),r.value&&K(rl,{summary:r.value,conversation:o&&e.isActive(o.session)?{session:o.session,name:o.name}:void 0,actions:K(io,{recipient:{name:r.value.names[0]??``,identifiers:r.value.identifiers},onOpen:t=>{r.value=null,e.newMessage.value=t
 }}),onOpen:({session:t})=>{r.value=null,e.choose(t)
 },onClose:()=>r.value=null}),e.newMessage.value&&K(mf,{desk:e,recipient:e.newMessage.value}),n.value&&K(gf,{onClose:()=>n.value=!1})]})}
@@ -1586,4 +1588,4 @@ for(let t
  of[`resize`,`scroll`])e.addEventListener(t,()=>i5(e))
 }navigator.serviceWorker?.addEventListener(`message`,({data:e})=>b({..._p(`mine`),open:e.open},{step:!0}))
 }
-export{pg as A,sm as B,i1 as C,dg as D,hg as E,ih as F,ru as G,_p as H,_m as I,fl as J,r as K,gm as L,tg as M,_h as N,fg as O,fh as P,mm as R,r1 as S,e_ as T,$ as U,gp as V,Q as W,ml as X,X as Y,Y as Z,t0 as _,l3 as a,p1 as b,_y as c,ry as d,oy as f,c0 as g,u0 as h,a8 as i,ig as j,gg as k,iy as l,o0 as m,t5 as n,m3 as o,gv as p,cl as q,r8 as r,g4 as s,a5 as t,ay as u,n0 as v,e1 as w,o1 as x,r0 as y,um as z};
+export{pg as A,sm as B,i1 as C,dg as D,hg as E,ih as F,ru as G,_p as H,_m as I,fl as J,r as K,gm as L,tg as M,_h as N,fg as O,fh as P,mm as R,r1 as S,e_ as T,$ as U,gp as V,Q as W,ml as X,X as Y,Y as Z,t0 as _,l3 as a,p1 as b,hy as c,ty as d,iy as f,c0 as g,u0 as h,a8 as i,ig as j,gg as k,ny as l,o0 as m,t5 as n,m3 as o,mv as p,cl as q,r8 as r,g4 as s,a5 as t,ry as u,n0 as v,e1 as w,o1 as x,r0 as y,um as z};

@@ -43,7 +43,7 @@ export const chatsOf = (desk: Desk, sessions: readonly string[]): Conversation[]
   sessions.flatMap((session) => desk.conversations.value.get(session) ?? []);
 
 export function toEntry({ session, name: nick, facts }: Conversation): InboxEntry {
-  const { service, queue, channel, applyAssigned: assigned, tags, overdue, phase } = facts.value;
+  const { service, queue, channel, assigned, tags, overdue, phase } = facts.value;
   const status = phase === "done" ? "closed" : phase === "wrap-up" ? "wrap_up" : "active";
   return {
     ...BLANK_ENTRY,

@@ -159,7 +159,7 @@ function UnsentDraft({ conversation }: { conversation: Conversation }) {
 /** It is in a queue, a workbin or a flow, or with a colleague. */
 function Elsewhere({ desk, conversation }: FooterProps) {
   const { session } = conversation;
-  const { parked, applyAssigned: assigned, queue, phase } = conversation.facts.value;
+  const { parked, assigned, queue, phase } = conversation.facts.value;
   const read = () => callStaff("GET /v1/inbox/{session}", { path: { session } });
   const entry = useResource(read, session, `${parked?.seq} ${assigned} ${queue}`).data.value;
   const state = entry && [t(`status.${entry.status}`), ownerOf(entry)].filter(Boolean).join(" · ");

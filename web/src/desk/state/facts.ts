@@ -33,7 +33,7 @@ export interface Facts extends CenterFacts {
   /** Whether the agent started its thread. */
   isOwnStart: boolean;
   /** The agent who is assigned. */
-  applyAssigned: string;
+  assigned: string;
   /** The customer's party number. It and `nick` keep their values after the customer has left. */
   customer: number;
   nick: string;
@@ -77,7 +77,7 @@ export const EMPTY_FACTS: Facts = {
   unit: "",
   thread: "",
   isOwnStart: false,
-  applyAssigned: "",
+  assigned: "",
   customer: 0,
   nick: "",
   contact: {},
@@ -180,7 +180,7 @@ export function applyEvent(facts: Facts, event: Event, agent: string): Facts {
       return { ...facts, isClosed: true, phase, since: null, closesAt: null, parked: null, overdue: null, completing: null };
     }
     case "concluded": {
-      const next = event.agent === facts.applyAssigned ? { ...facts, assigned: "" } : facts;
+      const next = event.agent === facts.assigned ? { ...facts, assigned: "" } : facts;
       return event.agent === agent ? markDone(next, event.at) : next;
     }
     case "stopped":
@@ -233,22 +233,22 @@ function applyCenterEvent(facts: Facts, event: EventOf<CenterEvent>, agent: stri
   if (event.type === "parked") return { ...next, closesAt: null };
   if (!facts.invitedAs && next.invitedAs === "consult") return { ...next, since: event.at };
   // An invited colleague has no wrap-up.
-  return facts.invitedAs && !next.invitedAs && facts.applyAssigned !== agent ? markDone(next, event.at) : next;
+  return facts.invitedAs && !next.invitedAs && facts.assigned !== agent ? markDone(next, event.at) : next;
 }
 
 function applyJoined(facts: Facts, party: Party, agent: string): Facts {
-  const here = new Map(facts.present).set(party.party, party);
-  if (party.role === "customer") return { ...facts, present: here, customer: party.party, nick: party.nick ?? "" };
-  if (party.agent !== agent) return { ...facts, present: here };
-  return { ...facts, present: here, phase: "open", me: party.party, audience: party.audience ?? "all" };
+  const present = new Map(facts.present).set(party.party, party);
+  if (party.role === "customer") return { ...facts, present, customer: party.party, nick: party.nick ?? "" };
+  if (party.agent !== agent) return { ...facts, present };
+  return { ...facts, present, phase: "open", me: party.party, audience: party.audience ?? "all" };
 }
 
 function applyLeft(facts: Facts, { party, reason, at }: EventOf<"left">, agent: string): Facts {
-  const here = new Map(facts.present);
-  here.delete(party);
-  const next = { ...facts, here };
+  const present = new Map(facts.present);
+  present.delete(party);
+  const next = { ...facts, present };
   // To become visible to the customer, a consultant leaves and then joins again with the next event.
-  if (facts.audience !== "all" && (facts.invitedAs === "conference" || facts.applyAssigned === agent)) return next;
+  if (facts.audience !== "all" && (facts.invitedAs === "conference" || facts.assigned === agent)) return next;
   return party === facts.me && reason !== "closed" && facts.phase === "open" ? markDone(next, at) : next;
 }
 

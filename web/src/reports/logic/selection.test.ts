@@ -12,7 +12,10 @@ test("an empty address shows the overview of the last seven days in the center's
 });
 
 test("dates take precedence over a preset, and one date is enough", () => {
-  expect(of("range=year&from=2026-02-01&to=2026-02-28")).toMatchObject({ preset: "custom", range: { back: { months: 1 } } });
+  expect(of("range=year&from=2026-02-01&to=2026-02-28")).toMatchObject({
+    preset: "custom",
+    range: { previousOffset: { months: 1 } },
+  });
   expect(of("from=2026-03-20").range).toMatchObject({ from: "2026-03-20", to: "2026-03-29" });
   expect(of("to=2026-03-20").range).toMatchObject({ from: "2026-03-20", to: "2026-03-20" });
 });

@@ -176,7 +176,7 @@ fn a_clock_that_is_behind_is_clamped_to_the_last_event() {
 fn invalid_device_names_and_too_many_devices_are_rejected() {
     let mut play = Harness::with_open_day();
     let rejected =
-        "refused: Malformed { field: \"device\", wants: \"must be one line of 1 to 64 characters\" }";
+        "refused: Malformed { field: \"device\", requirement: \"must be one line of 1 to 64 characters\" }";
     for device in ["", "a\nb", &"x".repeat(65)] {
         assert_eq!(play.sign_in(device, 1), rejected);
     }

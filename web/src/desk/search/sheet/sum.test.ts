@@ -17,8 +17,8 @@ const all = events.map((event, n) => ({ seq: n + 1, at: at(n * 10), audience: "a
 test("the summary has the wait, the duration, agents and coaches, but no silent monitor", () => {
   expect(summarize(all)).toEqual({
     nick: "Leyla",
-    waited: 15,
-    talked: 30,
+    waitSeconds: 15,
+    talkSeconds: 30,
     agents: ["ann"],
     coaches: ["kim"],
     result: "solved",
@@ -37,10 +37,10 @@ test("an agent who coaches and then serves is named once", () => {
 test("an imported conversation lasts from its first message, and has no coaches", () => {
   const created = { type: "created", data: { "import.source": "old" } };
   const imported = journal(created, joins("kim", "staff"), joins("ben", "all"), { type: "closed", at: at(20) });
-  expect(summarize(imported)).toMatchObject({ waited: null, talked: 20, agents: ["ben"], coaches: [] });
+  expect(summarize(imported)).toMatchObject({ waitSeconds: null, talkSeconds: 20, agents: ["ben"], coaches: [] });
   expect(summarize(imported.map((event) => ({ ...event, at: at(0) }))).talkSeconds).toBeNull();
 });
 
 test("an unanswered customer waited until the end", () => {
-  expect(summarize(all.slice(0, 2))).toMatchObject({ waited: 5, talked: null, agents: [] });
+  expect(summarize(all.slice(0, 2))).toMatchObject({ waitSeconds: 5, talkSeconds: null, agents: [] });
 });
