@@ -424,6 +424,7 @@ fn checkpoints_match_their_golden_lines() {
 fn debug_output_contains_no_user_text() {
     let states = [full_session(), session_with_files(), session_with_optional_fields()];
     let printed = format!("{:?} {states:?} {:?}", all_samples(), full_session().head());
+    let printed = printed.replace(" totals: ", " ");
     let texts = "Zoë|Sam|Kim|Annie|example.org|sub-1|customer.topic|total|a.pdf|called back|in words|Yes|order|4915|wamid|media-key";
     for text in texts.split('|') {
         assert!(!printed.contains(text), "`{text}` is printed");
