@@ -33,7 +33,7 @@ const COVERED_ENUMS: [(&str, &str); 5] = [
 ];
 /// A source file with one of these sends to another system.
 const OUTBOUND_CALLS: [&str; 5] =
-    ["http::send(", "http::start", "smtp::deliver(", "email_staff(", "LazyClient::new("];
+    ["http::send", "http::start", "smtp::deliver(", "email_staff(", "LazyClient::new("];
 
 pub static OPERATIONS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| read_templates("operations.txt"));
 pub static OUTPUTS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| read_templates("outputs.txt"));

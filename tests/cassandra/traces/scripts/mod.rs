@@ -131,7 +131,7 @@ fn other_traces() -> Vec<Trace> {
     traces! {
         lists {
             the_active_row_is_not_awaited: ListNotAwaited, AckBeforeRow, F9a;
-            relies_on_the_former_row: RelyOnFormer, F15b;
+            relies_on_the_former_row: RelyOnPredecessor, F15b;
             timestamps_from_clocks: ClockStamps, F15b;
             k_begins_again: CounterPerSession;
             wakes_unlisted: AckBeforeRow, F15c;
