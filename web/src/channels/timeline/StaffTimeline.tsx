@@ -32,7 +32,7 @@ interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "hasSe
   /** The first unread event, which gets a "New" marker. */
   unread?: number | undefined;
   /** Further rows to render, for a page that scrolls to earlier events. */
-  pinned?: number;
+  extraRows?: number;
   /** The conversation that opens the customer's other ones to the reader. */
   through?: string | undefined;
   children?: ComponentChildren;

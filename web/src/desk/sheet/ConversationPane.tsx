@@ -131,7 +131,7 @@ export function ConversationPane({ desk, conversation, onPerson }: PaneProps) {
           Below={conversation.hasAssistModel ? Translation : undefined}
           prefersText={!!q}
           unread={conversation.firstUnreadSeq.value}
-          pinned={conversation.extraRows.value}
+          extraRows={conversation.extraRows.value}
           through={conversation.through}
         >
           <TypingIndicator model={model} />
