@@ -30,7 +30,7 @@ use std::ops::Range;
 
 use builtin::national::{self, IdFormat};
 use builtin::{card, iban, phone, security_code};
-pub use continued::{EARLIER_MESSAGES_MAX, EarlierMessages, has_masked_card, may_continue};
+pub use continued::{EarlierMessages, has_masked_card, may_continue};
 use escapes::Interpretation;
 use fold::Folded;
 pub use json::is_json;

@@ -6,9 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::Redacted;
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, Seq};
-use holdfast_text::masking::{
-    DistinctKeys, EARLIER_MESSAGES_MAX, EarlierMessages, Masked, Masks, has_masked_card, may_continue,
-};
+use holdfast_text::masking::{DistinctKeys, EarlierMessages, Masked, Masks, has_masked_card, may_continue};
 
 use super::{Text, TextField};
 use crate::session::content::RichPart;
@@ -21,6 +19,9 @@ const WOULD_BE_MASKED: Rejection = Rejection::Malformed {
     requirement: "has a value that would be masked, such as an IBAN. Remove it, or ask an administrator for a masking \
             exception",
 };
+
+/// The events after which a message is too old to rule out a card number around it: half of those in memory.
+const EDITED_AGE_EVENTS_MAX: u64 = limits::RECENT_EVENTS_MAX as u64 / 2;
 
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
@@ -132,11 +133,15 @@ impl Session {
         // An edit takes the place of its original, and so continues what preceded that.
         let original = request.act.edited_seq();
         let is_earlier = |seq: Seq| original.is_none_or(|original| seq < original);
+        earlier.assumes_card =
+            original.is_some_and(|original| original.0 + EDITED_AGE_EVENTS_MAX < self.seq().0);
         let mut edits: BTreeMap<Seq, &'e str> = BTreeMap::new();
         let mut has_own_message = false;
         for event in recent.filter(|event| event.audience == Audience::All) {
             let is_own = is_customer(&event.by) == is_from_customer;
             let is_masked = event.masked_count > 0;
+            // An edit can put a security code on either side of its card number.
+            earlier.assumes_card |= original.is_some() && is_own && is_masked;
             if let EventKind::MessageEdited(edit) = &event.kind
                 && is_own
                 && is_earlier(edit.seq)
@@ -159,9 +164,6 @@ impl Session {
                 } else if !has_own_message {
                     earlier.question.get_or_insert(text);
                 }
-            }
-            if earlier.same_side.len() == EARLIER_MESSAGES_MAX {
-                break;
             }
         }
         earlier

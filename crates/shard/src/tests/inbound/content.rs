@@ -162,6 +162,31 @@ fn an_edit_continues_a_card_number_and_is_continued_even_in_a_record() {
 }
 
 #[test]
+fn a_security_code_is_masked_after_many_numbers_and_in_an_edit_of_any_message() {
+    with_channel_node(async |inbox| {
+        let session = expect_stored(inbox.send("wa", "before", text("1020")).await);
+        expect_stored(inbox.send("wa", "before", edit("before", "1002", 1)).await);
+        expect_stored(inbox.send("wa", "card", text(CARD)).await);
+        for number in 0..10 {
+            expect_stored(inbox.send("wa", &format!("number-{number}"), text("12")).await);
+        }
+        expect_stored(inbox.send("wa", "code", text("737")).await);
+        assert_eq!(inbox.inbound_texts(session).await.last().unwrap(), "***");
+
+        expect_stored(inbox.send("wa", "before", edit("before", "737", 2)).await);
+        for number in 0..limits::RECENT_EVENTS_MAX {
+            expect_stored(inbox.send("wa", &format!("reply-{number}"), echo("One moment")).await);
+        }
+        expect_stored(inbox.send("wa", "code", edit("code", "738", 1)).await);
+        let edited = |event: &Event| match &event.kind {
+            EventKind::MessageEdited(edited) => Some(edited.text.clone()),
+            _ => None,
+        };
+        assert_eq!(inbox.filter_map_events(session, edited).await, ["1002", "***", "***"]);
+    });
+}
+
+#[test]
 fn a_card_number_stays_the_context_after_it_has_left_memory() {
     with_channel_node(async |inbox| {
         let session = expect_stored(inbox.send("wa", "card", text(CARD)).await);

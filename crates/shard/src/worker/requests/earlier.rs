@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::Event;
@@ -15,8 +16,7 @@ use holdfast_store::rows::{ReadError, Rows};
 use crate::worker::journal::{JournalEvent, Journals, OpenJournal, PendingInput, RecentEvent};
 use crate::worker::{Completion, JournalKey, Worker};
 
-/// Eight messages, with the replies, receipts and notices between them.
-const EARLIER_EVENTS_MAX: usize = 64;
+const EARLIER_EVENTS_MAX: usize = limits::RECENT_EVENTS_MAX;
 
 /// The events that an edit in a record is masked with, oldest first: those before its original, and
 /// the latest ones, which may be edits of those.
