@@ -258,6 +258,16 @@ async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_addres
     let typed = events.iter().find_map(|event| event["contact_id"].as_str());
     post(&sue, &right, "identify", json!({"contact_id": typed})).await;
     assert_eq!(corrected_address(&node, &right).await, None);
+
+    // A mistaken link and its repair show the visitor neither contact's address.
+    let body = json!({"identifiers": identifiers("erin@example.net")});
+    let erin = post(&sue, &leave_message(&node, "e@example.org").await, "identify", body).await;
+    let visitor = leave_message(&node, "dora@example.com").await;
+    post(&sue, &visitor, "identify", json!({"contact_id": erin["contact_id"]})).await;
+    assert_eq!(corrected_address(&node, &visitor).await.as_deref(), Some("erin@example.net"));
+    post(&sue, &visitor, "identify", json!({"identifiers": identifiers("vera@example.org")})).await;
+    let seen = Value::from(visitor.events().await).to_string();
+    assert!(seen.contains("Where is it?") && !seen.contains("erin@") && !seen.contains("vera@"), "{seen}");
 }
 
 #[tokio::test]

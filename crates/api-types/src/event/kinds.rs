@@ -1,7 +1,10 @@
 //! Maps each kind of event to its JSON.
 
+use std::collections::BTreeMap;
+
 use holdfast_base::types::routing::Requirements;
 use holdfast_base::types::{AgentId, AssignedVia, PartyId, ReservationId};
+use holdfast_domain::session::REMOVED_EMAIL_KEY;
 use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{
     AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, TransferTo,
@@ -25,7 +28,7 @@ impl<'a> EventKindJson<'a> {
                 Self::message(text, rich.as_deref(), MessageMetaJson::new(meta.as_deref(), is_staff))
             }
             EventKind::Notice(notice) => Self::Notice(NoticeJson::new(notice, is_staff)),
-            EventKind::UserdataChanged { set, removed } => Self::Data { set, removed },
+            EventKind::UserdataChanged { set, removed } => Self::data(set, removed, is_staff),
             EventKind::Step { step, state } => Self::flow(step, state),
             EventKind::Queued { queue, priority, since, requirements } => {
                 Self::queued(queue, *priority, Moment(*since), requirements.as_deref(), is_staff)
@@ -123,6 +126,14 @@ impl<'a> EventKindJson<'a> {
             }
         };
         Self::Transferred { to, r#return }
+    }
+
+    /// A corrected reply address can come from a contact that staff chose by mistake, so customers get the
+    /// event without its values. They still get the event, because it ends a wrong recipient's streams.
+    fn data(set: &'a BTreeMap<String, String>, removed: &'a [String], is_staff: bool) -> Self {
+        static WITHHELD: BTreeMap<String, String> = BTreeMap::new();
+        let is_shown = is_staff || !set.contains_key(REMOVED_EMAIL_KEY);
+        Self::Data { set: if is_shown { set } else { &WITHHELD }, removed }
     }
 
     fn note(text: &'a str, mentions: &'a [AgentId]) -> Self {
