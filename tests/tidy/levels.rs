@@ -22,6 +22,7 @@ const EXEMPT_DECLARATIONS: &[(&str, &str)] = &[
     ("Head 140", "release 0.6.0 ignores it"),
     ("TagPriority", "only a field of level 7 holds it"),
     ("BeforeSnooze", "only a field of level 7 holds it"),
+    ("GuessedAssignee", "only a field of level 7 holds it"),
     ("GuessedQueue", "only a field of level 7 holds it"),
     ("MergedThread", "only fields of level 7 hold it"),
     ("ErasureTrace", "only a log entry of level 7 holds it"),

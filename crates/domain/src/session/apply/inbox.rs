@@ -7,6 +7,7 @@ use holdfast_base::types::{AgentId, Seq, Time};
 use crate::session::event::{
     Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, TransferTo, UnparkReason,
 };
+use crate::session::state::GuessedAssignee;
 use crate::session::waiting::{AnswerTrust, Wait};
 use crate::session::{EventMark, Inbox, ParkStage, Parking, Phase, Session, UnseenMention};
 
@@ -39,6 +40,9 @@ impl Session {
             if let Some(queue) = &applied.language_queue {
                 self.apply_language_queue(queue);
             }
+            if let Some(agent) = applied.guessed_assignee.clone() {
+                self.routing.guessed_assignee = Some(Box::new(GuessedAssignee { agent, is_wrong: false }));
+            }
             self.inbox.replied_rules.extend(applied.has_replied.then(|| applied.rule.clone()));
             self.inbox.deferred_rules.extend(applied.is_deferred.then(|| applied.rule.clone()));
         } else if let EventKind::UserdataChanged { set, removed } = &event.kind
@@ -55,6 +59,9 @@ impl Session {
                 self.inbox.is_returned_to_queue =
                     changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
                 self.routing.guessed_queue.take_if(|_| event.by != Actor::System);
+                self.routing.guessed_assignee.take_if(|guess| {
+                    event.by != Actor::System || changed.assignee.as_ref() != Some(&guess.agent)
+                });
             }
             let with_bot = self.inbox.bot_listing.take();
             if changed.has_entered() {

@@ -88,7 +88,7 @@ impl Session {
         let Some(parking) = &mut self.park.current else { return };
         // The agent for whom it was snoozed has taken it, unless the snooze is undone.
         if unparked.reason != UnparkReason::Staff && parking.workbin_agent().is_some() {
-            self.routing.guessed_queue = None;
+            (self.routing.guessed_queue, self.routing.guessed_assignee) = (None, None);
         }
         match unparked.reason {
             UnparkReason::Pull | UnparkReason::Staff => self.park.current = None,

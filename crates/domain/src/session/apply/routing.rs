@@ -82,7 +82,9 @@ impl Session {
     }
 
     pub(super) fn guess_behind_rule_queue(&self) -> Option<String> {
-        let is_routed = self.routing.rule_queue.is_some() || self.routing.guessed_queue.is_some();
+        let is_routed = self.routing.rule_queue.is_some()
+            || self.routing.guessed_queue.is_some()
+            || self.routing.guessed_assignee.is_some();
         let is_guessed = is_routed && self.known_language().is_none();
         is_guessed.then(|| self.language().to_owned())
     }
@@ -93,11 +95,15 @@ impl Session {
             if let Some(guessed) = &mut self.routing.guessed_queue {
                 guessed.is_wrong = true;
             }
+            if let Some(guessed) = &mut self.routing.guessed_assignee {
+                guessed.is_wrong = true;
+            }
         }
     }
 
     pub(super) fn apply_transferred(&mut self, target: &TransferTo) {
         self.routing.is_transferred = true;
+        self.routing.guessed_assignee = None;
         self.end_preference(None);
         self.routing.preferred_agent = match target {
             TransferTo::Agent(agent) => Some(agent.clone()),

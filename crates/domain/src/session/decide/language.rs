@@ -86,10 +86,19 @@ impl Session {
     pub(super) fn is_in_queue_of_wrong_guess(&self, rules: &DecisionContext<'_>) -> bool {
         let guess = self.routing.guessed_queue.as_deref();
         guess.is_some_and(|it| it.is_wrong && self.last_queue() == Some(it.queue.as_str()))
-            && !self.is_parked()
-            && self.completion().is_none()
-            && self.first_human_reply().is_none()
+            && self.is_open_and_unanswered()
             && !self.has_explicit_queue(rules)
+    }
+
+    /// Whether it is open in the inbox, with the assignee of a wrong guess, and no person has taken it.
+    pub(super) fn has_assignee_of_wrong_guess(&self) -> bool {
+        let guess = self.routing.guessed_assignee.as_deref();
+        guess.is_some_and(|it| it.is_wrong && self.inbox_assignee() == Some(&it.agent))
+            && self.is_open_and_unanswered()
+    }
+
+    fn is_open_and_unanswered(&self) -> bool {
+        !self.is_parked() && self.completion().is_none() && self.first_human_reply().is_none()
     }
 }
 

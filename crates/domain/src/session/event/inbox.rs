@@ -131,6 +131,9 @@ pub struct RuleApplied {
     /// The queue that it chose by the language, which takes the place of the service's own.
     #[store(6, level = 7)]
     pub language_queue: Option<String>,
+    /// The agent whom it assigned by a language that was only a guess.
+    #[store(7, level = 7)]
+    pub guessed_assignee: Option<AgentId>,
 }
 
 not_redacted!(InboxChanged, RuleApplied, Seen);

@@ -20,7 +20,7 @@ pub(crate) mod tags;
 pub use excerpt::{Excerpt, Preview, one_line_excerpt};
 pub(crate) use flow::{BotState, CustomStep, FlowState};
 pub use head::{Head, RecordState};
-pub(crate) use routing::{AcceptedOffer, Offer, PendingCommand, QueueEntry, RoutingState};
+pub(crate) use routing::{AcceptedOffer, GuessedAssignee, Offer, PendingCommand, QueueEntry, RoutingState};
 
 use std::collections::{BTreeMap, VecDeque};
 

@@ -50,6 +50,19 @@ pub(crate) struct RoutingState {
     /// Dropped when a person takes the conversation.
     #[store(171, level = 7)]
     pub(crate) guessed_queue: Option<Box<GuessedQueue>>,
+    /// Dropped when a person takes the conversation, or its assignee changes.
+    #[store(172, level = 7)]
+    pub(crate) guessed_assignee: Option<Box<GuessedAssignee>>,
+}
+
+/// An agent whom a rule assigned while the language was only a guess.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct GuessedAssignee {
+    #[store(1)]
+    pub(crate) agent: AgentId,
+    /// Whether the language has changed since.
+    #[store(2)]
+    pub(crate) is_wrong: bool,
 }
 
 /// A queue that a rule chose while the language was only a guess.

@@ -261,6 +261,7 @@ fn rule_applied() -> (&'static str, Event) {
         has_replied: true,
         is_deferred: true,
         language_queue: None,
+        guessed_assignee: None,
     };
     ("rule-applied", sample(EventKind::RuleApplied(Box::new(applied))))
 }

@@ -364,10 +364,33 @@ impl<'a> DecisionBuilder<'a> {
             self.push_system(Audience::Staff, queued);
             self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
         } else if let Some(agent) = self.pick_agent(&rule.assign, current.as_ref()) {
+            if !rule.languages.is_empty() && !rule.escalates() && self.state.known_language().is_none() {
+                run.report.guessed_assignee = Some(agent.clone());
+            }
             self.unpark(&Actor::System, UnparkReason::Due);
             self.assign_in_inbox(Actor::System, Some(agent), InboxReason::Assigned);
         } else if rule.assign.iter().any(|agent| Some(agent) != current.as_ref()) {
             run.record_skipped("assign");
+        }
+    }
+
+    /// Removes the assignee of a wrong guess, and applies the `assign` or the language's `queue` that the
+    /// assignment had ruled out. A rule with `words` acts only on its own message.
+    pub(super) fn replace_guessed_assignee(&mut self) {
+        self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
+        let rules: &'a DecisionContext<'a> = self.rules;
+        let mut budget = FuelBudget::default();
+        for (name, rule) in rules.center.rules.all() {
+            let is_routing = rule.routes_by_language() || !rule.assign.is_empty() && !rule.escalates();
+            if is_routing
+                && !rule.disabled
+                && rule.words.is_empty()
+                && self.state.matches_rule(rule, rules, self.now, &mut budget) == Ok(true)
+            {
+                self.with_rule_report(&mut MatchedRule::new(name, rule), |builder, run| {
+                    builder.assign_or_queue(run)
+                });
+            }
         }
     }
 

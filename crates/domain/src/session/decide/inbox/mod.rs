@@ -31,6 +31,8 @@ pub(super) enum InboxMove {
     Report(InboxReason),
     /// A wrong guess of the language has chosen its queue.
     Reroute,
+    /// A wrong guess of the language has chosen its assignee.
+    Reassign,
     MissTarget,
 }
 
@@ -65,8 +67,9 @@ impl Session {
                 let reranked =
                     || (inbox.urgency != self.urgency(rules)).then_some(InboxReason::Reprioritized);
                 let reason = self.inbox.unreported_change.or_else(|| self.outdated_reason(inbox, rules));
+                let reassigned = || self.has_assignee_of_wrong_guess().then_some(InboxMove::Reassign);
                 let rerouted = || self.is_in_queue_of_wrong_guess(rules).then_some(InboxMove::Reroute);
-                reason.or_else(reranked).map(InboxMove::Report).or_else(rerouted)
+                reason.or_else(reranked).map(InboxMove::Report).or_else(reassigned).or_else(rerouted)
             }
         }
     }
@@ -225,6 +228,7 @@ impl DecisionBuilder<'_> {
                 self.push_inbox_change(Actor::System, self.state.inbox_report(reason))
             }
             InboxMove::Reroute => self.leave_guessed_queue(),
+            InboxMove::Reassign => self.replace_guessed_assignee(),
             InboxMove::MissTarget if self.state.deadlines.has_first_reply => {
                 self.report_missed(DeadlineKind::NextReply)
             }

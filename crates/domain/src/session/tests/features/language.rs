@@ -183,7 +183,12 @@ fn a_waiting_chat_leaves_the_queue_of_a_wrong_guess() {
 
 /// A chat that the guess "fr" has brought to billing, and that has entered the inbox. Adam serves only billing.
 fn guessed_into_inbox() -> Harness {
-    let mut play = with_language_rules(Harness::new());
+    let play = enter_inbox_with_guess(with_language_rules(Harness::new()));
+    assert_eq!(play.session.last_queue(), Some("billing"));
+    play
+}
+
+fn enter_inbox_with_guess(mut play: Harness) -> Harness {
     play.service.asynchronous.enabled = true;
     play.service.features.inbox = Some(true);
     play.center.agents.get_mut(&AgentId("adam".into())).unwrap().queues = vec!["billing".into()];
@@ -192,7 +197,6 @@ fn guessed_into_inbox() -> Harness {
     play.script("+0s customer disconnects");
     play.advance_to(play.now.plus(play.service.timers.leave_after));
     assert!(play.session.inbox().is_some(), "{}{}", play.transcript(), play.output);
-    assert_eq!(play.session.last_queue(), Some("billing"));
     play
 }
 
@@ -228,6 +232,37 @@ fn an_inbox_conversation_leaves_the_queue_of_a_wrong_guess_unless_a_person_has_i
         play.take_over();
         let actual = (play.session.last_queue(), play.session.inbox_assignee().map(|it| it.0.as_str()));
         assert_eq!(actual, (Some(queue), assignee), "{step}: {text}\n{}{}", play.transcript(), play.output);
+    }
+}
+
+#[test]
+fn an_assignment_by_a_wrong_guess_is_undone_unless_a_person_has_it() {
+    let text = r#"
+unit.main.title = "Main"
+queue = { support.unit = "main", billing.unit = "main" }
+service.chat = { unit = "main", queue = "support", async = true, inbox = true }
+agent.eve = { nick = "Eve", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
+agent.adam = { nick = "Adam", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
+rule.france = { when = "entered", languages = ["fr"], assign = ["adam"] }
+rule.germany = { when = "entered", languages = ["de"], assign = ["eve"] }
+rule.finland = { when = "entered", languages = ["fi"], queue = "billing" }
+"#;
+    for (script, message, queue, assignee) in [
+        ("", ENGLISH, "support", None),
+        ("", FRENCH, "support", Some("adam")),
+        ("", GERMAN, "support", Some("eve")),
+        ("", FINNISH, "billing", None),
+        ("+0s adam says Bonjour", GERMAN, "support", Some("adam")),
+    ] {
+        let mut play = at_level_7(Harness::new());
+        play.center.rules = parse(&[Source { name: "center.toml", text }]).unwrap().rules;
+        let mut play = enter_inbox_with_guess(play);
+        assert_eq!(play.session.inbox_assignee(), Some(&AgentId("adam".into())));
+        play.script(script);
+        send(&mut play, message);
+        play.take_over();
+        let actual = (play.session.last_queue(), play.session.inbox_assignee().map(|it| it.0.as_str()));
+        assert_eq!(actual, (Some(queue), assignee), "{message}\n{}{}", play.transcript(), play.output);
     }
 }
 
