@@ -153,6 +153,7 @@ impl<'a> Tracker<'a> {
         let by = self.prescan.author(event);
         self.count_volume(event, by);
         self.track_lookup(event);
+        self.track_snooze_undo(&event.kind);
         match self.prescan.event(event.seq) {
             Some(kept) => self.dispatch_borrowed(kept),
             None => self.dispatch(event, by),

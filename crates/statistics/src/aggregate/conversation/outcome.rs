@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_base::types::Time;
 use holdfast_config::center::Survey;
 use holdfast_config::center::flow::steps::ANSWERED_RESULT;
-use holdfast_domain::session::event::{Actor, CloseReason, DeadlineKind, ReplyDeadlineMissed};
+use holdfast_domain::session::event::{
+    Actor, CloseReason, DeadlineKind, EventKind, ReplyDeadlineMissed, UnparkReason,
+};
 
 use super::ledger::Cell;
 use super::queue::{EntryEnd, RequeueReason};
@@ -32,6 +34,10 @@ pub(super) struct Outcomes<'a> {
     survey_answer: Option<String>,
     missed_deadlines: BTreeSet<&'static str>,
     parked_since: Option<Time>,
+    is_parked_again: bool,
+    retracted_at: Option<Time>,
+    /// The length of a snooze that staff have just ended, until the next events show whether they undid it.
+    ended_snooze_ms: Option<u64>,
     /// The last queue before the close.
     last_queue: Option<&'a str>,
 }
@@ -96,9 +102,34 @@ impl<'a> Tracker<'a> {
         self.waits.requeue_reason = Some(RequeueReason::Parking);
         self.engagements.is_in_transfer = false;
         // A parked conversation can be parked again, in another workbin.
-        if self.outcomes.parked_since.is_none() {
+        self.outcomes.is_parked_again = self.outcomes.parked_since.is_some();
+        if !self.outcomes.is_parked_again {
             self.outcomes.parked_since = Some(self.event_time);
             self.facts.park_count += 1;
+        }
+    }
+
+    /// Takes an undone snooze out of the figures. Staff have ended it without a transfer, or together with the
+    /// cancellation of its email. Must precede [`Self::end_parking`].
+    pub(super) fn track_snooze_undo(&mut self, kind: &EventKind) {
+        let outcomes = &mut self.outcomes;
+        if let EventKind::Unparked(unparked) = kind {
+            let is_with_email =
+                unparked.reason == UnparkReason::Pull && outcomes.retracted_at == Some(self.event_time);
+            let may_be_undo = (is_with_email || unparked.reason == UnparkReason::Staff)
+                && self.session.inbox().is_some()
+                && !outcomes.is_parked_again;
+            let since = outcomes.parked_since.filter(|_| may_be_undo);
+            outcomes.ended_snooze_ms = since.map(|since| self.event_time.since(since));
+        } else if matches!(kind, EventKind::MessageDeleted(deleted) if deleted.retracted) {
+            outcomes.retracted_at = Some(self.event_time);
+        } else if matches!(kind, EventKind::Transferred(_)) {
+            outcomes.ended_snooze_ms = None;
+        } else if matches!(kind, EventKind::InboxChanged(_))
+            && let Some(length) = outcomes.ended_snooze_ms.take()
+        {
+            self.facts.park_count -= 1;
+            self.facts.parked_time -= length;
         }
     }
 

@@ -45,6 +45,20 @@ fn a_wait_that_a_snooze_hides_is_late_only_once() {
 }
 
 #[test]
+fn an_undone_snooze_does_not_count_as_parked() {
+    for (end, expected) in [
+        ("eve undoes", (0, 0)),
+        ("eve undoes; 80 eve parks; 100 eve pulls", (1, 20_000)),
+        ("sam transfers billing", (1, 5_000)),
+        ("phone texts When?", (1, 5_000)),
+    ] {
+        let figures = run_inbox_script(&format!("0 phone texts Where?; 60 eve parks; 65 {end}"));
+        let facts = &figures.summary().facts;
+        assert_eq!((facts.park_count, facts.parked_time), expected, "{end}");
+    }
+}
+
+#[test]
 fn a_canceled_reply_does_not_count() {
     let canceled = "0 phone texts Where?; 60 eve says; 70 eve cancels";
     run_inbox_script(canceled).expect("inbox_in_time=0 inbox_replies=0");

@@ -259,6 +259,7 @@ impl<'a> Chat<'a> {
             "joins" => join(Audience::All),
             "monitors" => join(Audience::Supervisors),
             "parks" => Act::Park(Park::default()),
+            "undoes" => Act::Retract { seq: self.session.paused_parking().expect("a snooze").seq },
             "cancels" => {
                 Act::Retract { seq: self.session.next_send().expect("a queued message").message_seq }
             }
