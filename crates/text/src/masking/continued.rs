@@ -67,22 +67,29 @@ fn count_stars(run: &str) -> usize {
     run.matches(MASK_CHAR).count()
 }
 
-/// Whether a stored text has a masked card number that shows its last digits.
-#[must_use]
-pub fn has_masked_card(text: &str) -> bool {
-    let is_card = |(run, after): (&str, &str)| {
+/// The stars of each masked card number that shows its last digits.
+fn masked_cards(text: &str) -> impl Iterator<Item = &str> {
+    let is_card = |(run, after): &(&str, &str)| {
         let group = after.chars().take_while(|c| is_digit(*c)).count();
         let groups = after.chars().take_while(|c| is_digit(*c) || matches!(c, ' ' | '-'));
         count_stars(run) >= CARD_VISIBLE_DIGITS
             && group <= CARD_VISIBLE_DIGITS
             && groups.filter(|c| is_digit(*c)).count() >= CARD_VISIBLE_DIGITS
     };
-    star_runs(text).any(is_card)
+    star_runs(text).filter(is_card).map(|(run, _)| run)
 }
 
-/// A masked code stands in for its card number, which may be older than the messages that are read.
-fn is_masked_code(text: &str) -> bool {
-    keeps_context(text) && star_runs(text).any(|(run, _)| matches!(count_stars(run), 3 | 4))
+/// Whether a stored text has a masked card number.
+#[must_use]
+pub fn has_masked_card(text: &str) -> bool {
+    masked_cards(text).next().is_some()
+}
+
+/// Whether the stars are of a card of 16 digits, whose security code has three. The groups must fit too,
+/// because Markdown adds stars to the 11 of American Express.
+fn hides_sixteen_digits(run: &str) -> bool {
+    let groups = run.split(|c| c != MASK_CHAR).map(str::len).filter(|stars| *stars > 0);
+    groups.clone().eq([4, 4, 4]) || groups.eq([12])
 }
 
 /// Whether a message leaves a card number the context: an expiry date, or a short number, masked or not.
@@ -119,7 +126,23 @@ impl EarlierMessages<'_> {
     fn ends_with_card(&self) -> bool {
         let last = self.same_side.iter().position(|text| !keeps_context(text));
         let mut latest = self.same_side.iter().enumerate().take(last.map_or(usize::MAX, |at| at + 1));
-        latest.any(|(at, text)| has_masked_card(text) || is_masked_code(text) || self.has_rest_of_card(at))
+        latest.any(|(at, text)| has_masked_card(text) || self.has_rest_of_card(at))
+    }
+
+    /// Whether four digits answer a question about four masked ones, and no card has so long a code. They are
+    /// masked the first time, because they may be a PIN, or a group of the card number that is sent again.
+    fn repeats_other_number(&self, text: &str) -> bool {
+        let has_no_long_code = |(at, text): (usize, &&str)| {
+            if has_masked_card(text) {
+                masked_cards(text).all(hides_sixteen_digits)
+            } else {
+                !self.has_rest_of_card(at)
+            }
+        };
+        count_digits(text) == 4
+            && self.question.is_some()
+            && self.same_side.first().is_some_and(|last| last.trim_matches(BARE_PADDING) == "****")
+            && self.same_side.iter().enumerate().all(has_no_long_code)
     }
 
     fn security_codes(&self, text: &str) -> Vec<Range<usize>> {
@@ -132,10 +155,11 @@ impl EarlierMessages<'_> {
         with_scan(text, |scan, folded| {
             let mut found = security_code::find(scan, Some(0));
             let is_bare = scan.text.trim_matches(BARE_PADDING).bytes().all(|byte| byte.is_ascii_digit());
+            let is_bare_code = is_bare && !self.repeats_other_number(text);
             let mut numbers = (0..scan.pieces.len()).filter(|at| scan.pieces[*at].is_digits);
             if let (Some(at), None) = (numbers.next(), numbers.next())
                 && security_code::is_code_shaped(scan, at)
-                && (is_bare || is_asked && scan.label_before(at) != Label::Reference)
+                && (is_bare_code || is_asked && scan.label_before(at) != Label::Reference)
             {
                 found.push(scan.byte_range(at, at));
             }

@@ -51,12 +51,12 @@ fn other_short_numbers_are_no_security_codes() {
     assert_masks("card", "4111111111111111 on 12/28 250 EUR", "************1111 on 12/28 250 EUR");
 }
 
-/// The last of a customer's messages as it is stored, if each is masked with the eight before it.
+/// The last of a customer's messages as it is stored.
 fn last_masked(messages: &[&str], question: Option<&str>) -> String {
     let masks = masks(&["card", "iban"]);
     let mut stored: Vec<String> = Vec::new();
     for text in messages {
-        let own = stored.iter().rev().take(8).map(String::as_str).collect();
+        let own = stored.iter().rev().map(String::as_str).collect();
         let earlier = EarlierMessages { same_side: own, question, assumes_card: false };
         stored.push(masks.mask_after(&earlier, text).text.into_owned());
     }
@@ -117,16 +117,18 @@ fn a_code_on_its_own_is_masked_after_a_card_or_a_question() {
 }
 
 #[test]
-fn short_numbers_after_a_card_are_masked_until_the_sender_writes_a_word() {
-    let mut messages = vec!["4111 1111 1111 1111"];
-    for _ in 0..20 {
-        messages.push("1002");
-        assert_eq!(last_masked(&messages, None), "****");
+fn another_number_of_four_digits_is_not_lost_after_a_card() {
+    let question = Some("What is your order number?");
+    for card in ["4111 1111 1111 1111", "4111111111111111 12/28 737"] {
+        assert_eq!(last_masked(&[card, "1002"], question), "****");
+        assert_eq!(last_masked(&[card, "1002", "1002"], question), "1002");
+        assert_eq!(last_masked(&[card, "1002", "1002", "2027", "2027"], question), "2027");
     }
-    for text in ["order 1002", "1002"] {
-        messages.push(text);
-        assert_eq!(last_masked(&messages, None), text);
-    }
+    let mut messages = vec!["3782 822463 10005"];
+    messages.extend(["1002"; 20]);
+    assert_eq!(last_masked(&messages, question), "****");
+    messages.push("order 1002");
+    assert_eq!(last_masked(&messages, question), "order 1002");
 }
 
 #[test]
