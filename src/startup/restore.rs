@@ -170,7 +170,7 @@ impl MaintenanceJob for HeartbeatJob {
     fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let Self { log, node, runtime } = self.clone();
         Box::pin(async move {
-            let entry = Decision::Started { node };
+            let entry = Decision::Started { node, traces: Vec::new() };
             for beat in 1..u64::MAX {
                 runtime.sleep(HEARTBEAT_INTERVAL).await;
                 if let Err(error) = log.update_last_served().await {
@@ -201,7 +201,7 @@ pub(super) async fn wait_for_replay(
     if status.get().is_held() {
         tracing::warn!("after a restore, deliveries and retention wait for `holdfast store release`");
     }
-    log.record(&Decision::Started { node: node.to_owned() }).await;
+    log.record(&Decision::Started { node: node.to_owned(), traces: Vec::new() }).await;
 }
 
 fn copy_metrics(status: &StoreStatus) {

@@ -218,7 +218,7 @@ impl Backlog {
     /// changed. No node may be running.
     pub async fn restore_rows(&self, rows: &dyn Rows) -> Result<usize, LogError> {
         for decision in self.decisions() {
-            let Decision::Erased { traces } = decision else { continue };
+            let (Decision::Erased { traces } | Decision::Started { traces, .. }) = decision else { continue };
             for chunk in traces.chunks(ENTRIES_PER_BATCH) {
                 let mutations = chunk.iter().map(ErasureTrace::to_put).collect();
                 rows.write(Batch { mutations }).await?;

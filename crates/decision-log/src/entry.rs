@@ -17,7 +17,12 @@ const VERSION: u8 = 1;
 #[store(tag = 1)]
 pub enum Decision {
     /// A node has started, or is still running. It shows that the log belongs to the store.
-    #[store(1)] Started { #[store(2)] node: String },
+    #[store(1)]
+    Started {
+        #[store(2)] node: String,
+        /// Those of [`Self::Erased`] below level 7. Release 0.6.0 rejects that variant, and ignores this.
+        #[store(20, level = 7)] traces: Vec<ErasureTrace>,
+    },
     #[store(2)] RowChanged { #[store(3)] change: RowChange },
     #[store(3)] Redacted { #[store(4)] redaction: Redaction },
     /// A customer stopped a conversation's emails or push notifications.

@@ -132,12 +132,14 @@ impl DecisionLog {
 
     /// Logs an erasure's puts to `channel_addresses`, which a restore writes back.
     pub async fn record_erasure(&self, rows: Vec<Mutation>) {
-        if !self.0.has_level(ERASED_LEVEL) {
-            return;
-        }
         let traces: Vec<ErasureTrace> = rows.into_iter().filter_map(ErasureTrace::from_put).collect();
         for chunk in traces.chunks(TRACES_PER_ENTRY) {
-            self.record(&Decision::Erased { traces: chunk.to_vec() }).await;
+            let decision = if self.0.has_level(ERASED_LEVEL) {
+                Decision::Erased { traces: chunk.to_vec() }
+            } else {
+                Decision::Started { node: "erasure".to_owned(), traces: chunk.to_vec() }
+            };
+            self.record(&decision).await;
         }
     }
 

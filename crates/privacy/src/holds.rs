@@ -178,8 +178,8 @@ impl Holds for Privacy {
         Box::pin(async move {
             let is_held = async {
                 let holds = privacy.active_holds().await?;
-                let is_covered = HoldCoverage::new(&privacy, holds).covers_session(session).await?;
-                Ok(is_covered && privacy.erasure_marker(session).await?.is_none())
+                let coverage = HoldCoverage::new(&privacy, holds);
+                coverage.holds_session(session).await
             };
             is_held.await.map_err(|error: PrivacyError| ReadError(error.to_string()))
         })
@@ -214,6 +214,11 @@ impl<'a> HoldCoverage<'a> {
             Subject::Contact { contact, .. } => self.covers_contact(*contact).await,
             Subject::AgentDay { .. } => Ok(false),
         }
+    }
+
+    /// Whether the conversation is covered, and not erased already.
+    pub async fn holds_session(&self, session: SessionId) -> Result<bool> {
+        Ok(self.covers_session(session).await? && self.privacy.erasure_marker(session).await?.is_none())
     }
 
     /// Whether a hold names the conversation's service, a conversation of its thread, or the contact of one.

@@ -1,13 +1,22 @@
 //! The stored forms of the status row, of decisions and of holds.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use bytes::Bytes;
 use holdfast_base::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
-use holdfast_decision_log::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
+use holdfast_decision_log::{
+    Backlog, ContactChange, Decision, DecisionLog, LogLocation, LoggedTable, Redaction, RowChange,
+};
 use holdfast_domain::contact::EntryId;
 use holdfast_domain::session::event::{CharRange, TargetId, TargetKind};
+use holdfast_files::backend::open_directory;
+use holdfast_runtime::SystemRuntime;
+use holdfast_store::reading;
+use holdfast_store::rows::doubles::MemoryRows;
 use holdfast_store::rows::embedded::{self, Options};
-use holdfast_store::rows::{Rows as _, Table};
-use holdfast_store::status::{LostPeriod, StoreStatus};
+use holdfast_store::rows::{Mutation, Rows as _, Table};
+use holdfast_store::status::{LostPeriod, StatusCell, StoreStatus};
 
 use super::story::get;
 use crate::support::node::NodePlan;
@@ -47,7 +56,7 @@ fn the_status_row_and_decisions_keep_their_format() {
         merged: Vec::new(),
     };
     for (name, decision) in [
-        ("started", Decision::Started { node: "n".into() }),
+        ("started", Decision::Started { node: "n".into(), traces: Vec::new() }),
         ("row-changed", Decision::RowChanged { change }),
         ("redacted", Decision::Redacted { redaction }),
         ("unsubscribed", Decision::Unsubscribed { session, kind: TargetKind::Email, target: TargetId(2) }),
@@ -103,6 +112,32 @@ fn removals_and_contact_changes_keep_their_format() {
     ] {
         assert_eq!(decision.to_bytes(), golden(name), "{name}");
     }
+}
+
+#[tokio::test]
+async fn erasure_traces_keep_their_format_and_are_restored_below_level_7() {
+    let directory = tempfile::tempdir().unwrap();
+    let location = LogLocation::new(open_directory(directory.path()).unwrap().0, "");
+    // Without a router, the log assumes the lower level.
+    let log = DecisionLog::new(location, false, Arc::new(MemoryRows::default()), SystemRuntime::start());
+    let entries = log.open(&[1; 32], StatusCell::default());
+    let table = Table::ChannelAddresses;
+    let [partition, clustering, value] = ["p", "c", "v"].map(Bytes::from);
+    log.record_erasure(vec![Mutation::Put { table, partition, clustering, value, timestamp: 5 }]).await;
+    log.flush_within(Duration::from_secs(30)).await;
+
+    let backup = MemoryRows::default();
+    let backlog = Backlog::read(&entries, &backup, Time(0)).await.unwrap();
+    let logged = *backlog.decisions().first().expect("an entry");
+    assert_eq!(logged.to_bytes(), golden("erased-at-level-6"));
+    let Decision::Started { traces, .. } = logged else { panic!("release 0.6.0 must know the variant") };
+    let erased = Decision::Erased { traces: traces.clone() };
+    assert_eq!(erased.to_bytes(), golden("erased"));
+    assert!(Decision::from_bytes(&golden("erased")).is_ok_and(|read| read == erased));
+
+    backlog.restore_rows(&backup).await.unwrap();
+    let restored = reading::partition(&backup, table, Bytes::from("p"), Bytes::new()).await.unwrap();
+    assert_eq!(restored[0].value, "v");
 }
 
 #[tokio::test]

@@ -244,10 +244,10 @@ async fn a_deleted_attachment_is_not_stored_again_whichever_release_logged_its_d
     log_deletion_without_fingerprint(&node, &previous).await;
     restore(&mut node, "backup").await;
 
-    for (phone, session) in [(ada, current), (bob, previous)] {
+    for (phone, session, why) in [(ada, current, "not_allowed"), (bob, previous, "unavailable")] {
         let redelivering = phone.backdated(Duration::from_secs(300));
         redelivering.send(picture()).await;
-        assert_eq!(download_result(&node, &session).await["why"], "not_allowed");
+        assert_eq!(download_result(&node, &session).await["why"], why);
     }
 }
 

@@ -66,9 +66,14 @@ impl Job {
         let were_contacts_erased = !request.certificates.is_empty() && !request.is_contact_held;
         let was_complete = were_contacts_erased && request.held_count == 0;
         let is_replay = self.privacy.source.status().get().phase == RestorePhase::Replaying;
-        permit.ignores_holds = is_replay && was_complete;
         permit.requested_at = Some(request.requested_at);
         let sessions = self.privacy.sessions_of(&request).await?;
+        if is_replay {
+            let certified = self.certified_sessions(&request, &sessions).await?;
+            permit.ignores_holds = true;
+            self.erase_sessions(permit, &mut request, &certified).await?;
+        }
+        permit.ignores_holds = false;
         self.erase_sessions(permit, &mut request, &sessions).await?;
         let counts = self.inspect(permit, &sessions).await?;
         if !counts.remaining.is_empty() {
@@ -87,6 +92,26 @@ impl Job {
                 .await?;
         }
         Ok(CheckedRequest { request, counts, is_contact_held })
+    }
+
+    /// The conversations that the latest certificate counts as erased (rule B3). It does not name them, so
+    /// they are known only if the holds from before the request cover as many as it counts as held.
+    async fn certified_sessions(&self, request: &Request, all: &[SessionId]) -> Result<Vec<SessionId>> {
+        if request.certificates.is_empty() {
+            return Ok(Vec::new());
+        }
+        if request.held_count == 0 {
+            return Ok(all.to_vec());
+        }
+        let holds = self.privacy.active_holds().await?;
+        let earlier: Vec<_> =
+            holds.iter().filter(|hold| hold.placed_at <= request.requested_at).cloned().collect();
+        let coverage = HoldCoverage::new(&self.privacy, earlier.into());
+        let checks = all.iter().map(|session| coverage.holds_session(*session)).collect();
+        let checked = all.iter().zip(try_concurrently(checks).await?);
+        let erased: Vec<_> = checked.filter(|(_, is_held)| !is_held).map(|(session, _)| *session).collect();
+        let is_explained = (all.len() - erased.len()) as u64 == request.held_count;
+        Ok(if is_explained { erased } else { Vec::new() })
     }
 
     /// A conversation that fails does not keep the later ones from being erased.

@@ -4,8 +4,10 @@ use holdfast_privacy::api::ErasureStatus::{Complete, Partial};
 use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::export_file::{self, FileError};
 use holdfast_privacy::{RestoreMode, Restored};
+use holdfast_runtime::Runtime;
+use holdfast_store::status::{RestorePhase, StoreStatus};
 
-use super::world::{World, contact_erasure, session_erasure, session_hold};
+use super::world::{World, contact_erasure, service_hold, session_erasure, session_hold};
 
 async fn export(world: &World) -> String {
     let page = world.privacy.export(None).await.unwrap();
@@ -59,6 +61,47 @@ async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
         [Restored::Unchanged, Restored::Repeated]
     );
     assert_eq!(world.wait_for_status(&id, Partial).await, replayed);
+}
+
+/// The rows are those that release 0.6.0 logs: the request and the holds.
+#[tokio::test(start_paused = true)]
+async fn a_restore_repeats_a_partial_erasure_without_its_traces_unless_the_holds_are_ambiguous() {
+    for is_first_hold_released in [false, true] {
+        let world = World::new().await;
+        let erased = world.archived_chat("support", "ada").await;
+        let held = world.archived_chat("support", "ada").await;
+        let backup = world.store.copy();
+        let newer = world.archived_chat("support", "ada").await;
+        let first_hold = world.hold(session_hold(held)).await.hold.id;
+        let id = world.request_erasure(contact_erasure(world.contact_of(erased).await)).await;
+        let job = world.start_job();
+        world.wait_for_status(&id, Partial).await;
+        drop(job);
+        world.wait_secs(1).await;
+        world.hold(service_hold("support")).await;
+        if is_first_hold_released {
+            world.privacy.release_hold(&first_hold).await.unwrap();
+        }
+        let records = export_file::read(&export(&world).await).unwrap();
+        let clock = world.clock.clone();
+        world.stop().await;
+
+        let world = World::on(clock, backup).await;
+        let now = world.clock.now();
+        let begin = |status: &mut StoreStatus| {
+            (status.phase, status.restored_at) = (RestorePhase::Replaying, Some(now));
+        };
+        world.router.journals().status().update(&*world.store, now, begin).await.unwrap();
+        restore(&world, &records, RestoreMode::Replay).await;
+        let _job = world.start_job();
+        let replayed = world.wait_for_status(&id, Partial).await;
+        assert_eq!(world.are_erased([erased, newer, held]).await, [!is_first_hold_released, true, false]);
+
+        // Its emails up to this time are dropped when they are read again.
+        let stub = world.router.contacts().stub(newer).await.unwrap().unwrap();
+        let requested_at: jiff::Timestamp = replayed.requested_at.parse().unwrap();
+        assert_eq!(stub.last_event_at.0.cast_signed(), requested_at.as_millisecond());
+    }
 }
 
 #[tokio::test(start_paused = true)]

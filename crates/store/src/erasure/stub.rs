@@ -41,8 +41,7 @@ pub async fn read_first_end(rows: &dyn Rows, id: SessionId) -> Result<Option<Tim
     Ok(found.first().map(|row| Time(parse_number(&row.value))))
 }
 
-/// The fields of a head that an erasure keeps. None of them describes the customer. The default value is used
-/// for a conversation that has no stored data.
+/// The fields of a head that an erasure keeps. None of them describes the customer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct Stub {
     #[peer(1)]
@@ -80,6 +79,12 @@ impl Stub {
             thread: head.thread,
             channel: head.channel.clone(),
         }
+    }
+
+    /// The stub of a conversation that has no stored data.
+    #[must_use]
+    pub fn without_head(last_event_at: Time) -> Self {
+        Self { last_event_at, ..Self::default() }
     }
 
     /// Moves the time of the last event back to `latest`, if it is later.

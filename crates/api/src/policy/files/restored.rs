@@ -47,7 +47,8 @@ pub async fn withhold_unidentified(
     fingerprints.store_unidentified(*session, at).await.map_err(unavailable)
 }
 
-/// Fails with `no_file` if the file was, or may have been, deleted.
+/// Fails with `no_file` if the file was deleted. If it only may have been, it fails like a download, so that
+/// the customer is asked to send it again.
 pub(super) async fn reject_deleted(
     state: &ApiState,
     download: &Download,
@@ -76,7 +77,11 @@ pub(super) async fn reject_deleted(
         }
     }
     let Some(deleted_at) = deleted_at else { return Ok(()) };
-    if sent_at(state, download).await? <= deleted_at { Err(Code::NoFile.into()) } else { Ok(()) }
+    if sent_at(state, download).await? > deleted_at {
+        return Ok(());
+    }
+    let detail = "release 0.6.0 may have deleted this file after the restored backup";
+    Err(Problem { detail: detail.into(), ..Code::FileGone.into() })
 }
 
 async fn sent_at(state: &ApiState, download: &Download) -> Result<Time, Problem> {

@@ -72,10 +72,16 @@ impl Erasure {
     async fn first_end(&self, inventory: &Inventory) -> Result<Option<Time>, ReadError> {
         let restored_at = self.services.status.get().restored_at;
         let requested_at = self.request.requested_at.filter(|at| restored_at > Some(*at));
-        let Some(head) = inventory.heads.first().filter(|head| requested_at.is_some() && !head.erased) else {
+        let head = inventory.heads.first();
+        let JournalId::Session(session) = self.request.journal else { return Ok(None) };
+        if requested_at.is_none() || head.is_some_and(|head| head.erased) {
             return Ok(None);
-        };
-        Ok(read_first_end(&*self.services.rows, head.id).await?.or(requested_at))
+        }
+        Ok(match read_first_end(&*self.services.rows, session).await? {
+            // The backup lacks the conversation, and the logged ids identify its messages.
+            Some(_) if head.is_none() => None,
+            logged => logged.or(requested_at),
+        })
     }
 
     /// Precedes the marker, after which the conversation recognizes no redelivery itself (rule E8). Returns
@@ -199,7 +205,8 @@ impl MarkedErasure {
             }
         }
         let imported = self.erasure.request.stub.clone();
-        let mut stub = heads.first().map(Stub::from_head).or_else(|| imported.clone()).unwrap_or_default();
+        let known = heads.first().map(Stub::from_head).or_else(|| imported.clone());
+        let mut stub = known.unwrap_or_else(|| Stub::without_head(self.first_ended_at.unwrap_or_default()));
         if let Some(first_end) = self.first_ended_at {
             stub.cap_last_event(first_end);
         }
