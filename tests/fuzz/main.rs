@@ -76,6 +76,17 @@ fn damaged_rows_cause_no_panic() {
     }
 }
 
+/// The engine is outside the workspace, so only `cargo xtask fuzz` compiles it.
+#[test]
+fn the_engine_uses_only_items_that_the_readers_declare() {
+    let readers = include_str!("readers/mod.rs");
+    for path in include_str!("engine/main.rs").split("readers::").skip(1) {
+        let name: String = path.chars().take_while(|&next| next.is_alphanumeric() || next == '_').collect();
+        let declarations = [format!("pub type {name} "), format!("pub fn {name}(")];
+        assert!(declarations.iter().any(|declaration| readers.contains(declaration.as_str())), "{name}");
+    }
+}
+
 fn seeded_rng(seed: u64) -> impl FnMut() -> u64 {
     let mut state = seed;
     move || {

@@ -9,7 +9,7 @@ mod readers;
 
 use std::sync::LazyLock;
 
-static READER: LazyLock<readers::Reader> = LazyLock::new(|| {
+static READER: LazyLock<readers::FuzzTarget> = LazyLock::new(|| {
     let wanted = std::env::var("HOLDFAST_FUZZ").unwrap_or_default();
     let names = || readers::all().map(|(name, _)| name).collect::<Vec<_>>().join(" ");
     let found = readers::all().find(|(name, _)| *name == wanted);
