@@ -29,6 +29,7 @@ Emails and CRM requests are printed here.
 const CHANNELS_CENTER_FILES: [&str; 2] = ["crates/sample-data/demo.toml", "config/demo-channels.toml"];
 /// Added to `--phone-port`. The mock mail server uses the ports between them.
 const SHOP_PORT_OFFSET: u16 = 4;
+const LOG_LEVEL_WITH_MOCKS: &str = "warn,holdfast_config_store::versions=error";
 /// A message template that is approved for the simulated WhatsApp account.
 const WHATSAPP_TEMPLATE: &str = r#"
 [channel.whatsapp.template.follow-up]
@@ -113,7 +114,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut node = Command::new(binary);
     // The mocks' credentials are public. Suppress the resulting warnings, so that the URLs are easy to
     // find in the output.
-    let level = if args.flows { "warn" } else { "warn,holdfast_shard_api::config::versions=error" };
+    let level = if args.flows { "warn" } else { LOG_LEVEL_WITH_MOCKS };
     node.args(["serve", "--log-format", "text", "--log-level", level, "--data"]);
     node.arg(&data);
     if args.channels {
@@ -234,5 +235,14 @@ mod tests {
                 assert!(seen.insert(header.clone()), "{file} repeats {header}");
             }
         }
+    }
+
+    #[test]
+    fn the_log_filter_names_the_module_that_warns_of_the_configuration() {
+        let target = LOG_LEVEL_WITH_MOCKS.trim_start_matches("warn,holdfast_").trim_end_matches("=error");
+        let (name, module) = target.split_once("::").expect("a crate and a module");
+        let file = format!("crates/{}/src/{}.rs", name.replace('_', "-"), module.replace("::", "/"));
+        let source = std::fs::read_to_string(step::repo_root().join(&file)).expect(&file);
+        assert!(source.contains("\"configuration warning\""), "{file}");
     }
 }
