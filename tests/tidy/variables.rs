@@ -1,4 +1,4 @@
-//! Every `HOLDFAST_…` variable in the repository must be a setting or be listed in `OTHERS`.
+//! Every `HOLDFAST_…` variable in the repository must be a setting or be listed in `NON_SETTING_VARIABLES`.
 //! `holdfast config check` warns about any other variable.
 
 use holdfast::settings::{KEYS, NON_SETTING_VARIABLES};

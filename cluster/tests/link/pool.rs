@@ -122,7 +122,7 @@ async fn a_rejected_handshake_is_retried_with_backoff() {
     }
     assert_eq!(b.figures().refused_secret, 1);
     wait_until("the handshake is retried", || b.figures().refused_secret == 2).await;
-    // `nudge` reconnects without waiting for the backoff.
+    // `reconnect_now` reconnects without waiting for the backoff.
     links.reconnect_now("b");
     wait_until("the handshake is retried", || b.figures().refused_secret == 3).await;
 }

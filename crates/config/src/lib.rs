@@ -1,5 +1,5 @@
 //! A contact center's configuration: [`center`] parses and validates `center.toml`, and [`flow`] is the
-//! default flow. It imports only `holdfast-base`, and has no I/O, clock or randomness. Start at
+//! default flow. It imports only `base` and `text`, and has no I/O, clock or randomness. Start at
 //! [`center::Center`].
 //!
 //! | Topic | Location in `center/` |

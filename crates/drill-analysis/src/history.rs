@@ -173,7 +173,7 @@ impl Parser {
     }
 
     /// Records that an agent received a customer's message. Lines of different actors are unordered, so the
-    /// message's `record_send` line may come later.
+    /// message's `send` line may come later.
     fn record_delivery(&mut self, line: &Value) -> anyhow::Result<()> {
         if line["y"] != "message"
             || line["m"].is_null()

@@ -11,8 +11,8 @@ use prometheus::{
 
 use crate::table::{self, Kind, LATENCY_BUCKETS_SECS, Metric, WAIT_BUCKETS_SECS};
 
-/// The API's metrics, which are updated through [`edge`](crate::edge), [`sent`](crate::sent),
-/// [`shed`](crate::shed) and [`sockets`](crate::sockets).
+/// The API's metrics, which are updated through [`crate::record_request`], [`crate::record_act`],
+/// [`crate::count_shed`] and [`crate::add_open_sockets`].
 #[derive(Debug)]
 pub struct ApiMetrics {
     pub(super) requests: IntCounterVec,

@@ -2,7 +2,7 @@
 //!
 //! It has no workspace dependencies. Start at `server.rs`.
 //!
-//! [`Simulator::channel_toml`] points Holdfast at it, and [`Simulator::connect`] points it at Holdfast. A
+//! [`Simulator::channel_toml`] points Holdfast at it, and [`Simulator::set_nodes`] points it at Holdfast. A
 //! [`Phone`] then writes and receives in the same way on every channel. The wire formats follow the providers'
 //! documentation and share no code with the adapters.
 #![expect(clippy::disallowed_methods, reason = "the simulator plays external systems, in real time")]

@@ -48,7 +48,7 @@ pub struct Matchmaker {
     roster: Roster,
     proposals: Proposals,
     rates: AnswerRates,
-    /// The time of the last call of `matches`, if it stopped at its limit.
+    /// The time of the last call of `make_matches`, if it stopped at its limit.
     truncated_at: Option<Time>,
     /// Everything that was ignored under the active configuration.
     ignored: BTreeSet<Unconfigured>,
@@ -121,8 +121,8 @@ impl Matchmaker {
         if replaced.is_none() && id.consult_seq.is_none() && !request.avoided_agents.is_empty() {
             self.rates.retract(&request.queue, session);
         }
-        // A different `avoid` means that an offer has ended. Its withdrawal may be lost, or was never sent
-        // because the offer and its end were published together.
+        // A change of `avoided_agents` means that an offer has ended. Its withdrawal may be lost, or was
+        // never sent because the offer and its end were published together.
         let proposal = replaced
             .filter(|it| it.request.avoided_agents == request.avoided_agents)
             .and_then(|it| it.proposal);
@@ -214,7 +214,7 @@ impl Matchmaker {
         self.queues.advance(&self.roster, now);
     }
 
-    /// When to call [`Self::matches`] if nothing else happens. A time in the past means immediately.
+    /// When to call [`Self::make_matches`] if nothing else happens. A time in the past means immediately.
     #[must_use]
     pub fn next_wake(&self) -> Option<Time> {
         let timers = [self.proposals.next_expiry(), self.roster.next_resume(), self.queues.next_wake()];

@@ -23,7 +23,7 @@ pub trait OwnershipLog: Send + Sync + 'static {
     fn changed(&self) -> watch::Receiver<u64>;
 
     /// Proposes a change. If the command is rejected, the map stays unchanged, and the rejection is returned
-    /// as an `Answer`, not as an error.
+    /// as an `Outcome`, not as an error.
     fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>>;
 
     /// Whether this node has lost contact with the Raft quorum. Such a node cannot commit proposals. Defaults

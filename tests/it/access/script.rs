@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `let NAME VALUE` | Sets the variable `{NAME}` |
 //! | `each SUBJECT...` | Later lines with `{x}` or `{x.NAME}` run once for each of these |
-//! | `FIRST LISTENER METHOD URL [BODY]` | A request. The method can also be `FORM_FORMAT` or `SOCKET_PATH` |
+//! | `FIRST LISTENER METHOD URL [BODY]` | A request. The method can also be `FORM` or `SOCKET` |
 //!
 //! Options follow a request, each after a vertical bar:
 //!

@@ -47,7 +47,7 @@ pub struct State {
 
 pub struct Mocks {
     pub state: Arc<Mutex<State>>,
-    /// The URLs `http`, `serve_imap` and `serve_smtp`.
+    /// The URLs `http`, `imap` and `smtp`.
     pub urls: BTreeMap<&'static str, String>,
 }
 

@@ -28,7 +28,7 @@ struct Mail {
     fault: String,
 }
 
-/// Starts the servers, and adds their URLs as `serve_imap`, `smtp` and `mail`.
+/// Starts the servers, and adds their URLs as `imap`, `smtp` and `mail`.
 pub fn start(saved: &mut SavedValues) {
     let mail = Arc::new(Mutex::new(Mail::default()));
     saved.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), serve_imap)).into());

@@ -45,7 +45,7 @@ pub struct Follower {
 }
 
 impl Follower {
-    /// Creates a reader that starts after the event `last`.
+    /// Creates a reader that starts after the event `last_seq`.
     #[must_use]
     pub fn new(state: Arc<ApiState>, principal: Principal, session: SessionId, last_seq: Seq) -> Self {
         let (mailbox, inbox) = Inbox::open();

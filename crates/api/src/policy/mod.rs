@@ -1,7 +1,7 @@
 //! The access policy. [`rules`] decides what staff may do; the other modules apply it, and audit reads.
 //!
 //! A handler has no router, store or index. It takes a `Caller` and asks it for a permit, such as a
-//! `SessionPermit` or `Records`, whose methods reach only what the rules grant. A session's owner then
+//! `SessionPermit` or `RecordScope`, whose methods reach only what the rules grant. A session's owner then
 //! checks the unit, membership and the audience of each event (`session::view`).
 //!
 //! | Module | Purpose |

@@ -159,7 +159,7 @@ impl Caller {
         edit: &Edit,
     ) -> Result<(), Problem> {
         let changed = [emails(&edit.add_identifiers), emails(&edit.remove_identifiers)].concat();
-        // With `through`, the new address also moves the conversation out of another person's contact.
+        // With `via_session`, the new address also moves the conversation out of another person's contact.
         let center = self.state.center();
         let is_relevant = edit.via_session.is_some() || center.mail.is_some() || center.has_mailbox();
         if changed.is_empty() || !is_relevant {

@@ -123,7 +123,8 @@ fn read_with(
         });
         match checked {
             Ok(response) => drop(responses.insert(key, response)),
-            // `line_of` scans the text, so call it only for errors. There are at most `PROBLEMS_MAX` errors.
+            // `line_of` scans the text, so call it only for errors. There are at most `CONFIG_PROBLEMS_MAX`
+            // errors.
             Err(reason) => {
                 findings.push(format!("{name}:{}: response.{key}: {reason}", line_of(text, start)))
             }

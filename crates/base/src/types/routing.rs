@@ -106,7 +106,8 @@ pub struct RoutingRequest {
     pub unit: Option<String>,
     #[peer(162, default)]
     pub requirements: Requirements,
-    /// The start of the wait in this queue, from which tiers and the preference count; by default `since`.
+    /// The start of the wait in this queue, from which tiers and the preference count; by default
+    /// `waiting_since`.
     #[peer(163)]
     pub queued_at: Option<Time>,
     /// Agents who are never asked, such as those who are already in the conversation.

@@ -1,4 +1,4 @@
-//! Creates a driver session from [`InvalidOptions`], in a single attempt. [`reconnect`] retries.
+//! Creates a driver session from [`Options`], in a single attempt. [`reconnect`] retries.
 
 use std::num::NonZeroUsize;
 use std::sync::Arc;

@@ -1,6 +1,6 @@
 //! Reads slices and fences. A slice is read in pages, whose size is estimated from the requested bytes. If
 //! the server rejects a range, usually because of tombstones, the range is split and read piece by piece. A
-//! result is complete unless its `more` flag is set.
+//! result is complete unless its `has_more` flag is set.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;

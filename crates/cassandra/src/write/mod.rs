@@ -101,8 +101,8 @@ fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> SubmittedBa
     SubmittedBatch::Queued(result)
 }
 
-/// Changes the queues, updates the gauge of waiting writes, and starts the pause timer if `write_pace` is
-/// set.
+/// Changes the queues, updates the gauge of waiting writes, and starts the pause timer if
+/// `min_write_interval` is set.
 fn with_queues<T>(shared: &Arc<Shared>, change: impl FnOnce(&mut queues::WriteQueues) -> T) -> T {
     let mut queues = shared.write_queues.lock();
     let result = change(&mut queues);

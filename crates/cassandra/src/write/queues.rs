@@ -8,8 +8,8 @@
 //! - while few requests are in flight, if one of their writes is urgent.
 //!
 //! Background writes are therefore sent with the next urgent write, or immediately if the node is idle. If
-//! `write_pace` is set, a pause follows each request, during which only full requests, claims and fences are
-//! sent.
+//! `min_write_interval` is set, a pause follows each request, during which only full requests, claims and
+//! fences are sent.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 

@@ -45,7 +45,7 @@ impl Address {
         Self { scheme: AddressScheme::User, value: value.into() }
     }
 
-    /// The stored form, `SCHEME:VALUE_FORMAT`.
+    /// The stored form, `SCHEME:VALUE`.
     #[must_use]
     pub fn encode(&self) -> String {
         format!("{}:{}", self.scheme.name(), self.value)

@@ -269,9 +269,8 @@ impl AgentDay {
         AgentReceipt::Done
     }
 
-    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Noted` is a mere
-    /// acknowledgement and frees no capacity. To give up a reservation, the session sends a separate release
-    /// command.
+    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Acknowledged` frees
+    /// no capacity. To give up a reservation, the session sends a separate release command.
     fn on_session_reply(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
         let Some(known) = self.state.reservations.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {

@@ -22,8 +22,8 @@ pub struct PendingAgentEffect {
 /// An action that the worker must perform for an `AgentDay`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentEffect {
-    /// Tell the matchmaker that the agent is signed in. While the agent is not ready, `free` is 0, so the
-    /// matchmaker proposes no customers. The agent's queues still count as staffed.
+    /// Tell the matchmaker that the agent is signed in. While the agent is not ready, `free_capacity` is 0,
+    /// so the matchmaker proposes no customers. The agent's queues still count as staffed.
     AnnounceSignedIn(Availability),
     AnnounceSignedOut,
     /// Send a message to a session until the session responds.

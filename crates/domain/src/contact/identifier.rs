@@ -117,7 +117,7 @@ impl Identifier {
     }
 
     /// Normalizes a value, even a placeholder, to compare it with stored ones. The result is unverified and has
-    /// no scope. New values go through [`super::Reading`].
+    /// no scope. New values go through [`super::ParsedIdentifier`].
     pub fn normalize(
         kind: IdentifierKind,
         typed: &str,

@@ -1,5 +1,5 @@
 //! The one reader of customer numbers, email addresses and phone numbers. It needs no configuration;
-//! [`super::Policy`] adds the rules that do.
+//! [`super::IdentifierPolicy`] adds the rules that do.
 
 use holdfast_text::normalize::fold_name;
 use holdfast_text::phone::{self, Guess};

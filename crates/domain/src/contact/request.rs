@@ -10,7 +10,7 @@ use holdfast_base::types::{ContactId, DisclosedContact, MessageId, PreviousSessi
 use super::import::{ContactImport, ContactImportOutcome};
 use super::{Contact, ContactRow, EntryId, Identifier};
 
-/// What the directory needs to know of a conversation; see [`super::Policy::session_facts`].
+/// What the directory needs to know of a conversation; see [`super::IdentifierPolicy::session_facts`].
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct SessionFacts {
     #[peer(1)]

@@ -167,7 +167,7 @@ pub enum Act {
         #[peer(70)] reply_to: Option<Seq>,
         /// The further recipients of an email, separated by commas.
         #[peer(140)] cc: Option<String>,
-        /// Whether it is sent even if a colleague has replied since `after`.
+        /// Whether it is sent even if a colleague has replied since `known_seq`.
         #[peer(141)] ignores_collision: bool,
         /// Replaces `cc`, and in an email also `rich` and `reply_to`.
         #[peer(170)] email: Option<Box<WholeEmail>>,
@@ -182,10 +182,10 @@ pub enum Act {
         #[peer(10)] note: Option<String>,
         #[peer(131)] is_spam: bool,
     },
-    /// Clears the sender's unread mark and mention, up to `after`.
+    /// Clears the sender's unread mark and mention, up to `known_seq`.
     #[peer(133)]
     MarkSeen,
-    /// Sends a notice to the customer, unless a colleague has replied since `after`.
+    /// Sends a notice to the customer, unless a colleague has replied since `known_seq`.
     #[peer(134)]
     GuardedNotice { #[peer(18)] notice: Notice },
     /// The assignment job gives an open conversation to an agent, unless its assignee or queue has changed after

@@ -35,7 +35,7 @@ pub(super) struct RunBuilder {
     /// Attempts without a response so far, by message and attempt number.
     open_attempts: HashMap<(MessageIndex, u32), u32>,
     unknown_outcomes: HashSet<MessageIndex>,
-    /// Each actor's index in `Session::present`.
+    /// Each actor's index in `Session::presences`.
     presence_indexes: HashMap<(u32, u32), usize>,
     /// Message ids that appeared in an event before the line that records their send. This can happen because
     /// the lines of different actors are not ordered.

@@ -251,7 +251,7 @@ fn availability(queues: &str, free_capacity: u32, idle_since: Time) -> Availabil
     }
 }
 
-/// A tier is written `SEND_AFTER:QUEUE:SKILLS`, and a `prefer_for` preference `last AGENT:SECONDS`.
+/// A tier is written `AFTER:QUEUE:SKILLS`, and a `prefer_for` preference `last AGENT:SECONDS`.
 fn request(queue: &str, options: &[&str], now: Time) -> RoutingRequest {
     let unit = Some("shop".to_owned());
     let mut request =

@@ -1,5 +1,5 @@
 //! What a node accepts from messaging providers, in a form that is the same for all of them, and what it
-//! knows about an address. `shard/inbound` implements it.
+//! knows about an address. `shard/src/router/inbound` implements it.
 
 use std::collections::BTreeMap;
 

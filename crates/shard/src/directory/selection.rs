@@ -38,7 +38,7 @@ impl Directory {
         self.select_contact_for(scope, None, identifiers, request, fill).await
     }
 
-    /// Like [`Self::select`]. If a conversation supplied the identifiers, its name is added too.
+    /// Like [`Self::select_contact`]. If a conversation supplied the identifiers, its name is added too.
     pub(super) async fn select_contact_for(
         &self,
         scope: &LookupScope<'_>,

@@ -107,12 +107,12 @@ impl FenceChecks {
     /// Requests a check that begins after this call. Returns the lowest check number that qualifies.
     #[must_use]
     pub fn request(&self) -> u64 {
-        // Check n is sent only after `begun` is set to n. Any check with a number above the value read here
-        // is therefore sent after this read.
+        // Check n is sent only after `last_begun` is set to n. Any check with a number above the value read
+        // here is therefore sent after this read.
         let needed_check = CheckSchedule::needed_after(self.numbers.last_begun.load(SeqCst));
         self.numbers.highest_needed.fetch_max(needed_check, SeqCst);
-        // If the channel is full, a wake-up is already pending, and the task reads `wanted` after receiving
-        // it.
+        // If the channel is full, a wake-up is already pending, and the task reads `highest_needed` after
+        // receiving it.
         let _ = self.wake.try_send(());
         needed_check
     }
@@ -143,7 +143,7 @@ impl FenceChecks {
         self.fenced.send_replace(true);
     }
 
-    /// Waits until the fence is found or `end` is called. All workers must then stop (rule 11).
+    /// Waits until the fence is found or `end_incarnation` is called. All workers must then stop (rule 11).
     pub fn wait_for_fence(&self) -> impl Future<Output = ()> + Send + 'static {
         let mut fenced = self.fenced.subscribe();
         async move {

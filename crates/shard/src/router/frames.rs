@@ -10,7 +10,7 @@ pub struct StreamOpen {
     pub stream_id: u128,
     /// The epoch in which the receiving node owns the shard, according to the caller.
     pub epoch: u64,
-    /// A [`holdfast_shard_api::wire::Open`].
+    /// A [`holdfast_shard_api::wire::StreamRequest`].
     pub open: Bytes,
 }
 

@@ -77,7 +77,7 @@ pub struct NodeServices {
     pub outbound: Arc<dyn OutboundPort>,
     /// The cluster's secret, from which the token keys are derived.
     pub cluster_secret: [u8; 32],
-    /// Computes keyed hashes, with a key that is derived from `secret`.
+    /// Computes keyed hashes, with a key that is derived from `cluster_secret`.
     pub hasher: Hasher,
     /// Chooses the partitions for new entries of monthly lists.
     pub list_writer: Arc<ListWriter>,

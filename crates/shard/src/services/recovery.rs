@@ -58,7 +58,7 @@ pub struct RecoveryQueue {
 #[derive(Debug)]
 pub struct RecoveryPermit(OwnedSemaphorePermit);
 
-/// Counts a journal in the `recovering` gauge until it is dropped.
+/// Counts a journal in the `recovering_journals` gauge until it is dropped.
 #[derive(Debug)]
 pub struct PendingRecovery(Arc<AtomicUsize>);
 

@@ -102,7 +102,7 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
         let id = session(1);
         run_process(async {
             let node = start_with_abandoned_chat(&clock, id, timers).await;
-            // The call to `absences` loads the session. Loading must not restart the absence timers.
+            // The call to `count_absences` loads the session. Loading must not restart the absence timers.
             assert_eq!(count_absences(&node, id).await, before);
             clock.advance(270_000);
             let began = real_now_ms();

@@ -17,7 +17,7 @@ const COMMON_BOT_RESULTS: [&str; 7] =
 pub struct CenterVersions<'a> {
     /// The version that its `Created` event names, so that later edits do not change history.
     pub at_creation: &'a Center,
-    /// The active version, which supplies what `created` lacks.
+    /// The active version, which supplies what `at_creation` lacks.
     pub current: &'a Center,
 }
 

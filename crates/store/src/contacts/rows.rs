@@ -29,7 +29,7 @@ pub struct Backfill {
     pub until: Time,
     #[store(4)]
     pub processed_until: Time,
-    /// The last processed record, which began at `reached`.
+    /// The last processed record, which began at `processed_until`.
     #[store(5)]
     pub last_record: Option<SessionId>,
     #[store(6)]

@@ -26,8 +26,8 @@ pub struct Store {
     keyspace: String,
     /// The replication factor; 0 for the embedded store.
     replication_factor: u8,
-    /// The last octet of the first server's address. `None` unless [`Self::started`] started the servers.
-    /// Only such servers are stopped together with the local cluster.
+    /// The last octet of the first server's address. `None` unless [`Self::start_servers`] started the
+    /// servers. Only such servers are stopped together with the local cluster.
     started_octet: Option<u8>,
 }
 

@@ -25,8 +25,8 @@ pub struct BoardData {
     pub panels: Vec<Vec<PanelSeries>>,
 }
 
-/// Runs every panel's queries. Fails if a query returns no data. Panels marked as `quiet` are exempt, because
-/// they have no data in a healthy cluster.
+/// Runs every panel's queries. Fails if a query returns no data. Panels with a `no_data_reason` are exempt,
+/// because they have no data in a healthy cluster.
 pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<BoardData>> {
     let mut errors = Vec::new();
     let mut all = Vec::new();

@@ -50,7 +50,7 @@ pub struct Scene {
     pub servers: Option<Servers>,
     /// The binary of a later release, for the upgrade scenario.
     pub next_binary: Option<PathBuf>,
-    /// Whether the binary in `next` only simulates a later release. Such a binary writes events that no real
+    /// Whether `next_binary` only simulates a later release. Such a binary writes events that no real
     /// release can decode.
     pub is_next_simulated: bool,
     pub crowd_desks: usize,

@@ -1,4 +1,4 @@
-//! One conversation on any channel. Each message has a unique word, `KIND:CONVERSATION:RESUME_FROM_POSITION`,
+//! One conversation on any channel. Each message has a unique word, `KIND:CONVERSATION:POSITION`,
 //! by which the transcript and the customer's device are compared with what was sent.
 
 use anyhow::{Context as _, ensure};

@@ -217,7 +217,7 @@ async fn join(
     };
     // The customer has no party yet, so the system acts on the strength of the invitation.
     let principal = Principal::from_actor(Actor::System);
-    // `after` 0 finds the first use of the invitation, however many events followed it.
+    // `known_seq` 0 finds the first use of the invitation, however many events followed it.
     let request = ActRequest { by: Actor::System, id, known_seq: Some(Seq(0)), act };
     let receipt = state.sessions().act(principal, session, request).await?;
     let party = receipt.added_party.ok_or(Code::Internal)?;

@@ -134,7 +134,7 @@ impl OpenAction {
         Self {
             proposal_seq: event.seq,
             name: name.to_owned(),
-            // Only the bot's transcript needs `extra`.
+            // Only the bot's transcript needs `model_data`.
             proposal: Proposal { model_data: String::new(), ..proposal.clone() },
             stage: match (proposal.needs_confirmation, proposal.needs_approval) {
                 (true, _) => ActionStage::Confirmation,

@@ -8,7 +8,7 @@ pub use holdfast_config::center::integrations::{ARGUMENTS_BYTES_MAX, ActionEffec
 
 /// The size of a stored result.
 pub const RESULT_BYTES_MAX: usize = 16 * 1024;
-/// The size of a proposal's `extra`, which may hold a model's reasoning.
+/// The size of a proposal's `model_data`, which may hold a model's reasoning.
 pub const MODEL_DATA_BYTES_MAX: usize = 64 * 1024;
 /// The stored name of an action that its proposer does not have.
 pub const UNKNOWN_ACTION: &str = "unknown";

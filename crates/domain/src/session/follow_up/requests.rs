@@ -112,7 +112,7 @@ impl BotRequests {
         self.was_evaded || self.current_topics != 0 && !self.is_addressed && latest == Some(BotAnswer::Given)
     }
 
-    /// Whether a request got no answer. For the built-in bot this includes `overtaken` requests, because that
+    /// Whether a request got no answer. For the built-in bot this includes overtaken requests, because that
     /// bot answers only one of several consecutive messages.
     pub(super) const fn has_missed(&self, is_built_in: bool) -> bool {
         self.missed_topics != 0 || is_built_in && self.overtaken_topics != 0

@@ -27,7 +27,7 @@ pub(super) struct Origin<'a> {
     /// Whether the sender is a form, a group or a no-reply address that names nobody.
     pub(super) is_anonymous: bool,
     pub(super) is_verified: bool,
-    /// The value of the fact [`keys::KIND`].
+    /// The value of the fact [`keys::KIND_FACT`].
     pub(super) kind: &'static str,
     pub(super) token: Option<ReplyToken>,
 }

@@ -89,7 +89,7 @@ impl Channels {
         if self.is_set_aside(channel, listed).await? {
             return Ok(ReviewEmail { reason: ReviewReason::CrashedReader.label(), ..entry });
         }
-        // For an oversized email, the mailbox reader derived the email's id from the first `HEADER_BYTES`
+        // For an oversized email, the mailbox reader derived the email's id from the first `HEADER_BYTES_MAX`
         // bytes. Fetch the same bytes, so that the id matches.
         let fetch_bytes = if listed.size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { 2 * HEADER_BYTES_MAX };
         let Some(raw) = imap.try_fetch(uid, 0..fetch_bytes).await? else { return Ok(entry) };

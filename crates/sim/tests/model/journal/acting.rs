@@ -283,7 +283,7 @@ impl JournalModel {
         }
     }
 
-    /// The number of valid `pick` values for `store`.
+    /// The number of valid `pick` values for `store_on_quorums`.
     pub fn pick_count(&self, s: &State, needs: u64) -> u32 {
         self.distinct_pick_count(s, needs)
     }

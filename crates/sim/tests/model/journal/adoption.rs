@@ -1,5 +1,5 @@
-//! Rules 6, 7 and 14. The model's compact state is converted to a real `Read` and passed to the production
-//! `adopt` and `claim`. Only mutations bypass them.
+//! Rules 6, 7 and 14. The model's compact state is converted to real `JournalRows` and passed to the
+//! production `adopt` and `claim`. Only mutations bypass them.
 
 use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_store::journal::adopt::{AdoptOutcome, Adopted, JournalRows, adopt, epoch_of};

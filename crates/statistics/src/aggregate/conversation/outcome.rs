@@ -64,7 +64,7 @@ impl<'a> Tracker<'a> {
         self.outcomes.was_surveyed |= saved == Some(&self.settings.survey().key);
     }
 
-    /// An answer that equals the saved value causes no `Data` event, so it is read from the state.
+    /// An answer that equals the saved value causes no `UserdataChanged` event, so it is read from the state.
     pub(super) fn on_question_ended(&mut self, result: &str) {
         self.replies.mark_answered();
         let key = &self.settings.survey().key;

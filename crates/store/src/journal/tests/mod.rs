@@ -24,7 +24,7 @@ fn row(text: &str, watermark: u64) -> StoredEvent {
     StoredEvent::new(Seq(watermark), 0, text.as_bytes())
 }
 
-/// Builds a `Read` from epoch starts as `(epoch, chain)` and rows as `(epoch, seq, text, watermark)`.
+/// Builds `JournalRows` from epoch starts as `(epoch, chain)` and rows as `(epoch, seq, text, watermark)`.
 fn journal_rows(epoch_starts: &[(u32, &[(u32, u64)])], rows: &[(u32, u64, &str, u64)]) -> JournalRows {
     let mut read = JournalRows::default();
     for (e, chain) in epoch_starts {
@@ -147,7 +147,7 @@ fn only_whole_decisions_are_published() {
     assert_eq!(window.publishable(), Some(Seq(4)));
 }
 
-/// A `Read` of one epoch, from each row's text and the number of later rows in its decision.
+/// The `JournalRows` of one epoch, from each row's text and the number of later rows in its decision.
 fn decision_rows(rows: &[(&str, u32)], watermark: u64) -> JournalRows {
     let mut read = journal_rows(&[(1, &[])], &[]);
     for ((text, more), seq) in rows.iter().zip(1..) {

@@ -30,7 +30,7 @@ pub struct Stats {
     pub is_full: AtomicBool,
     /// Nonzero while file operations are failing and being retried. New input is rejected meanwhile.
     pub outages: AtomicU64,
-    /// Inputs rejected because of `full` or `outages`.
+    /// Inputs rejected because of `is_full` or `outages`.
     pub rejected_full: AtomicU64,
     /// Batches rejected because the queue was full.
     pub rejected_busy: AtomicU64,

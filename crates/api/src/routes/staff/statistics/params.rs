@@ -69,7 +69,7 @@ fn dimension_values(
     Ok(values)
 }
 
-/// The selection from `group_by`, `id` and the filters. Values are not checked against the configuration,
+/// The selection from `of`, `id` and the filters. Values are not checked against the configuration,
 /// because statistics outlive queues and agents.
 pub(super) fn selection(params: &Params) -> Result<Selection, Problem> {
     let group_by = params.choice("of", &Dimension::ALL.map(|dimension| (dimension.name(), dimension)))?;

@@ -1,4 +1,4 @@
-//! Tests of delivery targets and their progress. `shard/tests/delivery` covers sending.
+//! Tests of delivery targets and their progress. `shard/src/tests/delivery` covers sending.
 
 use holdfast_base::types::{Seq, Time, WorkbinId};
 use holdfast_config::center::{Source, Workbin, parse};

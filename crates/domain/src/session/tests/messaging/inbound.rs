@@ -1,4 +1,4 @@
-//! Tests of what the channel has reported. `shard/tests/inbound` covers threads and duplicates.
+//! Tests of what the channel has reported. `shard/src/tests/inbound` covers threads and duplicates.
 
 use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
 

@@ -68,8 +68,8 @@ impl History {
         }
     }
 
-    /// Like `shown`, but does not check the values, because newer writes may have been acknowledged since the
-    /// read.
+    /// Like `check_read`, but does not check the values, because newer writes may have been acknowledged
+    /// since the read.
     pub(super) fn record_late_read(&mut self, table: Table, partition: u8, found: &BTreeMap<u8, u64>) {
         for (key, value) in found {
             let Some(row) = self.rows.get_mut(&(table, partition, *key)) else { continue };
