@@ -25,7 +25,7 @@ const EXEMPT_DECLARATIONS: &[(&str, &str)] = &[
     ("GuessedAssignee", "only a field of level 7 holds it"),
     ("GuessedQueue", "only a field of level 7 holds it"),
     ("MergedThread", "only fields of level 7 hold it"),
-    ("ErasureTrace", "only a log entry of level 7 holds it"),
+    ("ErasureTrace", "only a log entry or field of level 7 holds it"),
     ("ContactIdentified 8", "release 0.6.0 ignores it"),
     ("StoreStatus 12", "release 0.6.0 ignores it, and only metrics depend on it"),
     ("DrillVerdict", "only that field holds it"),

@@ -112,7 +112,8 @@ pub enum DropReason {
     /// The event refers to a conversation or message that does not exist, or has no effect because the
     /// conversation has stopped.
     Unmatched,
-    /// It has no valid address or no content, or the session rejects it permanently.
+    /// It has no valid address or no content, the session rejects it permanently, or a restore has left it
+    /// unknown whether it was erased.
     Rejected,
     /// The event was sent before the end of a conversation that has since been erased.
     Erased,

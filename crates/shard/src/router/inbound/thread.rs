@@ -129,10 +129,12 @@ impl Inbox {
                 }
             }
             match self.submit(cursor.current.session, &message).await? {
-                OwnerResponse::Done(acknowledged) => return Ok(acknowledged),
+                OwnerResponse::Done(acknowledged) => {
+                    return self.reject_doubtful_drop(acknowledged, cursor.current.thread, &message).await;
+                }
                 OwnerResponse::Redirect(Redirect::CheckPrevious(previous)) => {
                     if let Some(duplicate) = self.search_earlier(previous, &message).await? {
-                        return Ok(duplicate);
+                        return self.reject_doubtful_drop(duplicate, cursor.current.thread, &message).await;
                     }
                 }
                 // The message is submitted again, because another node may have stored it in the meantime.
@@ -156,6 +158,20 @@ impl Inbox {
             message.event.is_thread_searched = true;
         }
         Err(RequestError::Unknown)
+    }
+
+    /// After a restore, a stub's time can also cover the thread's later conversations, which nobody asked to
+    /// erase. So only the id proves that a message was erased. A rejected email goes to the review folder.
+    async fn reject_doubtful_drop(
+        &self,
+        acknowledged: InboundAck,
+        thread: SessionId,
+        message: &Submission,
+    ) -> Result<InboundAck, RequestError> {
+        let is_doubtful = acknowledged == InboundAck::Dropped(DropReason::Erased)
+            && self.node.status.get().restored_at > message.event.provider_sent_at
+            && !self.was_erased(thread, &message.id).await?;
+        Ok(if is_doubtful { InboundAck::Dropped(DropReason::Rejected) } else { acknowledged })
     }
 
     async fn was_erased(&self, thread: SessionId, id: &MessageId) -> Result<bool, RequestError> {

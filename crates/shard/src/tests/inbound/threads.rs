@@ -278,6 +278,15 @@ fn an_erased_conversation_drops_redeliveries_and_passes_new_messages_on() {
         assert_eq!(second, holdfast_history::threads::successor_id(&inbox.hasher(), first));
         assert_eq!(inbox.deliver("wa", &old).await, InboundAck::Dropped(DropReason::Erased));
         assert_eq!(expect_stored(inbox.send("wa", "m3", text("more")).await), second);
+
+        // After a restore, the time alone does not show that a message belonged to the erased conversation.
+        let unknown = InboundEvent { provider_id: "m0".into(), ..old.clone() };
+        assert_eq!(inbox.deliver("wa", &unknown).await, InboundAck::Dropped(DropReason::Erased));
+        let (journals, now) = (inbox.node.router.journals(), inbox.now());
+        let (status, rows) = (journals.status(), journals.rows());
+        status.update(&*rows, now, |status| status.restored_at = Some(now)).await.unwrap();
+        assert_eq!(inbox.deliver("wa", &unknown).await, InboundAck::Dropped(DropReason::Rejected));
+        assert_eq!(inbox.deliver("wa", &old).await, InboundAck::Dropped(DropReason::Erased));
         assert_eq!(inbox.inbound_texts(second).await, ["new", "more"]);
     });
 }
