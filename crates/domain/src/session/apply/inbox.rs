@@ -59,8 +59,10 @@ impl Session {
                 self.inbox.is_returned_to_queue =
                     changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
                 self.routing.guessed_queue.take_if(|_| event.by != Actor::System);
+                // A rule that also sets tags has its event before the entry, and assigns after it.
                 self.routing.guessed_assignee.take_if(|guess| {
-                    event.by != Actor::System || changed.assignee.as_ref() != Some(&guess.agent)
+                    let is_replaced = changed.assignee.as_ref().is_some_and(|agent| *agent != guess.agent);
+                    event.by != Actor::System || guess.is_wrong || is_replaced
                 });
             }
             let with_bot = self.inbox.bot_listing.take();

@@ -23,6 +23,16 @@ service.chat = { unit = "main", queue = "support", async = true }
 rule.france = { when = "message", languages = ["fr", "fi"], queue = "billing" }
 rule.germany = { when = "message", languages = ["de"], queue = "support" }
 "#;
+const ASSIGNING_RULES: &str = r#"
+unit.main.title = "Main"
+queue = { support.unit = "main", billing.unit = "main" }
+service.chat = { unit = "main", queue = "support", async = true, inbox = true }
+agent.eve = { nick = "Eve", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
+agent.adam = { nick = "Adam", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
+rule.france = { when = "entered", languages = ["fr"], assign = ["adam"] }
+rule.germany = { when = "entered", languages = ["de"], assign = ["eve"] }
+rule.finland = { when = "entered", languages = ["fi"], queue = "billing" }
+"#;
 
 fn at_level_7(mut play: Harness) -> Harness {
     play.center.level = 7;
@@ -237,16 +247,6 @@ fn an_inbox_conversation_leaves_the_queue_of_a_wrong_guess_unless_a_person_has_i
 
 #[test]
 fn an_assignment_by_a_wrong_guess_is_undone_unless_a_person_has_it() {
-    let text = r#"
-unit.main.title = "Main"
-queue = { support.unit = "main", billing.unit = "main" }
-service.chat = { unit = "main", queue = "support", async = true, inbox = true }
-agent.eve = { nick = "Eve", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
-agent.adam = { nick = "Adam", units = ["main"], roles = ["agent"], password_hash = "$argon2id$v=19$m=1$c2FsdA$b25l" }
-rule.france = { when = "entered", languages = ["fr"], assign = ["adam"] }
-rule.germany = { when = "entered", languages = ["de"], assign = ["eve"] }
-rule.finland = { when = "entered", languages = ["fi"], queue = "billing" }
-"#;
     for (script, message, queue, assignee) in [
         ("", ENGLISH, "support", None),
         ("", FRENCH, "support", Some("adam")),
@@ -255,7 +255,7 @@ rule.finland = { when = "entered", languages = ["fi"], queue = "billing" }
         ("+0s adam says Bonjour", GERMAN, "support", Some("adam")),
     ] {
         let mut play = at_level_7(Harness::new());
-        play.center.rules = parse(&[Source { name: "center.toml", text }]).unwrap().rules;
+        play.center.rules = parse(&[Source { name: "center.toml", text: ASSIGNING_RULES }]).unwrap().rules;
         let mut play = enter_inbox_with_guess(play);
         assert_eq!(play.session.inbox_assignee(), Some(&AgentId("adam".into())));
         play.script(script);
@@ -264,6 +264,29 @@ rule.finland = { when = "entered", languages = ["fi"], queue = "billing" }
         let actual = (play.session.last_queue(), play.session.inbox_assignee().map(|it| it.0.as_str()));
         assert_eq!(actual, (Some(queue), assignee), "{message}\n{}{}", play.transcript(), play.output);
     }
+}
+
+#[test]
+fn an_assignment_by_a_wrong_guess_is_undone_if_its_rule_also_sets_userdata() {
+    let mut play = at_level_7(Harness::new());
+    let trigger = r#""message", set = { "staff.a" = "x" }"#;
+    let text = ASSIGNING_RULES.replacen(r#""entered""#, trigger, 1);
+    play.center.rules = parse(&[Source { name: "center.toml", text: &text }]).unwrap().rules;
+    play.service.asynchronous.enabled = true;
+    play.service.features.inbox = Some(true);
+    let guess = |code: &str| [CHOSEN_KEY, GUESS_KEY].map(|key| (key.to_owned(), code.to_owned())).into();
+    let address = String::from("ann@example.com");
+    let origin = ChannelOrigin { name: "mail".into(), address: address.clone(), ..ChannelOrigin::default() };
+    let init = SessionInit { channel: Some(Box::new(origin)), data: guess("fr"), ..session_init() };
+    let message = ChannelMessage { text: "4711?".into(), ..ChannelMessage::default() };
+    let event = ChannelEvent::new("mail", ChannelEventKind::Message(message));
+    let init = Some(Box::new(init));
+    let event = ChannelEvent { reply_address: address, init, is_thread_searched: true, ..event };
+    play.submit(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
+    play.advance_to(play.now.plus(10_000));
+    assert_eq!(play.session.inbox_assignee(), Some(&AgentId("adam".into())), "{}", play.output);
+    play.submit(play.by("crm"), Act::ChangeUserdata { set: guess("it"), remove: Vec::new() });
+    assert_eq!(play.session.inbox_assignee(), None, "{}", play.output);
 }
 
 #[test]
