@@ -44,8 +44,7 @@ impl Session {
             return None;
         }
         let detect = |text: &str| language::detect(text, |code| is_language_configured(code, rules));
-        let own_lines: Vec<&str> =
-            text.lines().filter(|queue_step| !GENERATED_LINES.contains(queue_step)).collect();
+        let own_lines: Vec<&str> = text.lines().filter(|line| !GENERATED_LINES.contains(line)).collect();
         let code = detect(&own_lines.join("\n")).or_else(|| {
             let whole = message.unfolded_text().filter(|_| is_email)?;
             // Staff may have written the subject of a later email.
