@@ -13,6 +13,12 @@ impl Session {
         let is_current = self.paused_parking().is_some_and(|parking| parking.seq == parked);
         self.park.before_snooze.as_deref().filter(|_| is_current && self.inbox.last_reply_seq < Some(parked))
     }
+
+    /// Whether the event `parked` is the current snooze, and has no inbox state to return to.
+    pub(in crate::session::decide) fn is_irreversible_snooze(&self, parked: Seq) -> bool {
+        let is_current = self.paused_parking().is_some_and(|parking| parking.seq == parked);
+        is_current && self.is_parked() && self.park.before_snooze.is_none()
+    }
 }
 
 impl DecisionBuilder<'_> {

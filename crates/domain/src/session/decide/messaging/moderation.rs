@@ -20,6 +20,12 @@ impl DecisionBuilder<'_> {
         if let Some(before) = self.state.undoable_snooze(seq).cloned() {
             return self.undo_snooze(caller, before);
         }
+        if caller.agent.is_some() && self.state.is_irreversible_snooze(seq) {
+            return Err(Rejection::Malformed {
+                field: "seq",
+                requirement: "is a snooze that cannot be undone; wake the conversation with `pull`",
+            });
+        }
         if let Some(parts) = self.state.email_parts(seq)? {
             return self.undo_email(caller, &parts);
         }

@@ -153,6 +153,17 @@ fn a_snooze_cannot_be_undone_after_a_message_or_another_snooze() {
 }
 
 #[test]
+fn the_undo_of_a_live_chats_snooze_says_how_to_wake_it() {
+    let mut play = with_inbox("");
+    play.script("0:00 customer creates Where is it?\n0:01 adam reserved\n0:02 adam accepts");
+    let undo = snooze(&mut play, 5);
+    play.submit(play.by("adam"), undo);
+    assert!(play.output.contains("cannot be undone; wake the conversation with `pull`"), "{}", play.output);
+    play.submit(play.by("adam"), Act::Pull(Pull::default()));
+    assert_eq!((play.session.is_parked(), assignee(&play)), (false, Some("adam")));
+}
+
+#[test]
 fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee() {
     let mut play = with_inbox(
         r#"{ step = "intro", title = "Intro", say = "Welcome" }, { step = "q", queue = "support", prefer = "adam" }"#,
