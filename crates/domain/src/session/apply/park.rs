@@ -73,6 +73,7 @@ impl Session {
             alert_until: None,
         }));
         self.park.has_delivery_failure = false;
+        self.park.is_snoozed_by_rule = event.by == Actor::System;
         self.routing.is_waiting = false;
         self.routing.preferred_agent = None;
         self.routing.changed_seq = event.seq;
@@ -86,8 +87,9 @@ impl Session {
         }
         self.reset_idle(event);
         let Some(parking) = &mut self.park.current else { return };
-        // The agent for whom it was snoozed has taken it, unless the snooze is undone.
-        if unparked.reason != UnparkReason::Staff && parking.workbin_agent().is_some() {
+        // The agent for whom a person snoozed it has taken it, unless the snooze is undone.
+        let is_taken = parking.workbin_agent().is_some() && !self.park.is_snoozed_by_rule;
+        if is_taken && unparked.reason != UnparkReason::Staff {
             (self.routing.guessed_queue, self.routing.guessed_assignee) = (None, None);
         }
         match unparked.reason {

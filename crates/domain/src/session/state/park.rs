@@ -22,6 +22,9 @@ pub(crate) struct ParkState {
     pub(crate) has_delivery_failure: bool,
     #[store(112, level = 7)]
     pub(crate) before_snooze: Option<Box<BeforeSnooze>>,
+    /// Whether a rule caused the latest snooze, so that no person has taken the conversation with it.
+    #[store(113, level = 7)]
+    pub(crate) is_snoozed_by_rule: bool,
 }
 
 /// What the current snooze of an inbox conversation has replaced, and its undo restores.

@@ -364,7 +364,7 @@ impl<'a> DecisionBuilder<'a> {
             self.push_system(Audience::Staff, queued);
             self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
         } else if let Some(agent) = self.pick_agent(&rule.assign, current.as_ref()) {
-            if !rule.languages.is_empty() && !rule.escalates() && self.state.known_language().is_none() {
+            if rule.depends_on_language() && self.state.known_language().is_none() {
                 run.report.guessed_assignee = Some(agent.clone());
             }
             self.unpark(&Actor::System, UnparkReason::Due);
@@ -375,14 +375,24 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Removes the assignee of a wrong guess, and applies the `assign` or the language's `queue` that the
-    /// assignment had ruled out. A rule with `words` acts only on its own message.
+    /// assignment had ruled out.
     pub(super) fn replace_guessed_assignee(&mut self) {
         self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
+        self.route_again(|rule| rule.routes_by_language() || is_assigning(rule));
+    }
+
+    /// Leaves the queue of a wrong guess, and applies the `assign` that the guess had ruled out.
+    pub(super) fn replace_guessed_queue(&mut self) {
+        self.leave_guessed_queue();
+        self.route_again(is_assigning);
+    }
+
+    /// Applies the `assign` or `queue` of these rules. A rule with `words` acts only on its own message.
+    fn route_again(&mut self, is_selected: fn(&Rule) -> bool) {
         let rules: &'a DecisionContext<'a> = self.rules;
         let mut budget = FuelBudget::default();
         for (name, rule) in rules.center.rules.all() {
-            let is_routing = rule.routes_by_language() || !rule.assign.is_empty() && !rule.escalates();
-            if is_routing
+            if is_selected(rule)
                 && !rule.disabled
                 && rule.words.is_empty()
                 && self.state.matches_rule(rule, rules, self.now, &mut budget) == Ok(true)
@@ -456,6 +466,10 @@ impl<'a> DecisionBuilder<'a> {
         self.park_as(&Actor::System, parked);
         self.assign_in_inbox(Actor::System, assignee, InboxReason::Snoozed);
     }
+}
+
+const fn is_assigning(rule: &Rule) -> bool {
+    !rule.assign.is_empty() && !rule.escalates()
 }
 
 fn is_storable(text: &str) -> bool {

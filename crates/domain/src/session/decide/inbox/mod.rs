@@ -227,7 +227,7 @@ impl DecisionBuilder<'_> {
             InboxMove::Report(reason) => {
                 self.push_inbox_change(Actor::System, self.state.inbox_report(reason))
             }
-            InboxMove::Reroute => self.leave_guessed_queue(),
+            InboxMove::Reroute => self.replace_guessed_queue(),
             InboxMove::Reassign => self.replace_guessed_assignee(),
             InboxMove::MissTarget if self.state.deadlines.has_first_reply => {
                 self.report_missed(DeadlineKind::NextReply)

@@ -267,6 +267,29 @@ fn an_assignment_by_a_wrong_guess_is_undone_unless_a_person_has_it() {
 }
 
 #[test]
+fn a_corrected_guess_gives_the_queue_and_the_assignee_of_the_right_language() {
+    for france in [
+        r#"if = "speaks('fr')", assign = ["adam"]"#,
+        r#"if = "speaks('fr')", queue = "billing""#,
+        r#"languages = ["fr"], assign = ["adam"], snooze = "1h""#,
+        r#"languages = ["fr"], queue = "billing""#,
+    ] {
+        let text = ASSIGNING_RULES.replace(r#"languages = ["fr"], assign = ["adam"]"#, france);
+        for (message, assignee) in [(ENGLISH, None), (GERMAN, Some("eve"))] {
+            let mut play = at_level_7(Harness::new());
+            play.center.rules = parse(&[Source { name: "center.toml", text: &text }]).unwrap().rules;
+            let mut play = enter_inbox_with_guess(play);
+            let is_routed = play.session.inbox_assignee().is_some() || queues(&play).contains(&"billing");
+            assert!(is_routed, "{france}\n{}", play.transcript());
+            send(&mut play, message);
+            play.take_over();
+            let actual = (play.session.last_queue(), play.session.inbox_assignee().map(|it| it.0.as_str()));
+            assert_eq!(actual, (Some("support"), assignee), "{france}: {message}\n{}", play.transcript());
+        }
+    }
+}
+
+#[test]
 fn an_assignment_by_a_wrong_guess_is_undone_if_its_rule_also_sets_userdata() {
     let mut play = at_level_7(Harness::new());
     let trigger = r#""message", set = { "staff.a" = "x" }"#;
