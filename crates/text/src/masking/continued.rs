@@ -7,7 +7,7 @@ use super::builtin::security_code;
 use super::escapes::Interpretation;
 use super::fold::{self, Folded};
 use super::labels::Label;
-use super::numbers::{self, Scan};
+use super::numbers::{self, Scan, has_lengths};
 use super::{
     CARD_VISIBLE_DIGITS, CODE_DIGITS_MIN, Hit, MASK_CHAR, MaskStyle, Masked, Masks, Rule, count_digits,
 };
@@ -23,8 +23,13 @@ const HIDDEN_REST_DIGITS_MAX: usize = 10;
 const IBAN_CHARACTERS_MIN: usize = 15;
 /// As in `12 2028`.
 const EXPIRY_DIGITS_MAX: usize = 6;
-/// A longer reply to a question for the security code is about something else.
-const CODE_REPLY_BYTES_MAX: usize = 32;
+/// A longer text is no reply with a security code, and needs three digits to complete a number.
+const SHORT_REPLY_BYTES_MAX: usize = 32;
+/// More unmasked short numbers in a row are the answers to a menu or a survey.
+const NUMBERS_AFTER_UNSEEN_CARD_MAX: usize = 8;
+const REST_GROUPINGS: [&[usize]; 4] = [&[4, 4], &[4, 4, 4], &[4, 4, 3], &[6, 5]];
+/// The stars of an unbroken card number of 16 digits.
+const UNBROKEN_CARD_STARS: usize = 12;
 /// What may surround a number that is a message of its own.
 const BARE_PADDING: [char; 3] = [' ', '.', '\n'];
 
@@ -37,12 +42,14 @@ pub struct EarlierMessages<'a> {
     pub question: Option<&'a str>,
     /// Whether to mask as after a card number, whatever the messages are.
     pub assumes_card: bool,
+    /// Whether there are older events, which could not be read.
+    pub is_truncated: bool,
 }
 
 /// Whether earlier messages can change how this text is masked.
 #[must_use]
 pub fn may_continue(text: &str) -> bool {
-    text.chars().any(is_digit)
+    count_digits(text) >= if text.len() <= SHORT_REPLY_BYTES_MAX { 1 } else { CODE_DIGITS_MIN }
 }
 
 fn is_digit(c: char) -> bool {
@@ -67,14 +74,27 @@ fn count_stars(run: &str) -> usize {
     run.matches(MASK_CHAR).count()
 }
 
+fn count_final_stars(text: &str) -> usize {
+    text.len() - text.trim_end_matches(MASK_CHAR).len()
+}
+
+/// Masks another digit of the `card` that ends `shown`, if a typed star makes its 15 digits look like 16.
+pub(super) fn keep_card_length_apparent(card: &str, shown: &mut String) {
+    let at = shown.trim_end_matches(is_digit).len();
+    if count_digits(card) == 15 && count_final_stars(&shown[..at]) == UNBROKEN_CARD_STARS {
+        shown.replace_range(at..shown.ceil_char_boundary(at + 1), "*");
+    }
+}
+
 /// The stars of each masked card number that shows its last digits.
 fn masked_cards(text: &str) -> impl Iterator<Item = &str> {
     let is_card = |(run, after): &(&str, &str)| {
         let group = after.chars().take_while(|c| is_digit(*c)).count();
         let groups = after.chars().take_while(|c| is_digit(*c) || matches!(c, ' ' | '-'));
+        let visible = CARD_VISIBLE_DIGITS - usize::from(count_final_stars(run) == UNBROKEN_CARD_STARS + 1);
         count_stars(run) >= CARD_VISIBLE_DIGITS
             && group <= CARD_VISIBLE_DIGITS
-            && groups.filter(|c| is_digit(*c)).count() >= CARD_VISIBLE_DIGITS
+            && groups.filter(|c| is_digit(*c)).count() >= visible
     };
     star_runs(text).filter(is_card).map(|(run, _)| run)
 }
@@ -89,7 +109,7 @@ pub fn has_masked_card(text: &str) -> bool {
 /// because Markdown adds stars to the 11 of American Express.
 fn hides_sixteen_digits(run: &str) -> bool {
     let groups = run.split(|c| c != MASK_CHAR).map(str::len).filter(|stars| *stars > 0);
-    groups.clone().eq([4, 4, 4]) || groups.eq([12])
+    groups.clone().eq([4, 4, 4]) || groups.eq([UNBROKEN_CARD_STARS])
 }
 
 /// Whether a message leaves a card number the context: an expiry date, or a short number, masked or not.
@@ -113,7 +133,41 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
         .filter(|tail| !tail.is_empty())
 }
 
+/// The first number of a text, if it is written like the rest of a card number. Among words, it needs spaces.
+fn card_shaped_rest(scan: Scan<'_>, folded: &Folded<'_>) -> Option<Range<usize>> {
+    let first = scan.pieces.iter().position(|piece| piece.is_digits)?;
+    let is_bare = scan.text.chars().all(|c| c.is_ascii_digit() || c == '-' || BARE_PADDING.contains(&c));
+    let is_group = |at: &usize| {
+        let gap = scan.text_before(*at);
+        !scan.digits(*at).is_empty() && (gap == " " || is_bare && gap == "-")
+    };
+    let last = first + (first + 1..scan.pieces.len()).take_while(is_group).count();
+    let is_grouped = REST_GROUPINGS.iter().any(|form| has_lengths(&scan.pieces[first..=last], form));
+    let is_unbroken = is_bare && scan.pieces.len() == 1 && (5..=12).contains(&scan.digits(first).len());
+    (is_unbroken || is_grouped && matches!(scan.label_before(first), Label::Card | Label::None))
+        .then(|| folded.original_range(&scan.byte_range(first, last)))
+}
+
 impl EarlierMessages<'_> {
+    /// Whether older messages cannot change how a new one is masked. Call it after adding each message.
+    #[must_use]
+    pub fn is_sufficient(&self) -> bool {
+        self.same_side.iter().rev().nth(EARLIER_PARTS_MAX).is_some_and(|text| !keeps_context(text))
+            && !self.ends_with_masked_group()
+    }
+
+    fn ends_with_masked_group(&self) -> bool {
+        self.same_side.first().is_some_and(|last| last.trim_matches(BARE_PADDING) == "****")
+    }
+
+    /// Whether a card number that is too old to be read would still be the context.
+    fn may_follow_unseen_card(&self) -> bool {
+        self.is_truncated
+            && self.same_side.iter().all(|text| keeps_context(text))
+            && (self.same_side.len() <= NUMBERS_AFTER_UNSEEN_CARD_MAX
+                || self.same_side.iter().any(|text| text.contains(MASK_CHAR)))
+    }
+
     /// Whether the message at `at` has stars that may complete a card number of the messages before it.
     fn has_rest_of_card(&self, at: usize) -> bool {
         let earlier_digits = || number_parts(&self.same_side[at + 1..]).map(count_digits).sum::<usize>();
@@ -141,14 +195,20 @@ impl EarlierMessages<'_> {
         };
         count_digits(text) == 4
             && self.question.is_some()
-            && self.same_side.first().is_some_and(|last| last.trim_matches(BARE_PADDING) == "****")
+            && self.ends_with_masked_group()
+            && self.same_side.iter().any(|text| has_masked_card(text))
             && self.same_side.iter().enumerate().all(has_no_long_code)
     }
 
     fn security_codes(&self, text: &str) -> Vec<Range<usize>> {
-        let follows_card = self.assumes_card || self.ends_with_card();
+        if count_digits(text) < CODE_DIGITS_MIN {
+            return Vec::new();
+        }
+        let follows_card = self.assumes_card
+            || self.ends_with_card()
+            || self.may_follow_unseen_card() && keeps_context(text);
         let is_asked =
-            text.len() <= CODE_REPLY_BYTES_MAX && self.question.is_some_and(security_code::mentions_code);
+            text.len() <= SHORT_REPLY_BYTES_MAX && self.question.is_some_and(security_code::mentions_code);
         if !follows_card && !is_asked {
             return Vec::new();
         }
@@ -172,8 +232,16 @@ impl Masks {
     /// Like [`Self::mask`], for a message that follows others.
     #[must_use]
     pub fn mask_after<'a>(&self, earlier: &EarlierMessages<'_>, text: &'a str) -> Masked<'a> {
+        if !may_continue(text) {
+            return self.mask(text);
+        }
         let mut found = Vec::from_iter(self.rest_of_number(earlier, text));
         if let Some(card) = self.rules.iter().position(|named| matches!(named.rule, Rule::Card)) {
+            // Without the earlier parts, there is no check digit to go by.
+            let may_lack_parts = earlier.is_truncated && earlier.same_side.len() < EARLIER_PARTS_MAX;
+            if found.is_empty() && earlier.assumes_card && may_lack_parts {
+                found.extend(with_scan(text, card_shaped_rest).map(|range| fully_masked_hit(range, card)));
+            }
             found.extend(earlier.security_codes(text).into_iter().map(|range| fully_masked_hit(range, card)));
         }
         if found.is_empty() {

@@ -388,6 +388,9 @@ fn apply_hits<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     for hit in hits {
         shown.push_str(&text[upto..hit.range.start]);
         hit.style.write_masked(&text[hit.range.clone()], hit.interpretation, &mut shown);
+        if matches!(hit.style, MaskStyle::Stars { visible_digits: CARD_VISIBLE_DIGITS }) {
+            continued::keep_card_length_apparent(&text[hit.range.clone()], &mut shown);
+        }
         upto = hit.range.end;
     }
     shown.push_str(&text[upto..]);

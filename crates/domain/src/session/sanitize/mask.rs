@@ -45,7 +45,8 @@ pub(crate) fn mask_request<'a>(
     masks: &Masks,
     earlier: &EarlierMessages<'_>,
 ) -> (Cow<'a, ActRequest>, MaskReport) {
-    if masks.is_empty() {
+    let is_unchanged = |text: &str| matches!(masks.mask_after(earlier, text).text, Cow::Borrowed(_));
+    if masks.is_empty() || matches!(&request.act, Act::Send { text, rich: None, .. } if is_unchanged(text)) {
         return (Cow::Borrowed(request), MaskReport::default());
     }
     let mut masked = request.clone();
@@ -124,12 +125,12 @@ impl Session {
         request: &ActRequest,
         recent: &mut dyn Iterator<Item = &'e Event>,
     ) -> EarlierMessages<'e> {
-        let is_customer = |by: &Actor| matches!(by, Actor::Party(party) if !self.is_staff_party(*party));
-        let is_from_customer = matches!(request.act, Act::ReceiveChannelEvent(_)) || is_customer(&request.by);
         let mut earlier = EarlierMessages::default();
         if !request.act.may_continue_earlier_text() {
             return earlier;
         }
+        let is_customer = |by: &Actor| matches!(by, Actor::Party(party) if !self.is_staff_party(*party));
+        let is_from_customer = matches!(request.act, Act::ReceiveChannelEvent(_)) || is_customer(&request.by);
         // An edit takes the place of its original, and so continues what preceded that.
         let original = request.act.edited_seq();
         let is_earlier = |seq: Seq| original.is_none_or(|original| seq < original);
@@ -137,7 +138,12 @@ impl Session {
             original.is_some_and(|original| original.0 + EDITED_AGE_EVENTS_MAX < self.seq().0);
         let mut edits: BTreeMap<Seq, &'e str> = BTreeMap::new();
         let mut has_own_message = false;
-        for event in recent.filter(|event| event.audience == Audience::All) {
+        for event in recent {
+            // Staff are exempt, because a mask rejects their message.
+            earlier.is_truncated = is_from_customer && event.seq > Seq(1);
+            if event.audience != Audience::All {
+                continue;
+            }
             let is_own = is_customer(&event.by) == is_from_customer;
             let is_masked = event.masked_count > 0;
             // An edit can put a security code on either side of its card number.
@@ -164,6 +170,9 @@ impl Session {
                 } else if !has_own_message {
                     earlier.question.get_or_insert(text);
                 }
+            }
+            if original.is_none() && earlier.is_sufficient() {
+                break;
             }
         }
         earlier

@@ -103,6 +103,29 @@ fn no_act_stores_or_previews_an_unmasked_number() {
 }
 
 #[test]
+fn an_ordinary_message_reads_few_earlier_events_or_none() {
+    let mut play = masking_harness(StartState::Served);
+    play.script("0:03 customer says hello");
+    let hello = play.events.iter().rfind(|event| matches!(event.kind, EventKind::Message { .. })).unwrap();
+    for (text, expected) in [
+        ("I ordered a lamp last week, and it has not arrived", 0),
+        ("I ordered 2 lamps 5 days ago, and they have not arrived", 0),
+        ("I ordered a lamp for 250 EUR, and it has not arrived", 5),
+    ] {
+        let act = Act::message(text, Audience::All);
+        let request =
+            ActRequest { by: play.by("customer"), id: MessageId("new".into()), known_seq: None, act };
+        let mut recent = std::iter::repeat_n(hello, 1_000);
+        let mut presence = Presence::starting_at(play.now);
+        let input = Input::Request(request);
+        play.session
+            .decide_with_recent(&mut recent, &mut presence, &input, &play.context(), play.now)
+            .unwrap();
+        assert_eq!(1_000 - recent.len(), expected, "{text}");
+    }
+}
+
+#[test]
 fn the_creation_of_a_conversation_is_masked() {
     let mut play = masking_harness(StartState::NotCreated);
     let init = SessionInit {

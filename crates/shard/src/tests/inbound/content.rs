@@ -187,6 +187,26 @@ fn a_security_code_is_masked_after_many_numbers_and_in_an_edit_of_any_message() 
 }
 
 #[test]
+fn a_code_and_an_edited_half_are_masked_long_after_their_card() {
+    with_channel_node(async |inbox| {
+        let session = expect_stored(inbox.send("wa", "first", text("5555 5555")).await);
+        expect_stored(inbox.send("wa", "second", text("5555 4444")).await);
+        for number in 0..2 * limits::RECENT_EVENTS_MAX {
+            expect_stored(inbox.send("wa", &format!("reply-{number}"), echo("One moment")).await);
+        }
+        expect_stored(inbox.send("wa", "code", text("737")).await);
+        assert_eq!(inbox.inbound_texts(session).await.last().unwrap(), "***");
+
+        expect_stored(inbox.send("wa", "second", edit("second", "5555-4444", 1)).await);
+        let edited = |event: &Event| match &event.kind {
+            EventKind::MessageEdited(edited) => Some(edited.text.clone()),
+            _ => None,
+        };
+        assert_eq!(inbox.filter_map_events(session, edited).await, ["****-****"]);
+    });
+}
+
+#[test]
 fn a_card_number_stays_the_context_after_it_has_left_memory() {
     with_channel_node(async |inbox| {
         let session = expect_stored(inbox.send("wa", "card", text(CARD)).await);

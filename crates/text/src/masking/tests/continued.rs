@@ -57,7 +57,7 @@ fn last_masked(messages: &[&str], question: Option<&str>) -> String {
     let mut stored: Vec<String> = Vec::new();
     for text in messages {
         let own = stored.iter().rev().map(String::as_str).collect();
-        let earlier = EarlierMessages { same_side: own, question, assumes_card: false };
+        let earlier = EarlierMessages { same_side: own, question, ..EarlierMessages::default() };
         stored.push(masks.mask_after(&earlier, text).text.into_owned());
     }
     stored.pop().unwrap()
@@ -129,6 +129,41 @@ fn another_number_of_four_digits_is_not_lost_after_a_card() {
     assert_eq!(last_masked(&messages, question), "****");
     messages.push("order 1002");
     assert_eq!(last_masked(&messages, question), "order 1002");
+}
+
+#[test]
+fn a_star_before_american_express_does_not_expose_its_code() {
+    let question = Some("And the digits on the front?");
+    assert_masks("card", "*378282246310005", "*************005");
+    for card in ["*378282246310005", "*378282246310005*", "**378282246310005**", "378282246310005"] {
+        assert_eq!(last_masked(&[card, "1228", "7373"], question), "****", "{card}");
+    }
+    assert_eq!(last_masked(&["4111111111111111", "1002", "1002"], question), "1002");
+}
+
+#[test]
+fn unread_messages_mask_only_what_looks_like_a_part_of_a_card() {
+    for (same_side, is_late_edit, text, shown) in [
+        (&["****"][..], false, "7373", "****"),
+        (&[], false, "737", "***"),
+        (&["thanks"], false, "737", "737"),
+        (&["2"; 9], false, "737", "737"),
+        (&[], false, "the security code of the gate is 4821", "the security code of the gate is 4821"),
+        (&[], false, "5555 4444", "5555 4444"),
+        (&[], true, "then 5555 4444, thanks", "then **** ****, thanks"),
+        (&[], true, "55554444", "********"),
+        (&[], true, "order 5555 4444", "order 5555 4444"),
+        (&[], true, "in 2024-2025", "in 2024-2025"),
+        (&[], true, "2026-06-26", "2026-06-26"),
+    ] {
+        let earlier = EarlierMessages {
+            same_side: same_side.to_vec(),
+            question: Some("Anything else?"),
+            assumes_card: is_late_edit,
+            is_truncated: true,
+        };
+        assert_eq!(masks(&["card"]).mask_after(&earlier, text).text, shown, "{same_side:?}");
+    }
 }
 
 #[test]
