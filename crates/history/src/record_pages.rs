@@ -86,12 +86,15 @@ impl RecordLists {
         principal: &Principal,
         query: &RecordQuery,
     ) -> Result<Option<&'a Entry>, ReadError> {
-        let reads: Vec<_> = entries.iter().map(|entry| self.contacts.head(entry.id)).collect();
+        let reads: Vec<_> = entries.iter().map(|entry| self.contacts.head_and_link(entry.id)).collect();
         let mut heads = stream::iter(reads).buffered(CONCURRENT_HEAD_READS);
         for entry in entries {
-            let head = heads.try_next().await?.flatten();
-            page.heads
-                .extend(head.filter(|head| matches(query, principal, head)).map(|head| (entry.id, head)));
+            if let Some((Some(head), link)) = heads.try_next().await?
+                && matches(query, principal, &head)
+            {
+                page.heads.push((entry.id, head));
+                page.links.insert(entry.id, link);
+            }
             if page.heads.len() >= limit {
                 return Ok(Some(entry));
             }

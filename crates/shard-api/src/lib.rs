@@ -285,6 +285,8 @@ pub struct RecordQuery {
 pub struct RecordPage {
     pub heads: Vec<(SessionId, holdfast_domain::session::Head)>,
     pub cursor: Option<String>,
+    /// The link rows that were read with the heads. A record without an entry has an unread link.
+    pub links: BTreeMap<SessionId, Option<holdfast_domain::contact::Link>>,
 }
 
 /// The router's operations for all callers, including customers. Callers use the router as a trait object, so

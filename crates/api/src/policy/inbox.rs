@@ -173,7 +173,7 @@ impl Caller {
         let query = RecordQuery { states, limit, ..RecordQuery::default() };
         let mut heads = records_of(&*self.router, contact, &self.principal, &query).await?.heads;
         heads.retain(|(id, head)| *id != session && head.inbox.is_some());
-        Ok(RecordPage { heads, cursor: None }.into())
+        Ok(RecordPage { heads, ..RecordPage::default() }.into())
     }
 
     /// The current row of a conversation that the caller may read.
@@ -183,7 +183,7 @@ impl Caller {
         if self.rights().is_bot() {
             return Err(Code::NotAllowed.into());
         }
-        let page = RecordPage { heads: vec![(session, head)], cursor: None };
+        let page = RecordPage { heads: vec![(session, head)], ..RecordPage::default() };
         self.with_live_state(page.into()).await.rows.pop().ok_or_else(|| Code::NoSession.into())
     }
 
@@ -240,7 +240,9 @@ impl Caller {
         heads.retain(|(id, _)| page.heads.iter().all(|(parked, _)| parked != id));
         heads.sort_by_key(|(_, head)| head.started_at);
         heads.extend(page.heads);
-        Ok(self.with_live_state(RecordPage { heads, cursor: page.cursor }.into()).await)
+        Ok(self
+            .with_live_state(RecordPage { heads, cursor: page.cursor, ..RecordPage::default() }.into())
+            .await)
     }
 
     /// An agent sees the queues from which they may pull.

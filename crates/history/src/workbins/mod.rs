@@ -255,6 +255,7 @@ impl ListReader {
         Ok(RecordPage {
             heads: heads.map(|head| (head.id, head)).collect(),
             cursor: last.map(RowKey::cursor),
+            ..RecordPage::default()
         })
     }
 

@@ -109,7 +109,10 @@ impl ListReader {
             }
         }
         heads.sort_by_key(|(key, head)| (Reverse(head.priority()), *key));
-        Ok(RecordPage { heads: heads.into_iter().map(|(_, head)| (head.id, head)).collect(), cursor: None })
+        Ok(RecordPage {
+            heads: heads.into_iter().map(|(_, head)| (head.id, head)).collect(),
+            ..RecordPage::default()
+        })
     }
 
     /// The selected keys of one unit's list, and where the read stopped.

@@ -19,9 +19,9 @@ use crate::rows::Range;
 use crate::rows::intervals::{parse_journal, quarter_range};
 use crate::stored::read_summary;
 
-const READ_AHEAD_QUARTERS: u32 = 8;
+const READ_AHEAD_QUARTERS: u32 = 16;
 /// Interval rows that one call converts, and so summaries that are read at the same time.
-const CONCURRENT_JOURNALS: usize = 32;
+const CONCURRENT_JOURNALS: usize = 128;
 
 /// The unconverted part of a quarter hour.
 struct Page {
@@ -69,17 +69,26 @@ impl DatasetReader {
                 quarters.map(|quarter| Page::read(&*self.rows, quarter, quarter_range(quarter))).collect();
             (self.pages, self.next_unread) = (try_join_all(reads).await?.into(), end);
         }
-        let Some(mut page) = self.pages.pop_front() else { return Ok(None) };
-        let journals = page.rows.drain(..CONCURRENT_JOURNALS.min(page.rows.len()));
-        let conversions: Vec<_> = journals.map(|row| self.convert(page.quarter, row)).collect();
-        let converted = try_join_all(conversions).await?;
-        if !page.rows.is_empty() {
-            self.pages.push_front(page);
-            // Converting a large page needs no read, and would otherwise keep the thread for long.
-            tokio::task::yield_now().await;
-        } else if let Some(rest) = page.unread_range {
-            self.pages.push_front(Page::read(&*self.rows, page.quarter, rest).await?);
+        if self.pages.is_empty() {
+            return Ok(None);
         }
+        let mut journals = Vec::new();
+        while journals.len() < CONCURRENT_JOURNALS
+            && let Some(page) = self.pages.front_mut()
+        {
+            if let Some(row) = page.rows.pop_front() {
+                journals.push((page.quarter, row));
+            } else if let Some(rest) = page.unread_range.take() {
+                *page = Page::read(&*self.rows, page.quarter, rest).await?;
+            } else {
+                self.pages.pop_front();
+            }
+        }
+        let conversions: Vec<_> =
+            journals.into_iter().map(|(quarter, row)| self.convert(quarter, row)).collect();
+        let converted = try_join_all(conversions).await?;
+        // Converting a large page needs no read, and would otherwise keep the thread for long.
+        tokio::task::yield_now().await;
         Ok(Some(converted.into_iter().flatten().collect()))
     }
 

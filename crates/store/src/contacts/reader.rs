@@ -125,10 +125,25 @@ impl ContactReader {
     ) -> Result<Option<Link>, ReadError> {
         let mut fetched = ProfileCache::new();
         let (link, _) = try_join(self.link(session), self.fetch(hint.as_slice(), &mut fetched)).await?;
+        self.resolve_with(link, fetched).await
+    }
+
+    /// Like [`Self::resolved_link`], for a link row that was already read.
+    pub async fn resolve(&self, link: Option<Link>) -> Result<Option<Link>, ReadError> {
+        self.resolve_with(link, ProfileCache::new()).await
+    }
+
+    async fn resolve_with(
+        &self,
+        link: Option<Link>,
+        mut fetched: ProfileCache,
+    ) -> Result<Option<Link>, ReadError> {
         let Some(link) = link else { return Ok(None) };
-        let Some(profile) = self.fetch(&[link.contact], &mut fetched).await?.pop() else {
-            return Ok(Some(link));
+        let profile = match fetched.remove(&link.contact) {
+            Some(profile) => profile,
+            None => self.profile(link.contact).await?,
         };
+        let Some(profile) = profile else { return Ok(Some(link)) };
         let contact = self.survivor(profile, &mut fetched).await?.id;
         Ok(Some(Link { contact, ..link }))
     }

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use futures_util::future::try_join_all;
+use futures_util::future::{Either, try_join_all};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{AgentId, ContactId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_domain::contact::{IdentifierPolicy, limits};
+use holdfast_domain::contact::{IdentifierPolicy, Link, limits};
 use holdfast_domain::session::Head;
 use holdfast_history::records::matches as record_matches;
 use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
@@ -26,13 +26,15 @@ const HISTORY_PAGES_MAX: usize = 50;
 
 /// Sets a head's contact from its link, and returns the link's stamp.
 pub async fn link_head(router: &dyn StaffRouter, head: &mut Head) -> Result<Option<u128>, Problem> {
-    let center = router.center();
-    fill_last_agent(&center, head);
-    let link =
-        router.contacts().resolved_link_with_hint(head.id, head.contact_id).await.map_err(unavailable)?;
+    let link = router.contacts().resolved_link_with_hint(head.id, head.contact_id).await;
+    Ok(apply_link(&router.center(), head, link.map_err(unavailable)?))
+}
+
+fn apply_link(center: &Center, head: &mut Head, link: Option<Link>) -> Option<u128> {
+    fill_last_agent(center, head);
     head.contact_id = link.as_ref().map(|link| link.contact);
     head.contact_verified = link.as_ref().is_some_and(|link| link.verified);
-    Ok(link.map(|link| link.decision_position))
+    link.map(|link| link.decision_position)
 }
 
 /// Applies [`link_head`] to a page, and returns the stamps of the linked records.
@@ -40,14 +42,19 @@ pub(crate) async fn link_page(
     router: &dyn StaffRouter,
     page: &mut RecordPage,
 ) -> Result<BTreeMap<SessionId, u128>, Problem> {
+    let (center, contacts) = (router.center(), router.contacts());
     let mut stamps = BTreeMap::new();
     for chunk in page.heads.chunks_mut(CONCURRENT_LINK_READS) {
         let mut reads = Vec::with_capacity(chunk.len());
-        for (_, head) in &mut *chunk {
-            reads.push(link_head(router, head));
+        for (session, head) in &*chunk {
+            reads.push(match page.links.remove(session) {
+                Some(link) => Either::Left(contacts.resolve(link)),
+                None => Either::Right(contacts.resolved_link_with_hint(head.id, head.contact_id)),
+            });
         }
-        let found = try_join_all(reads).await?;
-        stamps.extend(chunk.iter().zip(found).filter_map(|((session, _), stamp)| Some((*session, stamp?))));
+        for ((session, head), link) in chunk.iter_mut().zip(try_join_all(reads).await.map_err(unavailable)?) {
+            stamps.extend(apply_link(&center, head, link).map(|stamp| (*session, stamp)));
+        }
     }
     Ok(stamps)
 }

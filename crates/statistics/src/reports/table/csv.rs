@@ -2,7 +2,9 @@
 //! as a formula gets a leading apostrophe, whichever separator the spreadsheet assumes.
 
 use std::borrow::Cow;
+use std::fmt::NumBuffer;
 
+use csv::ByteRecord;
 use jiff::Timestamp;
 
 use super::{Cell, Column, TableError};
@@ -29,6 +31,8 @@ impl Default for CsvOptions {
 pub(super) struct CsvWriter {
     separator: u8,
     out: Box<csv::Writer<Vec<u8>>>,
+    /// Reused for every row.
+    record: ByteRecord,
 }
 
 impl CsvWriter {
@@ -36,12 +40,16 @@ impl CsvWriter {
         let start = if options.has_bom { BYTE_ORDER_MARK.to_vec() } else { Vec::new() };
         let mut out = Box::new(new_csv_writer(options.separator, start));
         out.write_record(columns.iter().map(|column| escape_formulas(&column.name).into_owned()))?;
-        Ok(Self { separator: options.separator, out })
+        Ok(Self { separator: options.separator, out, record: ByteRecord::new() })
     }
 
     pub(super) fn push(&mut self, row: Vec<Cell>) -> Result<(), TableError> {
-        let fields: Vec<_> = row.into_iter().map(encode_field).collect::<Result<_, _>>()?;
-        Ok(self.out.write_record(fields)?)
+        self.record.clear();
+        let mut digits = NumBuffer::new();
+        for cell in row {
+            self.record.push_field(encode_field(&cell, &mut digits)?.as_bytes());
+        }
+        Ok(self.out.write_byte_record(&self.record)?)
     }
 
     pub(super) fn take_bytes(&mut self) -> Result<Vec<u8>, TableError> {
@@ -55,16 +63,16 @@ fn new_csv_writer(separator: u8, start: Vec<u8>) -> csv::Writer<Vec<u8>> {
 }
 
 /// Only text is escaped, so a negative number stays a number.
-fn encode_field(cell: Cell) -> Result<String, TableError> {
+fn encode_field<'a>(cell: &'a Cell, digits: &'a mut NumBuffer<i64>) -> Result<Cow<'a, str>, TableError> {
     Ok(match cell {
-        Cell::Null => String::new(),
-        Cell::Text(text) => escape_formulas(&text).into_owned(),
-        Cell::Integer(number) => number.to_string(),
-        Cell::Real(number) => number.to_string(),
-        Cell::Boolean(value) => value.to_string(),
-        Cell::Instant(millis) => format!("{:.3}", Timestamp::from_millisecond(millis)?),
-        Cell::Date(date) => date.to_string(),
-        Cell::List(names) => escape_formulas(&names.join(" ")).into_owned(),
+        Cell::Null => "".into(),
+        Cell::Text(text) => escape_formulas(text),
+        Cell::Integer(number) => number.format_into(digits).into(),
+        Cell::Real(number) => number.to_string().into(),
+        Cell::Boolean(value) => value.to_string().into(),
+        Cell::Instant(millis) => format!("{:.3}", Timestamp::from_millisecond(*millis)?).into(),
+        Cell::Date(date) => date.to_string().into(),
+        Cell::List(names) => escape_formulas(&names.join(" ")).into_owned().into(),
     })
 }
 

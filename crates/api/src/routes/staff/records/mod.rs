@@ -10,6 +10,7 @@ use axum::Json;
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
+use futures_util::future::try_join;
 use futures_util::stream::{self, StreamExt as _};
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::responses::search::Snippet;
@@ -250,13 +251,20 @@ impl RecordPager {
         Ok(other)
     }
 
-    /// A later page with its contacts, for a response that has already started.
-    async fn streamed_page(&self) -> Result<RecordPage, StreamError> {
-        let failed = |problem: Problem| StreamError::from(problem.detail.into_owned());
-        let mut page = self.page().await.map_err(failed)?.page;
-        self.records.link_contacts(&mut page).await.map_err(failed)?;
-        self.records.add_late_identifiers(&mut page).await.map_err(failed)?;
-        Ok(page)
+    async fn next_page(&self) -> Result<Option<RecordPage>, Problem> {
+        if self.query.cursor.is_none() {
+            return Ok(None);
+        }
+        Ok(Some(self.page().await?.page))
+    }
+
+    /// The first page already has its contacts.
+    async fn csv_lines(&self, mut page: RecordPage, separator: u8, is_first: bool) -> Result<Bytes, Problem> {
+        if !is_first {
+            self.records.link_contacts(&mut page).await?;
+            self.records.add_late_identifiers(&mut page).await?;
+        }
+        Ok(csv::write(&page.heads, separator, is_first).into())
     }
 }
 
@@ -298,14 +306,11 @@ fn csv_page(page: &RecordPage, bom: &[u8], separator: u8) -> Response {
 fn stream_csv(list: RecordPager, first: RecordPage, bom: &'static [u8], separator: u8) -> Response {
     let bom = stream::iter([Ok::<_, StreamError>(Bytes::from_static(bom))]);
     let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, is_first)| async move {
-        let page = match (next, &list.query.cursor) {
-            (Some(page), _) => page,
-            (None, Some(_)) => list.streamed_page().await?,
-            (None, None) => return Ok(None),
-        };
-        let lines = csv::write(&page.heads, separator, is_first);
-        list.query.cursor = page.cursor;
-        Ok(Some((Bytes::from(lines), (list, None, false))))
+        let Some(mut page) = next else { return Ok(None) };
+        list.query.cursor = page.cursor.take();
+        let both = try_join(list.next_page(), list.csv_lines(page, separator, is_first)).await;
+        let (next, lines) = both.map_err(|problem| StreamError::from(problem.detail.into_owned()))?;
+        Ok(Some((lines, (list, next, false))))
     });
     (CSV_HEADERS, Body::from_stream(bom.chain(pages))).into_response()
 }

@@ -173,7 +173,7 @@ impl RecordPager {
         let search = self.records.search(request).await?;
         let results =
             run_search(&self.state, search, |id| self.visible_match(SessionId(id), query.as_ref())).await?;
-        let mut listed = ListPage::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
+        let mut listed = ListPage::from(RecordPage { cursor: results.cursor, ..RecordPage::default() });
         listed.coverage = Some(results.coverage);
         for (head, snippets) in results.entries {
             listed.snippets.extend(snippets.map(|snippets| (head.id, snippets)));
