@@ -23,8 +23,8 @@ const HIDDEN_REST_DIGITS_MAX: usize = 10;
 const IBAN_CHARACTERS_MIN: usize = 15;
 /// As in `12 2028`.
 const EXPIRY_DIGITS_MAX: usize = 6;
-/// A longer text is no reply with a security code, and needs three digits to complete a number.
-const SHORT_REPLY_BYTES_MAX: usize = 32;
+/// A longer reply to a question for the security code is about something else.
+const CODE_REPLY_BYTES_MAX: usize = 32;
 /// More unmasked short numbers in a row are the answers to a menu or a survey.
 const NUMBERS_AFTER_UNSEEN_CARD_MAX: usize = 8;
 const REST_GROUPINGS: [&[usize]; 4] = [&[4, 4], &[4, 4, 4], &[4, 4, 3], &[6, 5]];
@@ -49,7 +49,7 @@ pub struct EarlierMessages<'a> {
 /// Whether earlier messages can change how this text is masked.
 #[must_use]
 pub fn may_continue(text: &str) -> bool {
-    count_digits(text) >= if text.len() <= SHORT_REPLY_BYTES_MAX { 1 } else { CODE_DIGITS_MIN }
+    text.chars().any(is_digit)
 }
 
 fn is_digit(c: char) -> bool {
@@ -208,7 +208,7 @@ impl EarlierMessages<'_> {
             || self.ends_with_card()
             || self.may_follow_unseen_card() && keeps_context(text);
         let is_asked =
-            text.len() <= SHORT_REPLY_BYTES_MAX && self.question.is_some_and(security_code::mentions_code);
+            text.len() <= CODE_REPLY_BYTES_MAX && self.question.is_some_and(security_code::mentions_code);
         if !follows_card && !is_asked {
             return Vec::new();
         }

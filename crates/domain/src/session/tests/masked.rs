@@ -109,7 +109,6 @@ fn an_ordinary_message_reads_few_earlier_events_or_none() {
     let hello = play.events.iter().rfind(|event| matches!(event.kind, EventKind::Message { .. })).unwrap();
     for (text, expected) in [
         ("I ordered a lamp last week, and it has not arrived", 0),
-        ("I ordered 2 lamps 5 days ago, and they have not arrived", 0),
         ("I ordered a lamp for 250 EUR, and it has not arrived", 5),
     ] {
         let act = Act::message(text, Audience::All);
