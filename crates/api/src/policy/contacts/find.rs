@@ -36,16 +36,15 @@ pub async fn find_contacts(
         return reader.search_phone(&identifiers, &term.literal, units).await.map_err(unavailable);
     }
     let name = kind.is_none().then_some(term.form_decoded.as_str());
-    let search = reader.search(&identifiers, name, units);
+    let found = reader.search(&identifiers, name, units).await.map_err(unavailable)?;
     let terms = name.map(|name| contact_terms(center, name)).unwrap_or_default();
-    if terms.len() < 2 {
-        return search.await.map_err(unavailable);
+    if !found.is_empty() || terms.len() < 2 {
+        return Ok(found);
     }
     // A name may be combined with an identifier, as in the history search.
-    let (found, mut combined) =
-        tokio::try_join!(search, reader.matching_any(&terms, units)).map_err(unavailable)?;
+    let mut combined = reader.matching_any(&terms, units).await.map_err(unavailable)?;
     combined.retain(|contact| SearchTerm::matching_indexes(&terms, contact).len() == terms.len());
-    Ok(if found.is_empty() { combined } else { found })
+    Ok(combined)
 }
 
 /// The term as the `sub` of a signed identity, in each configured realm.
