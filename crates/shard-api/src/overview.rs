@@ -2,6 +2,7 @@
 //! journals, and a node collects them from the others while a page is open. The data is bounded and not
 //! stored.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
@@ -165,12 +166,15 @@ impl SessionFilter {
                 || entry.queue.as_ref().is_some_and(|queue| self.queues.contains(queue)))
     }
 
+    fn sort_key(&self, entry: &SessionOverview) -> (Option<Reverse<i32>>, Option<Time>, SessionId) {
+        (self.is_prioritized.then_some(Reverse(entry.priority)), entry.waiting_since, entry.id)
+    }
+
     /// The first matching conversations, longest wait first.
     #[must_use]
     pub fn select<'a>(&self, entries: impl Iterator<Item = &'a SessionOverview>) -> Vec<SessionOverview> {
         let mut found: Vec<&SessionOverview> = entries.filter(|entry| self.matches(entry)).collect();
-        let rank = |entry: &SessionOverview| self.is_prioritized.then_some(std::cmp::Reverse(entry.priority));
-        found.sort_unstable_by_key(|entry| (rank(entry), entry.waiting_since, entry.id));
+        found.sort_unstable_by_key(|entry| self.sort_key(entry));
         found.dedup_by_key(|entry| entry.id);
         found.into_iter().take(self.limit).cloned().collect()
     }
@@ -289,14 +293,22 @@ impl Overviews {
     /// An overview of this node that has only the selected conversations.
     #[must_use]
     pub fn filtered(&self, filter: &SessionFilter) -> Overview {
-        let mut found = Vec::new();
+        let mut found: Vec<SessionOverview> = Vec::new();
         for id in &filter.sessions {
             let shard = place::shard_of_session(*id, self.shards.len() as u16);
             found.extend(self.shards[usize::from(shard)].lock().sessions.get(id).cloned());
         }
+        // Keeps `found` sorted and within the limit, so that few entries are cloned.
         for part in self.shards.iter().filter(|_| filter.sessions.is_empty()) {
             let part = part.lock();
-            found.extend(filter.select(part.waiting.iter().filter_map(|id| part.sessions.get(id))));
+            for entry in part.waiting.iter().filter_map(|id| part.sessions.get(id)) {
+                let key = filter.sort_key(entry);
+                let position = found.partition_point(|other| filter.sort_key(other) < key);
+                if position < filter.limit && filter.matches(entry) {
+                    found.insert(position, entry.clone());
+                    found.truncate(filter.limit);
+                }
+            }
         }
         Overview { sessions: filter.select(found.iter()), ..Overview::default() }
     }
