@@ -65,6 +65,11 @@ impl ContactReader {
         if words[titles..].iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial()) {
             words.drain(..titles);
         }
+        let terms: Vec<&SearchTerm> = words.iter().chain([&whole]).collect();
+        let (mut listed, (mut listings, is_indexed)) = try_join(listed, self.candidates(&terms)).await?;
+        listed.extend(listings.pop().into_iter().flat_map(|of_whole| of_whole.ids));
+        let is_possible = |id: &ContactId| listings.iter().all(|it| !it.is_complete || it.ids.contains(id));
+        listed.extend(rank_candidates(&listings).into_iter().filter(is_possible));
         let has_prefix = words.iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial());
         let is_named = |held: &String| {
             names::matches(held, name) || (has_prefix && words.iter().all(|word| word.matches_name(held)))
@@ -73,20 +78,6 @@ impl ContactReader {
             is_in_scope(contact, units)
                 && (is_holder(contact) || whole.matches(contact) || contact.names().iter().any(is_named))
         };
-        let (mut listed, (of_whole, is_indexed)) = try_join(listed, self.candidates(&[&whole])).await?;
-        listed.extend(of_whole.into_iter().flat_map(|listing| listing.ids));
-        // These come first. If they fill the page, the much longer listings of the words add nothing.
-        if listed.len() >= limits::SEARCH_RESULTS_MAX {
-            let first = listed[..listed.len().min(CONCURRENT_READS)].to_vec();
-            let found = self.load_matching(first, is_wanted).await?;
-            if found.len() == limits::SEARCH_RESULTS_MAX {
-                return Ok(found);
-            }
-        }
-        let terms: Vec<&SearchTerm> = words.iter().collect();
-        let (listings, _) = self.candidates(&terms).await?;
-        let is_possible = |id: &ContactId| listings.iter().all(|it| !it.is_complete || it.ids.contains(id));
-        listed.extend(rank_candidates(&listings).into_iter().filter(is_possible));
         self.load_or_scan(listed, is_indexed, is_wanted).await
     }
 

@@ -36,15 +36,16 @@ pub async fn find_contacts(
         return reader.search_phone(&identifiers, &term.literal, units).await.map_err(unavailable);
     }
     let name = kind.is_none().then_some(term.form_decoded.as_str());
-    let found = reader.search(&identifiers, name, units).await.map_err(unavailable)?;
+    let search = reader.search(&identifiers, name, units);
     let terms = name.map(|name| contact_terms(center, name)).unwrap_or_default();
-    if !found.is_empty() || terms.len() < 2 {
-        return Ok(found);
+    if terms.len() < 2 {
+        return search.await.map_err(unavailable);
     }
     // A name may be combined with an identifier, as in the history search.
-    let mut combined = reader.matching_any(&terms, units).await.map_err(unavailable)?;
+    let (found, mut combined) =
+        tokio::try_join!(search, reader.matching_any(&terms, units)).map_err(unavailable)?;
     combined.retain(|contact| SearchTerm::matching_indexes(&terms, contact).len() == terms.len());
-    Ok(combined)
+    Ok(if found.is_empty() { combined } else { found })
 }
 
 /// The term as the `sub` of a signed identity, in each configured realm.

@@ -245,12 +245,6 @@ async fn the_directory_lists_each_contact_once() {
         let found = api.page(&format!("/v1/contacts?q={query}")).await;
         assert_eq!(found["contacts"].as_array().map(Vec::len), Some(count), "{query}");
     }
-    // Full-name matches are ordered by id. They fill the page, so the words' listings are not read.
-    let request = send(&api.staff, "GET", "/v1/contacts?q=Ida%20Murphy", Body::empty());
-    let ((_, found), rounds) = rounds::count_read_rounds(request).await;
-    let ids = found["contacts"].as_array().expect("a list").iter().map(|it| text(&it["contact_id"]));
-    assert_eq!(ids.collect::<Vec<_>>(), contacts[..50]);
-    assert!(matches!(rounds[..], [1..32, 60]), "{rounds:?}");
     api.page(&format!("/v1/contacts/{}", contacts[0])).await;
 }
 
