@@ -1,8 +1,11 @@
 //! Applies edits to the values of a version, and then to its text.
 
+use std::borrow::Cow;
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
+use holdfast_config::center::{Center, Origin, ParsedConfig, Problem};
 use holdfast_text::normalize::did_you_mean;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -13,7 +16,7 @@ use crate::document::Document;
 use crate::flow::FlowText;
 use crate::redact::{redact_comments, restore_secrets, splice};
 use crate::schema::{SchemaNode, SectionKind, entry_path, sections};
-use crate::snapshot::Snapshot;
+use crate::snapshot::{Snapshot, parse_config};
 use crate::values::{self, ConfigTable, read_key};
 
 /// The deepest nesting of a key and of a value. No key of the schema comes near it.
@@ -141,7 +144,6 @@ impl Edit {
 }
 
 /// New values for a text.
-#[derive(Clone)]
 pub(crate) struct Draft<'a> {
     base: &'a Snapshot,
     pub values: Value,
@@ -153,6 +155,22 @@ pub(crate) struct EditedText {
     pub text: String,
     /// By flow: its first line in the text, and the number of blank lines that were cut above it.
     pub flow_lines: BTreeMap<String, (usize, usize)>,
+    parsed: OnceCell<Result<ParsedConfig, Vec<Problem>>>,
+}
+
+impl EditedText {
+    /// Its configuration, if it is valid at least as a stored version.
+    pub fn center(&self) -> Option<Cow<'_, Center>> {
+        match self.parsed.get_or_init(|| parse_config(&self.text, Origin::New)) {
+            Ok(parsed) => Some(Cow::Borrowed(&parsed.center)),
+            Err(_) => Some(Cow::Owned(parse_config(&self.text, Origin::Stored).ok()?.center)),
+        }
+    }
+
+    /// Parses it as a new version, unless [`Self::center`] has done so.
+    pub fn take_parsed(&mut self) -> Result<ParsedConfig, Vec<Problem>> {
+        self.parsed.take().unwrap_or_else(|| parse_config(&self.text, Origin::New))
+    }
 }
 
 impl<'a> Draft<'a> {
@@ -256,17 +274,21 @@ impl<'a> Draft<'a> {
     }
 
     /// Writes the values that differ into the text of the base version.
-    pub fn write(self) -> EditedText {
+    pub fn write(&self) -> EditedText {
         let mut document = Document::parse(self.base.text());
-        let mut old = self.base.toml.values.clone();
+        let mut old = Cow::Borrowed(&self.base.toml.values);
         let mut inserted = Vec::new();
-        for (name, text) in self.replaced_flows {
-            let path = entry_path("flow", &name);
-            let (text, trimmed_lines) = attach_comments(&text);
+        for (name, text) in &self.replaced_flows {
+            let path = entry_path("flow", name);
+            let (text, trimmed_lines) = attach_comments(text);
             let is_unchanged = document.tables_text(&path).is_some_and(|stored| stored == text);
             if is_unchanged || document.replace_tables(&path, text.clone()) {
-                values::set(&mut old, &path, values::get(&self.values, &path).cloned().unwrap_or_default());
-                inserted.push((name, text, trimmed_lines));
+                values::set(
+                    old.to_mut(),
+                    &path,
+                    values::get(&self.values, &path).cloned().unwrap_or_default(),
+                );
+                inserted.push((name.clone(), text, trimmed_lines));
             }
         }
         document.assign(&[], &old, &self.values);
@@ -274,7 +296,7 @@ impl<'a> Draft<'a> {
         let lines = inserted.into_iter().filter_map(|(name, flow, trimmed_lines)| {
             Some((name, (1 + text[..text.find(&flow)?].matches('\n').count(), trimmed_lines)))
         });
-        EditedText { flow_lines: lines.collect(), text }
+        EditedText { flow_lines: lines.collect(), text, parsed: OnceCell::new() }
     }
 }
 

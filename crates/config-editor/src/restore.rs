@@ -6,14 +6,14 @@ use std::sync::Arc;
 
 use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
 use holdfast_base::types::synthetic;
-use holdfast_config::center::{self, Agent, Center, Origin};
+use holdfast_config::center::{self, Agent, Center};
 use serde_json::Value;
 
 use crate::changes::{Changes, Delta, deltas};
-use crate::edit::{Draft, Finding};
+use crate::edit::{Draft, EditedText, Finding};
 use crate::redact::origin_and_path;
 use crate::schema::{SchemaNode, entry_path};
-use crate::snapshot::{Snapshot, parse_config};
+use crate::snapshot::Snapshot;
 use crate::values::{self, child_path};
 
 const PASSWORD_KEY: &str = "password_hash";
@@ -100,12 +100,16 @@ fn apply_delta(draft: &mut Draft<'_>, delta: &Delta<'_>, source: &Snapshot) {
 }
 
 /// Keeps the value of `current` wherever the draft would grant more access, and returns a warning for each.
-pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
+pub(crate) fn withhold_access(
+    draft: &mut Draft<'_>,
+    edited: &EditedText,
+    current: &Snapshot,
+) -> Vec<Finding> {
     // The review reports the errors of an invalid draft.
-    let Ok(parsed) = parse_config(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
+    let Some(new) = edited.center() else { return Vec::new() };
     let value = |path: &[String]| values::get(&current.toml.values, path);
     let mut warnings = Vec::new();
-    for grant in parsed.center.grants_beyond(current.center()) {
+    for grant in new.grants_beyond(current.center()) {
         let is_whole =
             grant.key.is_empty() || value(&grant.table_path).is_none() && !grant.has_standalone_table();
         let path =
@@ -127,16 +131,19 @@ pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<
 /// Keeps each table without which an agent's groups could grant more access, and returns a warning for each.
 /// The table is disabled, because the draft takes its access away. It loses its password, and what is no
 /// longer defined.
-pub(crate) fn withhold_group_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
+pub(crate) fn withhold_group_access(
+    draft: &mut Draft<'_>,
+    edited: &EditedText,
+    current: &Snapshot,
+) -> Vec<Finding> {
     let active = current.center();
     if active.sign_in.is_empty() {
         return Vec::new();
     }
-    let Ok(parsed) = parse_config(&draft.clone().write().text, Origin::Stored) else { return Vec::new() };
-    let new = &parsed.center;
+    let Some(new) = edited.center() else { return Vec::new() };
     let mut warnings = Vec::new();
     for (name, agent) in active.agents.iter().filter(|(name, _)| !new.agents.contains_key(*name)) {
-        if active.is_drill_agent(&name.0) || !may_gain_from_groups(&name.0, agent, new) {
+        if active.is_drill_agent(&name.0) || !may_gain_from_groups(&name.0, agent, &new) {
             continue;
         }
         let path = entry_path("agent", &name.0);

@@ -7,7 +7,7 @@ use holdfast_base::limits::{CENTER_CONFIG_BYTES, CONFIG_PROBLEMS_MAX};
 use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::version::text_hash;
 use holdfast_config::center::{
-    self, Center, Difference, Origin, Overflow, Problem, RETENTION_DELAY_DEFAULT_MS, Service, StaffRole,
+    self, Center, Difference, Overflow, Problem, RETENTION_DELAY_DEFAULT_MS, Service, StaffRole,
     format_duration_ms,
 };
 use serde::Serialize;
@@ -22,7 +22,7 @@ use crate::outline::{ParsedToml, scrubber_for};
 use crate::restore::{
     ConsoleOverwrite, roll_back, undo, withhold_access, withhold_group_access, withhold_secrets,
 };
-use crate::snapshot::{Snapshot, parse_config};
+use crate::snapshot::Snapshot;
 use crate::values;
 
 /// What an admin wants to change.
@@ -100,36 +100,44 @@ impl Proposal {
         })
     }
 
-    /// The new values, and a warning for each that is left out.
-    fn draft<'a>(&'a self, base: &'a Snapshot) -> Result<(Draft<'a>, Vec<Finding>), Vec<Finding>> {
+    /// The new text, and a warning for each value that is left out.
+    fn write(&self, base: &Snapshot) -> Result<(EditedText, Vec<Finding>), Vec<Finding>> {
         let (mut draft, mut warnings) = match self {
             Self::Edits(edits) => {
                 let mut draft = Draft::new(base);
                 draft.apply(edits)?;
-                return Ok((draft, Vec::new()));
+                return Ok((draft.write(), Vec::new()));
             }
             Self::Rollback(old) => (roll_back(old, base), Vec::new()),
             Self::Undo([before, after]) => (undo([before, after], base)?, Vec::new()),
             Self::Reapply(overwrite) => overwrite.reapply(base),
         };
-        warnings.extend(withhold_access(&mut draft, base));
-        warnings.extend(withhold_group_access(&mut draft, base));
+        let mut edited = draft.write();
+        // A step returns a warning for each change of the draft.
+        let mut run = |step: fn(&mut Draft<'_>, &EditedText, &Snapshot) -> Vec<Finding>| {
+            let withheld = step(&mut draft, &edited, base);
+            if !withheld.is_empty() {
+                edited = draft.write();
+            }
+            warnings.extend(withheld);
+        };
+        run(withhold_access);
+        run(withhold_group_access);
         if matches!(self, Self::Undo(_)) {
-            warnings.extend(withhold_secrets(&mut draft, base));
+            run(|draft, _, current| withhold_secrets(draft, current));
         }
         warnings.truncate(CONFIG_PROBLEMS_MAX);
-        Ok((draft, warnings))
+        Ok((edited, warnings))
     }
 
     fn try_review(&self, base: &Snapshot, caller: &Caller) -> Result<Review, Vec<Finding>> {
-        let (draft, mut warnings) = self.draft(base)?;
-        let edited = draft.write();
+        let (mut edited, mut warnings) = self.write(base)?;
         if edited.text.len() > CENTER_CONFIG_BYTES {
             return Err(vec![Finding::new(format!(
                 "the configuration must be at most {CENTER_CONFIG_BYTES} bytes"
             ))]);
         }
-        let parsed = parse_config(&edited.text, Origin::New);
+        let parsed = edited.take_parsed();
         let stored = parsed.as_ref().ok().and_then(|parsed| parsed.texts.first()).unwrap_or(&edited.text);
         let outline = ParsedToml::parse(stored).map_err(|(line, reason)| {
             vec![Finding::new(format!("the edited text has an error on line {line}: {reason}"))]

@@ -113,6 +113,10 @@ pub fn write_key(path: &[String]) -> String {
 
 /// The parts of a dotted TOML key.
 pub fn read_key(key: &str) -> Option<Vec<String>> {
+    // Almost every statement of a text has a bare key, which needs no parser.
+    if !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte)) {
+        return Some(vec![key.to_owned()]);
+    }
     Some(Key::parse(key).ok()?.iter().map(|part| part.get().to_owned()).collect())
 }
 

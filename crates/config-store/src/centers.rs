@@ -7,7 +7,7 @@ use std::sync::Arc;
 use arc_swap::ArcSwap;
 use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
-use holdfast_config::center::{Center, Grant, Queue, SecretFiles, Service, SsoUser};
+use holdfast_config::center::{Center, Grant, ParsedConfig, Queue, SecretFiles, Service, SsoUser};
 use holdfast_runtime::watch;
 use holdfast_shard_api::VersionedText;
 use holdfast_text::masking::Masks;
@@ -30,6 +30,8 @@ pub struct Centers {
     pub(super) former_read_lock: futures_util::lock::Mutex<()>,
     /// This lock is held while a newer version is parsed and activated.
     pub(super) activation_lock: futures_util::lock::Mutex<()>,
+    /// The text that this node is storing, so that its activation does not parse it again.
+    pub(super) being_stored: Mutex<Option<ParsedConfig>>,
     /// A cache of the versions that background jobs asked for, latest first. A version that cannot be read is
     /// cached as `None`.
     pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,
@@ -140,6 +142,7 @@ impl Centers {
             write_lock: Mutex::default(),
             former_read_lock: futures_util::lock::Mutex::default(),
             activation_lock: futures_util::lock::Mutex::default(),
+            being_stored: Mutex::default(),
             cached_versions: futures_util::lock::Mutex::default(),
             secret_directory,
             responses: ArcSwap::default(),

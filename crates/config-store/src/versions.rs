@@ -56,7 +56,11 @@ pub async fn load(rows: &dyn Rows, runtime: &dyn Runtime, centers: &Centers) -> 
         if stored.version <= centers.current().version {
             continue;
         }
-        let parsed = parse_off_thread(runtime, stored.text.len(), move || decode(&stored)).await;
+        let own = centers.being_stored.lock().take();
+        let parsed = match own.filter(|own| own.texts == [stored.text.as_str()]) {
+            Some(own) => Some(Ok(with_version(own, &stored))),
+            None => parse_off_thread(runtime, stored.text.len(), move || decode(&stored)).await,
+        };
         let ParsedConfig { mut center, mut warnings, .. } = parsed.ok_or_else(stopping_error)??;
         warnings.retain(|warning| {
             !rows.is_encrypted() || warning.message != center::Problem::LITERAL_SECRET_WARNING
@@ -214,14 +218,18 @@ pub(super) fn stopping_error() -> ReadError {
     ReadError("the node is stopping".to_owned())
 }
 
-fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<ParsedConfig, ReadError> {
-    let mut parsed = parse_config(text, Origin::Stored)
-        .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
+fn decode(stored: &StoredText) -> Result<ParsedConfig, ReadError> {
+    let parsed = parse_config(&stored.text, Origin::Stored)
+        .map_err(|found| ReadError(format!("configuration {}: {}", stored.version, found.join("; "))))?;
+    Ok(with_version(parsed, stored))
+}
+
+fn with_version(mut parsed: ParsedConfig, &StoredText { version, level, .. }: &StoredText) -> ParsedConfig {
     (parsed.center.version, parsed.center.level) = (version, level);
     if level < crate::upgrade::CONTACTS_LEVEL {
         parsed.center.treat_references_as_literals();
     }
-    Ok(parsed)
+    parsed
 }
 
 /// Stores a new version that is based on `base`, unless another one was stored first.
@@ -237,11 +245,15 @@ pub async fn apply(
     (base, text, provenance): (u64, String, Provenance),
 ) -> Result<u64, ApplyError> {
     let parsed = parse_off_thread(runtime, text.len(), move || {
-        parse_config(&text, Origin::New)
-            .map(|parsed| (level::required(&parsed), parsed.texts.concat(), parsed.center))
+        parse_config(&text, Origin::New).map(|parsed| {
+            // The canonical text is stored, and another spelling may have other warnings.
+            let reusable = (parsed.texts == [text.as_str()]).then(|| parsed.clone());
+            (level::required(&parsed), parsed.texts.concat(), parsed.center, reusable)
+        })
     });
     let parsed = parsed.await;
-    let (required, text, new) = parsed.ok_or(RequestError::Closing)?.map_err(ApplyError::Invalid)?;
+    let (required, text, new, reusable) =
+        parsed.ok_or(RequestError::Closing)?.map_err(ApplyError::Invalid)?;
     let reload = || async { load(rows, runtime, centers).await.map_err(|_| RequestError::Unknown) };
     let current = reload().await?;
     if base != current {
@@ -263,6 +275,7 @@ pub async fn apply(
     let text =
         if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
     let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
+    *centers.being_stored.lock() = reusable;
     let is_ours = commit(rows, base + 1, &row, text).await?;
     if is_ours
         && let Err(error) =

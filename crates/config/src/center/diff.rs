@@ -58,8 +58,12 @@ impl fmt::Display for Change {
 /// The changes from `old` to `new`, by section and name. Their versions and levels are ignored.
 #[must_use]
 pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
-    let old = entries(old);
-    let new = entries(new);
+    // Agents are most of a large configuration, and comparing them is faster than exporting them.
+    let [old, new] = [(old, new), (new, old)].map(|(center, other)| {
+        let mut center = center.clone();
+        center.agents.retain(|name, agent| other.agents.get(name) != Some(&*agent));
+        entries(&center)
+    });
     let mut changes = Vec::new();
     for id in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
         let path = |section: &str| format!("{section}.{}", id.name).trim_end_matches('.').to_owned();

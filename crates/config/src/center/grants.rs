@@ -58,8 +58,9 @@ impl Grants {
         self.add(table, "units", units.iter().map(|unit| format!("{holder}{unit}")));
     }
 
-    fn add_staff(&mut self, center: &Center) {
-        for (name, agent) in &center.agents {
+    fn add_staff(&mut self, center: &Center, other: &Center) {
+        let differing = center.agents.iter().filter(|(name, agent)| other.agents.get(*name) != Some(*agent));
+        for (name, agent) in differing {
             let table = ["agent", name.0.as_str()];
             self.add(&table, "", [""]);
             self.add(&table, "disabled", (!agent.disabled).then_some(""));
@@ -116,9 +117,10 @@ impl Grants {
         }
     }
 
-    fn of(center: &Center) -> Self {
+    /// Omits the agents that are the same in `other`, since their grants are too.
+    fn of(center: &Center, other: &Center) -> Self {
         let mut grants = Self::default();
-        grants.add_staff(center);
+        grants.add_staff(center, other);
         center.sign_in.iter().for_each(|(name, provider)| grants.add_provider(name, provider));
         grants.add_customer_secrets(center);
         grants
@@ -129,8 +131,8 @@ impl Center {
     /// The access that it grants and `other` does not.
     #[must_use]
     pub fn grants_beyond(&self, other: &Self) -> BTreeSet<Grant> {
-        let known = Grants::of(other).0;
-        let mut grants = Grants::of(self);
+        let known = Grants::of(other, self).0;
+        let mut grants = Grants::of(self, other);
         grants.0.retain(|grant| !known.contains(grant));
         // Some tables deny access, so their absence grants it.
         let has_groups = self.sign_in.values().any(|provider| !provider.group.is_empty());
