@@ -1,10 +1,11 @@
 //! One version of all articles, and the changes that lead to the next.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, Weak};
 
 use serde::{Deserialize, Serialize};
 
+use crate::keywords::Segment;
 use crate::{Article, Hash};
 
 /// The most articles in a version.
@@ -27,8 +28,10 @@ pub struct Manifest {
 pub struct Entry {
     pub hash: Hash,
     pub article: Article,
-    short_name: String,
+    pub(crate) short_name: String,
     passage_count: usize,
+    /// The newest index segment that starts with this article, while an index uses it.
+    pub(crate) segment: Mutex<Weak<Segment>>,
 }
 
 impl Entry {
@@ -41,7 +44,13 @@ impl Entry {
 
     fn new(hash: Hash, article: Article) -> Arc<Self> {
         let passage_count = article.passages().len() + article.questions.len();
-        Arc::new(Self { hash, short_name: article.short_name(), passage_count, article })
+        Arc::new(Self {
+            hash,
+            short_name: article.short_name(),
+            passage_count,
+            article,
+            segment: Mutex::default(),
+        })
     }
 }
 

@@ -1,17 +1,19 @@
 //! Ranks articles for a question. Scores lie between 0 and 1, so that one threshold suits all questions.
 
-use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, PoisonError};
 
 use tantivy::TantivyError;
 
 use crate::Article;
 use crate::catalog::{Catalog, Entry};
-use crate::keywords::{BM25_SATURATION, KeywordIndex, OFFER_SHARE, WeightedTerm};
+use crate::keywords::{BM25_SATURATION, KeywordIndex, OFFER_SHARE, Segment, WeightedTerm};
 use crate::terms::words_and_stems;
 use crate::vectors::{Vector, Vectors};
 
 const QUERY_BYTES_MAX: usize = 2_000;
+/// A change indexes one segment again, and a search reads all. It divides the 26 letters of short names.
+const SEGMENTS: u8 = 13;
 /// The share of keywords in a hybrid score.
 const KEYWORD_WEIGHT: f32 = 0.3;
 /// Brings the keyword score of an article without vectors to the hybrid scale: the ratio of the default thresholds.
@@ -116,9 +118,19 @@ pub fn offered(hits: &[Hit], threshold: u32) -> &[Hit] {
 }
 
 impl Index {
-    /// Indexes the catalog's articles.
+    /// Indexes the catalog's articles. It reuses the unchanged segments of an index that still exists.
     pub fn build(catalog: Arc<Catalog>) -> Result<Self, IndexError> {
-        Ok(Self { keywords: KeywordIndex::build(catalog.articles())?, catalog })
+        let mut groups = BTreeMap::<u8, (Vec<&Entry>, Vec<usize>)>::new();
+        for (position, entry) in catalog.entries().enumerate() {
+            let (entries, positions) = groups.entry(entry.short_name.as_bytes()[0] % SEGMENTS).or_default();
+            entries.push(entry.as_ref());
+            positions.push(position);
+        }
+        let mut segments = Vec::new();
+        for (entries, positions) in groups.into_values() {
+            segments.push((reuse_or_build_segment(&entries)?, positions));
+        }
+        Ok(Self { keywords: KeywordIndex::new(segments), catalog })
     }
 
     /// The version that it was built from.
@@ -170,6 +182,17 @@ impl Index {
             && (latest.version == self.version()
                 || latest.get(&article.id).is_some_and(|it| scope.admits(it)))
     }
+}
+
+fn reuse_or_build_segment(entries: &[&Entry]) -> Result<Arc<Segment>, IndexError> {
+    let hashes: Vec<_> = entries.iter().map(|entry| entry.hash).collect();
+    let mut newest = entries[0].segment.lock().unwrap_or_else(PoisonError::into_inner);
+    let segment = match newest.upgrade() {
+        Some(known) if known.hashes == hashes => known,
+        _ => Arc::new(Segment::build(hashes, entries.iter().map(|entry| &entry.article))?),
+    };
+    *newest = Arc::downgrade(&segment);
+    Ok(segment)
 }
 
 fn hybrid_score(keywords: f32, cosine: Option<f32>) -> f32 {

@@ -1,17 +1,18 @@
 //! Scores articles by keywords: BM25, as a share of the highest score that the question's terms allow.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use holdfast_text::tokens::Kind;
 use tantivy::directory::RamDirectory;
-use tantivy::query::{EnableScoring, Query as _, TermQuery};
+use tantivy::query::{Bm25StatisticsProvider, EnableScoring, Query as _, TermQuery};
 use tantivy::schema::{Field, IndexRecordOption, Schema, TextFieldIndexing, TextOptions};
 use tantivy::{IndexSettings, ReloadPolicy, Result, Searcher, TantivyDocument, Term};
 
-use crate::Article;
 use crate::passages::without_link_targets;
 use crate::question::{self, TermRole, TermUsage};
 use crate::terms::{is_stop_word, words, words_and_stems};
+use crate::{Article, Hash};
 
 /// BM25's `k1 + 1`: what a word can contribute, as a multiple of its idf.
 pub(crate) const BM25_SATURATION: f32 = 2.2;
@@ -41,7 +42,15 @@ const TITLE_FIELD: Field = Field::from_field_id(1);
 const EXAMPLES_FIELD: Field = Field::from_field_id(2);
 
 pub(crate) struct KeywordIndex {
-    /// One segment, whose documents are the articles in order.
+    /// Each with the positions of its articles in the catalog.
+    segments: Vec<(Arc<Segment>, Vec<usize>)>,
+    title_words: BTreeSet<String>,
+}
+
+/// The index of some articles. Versions share it while these articles are unchanged.
+pub(crate) struct Segment {
+    pub hashes: Vec<Hash>,
+    /// Its documents are the articles in order.
     searcher: Searcher,
     title_words: BTreeSet<String>,
 }
@@ -66,9 +75,9 @@ struct Overlap {
     examples_role: TermRole,
 }
 
-impl KeywordIndex {
+impl Segment {
     /// Indexes each article's text and example questions, and its title twice.
-    pub(crate) fn build<'a>(articles: impl Iterator<Item = &'a Article>) -> Result<Self> {
+    pub(crate) fn build<'a>(hashes: Vec<Hash>, articles: impl Iterator<Item = &'a Article>) -> Result<Self> {
         let indexing = TextFieldIndexing::default()
             .set_tokenizer("whitespace")
             .set_index_option(IndexRecordOption::WithFreqs);
@@ -96,15 +105,37 @@ impl KeywordIndex {
             writer.add_document(document)?;
         }
         let reader = writer.finalize()?.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
-        Ok(Self { searcher: reader.searcher(), title_words })
+        Ok(Self { hashes, searcher: reader.searcher(), title_words })
+    }
+}
+
+/// Sums over all segments, so that a score does not depend on how the articles are divided.
+impl Bm25StatisticsProvider for KeywordIndex {
+    fn total_num_tokens(&self, field: Field) -> Result<u64> {
+        self.segments.iter().map(|(it, _)| it.searcher.total_num_tokens(field)).sum()
+    }
+
+    fn total_num_docs(&self) -> Result<u64> {
+        Ok(self.segments.iter().map(|(it, _)| it.searcher.num_docs()).sum())
+    }
+
+    fn doc_freq(&self, term: &Term) -> Result<u64> {
+        self.segments.iter().map(|(it, _)| it.searcher.doc_freq(term)).sum()
+    }
+}
+
+impl KeywordIndex {
+    pub(crate) fn new(segments: Vec<(Arc<Segment>, Vec<usize>)>) -> Self {
+        let title_words = segments.iter().flat_map(|(it, _)| &it.title_words).cloned().collect();
+        Self { segments, title_words }
     }
 
     /// The terms of a question. The fewer articles have one, the more it weighs.
     pub(crate) fn weighted_terms(&self, text: &str) -> Result<Vec<WeightedTerm>> {
-        let frequency = |term: &str| self.searcher.doc_freq(&Term::from_field_text(ALL_FIELD, term));
+        let frequency = |term: &str| self.doc_freq(&Term::from_field_text(ALL_FIELD, term));
         let weigh = |(term, usage): (String, TermUsage)| {
             let with = frequency(&term)? as f32;
-            let all = self.searcher.num_docs();
+            let all = self.total_num_docs()?;
             let idf = |all: u64| ((all as f32 - with + 0.5) / (with + 0.5)).ln_1p();
             let limit = if usage.role > TermRole::Filler { f32::MAX } else { STOP_WORD_WEIGHT_MAX };
             let weight = idf(all.max(ARTICLES_MIN)).min(limit) * usage.weight_factor;
@@ -164,7 +195,7 @@ impl KeywordIndex {
     }
 
     fn overlaps(&self, weighted: &[WeightedTerm]) -> Result<Vec<Overlap>> {
-        let mut all = vec![Overlap::default(); self.searcher.num_docs() as usize];
+        let mut all = vec![Overlap::default(); self.total_num_docs()? as usize];
         for &WeightedTerm { ref term, weight, idf, usage: TermUsage { role, is_optional, .. } } in weighted {
             self.for_each_match(ALL_FIELD, term, |at, bm25| {
                 let own = &mut all[at];
@@ -186,9 +217,13 @@ impl KeywordIndex {
     /// Visits the position and the BM25 of each article that has the term in this field.
     fn for_each_match(&self, field: Field, term: &str, mut visit: impl FnMut(usize, f32)) -> Result<()> {
         let query = TermQuery::new(Term::from_field_text(field, term), IndexRecordOption::WithFreqs);
-        let scorer = query.weight(EnableScoring::enabled_from_searcher(&self.searcher))?;
-        let mut segments = self.searcher.segment_readers().iter();
-        segments
-            .try_for_each(|it| scorer.for_each(it, &mut |document, score| visit(document as usize, score)))
+        let Some((first, _)) = self.segments.first() else { return Ok(()) };
+        let scorer = query.weight(EnableScoring::enabled_from_statistics_provider(self, &first.searcher))?;
+        for (segment, positions) in &self.segments {
+            for reader in segment.searcher.segment_readers() {
+                scorer.for_each(reader, &mut |document, score| visit(positions[document as usize], score))?;
+            }
+        }
+        Ok(())
     }
 }

@@ -1,5 +1,7 @@
 //! Ranking, scope, passages and the stored forms.
 
+use std::sync::Arc;
+
 use holdfast_knowledge::Article;
 use holdfast_knowledge::catalog::{Catalog, LimitError, Manifest};
 use holdfast_knowledge::eval::{Report, Trial, read_questions};
@@ -38,6 +40,30 @@ fn the_scope_applies_before_the_limit_and_a_stale_index_hides_what_is_gone() {
     let query = Query { text: "login", scope: &scope(""), latest: &latest, embedding: None, limit: 3 };
     assert_eq!(ids(&Index::build(all).unwrap().search(&query).unwrap()), "");
     assert_eq!(ids(&find(&Catalog::default().into(), &scope(""), "login")), "");
+}
+
+#[test]
+fn an_index_that_reuses_an_earlier_one_ranks_like_a_new_one() {
+    let article = |id: usize, text: &str| Article {
+        id: id.to_string(),
+        title: "Help".into(),
+        text: text.into(),
+        ..Article::default()
+    };
+    let fresh = |articles| Arc::new(Catalog::default().next_version(articles, |_| false).unwrap());
+    let old = fresh((10..70).map(|id| article(id, &"parcel ".repeat(id))).collect());
+    let _earlier = Index::build(old.clone()).unwrap();
+    let changed = vec![article(1, "voucher"), article(60, "voucher for a parcel")];
+    let next = Arc::new(old.next_version(changed, |it| it.id == "69").unwrap());
+    let rebuilt = fresh(next.articles().cloned().collect());
+    let rank = |all: &Arc<Catalog>, text: &str| {
+        let hits = find(all, &Scope::default(), text);
+        (ids(&hits), hits.iter().map(|hit| hit.score).collect::<Vec<_>>())
+    };
+    assert_eq!(rank(&next, "voucher").0, "1 60");
+    for text in ["voucher", "parcel"] {
+        assert_eq!(rank(&next, text), rank(&rebuilt, text), "{text}");
+    }
 }
 
 #[test]
