@@ -98,7 +98,12 @@ impl ResponsesCache {
             );
             known.1.clone()
         });
-        let new = Arc::new((document.version, responses));
+        self.insert(document.version, responses)
+    }
+
+    /// Caches the parsed responses of a stored version.
+    pub fn insert(&self, version: u64, responses: Responses) -> Arc<(u64, Responses)> {
+        let new = Arc::new((version, responses));
         self.parsed.store(new.clone());
         self.logged_failures.lock().clear();
         new

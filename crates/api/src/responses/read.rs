@@ -168,7 +168,7 @@ fn parse(name: &str, text: &str) -> Result<ResponsesFile, Vec<String>> {
     }
     holdfast_config::center::check_nesting(text)
         .map_err(|(line, reason)| vec![format!("{name}:{line}: {reason}")])?;
-    let (_, mut errors) = toml::de::DeTable::parse_recoverable(text);
+    let (table, mut errors) = toml::de::DeTable::parse_recoverable(text);
     if !errors.is_empty() {
         errors.truncate(limits::CONFIG_PROBLEMS_MAX);
         return Err(explain_errors(text, &errors)
@@ -176,7 +176,7 @@ fn parse(name: &str, text: &str) -> Result<ResponsesFile, Vec<String>> {
             .map(|(line, reason)| format!("{name}:{line}: {reason}"))
             .collect());
     }
-    toml::from_str(text).map_err(|error| {
+    ResponsesFile::deserialize(toml::de::Deserializer::from(table)).map_err(|error| {
         let line = error.span().map_or(1, |span| line_of(text, span.start));
         vec![format!("{name}:{line}: {}", error.message().trim().replace('\n', " "))]
     })

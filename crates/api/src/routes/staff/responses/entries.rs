@@ -150,8 +150,11 @@ async fn change_entry(
     let old = latest.1.get(name).map(Wording::from).unwrap_or_default();
     let text = match body {
         Some(Editable { shortcut, category, units, text, effects }) => {
-            edit(&base.text, name, &old, Some(&Wording { shortcut, category, units, text }))
-                .and_then(|edited| set_effects(&edited, effects.as_ref().map(|effects| (name, effects))))
+            let edited = edit(&base.text, name, &old, Some(&Wording { shortcut, category, units, text }));
+            match effects {
+                Some(effects) => edited.and_then(|edited| set_effects(&edited, [(name, &effects)])),
+                None => edited,
+            }
         }
         None => edit(&base.text, name, &old, None),
     };
@@ -162,5 +165,5 @@ async fn change_entry(
         let prefix = format!("response.{name}: ");
         malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, reason)| reason).to_owned())
     })?;
-    activate_if_permitted(state, roster, caller, &base, text, &new).await
+    activate_if_permitted(state, roster, caller, &base, text, new).await
 }

@@ -143,7 +143,7 @@ async fn change(
         text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
         new = read_stored(&text).map_err(invalid)?;
     }
-    let mut applied = activate_if_permitted(&state, &roster, &caller, &base, text, &new).await?;
+    let mut applied = activate_if_permitted(&state, &roster, &caller, &base, text, new).await?;
     if warning.is_some() {
         tracing::warn!(
             version = applied.version,
@@ -184,17 +184,20 @@ async fn activate_if_permitted(
     caller: &Caller,
     base: &VersionedText,
     text: String,
-    new: &Responses,
+    new: Responses,
 ) -> Result<Json<NewVersion>, Problem> {
     if !may_edit_all(caller) {
-        check_ownership(caller.units(), &state.responses.get_or_parse(base).1, new)?;
+        check_ownership(caller.units(), &state.responses.get_or_parse(base).1, &new)?;
     }
     let base = base.version;
     let change = state
         .begin_change(caller.audit_event("responses_change").detail(format!("on version {base}")))
         .await?;
     let result = match roster.apply_responses(base, text).await {
-        Ok(version) => Ok(Json(NewVersion { version, warnings: Vec::new() })),
+        Ok(version) => {
+            state.responses.insert(version, new);
+            Ok(Json(NewVersion { version, warnings: Vec::new() }))
+        }
         Err(ApplyError::Conflict { current }) => Err(conflict(current)),
         Err(error @ (ApplyError::Invalid(_) | ApplyError::NeedsForce { .. })) => {
             Err(malformed(error.to_string()))
