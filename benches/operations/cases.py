@@ -246,7 +246,7 @@ ACCOUNTS = [
 ]
 
 LIBRARIES = [
-    agent("GET /v1/responses?session={assigned}", expect="terms"),
+    agent("GET /v1/responses?session={assigned}", expect='"text"'),
     lead("GET /v1/responses/entries"),
     lead("PUT /v1/responses/entries?name=thanks", {"text": {"": "{text}"}}, match="responses_version"),
     lead("DELETE /v1/responses/entries?name={response}", match="responses_version"),
