@@ -2,7 +2,7 @@
 //! versions.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
 use arc_swap::ArcSwap;
 use holdfast_base::types::{AgentId, Time, WorkbinId};
@@ -30,8 +30,9 @@ pub struct Centers {
     pub(super) former_read_lock: futures_util::lock::Mutex<()>,
     /// This lock is held while a newer version is parsed and activated.
     pub(super) activation_lock: futures_util::lock::Mutex<()>,
-    /// The text that this node is storing, so that its activation does not parse it again.
-    pub(super) being_stored: Mutex<Option<ParsedConfig>>,
+    /// The text that this node is storing, so that its activation does not parse it again. It is weak,
+    /// so that a failed or cancelled attempt leaves no secrets behind.
+    pub(super) being_stored: Mutex<Weak<ParsedConfig>>,
     /// A cache of the versions that background jobs asked for, latest first. A version that cannot be read is
     /// cached as `None`.
     pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,

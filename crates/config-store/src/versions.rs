@@ -56,9 +56,9 @@ pub async fn load(rows: &dyn Rows, runtime: &dyn Runtime, centers: &Centers) -> 
         if stored.version <= centers.current().version {
             continue;
         }
-        let own = centers.being_stored.lock().take();
+        let own = centers.being_stored.lock().upgrade();
         let parsed = match own.filter(|own| own.texts == [stored.text.as_str()]) {
-            Some(own) => Some(Ok(with_version(own, &stored))),
+            Some(own) => Some(Ok(with_version(Arc::unwrap_or_clone(own), &stored))),
             None => parse_off_thread(runtime, stored.text.len(), move || decode(&stored)).await,
         };
         let ParsedConfig { mut center, mut warnings, .. } = parsed.ok_or_else(stopping_error)??;
@@ -247,7 +247,7 @@ pub async fn apply(
     let parsed = parse_off_thread(runtime, text.len(), move || {
         parse_config(&text, Origin::New).map(|parsed| {
             // The canonical text is stored, and another spelling may have other warnings.
-            let reusable = (parsed.texts == [text.as_str()]).then(|| parsed.clone());
+            let reusable = (parsed.texts == [text.as_str()]).then(|| Arc::new(parsed.clone()));
             (level::required(&parsed), parsed.texts.concat(), parsed.center, reusable)
         })
     });
@@ -275,7 +275,7 @@ pub async fn apply(
     let text =
         if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
     let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
-    *centers.being_stored.lock() = reusable;
+    *centers.being_stored.lock() = reusable.as_ref().map(Arc::downgrade).unwrap_or_default();
     let is_ours = commit(rows, base + 1, &row, text).await?;
     if is_ours
         && let Err(error) =
