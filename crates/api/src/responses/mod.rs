@@ -98,15 +98,19 @@ impl ResponsesCache {
             );
             known.1.clone()
         });
-        self.insert(document.version, responses)
-    }
-
-    /// Caches the parsed responses of a stored version.
-    pub fn insert(&self, version: u64, responses: Responses) -> Arc<(u64, Responses)> {
-        let new = Arc::new((version, responses));
+        let new = Arc::new((document.version, responses));
         self.parsed.store(new.clone());
         self.logged_failures.lock().clear();
         new
+    }
+
+    /// Caches the parsed responses of a stored version, unless that version or a newer one is cached.
+    pub fn insert(&self, version: u64, responses: Responses) {
+        let new = Arc::new((version, responses));
+        let previous = self.parsed.rcu(|known| if known.0 < version { new.clone() } else { known.clone() });
+        if previous.0 < version {
+            self.logged_failures.lock().clear();
+        }
     }
 
     /// Counts a rendering failure. Logs the failure once per response and document version.

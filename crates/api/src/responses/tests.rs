@@ -196,3 +196,13 @@ fn the_first_name_is_found_or_unknown() {
         assert_eq!(first_name(name), None, "{name}");
     }
 }
+
+#[test]
+fn a_late_write_does_not_replace_newer_cached_responses() {
+    let cache = ResponsesCache::default();
+    let newer = read_stored(DEMO).expect("the demo's responses are valid");
+    cache.insert(2, newer.clone());
+    cache.insert(1, Responses::new());
+    let unreadable = VersionedText { version: 3, text: "[".to_owned().into() };
+    assert_eq!(cache.get_or_parse(&unreadable).1, newer);
+}
