@@ -82,7 +82,9 @@ fn main() -> Result<(), Box<dyn Error>> {
             println!("  {method}: median {median:.1} ms, p95 {p95:.1} ms");
             is_within_limits &= p95 <= P95_MS_MAX;
         }
-        let _next = Index::build(catalog)?;
+        // New entries, so that the second index shares no segment with the first.
+        let copy = Catalog::default().next_version(catalog.articles().cloned().collect(), |_| false)?;
+        let _next = Index::build(Arc::new(copy))?;
         let peak = peak_megabytes()?;
         println!("  peak memory of the process, with a second index being built: {peak} MB");
         is_within_limits &= peak <= MEGABYTES_MAX;
