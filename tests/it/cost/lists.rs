@@ -100,7 +100,7 @@ async fn the_index_spares_a_filter_the_heads_but_its_lag_omits_no_record() {
     cluster.advance_ms(30_000).await;
     let path = "/v1/records?queue=sales&state=closed&disposition=Solved";
     let (page, cost) = cluster.measure_cost(cluster.get(path)).await;
-    assert_eq!((sessions(&page), cost.reads_of(Table::RecordHeads)), (expected.clone(), 2));
+    assert_eq!((sessions(&page), cost.reads_of(Table::RecordHeads)), (expected.clone(), 1));
 
     // The index lacks the first of these, and knows the second only as open.
     for pause in [0, 1_000] {
