@@ -92,6 +92,8 @@ async function redactArchived(sue) {
   await page.locator("a", { hasText: "Kim" }).first().click();
   await redactButton(page, "Bonn").click();
   await button(page, "Redact whole message").click();
+  // The dialog previews the stars, and closes once the redaction is stored.
+  await page.getByRole("dialog").waitFor({ state: "detached" });
   await page.locator(".sheet").getByText("************", { exact: true }).waitFor();
   await page.reload();
   await page.locator(".sheet").getByText("************", { exact: true }).waitFor();
