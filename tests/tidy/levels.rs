@@ -13,24 +13,11 @@ use super::documents::generated::assert_up_to_date;
 use super::tree::{Tree, expect_none};
 
 /// The level of the latest release. It equals `FLOOR`, except between a release and the opening of the next level.
-const RELEASED_LEVEL: u32 = 6;
+const RELEASED_LEVEL: u32 = 7;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
-const EXEMPT_DECLARATIONS: &[(&str, &str)] = &[
-    ("Link 9", "release 0.6.0 ignores it"),
-    ("Head 140", "release 0.6.0 ignores it"),
-    ("TagPriority", "only a field of level 7 holds it"),
-    ("BeforeSnooze", "only a field of level 7 holds it"),
-    ("GuessedAssignee", "only a field of level 7 holds it"),
-    ("GuessedQueue", "only a field of level 7 holds it"),
-    ("MergedThread", "only fields of level 7 hold it"),
-    ("ErasureTrace", "only a log entry or field of level 7 holds it"),
-    ("ContactIdentified 8", "release 0.6.0 ignores it"),
-    ("StoreStatus 12", "release 0.6.0 ignores it, and only metrics depend on it"),
-    ("DrillVerdict", "only that field holds it"),
-    ("EmailTrace", "its partitions are new, so no older release reads it"),
-];
+const EXEMPT_DECLARATIONS: &[(&str, &str)] = &[];
 
 /// The files that read what was stored at a lower level.
 const MIGRATION_FILES: [&str; 3] = [
