@@ -38,6 +38,15 @@ fn archive(folder: &Path, name: &str) -> PathBuf {
     folder.join(format!("{name}.tar.gz"))
 }
 
+/// From level 7 on, a store does not open without its decision log.
+fn log_archive(folder: &Path, name: &str) -> PathBuf {
+    folder.join(format!("{name}-decisions.tar.gz"))
+}
+
+fn default_log_path(data: &Path) -> PathBuf {
+    data.with_file_name("data-decisions")
+}
+
 fn plan(folder: &Path) -> NodePlan {
     plan_with_receiver(folder, axum::Router::new())
 }
@@ -135,6 +144,7 @@ async fn record() {
             _ => record_smtp_outage(&folder, name, plan(&folder)).await,
         };
         pack(&archive(&folder, name), &node.data_dir());
+        pack(&log_archive(&folder, name), &default_log_path(&node.data_dir()));
     }
 }
 
@@ -148,6 +158,9 @@ fn unpack_stores(name: &str, age_secs: i64) -> Vec<(PathBuf, NodePlan)> {
     for folder in releases().into_iter().filter(|folder| archive(folder, name).exists()) {
         let plan = plan(&folder).without_center();
         extract(&archive(&folder, name), &plan.data_dir());
+        if log_archive(&folder, name).exists() {
+            extract(&log_archive(&folder, name), &default_log_path(&plan.data_dir()));
+        }
         let clock = clock::clock_env(&plan.data_dir(), age_secs);
         found.push((folder, clock.iter().fold(plan, |plan, (variable, value)| plan.env(variable, value))));
     }
