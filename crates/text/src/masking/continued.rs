@@ -7,7 +7,7 @@ use super::builtin::security_code;
 use super::escapes::Interpretation;
 use super::fold::{self, Folded};
 use super::labels::Label;
-use super::numbers::{self, Scan, has_lengths};
+use super::numbers::{self, Gap, Scan};
 use super::{
     CARD_VISIBLE_DIGITS, CODE_DIGITS_MIN, Hit, MASK_CHAR, MaskStyle, Masked, Masks, Rule, count_digits,
 };
@@ -27,7 +27,6 @@ const EXPIRY_DIGITS_MAX: usize = 6;
 const CODE_REPLY_BYTES_MAX: usize = 32;
 /// More unmasked short numbers in a row are the answers to a menu or a survey.
 const NUMBERS_AFTER_UNSEEN_CARD_MAX: usize = 8;
-const REST_GROUPINGS: [&[usize]; 4] = [&[4, 4], &[4, 4, 4], &[4, 4, 3], &[6, 5]];
 /// The stars of an unbroken card number of 16 digits.
 const UNBROKEN_CARD_STARS: usize = 12;
 /// What may surround a number that is a message of its own.
@@ -133,19 +132,21 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
         .filter(|tail| !tail.is_empty())
 }
 
-/// The first number of a text, if it is written like the rest of a card number. Among words, it needs spaces.
+/// The first number of a text, if it may be the rest of a card number. A single group of four must be the
+/// whole text, because years and amounts look the same.
 fn card_shaped_rest(scan: Scan<'_>, folded: &Folded<'_>) -> Option<Range<usize>> {
     let first = scan.pieces.iter().position(|piece| piece.is_digits)?;
-    let is_bare = scan.text.chars().all(|c| c.is_ascii_digit() || c == '-' || BARE_PADDING.contains(&c));
-    let is_group = |at: &usize| {
-        let gap = scan.text_before(*at);
-        !scan.digits(*at).is_empty() && (gap == " " || is_bare && gap == "-")
-    };
+    // A shorter group belongs to a date.
+    let is_group =
+        |at: &usize| scan.digits(*at).len() >= CODE_DIGITS_MIN && scan.gap_before(*at) != Gap::Text;
     let last = first + (first + 1..scan.pieces.len()).take_while(is_group).count();
-    let is_grouped = REST_GROUPINGS.iter().any(|form| has_lengths(&scan.pieces[first..=last], form));
-    let is_unbroken = is_bare && scan.pieces.len() == 1 && (5..=12).contains(&scan.digits(first).len());
-    (is_unbroken || is_grouped && matches!(scan.label_before(first), Label::Card | Label::None))
-        .then(|| folded.original_range(&scan.byte_range(first, last)))
+    let range = scan.byte_range(first, last);
+    let is_bare = scan.text.trim_matches(BARE_PADDING) == scan.digits(first);
+    let is_rest = (4..=12).contains(&scan.digits(first).len())
+        && (is_bare || (5..=15).contains(&count_digits(&scan.text[range.clone()])))
+        && !scan.text_before(first).ends_with('+')
+        && matches!(scan.label_before(first), Label::Card | Label::None);
+    is_rest.then(|| folded.original_range(&range))
 }
 
 impl EarlierMessages<'_> {
@@ -166,6 +167,13 @@ impl EarlierMessages<'_> {
             && self.same_side.iter().all(|text| keeps_context(text))
             && (self.same_side.len() <= NUMBERS_AFTER_UNSEEN_CARD_MAX
                 || self.same_side.iter().any(|text| text.contains(MASK_CHAR)))
+    }
+
+    /// Whether a card number may have begun in a message that is too old to be read.
+    fn may_lack_parts(&self) -> bool {
+        self.is_truncated
+            && self.same_side.len() < EARLIER_PARTS_MAX
+            && (self.assumes_card || !self.same_side.iter().any(|text| has_masked_card(text)))
     }
 
     /// Whether the message at `at` has stars that may complete a card number of the messages before it.
@@ -238,8 +246,7 @@ impl Masks {
         let mut found = Vec::from_iter(self.rest_of_number(earlier, text));
         if let Some(card) = self.rules.iter().position(|named| matches!(named.rule, Rule::Card)) {
             // Without the earlier parts, there is no check digit to go by.
-            let may_lack_parts = earlier.is_truncated && earlier.same_side.len() < EARLIER_PARTS_MAX;
-            if found.is_empty() && earlier.assumes_card && may_lack_parts {
+            if found.is_empty() && earlier.may_lack_parts() {
                 found.extend(with_scan(text, card_shaped_rest).map(|range| fully_masked_hit(range, card)));
             }
             found.extend(earlier.security_codes(text).into_iter().map(|range| fully_masked_hit(range, card)));

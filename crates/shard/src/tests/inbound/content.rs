@@ -207,6 +207,20 @@ fn a_code_and_an_edited_half_are_masked_long_after_their_card() {
 }
 
 #[test]
+fn a_second_half_is_masked_long_after_the_first() {
+    with_channel_node(async |inbox| {
+        let session = expect_stored(inbox.send("wa", "order", text("48213")).await);
+        expect_stored(inbox.send("wa", "first", text("5555 5555")).await);
+        for number in 0..2 * limits::RECENT_EVENTS_MAX {
+            expect_stored(inbox.send("wa", &format!("reply-{number}"), echo("One moment")).await);
+        }
+        expect_stored(inbox.send("wa", "second", text("5555 4444")).await);
+        let texts = inbox.inbound_texts(session).await;
+        assert_eq!([&texts[0], &texts[1], texts.last().unwrap()], ["48213", "5555 5555", "**** ****"]);
+    });
+}
+
+#[test]
 fn a_card_number_stays_the_context_after_it_has_left_memory() {
     with_channel_node(async |inbox| {
         let session = expect_stored(inbox.send("wa", "card", text(CARD)).await);
