@@ -180,20 +180,6 @@ impl Rule {
         matches!(self.trigger, Trigger::Unattended | Trigger::Overdue)
     }
 
-    /// Whether it tests the language, with `languages` or `speaks`, and is no escalation.
-    #[must_use]
-    pub fn depends_on_language(&self) -> bool {
-        let calls_speaks = |source: &str| !literal_arguments(SPEAKS_FUNCTION, source).is_empty();
-        !self.escalates()
-            && (!self.languages.is_empty() || self.condition.as_deref().is_some_and(calls_speaks))
-    }
-
-    /// Whether it chooses the queue by the language, and is no escalation.
-    #[must_use]
-    pub fn routes_by_language(&self) -> bool {
-        self.queue.is_some() && self.depends_on_language()
-    }
-
     fn validate(&self, table: &mut Table<'_>) {
         let has_labels = !(self.add_tags.is_empty() && self.remove_tags.is_empty() && self.set.is_empty());
         let is_routed = self.queue.is_some() || !self.assign.is_empty();

@@ -96,6 +96,18 @@ pub fn literal_arguments(function: &str, source: &str) -> Vec<String> {
     instructions.windows(2).filter_map(argument).collect()
 }
 
+/// The variables and functions that a condition reads, and their fields in the form `customer.tier`.
+#[must_use]
+pub fn names_read(condition: &str) -> BTreeSet<String> {
+    let Ok(program) = Program::condition(condition) else { return BTreeSet::new() };
+    let fields = program.instructions.windows(2).filter_map(|pair| match pair {
+        [Instruction::Lookup(name), Instruction::GetAttr(field)] => Some(format!("{name}.{field}")),
+        [Instruction::Lookup(name), Instruction::LoadConst(key)] => Some(format!("{name}.{key}")),
+        _ => None,
+    });
+    program.free_variables().into_iter().map(str::to_owned).chain(fields).collect()
+}
+
 fn check(
     program: &Program<'_>,
     kind: TemplateKind,

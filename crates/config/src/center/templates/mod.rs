@@ -17,6 +17,7 @@ mod values;
 
 pub use check::{
     SPEAKS_FUNCTION, TemplateKind, check_condition, check_rule_condition, check_text, literal_arguments,
+    names_read,
 };
 pub use markdown::escape_markdown;
 pub use minijinja::value::Value;

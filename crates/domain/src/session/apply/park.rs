@@ -57,6 +57,12 @@ impl Session {
     }
 
     fn apply_parked(&mut self, event: &Event, parked: &Parked) {
+        let replaced = self.park.before_snooze.as_ref().and_then(|before| before.earlier_snooze.as_ref());
+        let is_undo = replaced == Some(parked);
+        // No undo leads back behind a snooze that another has replaced.
+        if self.is_parked() && !is_undo {
+            self.drop_guesses_if_taken();
+        }
         let earlier = self.park.current.as_deref().filter(|_| self.is_parked());
         let earlier_snooze =
             earlier.map(|it| Parked { workbin: it.workbin.clone(), due_at: it.due_at, on_due: it.on_due });
@@ -73,7 +79,8 @@ impl Session {
             alert_until: None,
         }));
         self.park.has_delivery_failure = false;
-        self.park.is_snoozed_by_rule = event.by == Actor::System;
+        // An undo swaps two snoozes. If both are a person's, the guesses are already dropped.
+        self.park.is_snoozed_by_rule = event.by == Actor::System || is_undo && !self.park.is_snoozed_by_rule;
         self.routing.is_waiting = false;
         self.routing.preferred_agent = None;
         self.routing.changed_seq = event.seq;
@@ -86,12 +93,10 @@ impl Session {
             entry.since = event.at;
         }
         self.reset_idle(event);
-        let Some(parking) = &mut self.park.current else { return };
-        // The agent for whom a person snoozed it has taken it, unless the snooze is undone.
-        let is_taken = parking.workbin_agent().is_some() && !self.park.is_snoozed_by_rule;
-        if is_taken && unparked.reason != UnparkReason::Staff {
-            (self.routing.guessed_queue, self.routing.guessed_assignee) = (None, None);
+        if unparked.reason != UnparkReason::Staff {
+            self.drop_guesses_if_taken();
         }
+        let Some(parking) = &mut self.park.current else { return };
         match unparked.reason {
             UnparkReason::Pull | UnparkReason::Staff => self.park.current = None,
             UnparkReason::CustomerMessage | UnparkReason::Due => {
@@ -99,6 +104,14 @@ impl Session {
                 parking.is_woken_by_customer = unparked.reason == UnparkReason::CustomerMessage;
                 parking.alert_until = unparked.alert_until;
             }
+        }
+    }
+
+    /// The agent for whom a person snoozed it has taken it, unless the snooze is undone.
+    fn drop_guesses_if_taken(&mut self) {
+        let has_agent = self.park.current.as_deref().and_then(Parking::workbin_agent).is_some();
+        if has_agent && !self.park.is_snoozed_by_rule {
+            (self.routing.guessed_queue, self.routing.guessed_assignee) = (None, None);
         }
     }
 

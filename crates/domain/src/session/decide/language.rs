@@ -4,19 +4,22 @@
 use holdfast_base::types::{AgentId, Audience};
 use holdfast_config::center::Rule;
 use holdfast_config::center::flow::steps::StepAction;
-use holdfast_config::center::templates::{FuelBudget, SPEAKS_FUNCTION, literal_arguments};
+use holdfast_config::center::templates::{FuelBudget, SPEAKS_FUNCTION, literal_arguments, names_read};
 use holdfast_text::{date, language};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::email::SUBJECT_KEY;
 use crate::session::event::{Actor, EventKind, InboxReason, MessageMeta, TransferTo};
-use crate::session::language::{CHOSEN_KEY, DETECTED_KEY, GUESS_KEY};
+use crate::session::language::{CHOSEN_KEY, DETECTED_KEY, GUESS_KEY, LOCALE_KEY};
 use crate::session::{DecisionContext, Draft, Session};
 
 /// The level from which a conversation stores a language that nobody chose.
 pub(super) const LANGUAGE_STORAGE_LEVEL: u32 = 7;
 /// Detection ends after this many messages of all parties, about five of them the customer's.
 const DETECTION_MESSAGES_MAX: u64 = 12;
+/// What a condition can read that changes when a guess is corrected, or holds the guess.
+const LANGUAGE_NAMES: [&str; 6] =
+    ["language", SPEAKS_FUNCTION, CHOSEN_KEY, GUESS_KEY, DETECTED_KEY, LOCALE_KEY];
 /// How the English texts begin that stand for a messenger's content without text.
 const GENERATED_TEXT_PREFIXES: [&str; 4] = ["Unsupported message (", "Location: ", "Contact: ", "Order:\n"];
 /// The lines that stand for an Instagram story, alone or below the customer's text.
@@ -101,6 +104,23 @@ impl Session {
     }
 }
 
+impl DecisionContext<'_> {
+    /// Whether the rule reads the language, and is no escalation.
+    pub(super) fn depends_on_language(&self, rule: &Rule) -> bool {
+        let reads_language = |condition: &str| {
+            self.has_storage_level(LANGUAGE_STORAGE_LEVEL)
+                && names_read(condition).iter().any(|name| LANGUAGE_NAMES.contains(&name.as_str()))
+        };
+        !rule.escalates()
+            && (!rule.languages.is_empty() || rule.condition.as_deref().is_some_and(reads_language))
+    }
+
+    /// Whether the rule chooses the queue by the language, and is no escalation.
+    pub(super) fn routes_by_language(&self, rule: &Rule) -> bool {
+        rule.queue.is_some() && self.depends_on_language(rule)
+    }
+}
+
 /// Whether a rule or the flow names the language.
 fn is_language_configured(code: &str, rules: &DecisionContext<'_>) -> bool {
     let is_named = |name: &String| language::is_same(name, code);
@@ -132,7 +152,7 @@ impl DecisionBuilder<'_> {
         let (state, rules) = (&*self.state, self.rules);
         let Some(guess) = state.routing.guessed_queue.as_deref() else { return };
         let routing = rules.center.rules.all().iter().map(|(_, rule)| rule);
-        let routing: Vec<&Rule> = routing.filter(|it| !it.disabled && it.routes_by_language()).collect();
+        let routing: Vec<&Rule> = routing.filter(|it| !it.disabled && rules.routes_by_language(it)).collect();
         let mut budget = FuelBudget::default();
         // A rule moves only an unassigned conversation, and may say so in its conditions.
         let mut unassigned = state.clone();

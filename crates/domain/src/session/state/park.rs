@@ -22,7 +22,7 @@ pub(crate) struct ParkState {
     pub(crate) has_delivery_failure: bool,
     #[store(112, level = 7)]
     pub(crate) before_snooze: Option<Box<BeforeSnooze>>,
-    /// Whether a rule caused the latest snooze, so that no person has taken the conversation with it.
+    /// Whether a rule caused the latest snooze, or an undo restored it, so that it is no take by a person.
     #[store(113, level = 7)]
     pub(crate) is_snoozed_by_rule: bool,
 }

@@ -349,14 +349,15 @@ impl<'a> DecisionBuilder<'a> {
             return;
         }
         if let Some(queue) = &rule.queue {
-            let is_overruled = rule.routes_by_language() && self.state.has_explicit_queue(self.rules);
+            let is_by_language = self.rules.depends_on_language(rule);
+            let is_overruled = is_by_language && self.state.has_explicit_queue(self.rules);
             if is_overruled || current.is_none() && self.state.last_queue() == Some(queue.as_str()) {
                 return;
             }
             let Ok((queue, priority)) = self.target_queue(&TransferTo::Queue(queue.clone())) else {
                 return run.record_skipped("queue");
             };
-            if rule.routes_by_language() && self.state.known_language().is_none() {
+            if is_by_language && self.state.known_language().is_none() {
                 run.report.language_queue = Some(queue.clone());
             }
             let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
@@ -364,7 +365,7 @@ impl<'a> DecisionBuilder<'a> {
             self.push_system(Audience::Staff, queued);
             self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
         } else if let Some(agent) = self.pick_agent(&rule.assign, current.as_ref()) {
-            if rule.depends_on_language() && self.state.known_language().is_none() {
+            if self.rules.depends_on_language(rule) && self.state.known_language().is_none() {
                 run.report.guessed_assignee = Some(agent.clone());
             }
             self.unpark(&Actor::System, UnparkReason::Due);
@@ -378,7 +379,8 @@ impl<'a> DecisionBuilder<'a> {
     /// assignment had ruled out.
     pub(super) fn replace_guessed_assignee(&mut self) {
         self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
-        self.route_again(|rule| rule.routes_by_language() || is_assigning(rule));
+        let rules = self.rules;
+        self.route_again(|rule| rules.routes_by_language(rule) || is_assigning(rule));
     }
 
     /// Leaves the queue of a wrong guess, and applies the `assign` that the guess had ruled out.
@@ -388,7 +390,7 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Applies the `assign` or `queue` of these rules. A rule with `words` acts only on its own message.
-    fn route_again(&mut self, is_selected: fn(&Rule) -> bool) {
+    fn route_again(&mut self, is_selected: impl Fn(&Rule) -> bool) {
         let rules: &'a DecisionContext<'a> = self.rules;
         let mut budget = FuelBudget::default();
         for (name, rule) in rules.center.rules.all() {

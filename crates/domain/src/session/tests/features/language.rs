@@ -271,6 +271,10 @@ fn a_corrected_guess_gives_the_queue_and_the_assignee_of_the_right_language() {
     for france in [
         r#"if = "speaks('fr')", assign = ["adam"]"#,
         r#"if = "speaks('fr')", queue = "billing""#,
+        r#"if = "language == 'fr'", assign = ["adam"]"#,
+        r#"if = "language in ['fr', 'it']", queue = "billing""#,
+        r#"if = "customer.language == 'fr'", assign = ["adam"]"#,
+        r#"if = "customer['language'] == 'fr'", queue = "billing""#,
         r#"languages = ["fr"], assign = ["adam"], snooze = "1h""#,
         r#"languages = ["fr"], queue = "billing""#,
     ] {
@@ -286,6 +290,50 @@ fn a_corrected_guess_gives_the_queue_and_the_assignee_of_the_right_language() {
             let actual = (play.session.last_queue(), play.session.inbox_assignee().map(|it| it.0.as_str()));
             assert_eq!(actual, (Some("support"), assignee), "{france}: {message}\n{}", play.transcript());
         }
+    }
+}
+
+/// A chat with the guess "fr" that has entered the inbox, where the rule `france` has these keys.
+fn assigned_to_adam_by(france: &str, level: u32) -> Harness {
+    let text = ASSIGNING_RULES.replace(r#"languages = ["fr"], assign = ["adam"]"#, france);
+    let mut play = Harness::new();
+    play.center.level = level;
+    play.center.rules = parse(&[Source { name: "center.toml", text: &text }]).unwrap().rules;
+    let play = enter_inbox_with_guess(play);
+    assert_eq!(play.session.inbox_assignee(), Some(&AgentId("adam".into())), "{france}\n{}", play.output);
+    play
+}
+
+#[test]
+fn an_assignment_is_no_guess_at_level_6_or_if_its_condition_only_has_the_word() {
+    for (condition, level) in [("language == 'fr'", 6), ("'language' not in tags", 7)] {
+        let play = assigned_to_adam_by(&format!(r#"if = "{condition}", assign = ["adam"]"#), level);
+        assert!(play.session.routing.guessed_assignee.is_none(), "{condition}");
+    }
+}
+
+#[test]
+fn an_undone_snooze_over_that_of_a_rule_does_not_keep_the_assignee_of_a_wrong_guess() {
+    for (steps, assignee) in [
+        ("snooze", Some("adam")),
+        ("snooze undo", None),
+        ("snooze undo snooze undo", None),
+        ("snooze undo undo", Some("adam")),
+        ("snooze snooze undo", Some("adam")),
+    ] {
+        let mut play = assigned_to_adam_by(r#"languages = ["fr"], assign = ["adam"], snooze = "1h""#, 7);
+        let mut seq = Seq(0);
+        for (hours, step) in (2_u64..).zip(steps.split(' ')) {
+            let park = Park { due_at: Some(play.now.plus(hours * 3_600_000)), ..Park::default() };
+            let act = if step == "undo" { Act::Retract { seq } } else { Act::Park(park) };
+            seq = play.session.seq().next();
+            play.submit(play.by("adam"), act);
+            assert_eq!(play.session.paused_parking().map(|it| it.seq), Some(seq), "{steps}\n{}", play.output);
+        }
+        send(&mut play, ENGLISH);
+        play.take_over();
+        let actual = play.session.inbox_assignee().map(|it| it.0.as_str());
+        assert_eq!(actual, assignee, "{steps}\n{}{}", play.transcript(), play.output);
     }
 }
 
