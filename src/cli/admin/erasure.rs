@@ -155,11 +155,27 @@ async fn replay(file: &Path, node: &Remote) -> anyhow::Result<Exit> {
         count(ErasureStatus::Complete),
         count(ErasureStatus::Partial)
     );
+    for (exported, replayed) in requests.iter().filter_map(|record| record.erasure.as_ref()).zip(&finished) {
+        warn_if_held_again(&exported.request, replayed);
+    }
     for erasure in finished.iter().filter(|erasure| erasure.status == ErasureStatus::Running) {
         let cause = erasure.last_error.as_deref().unwrap_or("it makes no progress");
         eprintln!("Request {} is still running, and the node keeps retrying it: {cause}", erasure.id);
     }
     Ok(if count(ErasureStatus::Running) == 0 { Exit::Success } else { Exit::Failed })
+}
+
+fn warn_if_held_again(exported: &Erasure, replayed: &Erasure) {
+    let conversations = exported.erased.saturating_sub(replayed.erased);
+    let has_contact = replayed.contact_held && !exported.contact_held && exported.certificates > 0;
+    if replayed.status == ErasureStatus::Partial && (conversations > 0 || has_contact) {
+        eprintln!(
+            "warning: legal holds keep data readable that request {} had erased (conversations: \
+             {conversations}{}); release them to erase it again",
+            replayed.id,
+            if has_contact { ", and the contact" } else { "" }
+        );
+    }
 }
 
 async fn replay_record(node: &NodeClient, record: &PrivacyRecord) -> anyhow::Result<Restored> {

@@ -237,11 +237,41 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
     for expected in ["1 restored, 0 already present", "0 restored, 1 already present"] {
         let (status, output) = run(&node, "erasure replay saved.jsonl").await;
         assert!(status == Some(0) && output.contains(expected) && output.contains("1 partial"), "{output}");
+        assert!(!output.contains("had erased"), "{output}");
         assert_eq!(read_statuses(&node, &[&erased, &held]).await, [410, 200]);
         assert_eq!(admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.status, 404);
         assert_eq!(get(&key_client(&node), "/v1/admin/holds").await["holds"], json!([hold["hold"]]));
         assert_eq!(get(&key_client(&node), &request).await["certificates"], 2);
     }
+}
+
+#[tokio::test]
+async fn a_replay_names_the_request_whose_erased_data_a_later_hold_keeps() {
+    let mut node = start("").await;
+    let (session, contact) = stopped_chat(&node, "support", "quokka").await;
+    let backup = node.scratch_dir().join("backup");
+    node.stop().await;
+    assert!(Command::new("cp").arg("-a").arg(node.data_dir()).arg(&backup).status().unwrap().success());
+    node.start_and_wait().await;
+    let request = request_erasure(&node, json!({"contact_id": contact})).await;
+    let id = wait_for_status(&node, &request, "complete").await["id"].take();
+    let hold = post(&node, "holds", json!({"service": "support", "reference": "LIT-1"})).await.ok_json();
+    assert_eq!(run(&node, "erasure export saved.jsonl").await.0, Some(0));
+
+    node.stop().await;
+    std::fs::remove_dir_all(node.data_dir()).unwrap();
+    std::fs::rename(backup, node.data_dir()).unwrap();
+    std::fs::remove_dir_all(node.scratch_dir().join("data-decisions")).unwrap();
+    assert_eq!(run(&node, "store restore --without-log --data data").await.0, Some(0));
+    node.start_and_wait().await;
+    let (status, output) = run(&node, "erasure replay saved.jsonl").await;
+    let warning = format!("request {} had erased (conversations: 1", id.as_str().unwrap());
+    assert!(status == Some(0) && output.contains(&warning), "{output}");
+    assert_eq!(read_statuses(&node, &[&session]).await, [200]);
+
+    let path = format!("/v1/admin/holds/{}", hold["hold"]["id"].as_str().unwrap());
+    admin(&node, "DELETE", &path).send().await.ok_json();
+    until("the erasure", || async { (read_statuses(&node, &[&session]).await == [410]).then_some(()) }).await;
 }
 
 /// Gives the service `support` a period of one second.

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 use super::log::wait_until_logged;
 use super::story::{chat_with_message, closed_chat, contact_of, erase_contact, get, place_hold, post, text};
-use super::{LOG_DIR, LOG_VARIABLE, back_up, copy, restore};
+use super::{LOG_DIR, LOG_VARIABLE, back_up, copy, expect_command, replace_store, restore};
 use crate::admin::accounts::enable_second_factor;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::agent::PASSWORD;
@@ -187,6 +187,45 @@ async fn a_partial_erasure_is_repeated_despite_a_later_hold() {
     assert_eq!(get(&node, &format!("sessions/{held}/events")).await.status, 200);
 }
 
+#[tokio::test]
+async fn a_restore_names_the_erasures_that_may_lack_fingerprints() {
+    let mut node = NodePlan::new().at_level_6().env(LOG_VARIABLE, LOG_DIR).start().await;
+    let session = closed_chat(&node, "ada").await.0.session;
+    back_up(&mut node, "backup").await;
+
+    erase_contact(&node, &session).await;
+    let id = text(&get(&node, "admin/erasures").await.ok_json()["erasures"][0]["id"]);
+    wait_until_logged(&node).await;
+    replace_store(&mut node, "backup");
+    expect_command(&node, "store restore", 0, &format!("the erasure requests: {id}\n")).await;
+}
+
+#[tokio::test]
+async fn a_message_that_may_have_been_erased_is_rejected_with_a_warning() {
+    let simulator = Simulator::start(0, 1).await.unwrap();
+    let tables = [
+        center(),
+        "[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\n".to_owned(),
+        simulator.messaging_toml(),
+        simulator.channel_toml(Kind::WhatsApp, "inbox"),
+    ];
+    let mut node = NodePlan::new().center(&tables.join("\n")).env(LOG_VARIABLE, LOG_DIR).start().await;
+    simulator.set_nodes(&[node.public_url()]).unwrap();
+    let phone = simulator.phone(Kind::WhatsApp, 1);
+    phone.send_text("Forget me").await;
+    let session = session_with_text(&node, "Forget me").await;
+    back_up(&mut node, "backup").await;
+
+    erase_contact(&node, &session).await;
+    wait_until_logged(&node).await;
+    restore(&mut node, "backup").await;
+
+    phone.backdated(Duration::from_secs(300)).send_text("Quokka").await;
+    let is_warning = |line: &str| line.contains("may have been erased") && line.contains(&session);
+    until("the warning", || async { node.log().lines().any(is_warning).then_some(()) }).await;
+    assert!(!node.log().contains("Quokka"));
+}
+
 /// Logs, as release 0.6.0 does, the deletion of a file that the backup lacks.
 async fn log_deletion_without_fingerprint(node: &Node, session: &str) {
     let [backup, other, directory] = ["backup", "other", LOG_DIR].map(|name| node.scratch_dir().join(name));
@@ -242,7 +281,9 @@ async fn a_deleted_attachment_is_not_stored_again_whichever_release_logged_its_d
     staff_request(&node, "DELETE", &format!("sessions/{current}/files/{seq}")).send().await.ok_json();
     wait_until_logged(&node).await;
     log_deletion_without_fingerprint(&node, &previous).await;
-    restore(&mut node, "backup").await;
+    replace_store(&mut node, "backup");
+    expect_command(&node, "store restore", 0, &format!("deleted files in: {previous}\n")).await;
+    node.start_and_wait().await;
 
     for (phone, session, why) in [(ada, current, "not_allowed"), (bob, previous, "unavailable")] {
         let redelivering = phone.backdated(Duration::from_secs(300));

@@ -1,5 +1,7 @@
 //! `holdfast store restore`: prepares a restored backup while no node is running.
 
+use std::collections::BTreeSet;
+
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 use holdfast_api::auth::token::random_secret;
@@ -7,8 +9,11 @@ use holdfast_api_types::time;
 use holdfast_base::types::Time;
 use holdfast_config_store::upgrade::Upgrade;
 use holdfast_config_store::versions::stored_level;
-use holdfast_decision_log::{Backlog, LogLocation, StoreLog, delete_receipts_since, last_served_at};
+use holdfast_decision_log::{
+    Backlog, Decision, LogLocation, LoggedTable, Redaction, StoreLog, delete_receipts_since, last_served_at,
+};
 use holdfast_integrations::knowledge::drop_lost_articles;
+use holdfast_privacy::request_to_repeat;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
 use holdfast_shard::restore::Reconciler;
@@ -24,6 +29,8 @@ use crate::startup::restore::{existing_location, is_replicated};
 /// The storage levels from which a backup has a decision log, and from which every node has all its entries.
 const DECISION_LOG_LEVEL: u32 = 4;
 const REPLICATED_LEVEL: u32 = 6;
+/// The level from which every node logs the fingerprints of what it removes.
+const FINGERPRINTS_LEVEL: u32 = 7;
 
 /// Options of `store restore`.
 #[derive(Debug, Args)]
@@ -156,6 +163,7 @@ impl Restore {
              locations, copy their entries here, or else pass --incomplete-log",
             backlog.unlogged_count()
         );
+        warn_of_missing_fingerprints(&backlog, rows).await;
         let (count, newest) = (backlog.decisions().len(), backlog.newest_at());
         let abandoned = abandoned::split_off_abandoned(&mut backlog, rows, self.backup_started).await?;
         print_summary(count, newest, backlog.restore_rows(rows).await?);
@@ -217,6 +225,36 @@ impl Restore {
         // Last, because a node would take these receipts for a finished restore.
         abandoned.store_receipts(rows).await?;
         Ok(cluster.fenced_below)
+    }
+}
+
+/// Must precede the write-back, which may raise the level.
+async fn warn_of_missing_fingerprints(backlog: &Backlog, rows: &dyn Rows) {
+    let logs_all = stored_level(rows).await.is_ok_and(|level| level >= FINGERPRINTS_LEVEL);
+    let (mut sessions, mut requests) = (BTreeSet::new(), BTreeSet::new());
+    for decision in backlog.decisions() {
+        if let Decision::Redacted { redaction: Redaction { session, thread: None, .. } }
+        | Decision::FileRemoved { session, thread: None, .. } = decision
+        {
+            sessions.insert(session.to_string());
+        } else if let Decision::RowChanged { change } = decision
+            && change.table == LoggedTable::Privacy
+            && !logs_all
+        {
+            requests.extend(request_to_repeat(&change.partition, &change.value).map(|id| id.to_string()));
+        }
+    }
+    for (ids, subject) in [
+        (sessions, "it redacted text or deleted files in"),
+        (requests, "it may have run the erasure requests"),
+    ] {
+        if !ids.is_empty() {
+            eprintln!(
+                "warning: release 0.6.0 logs no fingerprints, so emails that are read again can bring back \
+                 removed text (docs/runbook/upgrade.md#before-the-level-is-raised); {subject}: {}",
+                Vec::from_iter(ids).join(", ")
+            );
+        }
     }
 }
 

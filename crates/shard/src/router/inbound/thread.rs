@@ -171,7 +171,16 @@ impl Inbox {
         let is_doubtful = acknowledged == InboundAck::Dropped(DropReason::Erased)
             && self.node.status.get().restored_at > message.event.provider_sent_at
             && !self.was_erased(thread, &message.id).await?;
-        Ok(if is_doubtful { InboundAck::Dropped(DropReason::Rejected) } else { acknowledged })
+        if !is_doubtful {
+            return Ok(acknowledged);
+        }
+        tracing::warn!(
+            outside = self.channel.as_str(),
+            session = %thread,
+            "rejected a message that may have been erased before the restore; sent at {} (Unix ms)",
+            message.event.provider_sent_at.unwrap_or_default().0
+        );
+        Ok(InboundAck::Dropped(DropReason::Rejected))
     }
 
     async fn was_erased(&self, thread: SessionId, id: &MessageId) -> Result<bool, RequestError> {
