@@ -7,7 +7,7 @@ use super::builtin::security_code;
 use super::escapes::Interpretation;
 use super::fold::{self, Folded};
 use super::labels::Label;
-use super::numbers::{self, Gap, Scan};
+use super::numbers::{self, Gap, Scan, has_lengths};
 use super::{
     CARD_VISIBLE_DIGITS, CODE_DIGITS_MIN, Hit, MASK_CHAR, MaskStyle, Masked, Masks, Rule, count_digits,
 };
@@ -27,6 +27,8 @@ const EXPIRY_DIGITS_MAX: usize = 6;
 const CODE_REPLY_BYTES_MAX: usize = 32;
 /// More unmasked short numbers in a row are the answers to a menu or a survey.
 const NUMBERS_AFTER_UNSEEN_CARD_MAX: usize = 8;
+const REST_GROUPINGS: [&[usize]; 4] = [&[4, 4], &[4, 4, 4], &[4, 4, 3], &[6, 5]];
+const UNBROKEN_RESTS: [&[usize]; 2] = [&[8], &[12]];
 /// The stars of an unbroken card number of 16 digits.
 const UNBROKEN_CARD_STARS: usize = 12;
 /// What may surround a number that is a message of its own.
@@ -120,10 +122,11 @@ fn keeps_context(text: &str) -> bool {
         && (is_short_number() || text.contains('/') && with_scan(text, has_expiry))
 }
 
-/// The ends of the messages in which a number may have begun. Both are newest first.
+/// The ends of the messages in which a number may have begun. Both are newest first. A masked part does not
+/// end the number, because a customer who sees the stars may send that part again.
 fn number_parts<'a>(messages: &[&'a str]) -> impl Iterator<Item = &'a str> + Clone {
-    let latest = messages.iter().copied().take(EARLIER_PARTS_MAX);
-    latest.take_while(|text| !text.ends_with("****") && !has_masked_card(text)).filter_map(up_to_last_digit)
+    let readable = messages.iter().copied().filter(|text| !text.ends_with("****") && !has_masked_card(text));
+    readable.take(EARLIER_PARTS_MAX).filter_map(up_to_last_digit)
 }
 
 fn up_to_last_digit(text: &str) -> Option<&str> {
@@ -132,21 +135,23 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
         .filter(|tail| !tail.is_empty())
 }
 
-/// The first number of a text, if it may be the rest of a card number. A single group of four must be the
-/// whole text, because years and amounts look the same.
-fn card_shaped_rest(scan: Scan<'_>, folded: &Folded<'_>) -> Option<Range<usize>> {
+/// The first number of a text, if it is written like the rest of a card number. Postcodes, order numbers and
+/// ranges of years stay readable.
+fn card_shaped_rest(scan: Scan<'_>, folded: &Folded<'_>, is_late_edit: bool) -> Option<Range<usize>> {
     let first = scan.pieces.iter().position(|piece| piece.is_digits)?;
     // A shorter group belongs to a date.
     let is_group =
         |at: &usize| scan.digits(*at).len() >= CODE_DIGITS_MIN && scan.gap_before(*at) != Gap::Text;
     let last = first + (first + 1..scan.pieces.len()).take_while(is_group).count();
-    let range = scan.byte_range(first, last);
+    let has_form =
+        |forms: &[&[usize]]| forms.iter().any(|form| has_lengths(&scan.pieces[first..=last], form));
     let is_bare = scan.text.trim_matches(BARE_PADDING) == scan.digits(first);
-    let is_rest = (4..=12).contains(&scan.digits(first).len())
-        && (is_bare || (5..=15).contains(&count_digits(&scan.text[range.clone()])))
-        && !scan.text_before(first).ends_with('+')
-        && matches!(scan.label_before(first), Label::Card | Label::None);
-    is_rest.then(|| folded.original_range(&range))
+    let is_rest = has_form(&REST_GROUPINGS) && !(first..=last).all(|at| scan.digits(at).starts_with("20"))
+        || has_form(&UNBROKEN_RESTS) && (is_bare || is_late_edit)
+        || is_bare && is_late_edit && (5..=12).contains(&scan.digits(first).len());
+    let is_other_number = scan.text_before(first).ends_with('+')
+        || !matches!(scan.label_before(first), Label::Card | Label::None);
+    (is_rest && !is_other_number).then(|| folded.original_range(&scan.byte_range(first, last)))
 }
 
 impl EarlierMessages<'_> {
@@ -247,7 +252,9 @@ impl Masks {
         if let Some(card) = self.rules.iter().position(|named| matches!(named.rule, Rule::Card)) {
             // Without the earlier parts, there is no check digit to go by.
             if found.is_empty() && earlier.may_lack_parts() {
-                found.extend(with_scan(text, card_shaped_rest).map(|range| fully_masked_hit(range, card)));
+                let rest =
+                    with_scan(text, |scan, folded| card_shaped_rest(scan, folded, earlier.assumes_card));
+                found.extend(rest.map(|range| fully_masked_hit(range, card)));
             }
             found.extend(earlier.security_codes(text).into_iter().map(|range| fully_masked_hit(range, card)));
         }
