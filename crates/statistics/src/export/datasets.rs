@@ -1,6 +1,7 @@
 //! The columns of each dataset. Their names are released: columns may be added, but never renamed.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use holdfast_base::types::{SessionId, Time};
 
@@ -145,7 +146,7 @@ impl Dataset {
         let date = columns(&LOCAL_DATE);
         let session = columns(&SESSION);
         let handlers = columns(&ROUTING_COLUMNS);
-        let measures = self.measures().map(|(measure, basis)| match basis {
+        let measures = self.measures().iter().map(|&(measure, basis)| match basis {
             TimeBasis::Clock if measure.is_labeled() => Column::new(measure.name(), Kind::Text),
             TimeBasis::Clock => Column::new(measure.name(), Kind::Integer),
             TimeBasis::Business => Column::new(format!("business_{}", measure.name()), Kind::Integer),
@@ -185,17 +186,23 @@ impl Dataset {
         }
     }
 
-    /// Every measure in clock time, followed by business time if that can differ. Only agents' journals
-    /// have agent time.
-    fn measures(self) -> impl Iterator<Item = (Measure, TimeBasis)> {
-        let is_agent_time = |measure: &Measure| (Measure::BusyTime..=Measure::CapacityTime).contains(measure);
-        let all =
-            Measure::ALL.iter().filter(move |measure| self == Self::Intervals || !is_agent_time(measure));
-        all.flat_map(|&measure| {
-            let business = measure.is_timed().then_some((measure, TimeBasis::Business));
-            std::iter::once((measure, TimeBasis::Clock)).chain(business)
-        })
+    /// Only agents' journals have agent time.
+    fn measures(self) -> &'static [(Measure, TimeBasis)] {
+        static ALL: LazyLock<Vec<(Measure, TimeBasis)>> = LazyLock::new(|| measure_columns().collect());
+        static OF_CONVERSATIONS: LazyLock<Vec<(Measure, TimeBasis)>> = LazyLock::new(|| {
+            let agent_time = Measure::BusyTime..=Measure::CapacityTime;
+            measure_columns().filter(|(measure, _)| !agent_time.contains(measure)).collect()
+        });
+        if self == Self::Intervals { &ALL } else { &OF_CONVERSATIONS }
     }
+}
+
+/// Every measure in clock time, followed by business time if that can differ.
+fn measure_columns() -> impl Iterator<Item = (Measure, TimeBasis)> {
+    Measure::ALL.iter().flat_map(|&measure| {
+        let business = measure.is_timed().then_some((measure, TimeBasis::Business));
+        std::iter::once((measure, TimeBasis::Clock)).chain(business)
+    })
 }
 
 impl IntervalEntry<'_> {
@@ -212,7 +219,7 @@ impl IntervalEntry<'_> {
 
     /// A measure with labels is a JSON object, or null if it has no value.
     fn measure_cells(&self, dataset: Dataset) -> impl Iterator<Item = Cell> {
-        dataset.measures().map(move |(measure, basis)| {
+        dataset.measures().iter().map(move |&(measure, basis)| {
             if !measure.is_labeled() {
                 return self.vector.get(measure, basis).into();
             }

@@ -222,9 +222,7 @@ async fn next_part(dataset: Dataset, reader: &mut DatasetReader) -> Result<(Vec<
     let mut content = Vec::new();
     let mut is_last = false;
     while content.len() < PART_BYTES_TARGET && !is_last {
-        let rows = reader.next_rows().await?;
-        is_last = rows.is_none();
-        rows.into_iter().flatten().try_for_each(|row| writer.push(row))?;
+        is_last = !reader.write_next_rows(&mut writer).await?;
         content.append(&mut writer.take_bytes()?);
     }
     content.append(&mut writer.finish()?);

@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::JournalId;
 use holdfast_base::types::synthetic::{CANARY_NAME, DRILL_NAME};
 use holdfast_store::rows::{Row, Rows};
@@ -13,7 +14,7 @@ use super::datasets::{ClosedSession, IntervalEntry};
 use super::{Dataset, ExportError};
 use crate::aggregate::Summary;
 use crate::reports::local::Period;
-use crate::reports::table::Cell;
+use crate::reports::table::{Cell, TableWriter};
 use crate::reports::{Dimensions, IntervalRow, Quarter};
 use crate::rows::Range;
 use crate::rows::intervals::{parse_journal, quarter_range};
@@ -60,8 +61,8 @@ impl DatasetReader {
         Self { rows, dataset, next_unread: period.start(), period, units, pages: VecDeque::new() }
     }
 
-    /// The next rows, in the order of [`Dataset::columns`]. They may be none; only `None` is the end.
-    pub async fn next_rows(&mut self) -> Result<Option<Vec<Vec<Cell>>>, ExportError> {
+    /// Passes the next rows, which may be none, to a writer of [`Dataset::columns`]. Returns `false` at the end.
+    pub async fn write_next_rows(&mut self, writer: &mut TableWriter) -> Result<bool, ExportError> {
         if self.pages.is_empty() {
             let end = Quarter((self.next_unread.0 + READ_AHEAD_QUARTERS).min(self.period.end().0));
             let quarters = (self.next_unread.0..end.0).map(Quarter);
@@ -70,7 +71,7 @@ impl DatasetReader {
             (self.pages, self.next_unread) = (try_join_all(reads).await?.into(), end);
         }
         if self.pages.is_empty() {
-            return Ok(None);
+            return Ok(false);
         }
         let mut journals = Vec::new();
         while journals.len() < CONCURRENT_JOURNALS
@@ -86,10 +87,14 @@ impl DatasetReader {
         }
         let conversions: Vec<_> =
             journals.into_iter().map(|(quarter, row)| self.convert(quarter, row)).collect();
-        let converted = try_join_all(conversions).await?;
+        // Writing each row at once reuses its memory while the processor has it cached.
+        let mut converted = stream::iter(conversions).buffered(CONCURRENT_JOURNALS);
+        while let Some(rows) = converted.try_next().await? {
+            rows.into_iter().try_for_each(|row| writer.push(row))?;
+        }
         // Converting a large page needs no read, and would otherwise keep the thread for long.
         tokio::task::yield_now().await;
-        Ok(Some(converted.into_iter().flatten().collect()))
+        Ok(true)
     }
 
     async fn convert(&self, quarter: Quarter, row: Row) -> Result<Vec<Vec<Cell>>, ExportError> {

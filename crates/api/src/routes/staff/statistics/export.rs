@@ -91,9 +91,7 @@ struct Download {
 impl Download {
     /// Passes the next rows to the writer. Returns `false` at the end.
     async fn write_next_rows(&mut self) -> Result<bool, ExportError> {
-        let Some(rows) = self.reader.next_rows().await? else { return Ok(false) };
-        rows.into_iter().try_for_each(|row| self.writer.push(row))?;
-        Ok(true)
+        self.reader.write_next_rows(&mut self.writer).await
     }
 
     async fn send(mut self, sender: BodySender) -> Result<(), ExportError> {
