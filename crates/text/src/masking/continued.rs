@@ -7,7 +7,7 @@ use super::builtin::security_code;
 use super::escapes::Interpretation;
 use super::fold::{self, Folded};
 use super::labels::Label;
-use super::numbers::{self, Scan, has_lengths};
+use super::numbers::{self, Gap, Scan, has_lengths};
 use super::{
     CARD_VISIBLE_DIGITS, CODE_DIGITS_MIN, Hit, MASK_CHAR, MaskStyle, Masked, Masks, Rule, count_digits,
 };
@@ -28,6 +28,7 @@ const CODE_REPLY_BYTES_MAX: usize = 32;
 /// More unmasked short numbers in a row are the answers to a menu or a survey.
 const NUMBERS_AFTER_UNSEEN_CARD_MAX: usize = 8;
 const REST_GROUPINGS: [&[usize]; 4] = [&[4, 4], &[4, 4, 4], &[4, 4, 3], &[6, 5]];
+const UNBROKEN_RESTS: [&[usize]; 2] = [&[8], &[12]];
 /// The stars of an unbroken card number of 16 digits.
 const UNBROKEN_CARD_STARS: usize = 12;
 /// What may surround a number that is a message of its own.
@@ -121,10 +122,11 @@ fn keeps_context(text: &str) -> bool {
         && (is_short_number() || text.contains('/') && with_scan(text, has_expiry))
 }
 
-/// The ends of the messages in which a number may have begun. Both are newest first.
+/// The ends of the messages in which a number may have begun. Both are newest first. A masked part does not
+/// end the number, because a customer who sees the stars may send that part again.
 fn number_parts<'a>(messages: &[&'a str]) -> impl Iterator<Item = &'a str> + Clone {
-    let latest = messages.iter().copied().take(EARLIER_PARTS_MAX);
-    latest.take_while(|text| !text.ends_with("****") && !has_masked_card(text)).filter_map(up_to_last_digit)
+    let readable = messages.iter().copied().filter(|text| !text.ends_with("****") && !has_masked_card(text));
+    readable.take(EARLIER_PARTS_MAX).filter_map(up_to_last_digit)
 }
 
 fn up_to_last_digit(text: &str) -> Option<&str> {
@@ -133,19 +135,23 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
         .filter(|tail| !tail.is_empty())
 }
 
-/// The first number of a text, if it is written like the rest of a card number. Among words, it needs spaces.
-fn card_shaped_rest(scan: Scan<'_>, folded: &Folded<'_>) -> Option<Range<usize>> {
+/// The first number of a text, if it is written like the rest of a card number. Postcodes, order numbers and
+/// ranges of years stay readable.
+fn card_shaped_rest(scan: Scan<'_>, folded: &Folded<'_>, is_late_edit: bool) -> Option<Range<usize>> {
     let first = scan.pieces.iter().position(|piece| piece.is_digits)?;
-    let is_bare = scan.text.chars().all(|c| c.is_ascii_digit() || c == '-' || BARE_PADDING.contains(&c));
-    let is_group = |at: &usize| {
-        let gap = scan.text_before(*at);
-        !scan.digits(*at).is_empty() && (gap == " " || is_bare && gap == "-")
-    };
+    // A shorter group belongs to a date.
+    let is_group =
+        |at: &usize| scan.digits(*at).len() >= CODE_DIGITS_MIN && scan.gap_before(*at) != Gap::Text;
     let last = first + (first + 1..scan.pieces.len()).take_while(is_group).count();
-    let is_grouped = REST_GROUPINGS.iter().any(|form| has_lengths(&scan.pieces[first..=last], form));
-    let is_unbroken = is_bare && scan.pieces.len() == 1 && (5..=12).contains(&scan.digits(first).len());
-    (is_unbroken || is_grouped && matches!(scan.label_before(first), Label::Card | Label::None))
-        .then(|| folded.original_range(&scan.byte_range(first, last)))
+    let has_form =
+        |forms: &[&[usize]]| forms.iter().any(|form| has_lengths(&scan.pieces[first..=last], form));
+    let is_bare = scan.text.trim_matches(BARE_PADDING) == scan.digits(first);
+    let is_rest = has_form(&REST_GROUPINGS) && !(first..=last).all(|at| scan.digits(at).starts_with("20"))
+        || has_form(&UNBROKEN_RESTS) && (is_bare || is_late_edit)
+        || is_bare && is_late_edit && (5..=12).contains(&scan.digits(first).len());
+    let is_other_number = scan.text_before(first).ends_with('+')
+        || !matches!(scan.label_before(first), Label::Card | Label::None);
+    (is_rest && !is_other_number).then(|| folded.original_range(&scan.byte_range(first, last)))
 }
 
 impl EarlierMessages<'_> {
@@ -166,6 +172,13 @@ impl EarlierMessages<'_> {
             && self.same_side.iter().all(|text| keeps_context(text))
             && (self.same_side.len() <= NUMBERS_AFTER_UNSEEN_CARD_MAX
                 || self.same_side.iter().any(|text| text.contains(MASK_CHAR)))
+    }
+
+    /// Whether a card number may have begun in a message that is too old to be read.
+    fn may_lack_parts(&self) -> bool {
+        self.is_truncated
+            && self.same_side.len() < EARLIER_PARTS_MAX
+            && (self.assumes_card || !self.same_side.iter().any(|text| has_masked_card(text)))
     }
 
     /// Whether the message at `at` has stars that may complete a card number of the messages before it.
@@ -238,9 +251,10 @@ impl Masks {
         let mut found = Vec::from_iter(self.rest_of_number(earlier, text));
         if let Some(card) = self.rules.iter().position(|named| matches!(named.rule, Rule::Card)) {
             // Without the earlier parts, there is no check digit to go by.
-            let may_lack_parts = earlier.is_truncated && earlier.same_side.len() < EARLIER_PARTS_MAX;
-            if found.is_empty() && earlier.assumes_card && may_lack_parts {
-                found.extend(with_scan(text, card_shaped_rest).map(|range| fully_masked_hit(range, card)));
+            if found.is_empty() && earlier.may_lack_parts() {
+                let rest =
+                    with_scan(text, |scan, folded| card_shaped_rest(scan, folded, earlier.assumes_card));
+                found.extend(rest.map(|range| fully_masked_hit(range, card)));
             }
             found.extend(earlier.security_codes(text).into_iter().map(|range| fully_masked_hit(range, card)));
         }
