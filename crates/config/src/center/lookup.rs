@@ -252,6 +252,12 @@ impl Center {
         exactly.or_else(|| self.agents.get_key_value(&AgentId(fold_name(typed))))
     }
 
+    /// Derives [`Self::bot_accounts`] from the agents.
+    pub fn list_bot_accounts(&mut self) {
+        let bots = self.agents.iter().filter(|(_, agent)| agent.is_bot);
+        self.bot_accounts = bots.map(|(name, _)| name.clone()).collect();
+    }
+
     /// Adds the agents who are known only through single sign-on. An `[agent.NAME]` table takes precedence.
     #[must_use]
     pub fn with_sso_users(&self, users: &BTreeMap<AgentId, SsoUser>) -> Self {

@@ -76,6 +76,7 @@ pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<ParsedConfig, Vec<
         texts.push(findings.finish_file(source.text));
     }
     center.mark_messaging_apps();
+    center.list_bot_accounts();
     check_across_files(&center, &mut findings);
     let Findings { mut errors, mut warnings, highest_level_key, .. } = findings;
     if errors.is_empty() {

@@ -1,6 +1,7 @@
 //! Values that people and programs write when they have no identifier.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 use holdfast_text::normalize::fold_name;
 use holdfast_text::phone;
@@ -40,9 +41,9 @@ pub fn is_placeholder(typed: &str) -> bool {
 }
 
 fn is_filler(folded: &str) -> bool {
+    static WORDS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| PLACEHOLDER_WORDS.split(' ').collect());
     let bare = alphanumerics(folded);
-    ['0', 'x'].into_iter().any(|filler| bare.chars().all(|c| c == filler))
-        || PLACEHOLDER_WORDS.split(' ').any(|word| word == bare)
+    ['0', 'x'].into_iter().any(|filler| bare.chars().all(|c| c == filler)) || WORDS.contains(bare.as_str())
 }
 
 fn alphanumerics(text: &str) -> String {

@@ -53,6 +53,9 @@ pub struct Center {
     /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.
     #[key(named().with_name_rule(Some(AGENT_NAME_RULE)), name = "agent")]
     pub agents: BTreeMap<AgentId, staff::agent::Agent>,
+    /// The agents that are bots, so that no decision has to scan thousands of people for them.
+    #[key(skip)]
+    pub bot_accounts: Vec<AgentId>,
     /// Two-step verification, password resets and notifications for staff.
     #[key(nested::<staff::accounts::AccountRules>())]
     pub accounts: Option<staff::accounts::AccountRules>,

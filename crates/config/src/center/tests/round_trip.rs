@@ -192,7 +192,9 @@ prop_compose! {
         let own = Pattern { pattern: r"KD-\d+".into(), replace: (!keep && !live).then(|| "[number]".into()), keep, live: live && !keep };
         let masks = [("iban".to_owned(), Pattern { live, ..Pattern::default() }), ("own".to_owned(), own)];
         let masks = if hides && !services.is_empty() { masks.into() } else { std::collections::BTreeMap::new() };
-        Center { version: 0, level: 0, units, services, queues, agents, hours, keys, sign_in, gms, masks, ..Center::default() }
+        let mut center = Center { version: 0, level: 0, units, services, queues, agents, hours, keys, sign_in, gms, masks, ..Center::default() };
+        center.list_bot_accounts();
+        center
     }
 }
 

@@ -164,6 +164,7 @@ fn with_bot_agent() -> super::Harness {
         "[flow]\nmain = [{ step = \"a\", queue = \"support\", within = \"5s\" }, { step = \"b\", queue = \"billing\" }]",
     );
     play.center.agents.iter_mut().for_each(|(name, agent)| agent.is_bot = name.0 == "eve");
+    play.center.list_bot_accounts();
     play.script("0:00 customer creates\n0:01 eve reserved\n0:01 eve accepts\n0:01 journals answer");
     play
 }

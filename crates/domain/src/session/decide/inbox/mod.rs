@@ -147,7 +147,7 @@ impl Session {
     pub(super) fn enters_inbox_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let queue = self.queue().filter(|_| self.phase == Phase::Online && rules.features().has_inbox)?;
         let at = if self.channel().is_some() { self.created_at } else { self.customers_gone_at(rules)? };
-        let mut bots = rules.center.agents.values().filter(|agent| agent.is_bot);
+        let mut bots = rules.center.bot_accounts.iter().filter_map(|name| rules.center.agents.get(name));
         let is_routed = self.has_serving_party_except(None)
             || self.routing.assignment.is_some()
             || self.custom_step(rules).is_some_and(|step| step.within.is_some())

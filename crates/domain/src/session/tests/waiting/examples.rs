@@ -95,6 +95,7 @@ fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
 fn a_takeover_releases_a_bot_account() {
     let mut world = World::new(INBOX);
     world.latest.center.agents.get_mut(&AgentId("eve".into())).unwrap().is_bot = true;
+    world.latest.center.list_bot_accounts();
     for step in [Ask, Serve] {
         world.perform(step, 1);
     }

@@ -48,6 +48,7 @@ fn a_web_customer_rings_until_they_have_been_gone_for_leave_after() {
 fn a_step_with_a_limit_and_a_queue_with_a_bot_still_ring() {
     let mut with_bot = with_inbox("");
     with_bot.center.agents.get_mut(&AgentId("adam".into())).unwrap().is_bot = true;
+    with_bot.center.list_bot_accounts();
     for mut play in [with_bot, with_inbox(r#"{ step = "q", queue = "support", within = "5m" }"#)] {
         customer_writes(&mut play, "wa");
         assert_eq!((play.session.queue(), play.session.inbox()), (Some("support"), None));
