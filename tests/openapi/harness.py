@@ -17,7 +17,7 @@ import launcher
 
 ROOT = Path(__file__).resolve().parents[2]
 OPENAPI = ROOT / "docs/openapi"
-RELEASE = ROOT / "tests/released/format-6"
+RELEASE = ROOT / "tests/released/format-7"
 TIMEOUT = 30
 KEY, PASSWORD, until = launcher.KEY, launcher.PASSWORD, launcher.until
 
