@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use futures_util::future::join;
 use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
 use holdfast_config::center::{self, Center, Origin, ParsedConfig, Source, level};
@@ -74,11 +75,11 @@ pub async fn load(rows: &dyn Rows, runtime: &dyn Runtime, centers: &Centers) -> 
             }
         }
     }
-    if !centers.current().sign_in.is_empty() {
-        people::load(rows, centers).await?;
-    }
-    crate::passwords::load(rows, centers).await?;
-    Ok(centers.current().version)
+    // These follow the activation, because a password applies only to the configured hash that it replaced.
+    let has_providers = !centers.current().sign_in.is_empty();
+    let users = async { if has_providers { people::load(rows, centers).await } else { Ok(()) } };
+    let (users, passwords) = join(users, crate::passwords::load(rows, centers)).await;
+    users.and(passwords).map(|()| centers.current().version)
 }
 
 /// Reads earlier versions, newest first, until one has what is wanted or none is left.

@@ -199,7 +199,7 @@ impl Directory {
     /// Locks a contact and a supposed member. A member that does not exist is not merged.
     async fn lock_pair(&self, ids: [ContactId; 2]) -> DirectoryResult<(LockGuard<'_>, [Contact; 2])> {
         let reader = self.services.contact_reader();
-        if reader.contact(ids[0]).await?.is_some() && reader.profile(ids[1]).await?.is_none() {
+        if reader.profile(ids[1]).await?.is_none() && reader.contact(ids[0]).await?.is_some() {
             return Err(ContactError::NotMerged.into());
         }
         self.lock_contacts(ids).await

@@ -11,6 +11,7 @@ pub mod recovery;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use futures_util::future::join;
 use holdfast_base::types::{AgentId, PartyId, SessionId};
 use holdfast_config::center::SsoUser;
 use holdfast_config::center::version::Provenance;
@@ -259,8 +260,8 @@ impl NodeServices {
         let centers = self.centers.clone();
         Box::pin(async move {
             // Errors are ignored, because the version that is already loaded stays active.
-            let _ = versions::load(&*rows, &*runtime, &centers).await;
-            let _ = responses::load(&*rows, &centers).await;
+            let _ =
+                join(versions::load(&*rows, &*runtime, &centers), responses::load(&*rows, &centers)).await;
         })
     }
 

@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
+use futures_util::future::join;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::types::{ContactId, MessageId, Seq, SessionId};
@@ -198,7 +199,8 @@ impl ContactUser {
         ids: [ContactId; 2],
         params: &Params,
     ) -> Result<[EditableContact; 2], Problem> {
-        let pair = [self.in_own_units(ids[0]).await?, self.in_own_units(ids[1]).await?];
+        let (first, second) = join(self.in_own_units(ids[0]), self.in_own_units(ids[1])).await;
+        let pair = [first?, second?];
         self.check_through(params, &[&pair[0].contact, &pair[1].contact]).await?;
         Ok(pair)
     }
