@@ -145,7 +145,6 @@ async fn create_tag(
             note: String::new(),
             idempotency_key: state.random_id().0,
             dry_run: false,
-            is_refreshed: true,
         };
         match submit(&state, permit.router.as_ref(), &caller, submission).await {
             Ok(_) => return Ok(Json(CreatedTag { tag })),

@@ -74,7 +74,6 @@ impl BaseVersion {
             note,
             idempotency_key: key.0,
             dry_run: self.dry_run,
-            is_refreshed: false,
         }
     }
 }

@@ -41,8 +41,6 @@ pub struct Submission {
     /// The idempotency key. A retry is recognized if its caller, base, note and edits are the same too.
     pub idempotency_key: String,
     pub dry_run: bool,
-    /// Whether this request has just reloaded the configuration.
-    pub is_refreshed: bool,
 }
 
 /// The result of a change, or of its dry run.
@@ -127,13 +125,12 @@ pub async fn submit(
     submission: Submission,
 ) -> Result<Outcome, ConfigError> {
     let provenance = submission.provenance(caller)?;
-    let Submission { base_version: base, mut proposal, dry_run, is_refreshed, .. } = submission;
+    let Submission { base_version: base, mut proposal, dry_run, .. } = submission;
     if !dry_run && RouteState::get_or_init(state).console.mode() == ConsoleMode::ReadOnly {
         return Err(Code::ConfigReadOnly.into());
     }
     let versions = Versions { state, router };
-    let active = if is_refreshed { router.center().version } else { versions.newest().await };
-    if base != active {
+    if base != versions.newest().await {
         return versions.resolve_conflict(base, Arc::new(proposal), &provenance).await;
     }
     let password_errors = match &mut proposal {

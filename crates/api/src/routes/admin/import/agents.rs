@@ -66,7 +66,6 @@ async fn submit_edits(
         note: format!("Agents: {}", plan.summary()),
         idempotency_key: key.unwrap_or_default().to_owned(),
         dry_run: key.is_none(),
-        is_refreshed: false,
     };
     submit(&import.state, import.router.as_ref(), &import.caller, submission).await
 }
