@@ -161,12 +161,8 @@ impl Privacy {
     /// A conversation's head or stub. The head of a new conversation is stored a moment after its first
     /// event.
     pub(crate) async fn find_head(&self, session: SessionId) -> Result<Option<Head>> {
-        let reader = self.contacts();
-        if let Some(head) = reader.head(session).await? {
+        if let (Some(head), _) = self.contacts().stored_head_and_link(session).await? {
             return Ok(Some(head));
-        }
-        if let Some(stub) = reader.stub(session).await? {
-            return Ok(Some(stub));
         }
         Ok(self.source.scan(session).await?.map(|scan| scan.state.head()))
     }

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use futures_util::future::try_join;
 use holdfast_base::types::{ContactId, SessionId};
 use holdfast_config::center::flow::answers;
 use holdfast_config::center::flow::steps::StepAction;
@@ -89,8 +90,7 @@ impl Privacy {
     }
 
     async fn describe(&self, selection: &Selection) -> Result<ErasurePreview> {
-        let duplicates = self.duplicate_contacts(selection).await?;
-        let holds = self.active_holds().await?;
+        let (duplicates, holds) = try_join(self.duplicate_contacts(selection), self.active_holds()).await?;
         let coverage = HoldCoverage::new(self, holds);
         let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
         candidates.sort_by_key(|candidate| Reverse(candidate.head.started_at));

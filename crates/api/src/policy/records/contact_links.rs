@@ -30,7 +30,8 @@ pub async fn link_head(router: &dyn StaffRouter, head: &mut Head) -> Result<Opti
     Ok(apply_link(&router.center(), head, link.map_err(unavailable)?))
 }
 
-fn apply_link(center: &Center, head: &mut Head, link: Option<Link>) -> Option<u128> {
+/// Like [`link_head`], for a link that is already resolved.
+pub fn apply_link(center: &Center, head: &mut Head, link: Option<Link>) -> Option<u128> {
     fill_last_agent(center, head);
     head.contact_id = link.as_ref().map(|link| link.contact);
     head.contact_verified = link.as_ref().is_some_and(|link| link.verified);

@@ -20,7 +20,7 @@ use holdfast_store::rows::Rows;
 
 use self::errors::{query_problem, unavailable};
 use super::conversation::own_summary;
-use super::records::contact_links::link_head;
+use super::records::contact_links::apply_link;
 use super::{Caller, Permission};
 
 /// The figures that a caller may read.
@@ -138,13 +138,15 @@ impl ReportPermit {
     /// What the caller may see of one conversation behind a figure.
     pub async fn contributor(&self, session: SessionId) -> Result<Contributor, Problem> {
         let router = &*self.caller.router;
-        let Some(mut head) = router.contacts().head(session).await.map_err(unavailable)? else {
+        let (Some(mut head), link) = router.contacts().head_and_link(session).await.map_err(unavailable)?
+        else {
             return Ok(Contributor::Erased);
         };
         if !self.caller.rights().covers_record(Permission::ListRecords, &head) {
             return Ok(Contributor::Hidden);
         }
-        let stamp = link_head(router, &mut head).await?;
+        let link = router.contacts().resolve(link).await.map_err(|_| Code::Unknown)?;
+        let stamp = apply_link(&router.center(), &mut head, link);
         Ok(Contributor::Visible(Box::new(head), stamp))
     }
 }

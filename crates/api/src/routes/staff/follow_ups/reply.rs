@@ -7,6 +7,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use futures_util::future::{OptionFuture, join};
 use holdfast_api_types::acts::messaging;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::Center;
@@ -189,12 +190,13 @@ async fn continue_thread(
     request: &StartRequest<'_>,
 ) -> Result<Response, Problem> {
     let mut request = request.clone();
-    if let Some(agent) = permit.started_by(end).await? {
+    let is_last = end.last.head.id == permit.summary().head.id;
+    let data = OptionFuture::from(is_last.then(|| permit.reopening_data()));
+    let (starter, data) = join(permit.started_by(end), data).await;
+    if let Some(agent) = starter? {
         request.start.init.data.insert(STARTED_BY_KEY.to_owned(), agent.0);
     }
-    if end.last.head.id == permit.summary().head.id {
-        request.start.init.data.extend(permit.reopening_data().await?);
-    }
+    request.start.init.data.extend(data.transpose()?.unwrap_or_default());
     let started = start_next(center, caller, end, &request).await?;
     if let StartOutcome::New(session, _) = started {
         permit.mark_replied(end.last.head.id, session).await?;

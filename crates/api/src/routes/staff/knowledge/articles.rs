@@ -7,6 +7,7 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::header;
 use axum::response::{IntoResponse as _, Response};
+use futures_util::future::try_join_all;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
@@ -149,6 +150,15 @@ pub(super) async fn load_catalog(
     version: Option<u64>,
 ) -> Result<Arc<Catalog>, Problem> {
     let latest = editor.knowledge.latest_catalog().await.map_err(to_problem)?;
+    select_catalog(editor, latest, version).await
+}
+
+/// Like [`load_catalog`], for a request that has already read the active version.
+pub(super) async fn select_catalog(
+    editor: &ArticleEditor,
+    latest: Arc<Catalog>,
+    version: Option<u64>,
+) -> Result<Arc<Catalog>, Problem> {
     let Some(version) = version.filter(|version| *version != latest.version) else { return Ok(latest) };
     let found = editor.knowledge.catalog_at(version).await.map_err(to_problem)?;
     found.map(Arc::new).ok_or_else(|| Problem::field(Code::NotFound, "version", "There is no such version."))
@@ -243,10 +253,12 @@ async fn list_article_versions(caller: Caller, params: Params) -> Result<Json<Ar
     let editor = caller.article_editor()?;
     let before = params.number::<u64>("before")?.unwrap_or(u64::MAX);
     let next = load_catalog(&editor, None).await?.version + 1;
-    let mut versions = Vec::new();
-    for version in (1..before.min(next)).rev().take(VERSIONS_PER_PAGE) {
-        let manifest = editor.knowledge.manifest(version).await.map_err(to_problem)?;
-        versions.push(ArticleVersion { version, at: Moment(Time(manifest.time)), author: manifest.author });
-    }
-    Ok(Json(ArticleVersions { versions }))
+    let page = (1..before.min(next)).rev().take(VERSIONS_PER_PAGE);
+    let reads: Vec<_> = page.map(|version| read_version(&editor, version)).collect();
+    Ok(Json(ArticleVersions { versions: try_join_all(reads).await? }))
+}
+
+async fn read_version(editor: &ArticleEditor, version: u64) -> Result<ArticleVersion, Problem> {
+    let manifest = editor.knowledge.manifest(version).await.map_err(to_problem)?;
+    Ok(ArticleVersion { version, at: Moment(Time(manifest.time)), author: manifest.author })
 }

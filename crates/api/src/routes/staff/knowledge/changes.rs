@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
 
-use super::articles::{ArticleContent, load_catalog, readable_article};
+use super::articles::{ArticleContent, load_catalog, readable_article, select_catalog};
 use super::to_problem;
 use crate::http::Body;
 use crate::policy::{ApiState, ArticleEditor, Caller};
@@ -330,7 +330,7 @@ async fn restore_articles(
     edit: CatalogEdit,
     Body(body): Body<ArticleRestore>,
 ) -> Result<Json<ArticleChanges>, Problem> {
-    let earlier = load_catalog(&edit.editor, Some(body.version)).await?;
+    let earlier = select_catalog(&edit.editor, edit.base.clone(), Some(body.version)).await?;
     let articles = earlier.articles().filter(|article| edit.editor.may_change(article)).cloned().collect();
     edit.apply(articles, Removal::Omitted).await.map(Json)
 }

@@ -23,7 +23,8 @@ use crate::resource::{Routes, SharedState, handlers};
 const PAGE_DEFAULT: usize = 50;
 /// Each conversation of a page takes several reads.
 const PAGE_ROWS_MAX: usize = 100;
-const CONCURRENT_READS: usize = 25;
+const CONCURRENT_HEADS: usize = 50;
+const CONCURRENT_COMMENTS: usize = 25;
 
 pub(super) fn routes() -> Routes {
     handlers![list_conversations]
@@ -98,13 +99,13 @@ async fn list_conversations(state: SharedState, caller: Caller, params: Params) 
     let _permit = REPORT_LIMITER.admit(&*state.runtime).await?;
     let page = reports.drill_down(query, cursor).await?;
     let mut contributors = Vec::with_capacity(page.contributions.len());
-    for chunk in page.contributions.chunks(CONCURRENT_READS) {
+    for chunk in page.contributions.chunks(CONCURRENT_HEADS) {
         let reads: Vec<_> = chunk.iter().map(|found| reports.contributor(found.session)).collect();
         contributors.extend(try_join_all(reads).await?);
     }
     let mut comments = Vec::new();
     if has_comments {
-        for chunk in contributors.chunks(CONCURRENT_READS) {
+        for chunk in contributors.chunks(CONCURRENT_COMMENTS) {
             let reads: Vec<_> = chunk.iter().map(|head| reports.survey_comment(head)).collect();
             comments.extend(try_join_all(reads).await?);
         }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use futures_util::future::join;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::event::{CharRange, EventKind};
@@ -33,8 +34,9 @@ impl Redactor<'_> {
         selection: &Selection,
         id: &MessageId,
     ) -> Result<Receipt, Problem> {
-        let inheritable = self.plan(selection, id).await?.inheritable;
-        let related = self.permit.related(self.state, Relation::MAY_QUOTE).await?;
+        let (plan, related) =
+            join(self.plan(selection, id), self.permit.related(self.state, Relation::MAY_QUOTE)).await;
+        let (inheritable, related) = (plan?.inheritable, related?);
         let may_quote = |(relation, permit): &&(Relation, RedactPermit)| match relation {
             Relation::Earlier => false,
             Relation::Later => true,
