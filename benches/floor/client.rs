@@ -4,7 +4,7 @@
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
-use futures_util::{SinkExt as _, StreamExt as _};
+use futures_util::{SinkExt as _, StreamExt as _, TryStreamExt as _, stream};
 use serde::Deserialize;
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
@@ -15,6 +15,8 @@ use tokio_tungstenite::{WebSocketStream, client_async};
 use crate::spread::Latencies;
 
 const WARM_UP: Duration = Duration::from_secs(2);
+/// The time until all sessions are open counts toward the CPU time per send.
+const CONCURRENT_OPENS: usize = 20;
 
 #[derive(Deserialize)]
 struct CreatedSession {
@@ -32,10 +34,8 @@ struct Frame {
 /// Sends messages for `seconds` after the warm-up, and prints the results as JSON.
 #[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
 pub async fn run(url: &str, sessions: u64, seconds: u64, bytes: usize) -> Result<()> {
-    let mut customers = Vec::new();
-    for number in 0..sessions {
-        customers.push(open_session(url, number).await?);
-    }
+    let opening = stream::iter(0..sessions).map(|number| open_session(url, number));
+    let customers: Vec<_> = opening.buffer_unordered(CONCURRENT_OPENS).try_collect().await?;
     let began = Instant::now() + WARM_UP;
     let time = Duration::from_secs(seconds);
     let mut tasks = JoinSet::new();

@@ -27,8 +27,8 @@ pub const CASSANDRA_CONCURRENT_PREPARES: usize = 16;
 /// as one request.
 pub const CASSANDRA_PARTITION_WRITES_MAX: usize = 2;
 /// The maximum number of write requests in flight, not counting full batches or slow requests (see
-/// [`CASSANDRA_SLOW_WRITE_MEDIANS`]). Additional writes are queued and batched. With 100 senders on a saturated
-/// store, batching gives a third more throughput than one request per row.
+/// [`CASSANDRA_SLOW_WRITE_MEDIANS`]). Additional writes are queued and batched. With `commitlog_sync: group`,
+/// higher limits give about the same throughput.
 pub const CASSANDRA_CONCURRENT_WRITES: usize = 4;
 /// The maximum number of partitions that are tracked after a failed write. Such a partition is not batched
 /// with others until a write to it succeeds.
