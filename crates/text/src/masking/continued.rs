@@ -28,7 +28,6 @@ const CODE_REPLY_BYTES_MAX: usize = 32;
 /// More unmasked short numbers in a row are the answers to a menu or a survey.
 const NUMBERS_AFTER_UNSEEN_CARD_MAX: usize = 8;
 const REST_GROUPINGS: [&[usize]; 4] = [&[4, 4], &[4, 4, 4], &[4, 4, 3], &[6, 5]];
-const UNBROKEN_RESTS: [&[usize]; 2] = [&[8], &[12]];
 /// The stars of an unbroken card number of 16 digits.
 const UNBROKEN_CARD_STARS: usize = 12;
 /// What may surround a number that is a message of its own.
@@ -135,20 +134,27 @@ fn up_to_last_digit(text: &str) -> Option<&str> {
         .filter(|tail| !tail.is_empty())
 }
 
-/// The first number of a text, if it is written like the rest of a card number. Postcodes, order numbers and
-/// ranges of years stay readable.
+/// The first number of a text, if it is written like the rest of a card number. A new message needs the
+/// groups of a card, because an unbroken number is far more often an order number.
 fn card_shaped_rest(scan: Scan<'_>, folded: &Folded<'_>, is_late_edit: bool) -> Option<Range<usize>> {
     let first = scan.pieces.iter().position(|piece| piece.is_digits)?;
-    // A shorter group belongs to a date.
-    let is_group =
-        |at: &usize| scan.digits(*at).len() >= CODE_DIGITS_MIN && scan.gap_before(*at) != Gap::Text;
+    let is_bare = !scan.text.contains(char::is_alphabetic);
+    let is_group = |at: &usize| {
+        let is_separated = scan.text_before(*at) == " "
+            || scan.gap_before(*at) == Gap::Separator && (is_bare || is_late_edit);
+        // A shorter group belongs to a date.
+        is_separated && scan.digits(*at).len() >= CODE_DIGITS_MIN
+    };
     let last = first + (first + 1..scan.pieces.len()).take_while(is_group).count();
-    let has_form =
-        |forms: &[&[usize]]| forms.iter().any(|form| has_lengths(&scan.pieces[first..=last], form));
-    let is_bare = scan.text.trim_matches(BARE_PADDING) == scan.digits(first);
-    let is_rest = has_form(&REST_GROUPINGS) && !(first..=last).all(|at| scan.digits(at).starts_with("20"))
-        || has_form(&UNBROKEN_RESTS) && (is_bare || is_late_edit)
-        || is_bare && is_late_edit && (5..=12).contains(&scan.digits(first).len());
+    let is_year = |at: usize| ["19", "20"].iter().any(|century| scan.digits(at).starts_with(century));
+    let is_rest = match scan.digits(first).len() {
+        8 | 12 if first == last => is_late_edit,
+        5..12 if scan.pieces.len() == 1 => is_late_edit && is_bare,
+        _ => {
+            REST_GROUPINGS.iter().any(|form| has_lengths(&scan.pieces[first..=last], form))
+                && !(first..=last).all(is_year)
+        }
+    };
     let is_other_number = scan.text_before(first).ends_with('+')
         || !matches!(scan.label_before(first), Label::Card | Label::None);
     (is_rest && !is_other_number).then(|| folded.original_range(&scan.byte_range(first, last)))
